@@ -15,7 +15,7 @@ const finalizers = 'src/client/background/list-sender.test.ts';
 const outOfMemory = 'src/client/background/open.test.ts';
 
 /** These fill the stated limits, or start a real client many times. */
-const long = ['src/engine/past/memory.test.ts', 'test/conformance/{buildx,limits,stack-merge}.test.ts'];
+const long = ['src/engine/past/timeline-store.test.ts', 'test/conformance/{buildx,limits,stack-merge}.test.ts'];
 
 /** The swarm, its network and its DNS have to work without guests. */
 const withoutGuests = [

@@ -18,9 +18,9 @@ import { ClusterModel } from '../src/views/model/cluster-model';
 import { NodeRows } from '../src/views/model/node-rows';
 import { RowTree } from '../src/views/model/row-tree';
 import { ServiceRows } from '../src/views/model/service-rows';
+import { ColorSchemes } from '../src/views/topology/model/color-schemes';
 import { Feed } from '../src/views/topology/model/feed';
 import { Keys } from '../src/views/topology/model/keys';
-import { Liveries } from '../src/views/topology/model/liveries';
 import type { Result } from './result';
 
 const size = { nodes: 1_000, tasks: 100_000, replicas: 250 };
@@ -55,7 +55,7 @@ class Faces {
   constructor(client: EngineClient) {
     this.model = new ClusterModel(client);
     this.trees = treesOf(this.model);
-    this.#feed = new Feed(this.model, new Keys(), new Liveries());
+    this.#feed = new Feed(this.model, new Keys(), new ColorSchemes());
     this.#stop = this.model.onDidChange((change) => {
       this.changes += change.tasks.size;
       this.#feed.changed(change);
@@ -206,7 +206,7 @@ async function click(client: EngineClient, meter: Meter): Promise<void> {
     const began = performance.now();
     for (const tree of treesOf(model)) tree.children();
     views!.push(performance.now() - began);
-    const feed = new Feed(model, new Keys(), new Liveries());
+    const feed = new Feed(model, new Keys(), new ColorSchemes());
     feed.begin();
     await handOut(feed);
     pictures!.push(performance.now() - began);

@@ -1,5 +1,5 @@
 // The gossip against the theory of SWIM and memberlist, over 1,000 seeded clusters, and what random histories cost.
-import { placeInOrder, suspicionTimeout } from '../src/network/gossip/suspicion';
+import { probePosition, suspicionTimeout } from '../src/network/gossip/suspicion';
 import { overlay, Testbed } from '../src/network/testing/testbed';
 import { Random, second } from '../src/sim';
 import type { Result } from './result';
@@ -16,7 +16,7 @@ function firstDetection(): Result {
   const periods = range(seeds).map(
     (seed) =>
       1 +
-      Math.min(...range(nodes - 1).map((observer) => placeInOrder(seed, seed * second, observer, nodes - 1, nodes))),
+      Math.min(...range(nodes - 1).map((observer) => probePosition(seed, seed * second, observer, nodes - 1, nodes))),
   );
   return {
     name: 'gossip: first probe of a failed node',
@@ -90,7 +90,7 @@ function histories(): Result {
           bed.fabric.cut(node.nodeName);
           break;
         case 1:
-          bed.fabric.mend(node.nodeName);
+          bed.fabric.reconnect(node.nodeName);
           break;
         case 2:
           bed.fabric.partition([[node.nodeName, pick().nodeName]]);

@@ -7,9 +7,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { defaultConfig } from '../src/engine/config';
+import { LiveCluster } from '../src/engine/lifecycle/live-cluster';
 import { FileSink } from '../src/engine/listeners/file-sink';
 import { nodeTimers } from '../src/engine/listeners/host-timers';
-import { LiveCluster } from '../src/engine/live-cluster';
 import { minute } from '../src/sim';
 import type { Result } from './result';
 

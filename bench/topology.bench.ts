@@ -13,9 +13,9 @@ import { NodeRows } from '../src/views/model/node-rows';
 import { RowTree } from '../src/views/model/row-tree';
 import { ServiceRows } from '../src/views/model/service-rows';
 import { topologyHtml } from '../src/views/topology/html';
+import { ColorSchemes } from '../src/views/topology/model/color-schemes';
 import { Feed } from '../src/views/topology/model/feed';
 import { Keys } from '../src/views/topology/model/keys';
-import { Liveries } from '../src/views/topology/model/liveries';
 import type { ToPage } from '../src/views/topology/protocol';
 import { pageStrings } from '../src/views/topology/strings';
 import { PlayedCluster } from './played-cluster';
@@ -66,7 +66,7 @@ export default async function topology(): Promise<Result[]> {
     add(`topology: rows of the tree of ${name}`, performance.now() - began, 'ms', 100);
   }
 
-  const feed = new Feed(model, new Keys(), new Liveries());
+  const feed = new Feed(model, new Keys(), new ColorSchemes());
   model.onDidChange((change) => feed.changed(change));
   const messages: ToPage[] = [{ kind: 'begin', strings: pageStrings(), real: '', traces: true }];
   /** As the panel does: slices, one after another. */

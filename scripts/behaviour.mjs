@@ -11,7 +11,10 @@ import { root } from './lib.mjs';
 export async function behaviourMark() {
   const { outputFiles } = await esbuild.build({
     absWorkingDir: root,
-    stdin: { contents: "import './src/guests/install'; export * from './src/engine/live-cluster';", resolveDir: root },
+    stdin: {
+      contents: "import './src/guests/install'; export * from './src/engine/lifecycle/live-cluster';",
+      resolveDir: root,
+    },
     bundle: true,
     minify: true,
     write: false,

@@ -6,10 +6,10 @@ import { compareTaskStates, isTerminal } from '../src/api';
 import { Cluster } from '../src/engine/cluster';
 import type { ClusterConfig } from '../src/engine/config';
 import { defaultConfig } from '../src/engine/config';
-import { Door } from '../src/engine/door';
 import type { EngineResponse } from '../src/engine/http';
+import { LiveCluster } from '../src/engine/lifecycle/live-cluster';
 import { nodeTimers } from '../src/engine/listeners/host-timers';
-import { LiveCluster } from '../src/engine/live-cluster';
+import { ApiServer } from '../src/engine/request/api-server';
 import { allRoutes } from '../src/engine/routes';
 import type { Micros } from '../src/sim';
 import { hour, minute, second } from '../src/sim';
@@ -409,7 +409,7 @@ function checkAddresses(store: Store): void {
   }
 }
 
-const door = new Door(allRoutes());
+const apiServer = new ApiServer(allRoutes());
 
 /** Does a whole history at once, and watches. */
 function play(config: ClusterConfig, steps: readonly Step[], calm = false): World {
@@ -445,7 +445,7 @@ function act(world: World, actions: Iterable<Action>): void {
     if (engine.power === 'off') continue;
     const { method, path, body } = action;
     const request = { method, path, body, headers: { 'content-type': 'application/json' } };
-    const answer = door.open(engine, request).begin(request);
+    const answer = apiServer.open(engine, request).begin(request);
     // Those that take time are not waited for; the others must not fail in a way that nobody foresaw.
     if (!(answer instanceof Promise)) checkAnswer(answer);
   }

@@ -149,7 +149,7 @@ list:
 ];
 
 function thoroughly(text: string): SourceDocument {
-  const steps = SourceDocument.reading(text);
+  const steps = SourceDocument.parseInSteps(text);
   for (;;) {
     const { done, value } = steps.next();
     if (done) return value;

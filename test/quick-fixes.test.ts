@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect, it } from 'vitest';
 import { isCollection, parseDocument, visit } from 'yaml';
 import { loadStack } from '../src/stack';
-import { checkStacks, english, grouped, readCluster } from '../src/stack/checks';
+import { checkStacks, english, groupDiagnostics, readCluster } from '../src/stack/checks';
 import type { Case } from '../src/stack/checks/testing/case';
 import { dataCases } from '../src/stack/checks/testing/data-cases';
 import { discoveryCases } from '../src/stack/checks/testing/discovery-cases';
@@ -63,7 +63,7 @@ it.each<[string, (text: string) => string]>([
     const text = layout(bad);
     const before = read(text, cluster);
     if (before.document.problems.length > 0) continue;
-    for (const finding of new Set([...before.found, ...grouped(before.found)]))
+    for (const finding of new Set([...before.found, ...groupDiagnostics(before.found)]))
       for (const { title, edits } of finding.fixes) {
         tried++;
         const fixed = edits

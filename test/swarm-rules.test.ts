@@ -3,18 +3,18 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Node, RestartPolicy, Service, ServiceSpec, Swarm, SystemInfo, Task, TaskExplanation } from '../src/api';
 import { Cluster } from '../src/engine/cluster';
 import { defaultConfig } from '../src/engine/config';
-import { Door } from '../src/engine/door';
 import type { EngineResponse } from '../src/engine/http';
+import { ApiServer } from '../src/engine/request/api-server';
 import { allRoutes } from '../src/engine/routes';
 import { hour, minute, second } from '../src/sim';
 import { certificateAgain, certificateOne, certificateTwo, keyOne, keyTwo } from '../src/swarm/ca/testing/certificates';
 
-const door = new Door(allRoutes());
+const apiServer = new ApiServer(allRoutes());
 let cluster: Cluster;
 
 function ask(method: string, path: string, body?: unknown, node = 'swarm-1'): EngineResponse {
   const request = { method, path, body, headers: { 'content-type': 'application/json' } };
-  const answer = door.open(cluster.machine(node), request).begin(request);
+  const answer = apiServer.open(cluster.machine(node), request).begin(request);
   if (answer instanceof Promise) throw new Error(`${method} ${path} takes time`);
   return answer;
 }
@@ -244,7 +244,7 @@ describe('certificates', () => {
     const { JoinTokens } = swarm();
     cluster
       .machine('swarm-2')
-      .membershipOffice.joinNow({ RemoteAddrs: ['192.168.99.101:2377'], JoinToken: JoinTokens.Worker });
+      .membershipManager.joinNow({ RemoteAddrs: ['192.168.99.101:2377'], JoinToken: JoinTokens.Worker });
     cluster.sim.runFor(minute);
     expect(get<SystemInfo>('/info', 'swarm-2').Swarm.LocalNodeState).toBe('active');
     expect(get<Node[]>('/nodes').map(({ Status }) => Status.State)).toEqual(['ready', 'down', 'ready', 'ready']);
@@ -294,7 +294,7 @@ const lostQuorum =
 async function wait(method: string, path: string, seconds: number, body?: unknown, node = 'swarm-1') {
   const request = { method, path, body, headers: { 'content-type': 'application/json' } };
   let answer: EngineResponse | undefined;
-  void Promise.resolve(door.open(cluster.machine(node), request).begin(request)).then((response) => {
+  void Promise.resolve(apiServer.open(cluster.machine(node), request).begin(request)).then((response) => {
     answer = response;
   });
   for (let passed = 0; passed < seconds; passed++) {

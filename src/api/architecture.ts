@@ -20,7 +20,7 @@ export function kernelName(architecture: Architecture): string {
 
 /** Parses an image's or the kernel's name for an architecture. Returns undefined if it isn't simulated. */
 export function architectureOf(name: string): Architecture | undefined {
-  return allArchitectures.find((one) => one === name || kernelName(one) === name);
+  return allArchitectures.find((architecture) => architecture === name || kernelName(architecture) === name);
 }
 
 /** Returns the `platform` object of a manifest list. */

@@ -51,5 +51,5 @@ export interface Resources {
 
 /** Builds an object with sorted keys, as Go writes a map into JSON. */
 export function inKeyOrder<Value>(members: Iterable<readonly [key: string, value: Value]>): Record<string, Value> {
-  return Object.fromEntries([...members].sort(([one], [other]) => (one < other ? -1 : one > other ? 1 : 0)));
+  return Object.fromEntries([...members].sort(([key], [other]) => (key < other ? -1 : key > other ? 1 : 0)));
 }

@@ -44,7 +44,7 @@ export function invalid(message: string): DaemonError {
 }
 
 /** Joins errors into one message as newer engines do: if there are several, each gets a leading `*`. */
-export function listFaults(faults: readonly string[]): string {
+export function joinErrors(faults: readonly string[]): string {
   if (faults.length === 1) return faults[0]!.trim();
   return faults.map((fault) => `* ${fault.replaceAll('\n', '\n\t')}`).join('\n');
 }

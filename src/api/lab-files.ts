@@ -6,7 +6,7 @@
  * With `?copies`, these are the user's files for a mount, and the machine keeps their fingerprints. With
  * `?copies=untouched`, the machine skips each path that changed since its last copy.
  */
-export type LabFiles = Readonly<Record<string, LabFile | LabOwned | LabGrown | null>>;
+export type LabFiles = Readonly<Record<string, LabFile | LabFileWithOwner | LabAppendedFile | null>>;
 export type LabFile = string | true | LabText | LabLink;
 
 /** A file with its mode. `age` is the seconds since its last change. */
@@ -16,24 +16,29 @@ export type LabText = { readonly text: string; readonly mode: number; readonly a
  * A file, or a folder if `text` is absent, with its mode, owner and time in microseconds. A folder keeps its files
  * unless the flag to recreate it is set.
  */
-export interface LabOwned {
+export interface LabFileWithOwner {
   readonly text?: string;
   readonly facts: { readonly mode: number; readonly uid: number; readonly gid: number; readonly modified: number };
   readonly anew?: boolean;
 }
-export const isOwned = (file: LabFiles[string]): file is LabOwned =>
+export const isOwned = (file: LabFiles[string]): file is LabFileWithOwner =>
   typeof file === 'object' && file !== null && 'facts' in file;
 
 /**
  * A file to which the sender has only appended since it had `known` characters. The machine appends the rest to its own
  * text, which containers may have changed, unless that text is shorter.
  */
-export type LabGrown = { readonly text: string; readonly known: number; readonly mode?: number; readonly age?: number };
-export const isGrown = (file: LabFiles[string] | undefined): file is LabGrown =>
+export type LabAppendedFile = {
+  readonly text: string;
+  readonly known: number;
+  readonly mode?: number;
+  readonly age?: number;
+};
+export const isAppended = (file: LabFiles[string] | undefined): file is LabAppendedFile =>
   typeof file === 'object' && file !== null && 'known' in file;
 
 /** Marks a file as appended to, given the number of characters that the machine already has. */
-export const grown = (file: LabFiles[string], known: number): LabGrown => ({
+export const asAppended = (file: LabFiles[string], known: number): LabAppendedFile => ({
   ...(typeof file === 'string' ? { text: file } : (file as LabText)),
   known,
 });
@@ -77,7 +82,7 @@ export interface LabDiskMark {
  * `GET /lab/nodes/{id}/files/mounts` lists the fingerprinted sources that running containers mount; `?with=CONTAINER`
  * adds another container's.
  */
-export type LabPrints = Readonly<Record<string, string>>;
+export type LabFingerprints = Readonly<Record<string, string>>;
 
 /** The header that identifies a shell when it writes or reads a machine's files. It isn't journaled. */
 export const shellHeader = 'swarmscope-shell';

@@ -49,13 +49,13 @@ export interface LabHttpRequest {
  * The reason a request can't reach an address: it is `absent` from the client's own network, or `unrouted` if the
  * client has no route.
  */
-export type Unreached = 'absent' | 'unrouted';
+export type UnreachableCause = 'absent' | 'unrouted';
 
 /** The failure of an open connection: it is `stalled` and carries no response, or the peer has `reset` it. */
-export type Broken = 'stalled' | 'reset';
+export type ConnectionFailure = 'stalled' | 'reset';
 
 /** The container whose application delays its response. The client gets no response if that container ends first. */
-export interface LabHolder {
+export interface LabDelayingContainer {
   /** The host name of the container's machine. */
   readonly node: string;
   readonly container: string;
@@ -86,14 +86,14 @@ export interface LabHttpResponse {
   readonly raw?: string;
   /** Microseconds that the server's program would have waited before responding. */
   readonly took?: number;
-  readonly held?: LabHolder;
+  readonly held?: LabDelayingContainer;
   /** The node whose engine the request targets. The client must send it there itself. */
   readonly engine?: string;
   readonly secure?: boolean;
   readonly tls?: TlsAnswer;
   /** The reason the address was unreachable. Absent if packets are simply lost. */
-  readonly cause?: Unreached;
-  readonly broken?: Broken;
+  readonly cause?: UnreachableCause;
+  readonly broken?: ConnectionFailure;
   /** The address of the task that a virtual server chose. */
   readonly backend?: string;
   /** True if a container refused the connection at a port that it publishes on its node, outside the routing mesh. */

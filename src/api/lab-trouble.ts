@@ -1,29 +1,29 @@
 /** The host names of the two nodes that a problem affects. */
-interface Between {
+interface NodePair {
   readonly from: string;
   readonly to: string;
 }
 
 /** The name of the proxy that causes a problem, and its `setting` that fixes the problem. */
-interface OfProxy {
+interface ProxyCause {
   readonly proxy: string;
   readonly setting: string;
 }
 
 /** The cause of a failed lookup or request. `diagnosis/causes.ts` has each cause's explanation and fix. */
 export type Trouble =
-  | ({ readonly kind: 'node-unreachable' } & Between)
-  | ({ readonly kind: 'data-port-closed'; readonly port: number } & Between)
-  | ({ readonly kind: 'gossip-port-closed' } & Between)
-  | ({ readonly kind: 'esp-blocked'; readonly network: string } & Between)
-  | ({ readonly kind: 'large-packets'; readonly network: string; readonly largest: number } & Between)
+  | ({ readonly kind: 'node-unreachable' } & NodePair)
+  | ({ readonly kind: 'data-port-closed'; readonly port: number } & NodePair)
+  | ({ readonly kind: 'gossip-port-closed' } & NodePair)
+  | ({ readonly kind: 'esp-blocked'; readonly network: string } & NodePair)
+  | ({ readonly kind: 'large-packets'; readonly network: string; readonly largest: number } & NodePair)
   | { readonly kind: 'checksum-offload'; readonly node: string }
   | { readonly kind: 'no-ipvs'; readonly node: string }
   | { readonly kind: 'idle-timeout'; readonly service: string; readonly seconds: number; readonly isDropped?: boolean }
-  | ({ readonly kind: 'kept-connection'; readonly address: string; readonly backend: string } & OfProxy)
-  | ({ readonly kind: 'outdated-task-list'; readonly address: string; readonly seconds: number } & OfProxy)
-  | ({ readonly kind: 'wrong-network'; readonly service: string; readonly network: string } & OfProxy)
-  | ({ readonly kind: 'cached-address'; readonly name: string; readonly address: string } & OfProxy)
+  | ({ readonly kind: 'kept-connection'; readonly address: string; readonly backend: string } & ProxyCause)
+  | ({ readonly kind: 'outdated-task-list'; readonly address: string; readonly seconds: number } & ProxyCause)
+  | ({ readonly kind: 'wrong-network'; readonly service: string; readonly network: string } & ProxyCause)
+  | ({ readonly kind: 'cached-address'; readonly name: string; readonly address: string } & ProxyCause)
   | { readonly kind: 'hidden-client'; readonly address: string }
   | { readonly kind: 'mesh-without-ipv6'; readonly port: number }
   | {

@@ -57,13 +57,13 @@ export interface LabRemoteCommand {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string>>;
   /** The result of the container's lookup of an engine at a TCP address. */
-  readonly way?: EngineWay | undefined;
+  readonly way?: EngineLookup | undefined;
   /** The user's terminal: its size, and whether stdin, stdout and stderr are attached to it. */
   readonly terminal?: { readonly rows: number; readonly columns: number; readonly has: readonly boolean[] } | undefined;
 }
 
 /** The result of a container's lookup of an engine's host: a socket proxy, another address, or a failure. */
-export type EngineWay =
+export type EngineLookup =
   | { readonly proxy: SocketProxy }
   | { readonly address: string }
   | { readonly host: string; readonly failure: string };
@@ -72,7 +72,7 @@ export type EngineWay =
  * A message from the shell that runs a container's `docker` command: output, the exit code, or a request for the
  * container's input or files.
  */
-export type LabRemoteCommandWord =
+export type LabRemoteCommandMessage =
   | { readonly out: string }
   | { readonly err: string }
   | { readonly exit: number }

@@ -225,7 +225,7 @@ export interface Profile {
   /** Log driver options that only older engines had (recorded). */
   readonly formerLogOptions: readonly string[];
   /** A node may have two networks with the same name (API-37). */
-  readonly allowsTwinNetworks: boolean;
+  readonly allowsDuplicateNetworks: boolean;
   /** Creating a network with an unknown scope fails with an error about a key-value store (recorded). */
   readonly unknownScopeNeedsStore: boolean;
   /** A container has its short ID and host name as network aliases even before it starts (recorded). */
@@ -357,7 +357,7 @@ const engine20: Profile = {
   needsSubnets: true,
   checksBridgeNames: true,
   formerLogOptions: [],
-  allowsTwinNetworks: true,
+  allowsDuplicateNetworks: true,
   unknownScopeNeedsStore: true,
   aliasesBeforeStart: true,
   keepsFirstAliases: true,
@@ -450,7 +450,7 @@ const engine28: Profile = {
   needsSubnets: false,
   checksBridgeNames: false,
   formerLogOptions: ['fluentd-async-connect'],
-  allowsTwinNetworks: false,
+  allowsDuplicateNetworks: false,
   unknownScopeNeedsStore: false,
   aliasesBeforeStart: false,
   keepsFirstAliases: true,

@@ -10,7 +10,7 @@ export const proxyRefusal =
   '<html><body><h1>403 Forbidden</h1>\nRequest forbidden by administrative rules.\n</body></html>\n';
 
 /** The proxy switches that allow each action on containers. */
-const ofActions: Readonly<Record<string, readonly string[]>> = {
+const switchesByAction: Readonly<Record<string, readonly string[]>> = {
   kill: ['ALLOW_RESTARTS'],
   restart: ['ALLOW_RESTARTS'],
   start: ['ALLOW_START'],
@@ -22,6 +22,6 @@ export function proxyPasses({ switches }: SocketProxy, method: string, path: str
   if (!switches) return true;
   if (method !== 'GET' && method !== 'HEAD' && !switches.includes('POST')) return false;
   const [, section = '', action = ''] = /^(?:\/v[\d.]+)?\/_?([a-z]+)(?:\/[\w.-]+\/([a-z]+))?/.exec(path) ?? [];
-  const others = section === 'containers' && Object.hasOwn(ofActions, action) ? ofActions[action]! : [];
+  const others = section === 'containers' && Object.hasOwn(switchesByAction, action) ? switchesByAction[action]! : [];
   return [section.toUpperCase(), ...others].some((name) => switches.includes(name));
 }

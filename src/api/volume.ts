@@ -64,7 +64,7 @@ export interface VolumeAttachment {
 }
 
 /** Returns true if mount options such as `addr=nfs,ro` make it read-only. The last `ro` or `rw` wins. */
-export const saysReadOnly = (options = ''): boolean =>
+export const hasReadOnlyOption = (options = ''): boolean =>
   options.split(',').findLast((word) => word === 'ro' || word === 'rw') === 'ro';
 
 /** Returns the folder that a local volume's options mount: a bind on the same machine, or an NFS export of `host`. */

@@ -15,72 +15,72 @@ const text: Check = (value) => typeof value === 'string';
 /** IDs, addresses and service names end up in commands that users copy, so each must be a single shell word. */
 const word: Check = (value) => typeof value === 'string' && /^[\w.:%[\]-]*$/.test(value);
 
-function having(members: Readonly<Record<string, Check>>): Check {
+function objectWith(members: Readonly<Record<string, Check>>): Check {
   const checks = Object.entries(members);
   return (value) => isRecord(value) && checks.every(([name, check]) => check(value[name]));
 }
-const listHaving = (members: Readonly<Record<string, Check>>) => optional(listOf(having(members)));
+const listOfObjectsWith = (members: Readonly<Record<string, Check>>) => optional(listOf(objectWith(members)));
 
-const address = having({ Addr: optional(word) });
-const records = having({ Tasks: listHaving({ Name: text, EndpointIP: text }) });
+const address = objectWith({ Addr: optional(word) });
+const records = objectWith({ Tasks: listOfObjectsWith({ Name: text, EndpointIP: text }) });
 
 const texts = optional(listOf(text));
 const labels = optional((value) => isRecord(value) && Object.values(value).every(text));
 
-const info = having({
-  Swarm: having({
+const info = objectWith({
+  Swarm: objectWith({
     LocalNodeState: text,
     NodeAddr: optional(word),
     Error: optional(text),
-    RemoteManagers: listHaving({ Addr: text }),
+    RemoteManagers: listOfObjectsWith({ Addr: text }),
   }),
 });
-const node = having({
+const node = objectWith({
   ID: word,
-  Spec: having({ Labels: labels }),
+  Spec: objectWith({ Labels: labels }),
   Description: optional(isRecord),
   Status: address,
   ManagerStatus: optional(address),
 });
-const taskSpec = having({
+const taskSpec = objectWith({
   ContainerSpec: optional(
-    having({
+    objectWith({
       Image: optional(text),
       Env: texts,
       Command: texts,
       Args: texts,
       Labels: labels,
-      Mounts: listHaving({}),
-      Secrets: listHaving({}),
-      Configs: listHaving({}),
-      Healthcheck: optional(having({ Test: texts })),
+      Mounts: listOfObjectsWith({}),
+      Secrets: listOfObjectsWith({}),
+      Configs: listOfObjectsWith({}),
+      Healthcheck: optional(objectWith({ Test: texts })),
     }),
   ),
-  Placement: optional(having({ Constraints: texts })),
-  Networks: listHaving({ Aliases: texts }),
+  Placement: optional(objectWith({ Constraints: texts })),
+  Networks: listOfObjectsWith({ Aliases: texts }),
 });
-const endpoint = optional(having({ Ports: listHaving({}), VirtualIPs: listHaving({}) }));
-const serviceSpec = having({ Name: word, Labels: labels, TaskTemplate: taskSpec, EndpointSpec: endpoint });
-const service = having({ ID: word, Spec: serviceSpec, PreviousSpec: optional(isRecord), Endpoint: endpoint });
-const task = having({
+const endpoint = optional(objectWith({ Ports: listOfObjectsWith({}), VirtualIPs: listOfObjectsWith({}) }));
+const serviceSpec = objectWith({ Name: word, Labels: labels, TaskTemplate: taskSpec, EndpointSpec: endpoint });
+const service = objectWith({ ID: word, Spec: serviceSpec, PreviousSpec: optional(isRecord), Endpoint: endpoint });
+const task = objectWith({
   ID: word,
   Spec: taskSpec,
-  Status: having({
+  Status: objectWith({
     State: text,
     Err: optional(text),
-    ContainerStatus: optional(having({ ContainerID: optional(word) })),
+    ContainerStatus: optional(objectWith({ ContainerID: optional(word) })),
   }),
-  NetworksAttachments: listHaving({ Network: having({ Spec: isRecord }) }),
+  NetworksAttachments: listOfObjectsWith({ Network: objectWith({ Spec: isRecord }) }),
 });
-const network = having({
+const network = objectWith({
   Id: word,
   Name: text,
-  IPAM: optional(having({ Config: listHaving({ Subnet: optional(text) }) })),
-  Peers: listHaving({ IP: text }),
+  IPAM: optional(objectWith({ Config: listOfObjectsWith({ Subnet: optional(text) }) })),
+  Peers: listOfObjectsWith({ IP: text }),
   Services: optional((value) => isRecord(value) && Object.values(value).every(records)),
 });
-const secretOrConfig = having({ ID: word, Spec: having({ Name: text, Labels: labels, Data: optional(text) }) });
-const volume = having({ Name: text });
+const secretOrConfig = objectWith({ ID: word, Spec: objectWith({ Name: text, Labels: labels, Data: optional(text) }) });
+const volume = objectWith({ Name: text });
 
 const objects = {
   nodes: node,
@@ -92,7 +92,7 @@ const objects = {
 
 const shapes = Object.entries<Check>({
   'GET /info': info,
-  'GET /version': having({ ApiVersion: text }),
+  'GET /version': objectWith({ ApiVersion: text }),
   'GET /(?:swarm|swarm/unlockkey|system/df)': isRecord,
   ...Object.fromEntries(
     Object.entries(objects).flatMap(([kind, check]) => [
@@ -100,15 +100,15 @@ const shapes = Object.entries<Check>({
       [`GET /${kind}/[^/]+`, check],
     ]),
   ),
-  'GET /volumes': (value) => having({ Volumes: optional(listOf(volume)) })(value) && 'Volumes' in (value as object),
+  'GET /volumes': (value) => objectWith({ Volumes: optional(listOf(volume)) })(value) && 'Volumes' in (value as object),
   'GET /volumes/[^/]+': volume,
-  'GET /containers/json': listOf(having({ Id: word, Names: texts, Ports: listHaving({}) })),
+  'GET /containers/json': listOf(objectWith({ Id: word, Names: texts, Ports: listOfObjectsWith({}) })),
   'GET /(?:images/json|plugins)': listOf(isRecord),
   'GET /(?:containers|exec|images|distribution)/.+/json': isRecord,
-  'POST /(?:services|secrets|configs)/create': having({ ID: word }),
-  'POST /(?:networks/create|containers/create|containers/[^/]+/exec)': having({ Id: word }),
+  'POST /(?:services|secrets|configs)/create': objectWith({ ID: word }),
+  'POST /(?:networks/create|containers/create|containers/[^/]+/exec)': objectWith({ Id: word }),
   'POST /volumes/create': volume,
-  'POST /services/[^/]+/update': having({ Warnings: texts }),
+  'POST /services/[^/]+/update': objectWith({ Warnings: texts }),
 }).map(([route, check]) => [new RegExp(`^${route}$`), check] as const);
 
 /**

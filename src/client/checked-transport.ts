@@ -1,5 +1,5 @@
 import { fitsRoute } from './answer-shapes';
-import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
+import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { BrokenAnswer, routeOf } from './transport';
 
 /**
@@ -16,9 +16,9 @@ export class CheckedTransport implements Transport {
   async request(request: TransportRequest): Promise<TransportResponse> {
     const answer = await this.inner.request(request);
     const { status, body } = answer;
-    refusePage(request, answer);
+    rejectWebPage(request, answer);
     if (status >= 400 || fitsRoute(routeOf(request), body)) return answer;
-    throw foreign(
+    throw notDockerError(
       request,
       typeof body === 'string' ? "it is cut off, or isn't JSON" : 'it has an unexpected structure',
     );
@@ -29,7 +29,7 @@ export class CheckedTransport implements Transport {
     const signal = AbortSignal.any([refused.signal, ...(request.signal ? [request.signal] : [])]);
     const answer = await this.inner.open({ ...request, signal });
     try {
-      refusePage(request, answer);
+      rejectWebPage(request, answer);
     } catch (error) {
       refused.abort();
       throw error;
@@ -37,7 +37,7 @@ export class CheckedTransport implements Transport {
     return answer;
   }
 
-  hijack(request: TransportRequest): Promise<RawLine> {
+  hijack(request: TransportRequest): Promise<RawConnection> {
     return this.inner.hijack(request);
   }
 
@@ -47,12 +47,12 @@ export class CheckedTransport implements Transport {
 }
 
 /** The error never quotes the response, which may contain credentials. */
-const foreign = (request: TransportRequest, why: string): BrokenAnswer =>
+const notDockerError = (request: TransportRequest, why: string): BrokenAnswer =>
   new BrokenAnswer(`the answer to ${routeOf(request)} isn't that of a Docker engine: ${why}`);
 
-function refusePage(request: TransportRequest, { status, headers }: Omit<TransportResponse, 'body'>): void {
+function rejectWebPage(request: TransportRequest, { status, headers }: Omit<TransportResponse, 'body'>): void {
   const advice = 'A proxy may want a login: put its header into "HttpHeaders" of Docker\'s config.json';
-  if (status >= 300 && status < 400 && status !== 304) throw foreign(request, `it is a redirect. ${advice}`);
+  if (status >= 300 && status < 400 && status !== 304) throw notDockerError(request, `it is a redirect. ${advice}`);
   if (status < 300 && headers['content-type']?.startsWith('text/html'))
-    throw foreign(request, `it is a web page. ${advice}`);
+    throw notDockerError(request, `it is a web page. ${advice}`);
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Service, Task, TaskState } from '../api';
-import { countTasks, Stability } from './convergence';
+import { countTasks, StabilityMonitor } from './convergence';
 
 const service = { Spec: { Mode: { Replicated: { Replicas: 2 } } } } as Service;
 const task = (Slot: number, State: TaskState, more: Partial<Task> = {}) =>
@@ -15,9 +15,9 @@ it.each([
 });
 
 it('API-110: a relapse starts the monitor time again', () => {
-  const stability = new Stability();
+  const stability = new StabilityMonitor();
   stability.note(true, 0);
   expect(stability.note(false, 4_000)).toBe('relapsed');
   stability.note(true, 5_000);
-  expect(stability.left(service, 9_000)).toBe(1_000);
+  expect(stability.timeLeft(service, 9_000)).toBe(1_000);
 });

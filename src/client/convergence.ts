@@ -29,13 +29,13 @@ export function countTasks(service: Service, tasks: readonly Task[], active: Rea
   const isActive = (task: Task) => !task.NodeID || active.has(task.NodeID);
   const found = newest(tasks, Global ? byNode : bySlot, (task) => Global !== undefined || isActive(task));
   const counted = new Map([...found].filter(([, task]) => isActive(task)));
-  const done = [...counted.values()].filter(runs).length;
+  const done = [...counted.values()].filter(isRunning).length;
   // The service list has the number of eligible nodes; without it, the nodes with a task are counted.
   const nodes = Math.max(found.size, service.ServiceStatus?.DesiredTasks ?? 0);
   return { tasks: counted, done, wanted: Global ? nodes : (Replicated?.Replicas ?? 1) };
 }
 
-function runs({ DesiredState, Status }: Task): boolean {
+function isRunning({ DesiredState, Status }: Task): boolean {
   return compareTaskStates(DesiredState, 'running') <= 0 && Status.State === 'running';
 }
 
@@ -66,10 +66,10 @@ function tasksOfRun(service: Service, tasks: readonly Task[], keyOf: KeyOf) {
 }
 
 /** The default time for which tasks must run to count as stable, in nanoseconds. */
-const usualMonitor = 5e9;
+const defaultMonitor = 5e9;
 
 /** Tracks whether a service's tasks have run for the whole monitor period (API-110). Times are in milliseconds. */
-export class Stability {
+export class StabilityMonitor {
   #since: number | undefined;
 
   /** Records whether all tasks are running. Returns `relapsed` if they were at the last poll, but no longer are. */
@@ -81,7 +81,9 @@ export class Stability {
   }
 
   /** Returns the milliseconds until the service counts as converged, or undefined unless all tasks are running. */
-  left({ Spec: { UpdateConfig } }: Service, now: number): number | undefined {
-    return this.#since === undefined ? undefined : (UpdateConfig?.Monitor || usualMonitor) / 1e6 - (now - this.#since);
+  timeLeft({ Spec: { UpdateConfig } }: Service, now: number): number | undefined {
+    return this.#since === undefined
+      ? undefined
+      : (UpdateConfig?.Monitor || defaultMonitor) / 1e6 - (now - this.#since);
   }
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Dialled, DialRequest } from './dial-transport';
+import type { DialRequest, DialResponse } from './dial-transport';
 import { DialTransport } from './dial-transport';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -8,7 +8,7 @@ afterEach(() => void vi.useRealTimers());
 const never = new Promise<never>(() => {});
 const after = (seconds: number) => new Promise<void>((resolve) => setTimeout(resolve, seconds * 1_000));
 
-function answer(end: () => Promise<void> = async () => {}): Dialled {
+function answer(end: () => Promise<void> = async () => {}): DialResponse {
   async function* chunks() {
     yield Buffer.from('OK');
     await end();
@@ -16,7 +16,7 @@ function answer(end: () => Promise<void> = async () => {}): Dialled {
   return { status: 200, headers: {}, chunks: chunks(), close: () => {} };
 }
 
-function engine(reply: (request: DialRequest) => Promise<Dialled>) {
+function engine(reply: (request: DialRequest) => Promise<DialResponse>) {
   const dial = vi.fn(reply);
   const transport = new DialTransport('prod', { address: 'tcp://there:2375', dial, close: () => {} });
   return { transport, isDropped: () => dial.mock.calls[0]![0].signal!.aborted };

@@ -1,5 +1,5 @@
 import { messageOf } from '../api/errors';
-import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
+import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { BrokenAnswer, refusalOf, routeOf } from './transport';
 
 export interface DialRequest {
@@ -14,7 +14,7 @@ export interface DialRequest {
 }
 
 /** An HTTP response whose body is bytes. `raw` is set if the connection was hijacked. */
-export interface Dialled {
+export interface DialResponse {
   readonly status: number;
   /** Header names are in lower case. */
   readonly headers: Readonly<Record<string, string>>;
@@ -27,7 +27,7 @@ export interface Dialled {
 export interface Dialler {
   /** The address in the form of DOCKER_HOST, without a password. */
   readonly address: string;
-  dial(request: DialRequest): Promise<Dialled>;
+  dial(request: DialRequest): Promise<DialResponse>;
   close(): void;
 }
 
@@ -36,7 +36,7 @@ const encoder = new TextEncoder();
 /** The response timeout in seconds. A manager without a leader takes 20 seconds to report that. */
 const timeLimit = 25;
 /** The seconds between pings while a slow request is pending. */
-const pingPause = 3;
+const pingInterval = 3;
 
 /** Requests that wait for a container, or whose duration grows with the data on disk. */
 const slowRoutes =
@@ -69,7 +69,7 @@ export class DialTransport implements Transport {
     });
   }
 
-  hijack(request: TransportRequest): Promise<RawLine> {
+  hijack(request: TransportRequest): Promise<RawConnection> {
     return this.#exchange(request, { hijack: true, lasting: true }, async (answer) => {
       const { raw } = answer;
       if (answer.status >= 400) throw refusalOf(request, answer.status, await this.#body(answer, request));
@@ -99,7 +99,7 @@ export class DialTransport implements Transport {
   async #exchange<T>(
     request: TransportRequest,
     kind: Pick<DialRequest, 'hijack' | 'lasting'>,
-    read: (answer: Dialled) => Promise<T>,
+    read: (answer: DialResponse) => Promise<T>,
   ): Promise<T> {
     const { method, path } = request;
     const own = new AbortController();
@@ -112,9 +112,9 @@ export class DialTransport implements Transport {
       if (!this.#waiting.has(own)) return;
       if (failure instanceof TimedOut) giveUp();
       else if (failure instanceof Error) own.abort(failure);
-      else timer = setTimeout(ping, pingPause * 1_000);
+      else timer = setTimeout(ping, pingInterval * 1_000);
     };
-    let timer = kind.lasting ? setTimeout(ping, pingPause * 1_000) : setTimeout(giveUp, timeLimit * 1_000);
+    let timer = kind.lasting ? setTimeout(ping, pingInterval * 1_000) : setTimeout(giveUp, timeLimit * 1_000);
     this.#waiting.add(own);
     try {
       const body = bytesOf(request.body);
@@ -133,7 +133,7 @@ export class DialTransport implements Transport {
     }
   }
 
-  #body(answer: Dialled, request: TransportRequest): Promise<unknown> {
+  #body(answer: DialResponse, request: TransportRequest): Promise<unknown> {
     return bodyOf(answer).catch((error: unknown) => {
       if (request.signal?.aborted) throw error;
       const why = `${messageOf(error)} (${routeOf(request)})`;
@@ -152,7 +152,7 @@ class TimedOut extends Error {
 }
 
 /** Yields the response's chunks. An abort by the client ends the stream without an error. */
-async function* untilAborted(answer: Dialled, signal: AbortSignal | undefined): AsyncGenerator<Uint8Array> {
+async function* untilAborted(answer: DialResponse, signal: AbortSignal | undefined): AsyncGenerator<Uint8Array> {
   try {
     yield* answer.chunks;
   } catch (error) {
@@ -169,7 +169,7 @@ function bytesOf(body: unknown): Uint8Array | undefined {
 }
 
 /** Reads the whole body, and returns it parsed if it is JSON, or else as text. */
-async function bodyOf(answer: Dialled): Promise<unknown> {
+async function bodyOf(answer: DialResponse): Promise<unknown> {
   const decoder = new TextDecoder();
   let text = '';
   for await (const chunk of answer.chunks) text += decoder.decode(chunk, { stream: true });

@@ -11,8 +11,8 @@ const root = '/docker';
 
 type Entry = LabDockerFolder[string];
 
-const isSame = (one: Entry | undefined, other: Entry | undefined): boolean =>
-  one === other || (!!one && !!other && isLink(one) && isLink(other) && one.link === other.link);
+const isSame = (entry: Entry | undefined, other: Entry | undefined): boolean =>
+  entry === other || (!!entry && !!other && isLink(entry) && isLink(other) && entry.link === other.link);
 
 export interface DockerFolderOptions {
   readonly files: Files;
@@ -42,7 +42,7 @@ export class DockerFolder {
   readonly #options: DockerFolderOptions;
   readonly #own: FileSystem;
   /** The simulation's version of the folder at the last sync. */
-  #kept: LabDockerFolder = {};
+  #synced: LabDockerFolder = {};
   #work: Promise<void> = Promise.resolve();
   /** The user's files, with the simulated folder mounted over the settings folders. */
   readonly files: Files;
@@ -53,7 +53,7 @@ export class DockerFolder {
     this.#own = new FileSystem({ base, now: () => options.now() * 1_000 });
     // A failed sync is retried by the next command, which reports the error.
     this.#own.onChange = () => void this.sync().catch(() => {});
-    this.files = this.#laidOver(options.files);
+    this.files = this.#overlay(options.files);
   }
 
   /**
@@ -72,9 +72,9 @@ export class DockerFolder {
     const changed = Object.keys(changes).length > 0;
     const asked = changed ? simulation.changeDockerFolder(changes) : simulation.dockerFolder();
     // An unreachable engine is ignored here; the next command reports it.
-    const there = changed ? await asked : await asked.catch(() => this.#kept);
-    const before = this.#kept;
-    this.#kept = there;
+    const there = changed ? await asked : await asked.catch(() => this.#synced);
+    const before = this.#synced;
+    this.#synced = there;
     const here = this.#entries();
     // Sorting puts folders before their files.
     for (const path of [...new Set([...Object.keys(before), ...Object.keys(there)])].sort()) {
@@ -109,9 +109,9 @@ export class DockerFolder {
 
   #changes(): LabDockerFolder {
     const here = this.#entries();
-    const gone = Object.entries(this.#kept).filter(([path, file]) => file !== null && !here.has(path));
+    const gone = Object.entries(this.#synced).filter(([path, file]) => file !== null && !here.has(path));
     return Object.fromEntries([
-      ...[...here].filter(([path, file]) => !isSame(this.#kept[path], file)),
+      ...[...here].filter(([path, file]) => !isSame(this.#synced[path], file)),
       ...gone.map(([path]) => [path, null]),
     ]);
   }
@@ -120,11 +120,11 @@ export class DockerFolder {
   #inside(path: string): string | undefined {
     if (!this.#options.simulation()) return undefined;
     const shown = this.#options.shown?.(path) ?? path;
-    const place = this.#options.places.find((one) => shown === one || shown.startsWith(`${one}/`));
+    const place = this.#options.places.find((folder) => shown === folder || shown.startsWith(`${folder}/`));
     return place === undefined ? undefined : root + shown.slice(place.length);
   }
 
-  #laidOver(files: Files): Files {
+  #overlay(files: Files): Files {
     const at = <Result>(path: string, look: (files: Files, path: string) => Result): Result => {
       const inside = this.#inside(path);
       return inside === undefined ? look(files, path) : look(this.#own, inside);
@@ -136,7 +136,7 @@ export class DockerFolder {
         throw new Error("Docker's settings of this machine can't be changed from a simulation");
       return at(path, act);
     };
-    const laidOver: Files = {
+    const overlay: Files = {
       read: (path) => at(path, (where, place) => where.read(place)),
       write: (path, content) => change(path, (where, place) => where.write(place, content)),
       append: (path, text) =>
@@ -154,8 +154,8 @@ export class DockerFolder {
         const apart = this.#inside(from) !== undefined || this.#inside(to) !== undefined;
         if (!apart && files.rename) change(to, () => change(from, () => files.rename?.(from, to)));
         else {
-          copy(laidOver, from, to);
-          laidOver.remove(from);
+          copy(overlay, from, to);
+          overlay.remove(from);
         }
       },
       makeFolder: (path) => change(path, (where, place) => where.makeFolder(place)),
@@ -173,7 +173,7 @@ export class DockerFolder {
         return [...others, ...(this.#own.exists(root) ? folders : [])].sort();
       },
     };
-    return laidOver;
+    return overlay;
   }
 
   #isReal(files: Files, path: string): boolean {

@@ -26,7 +26,7 @@ import type { Filters } from './filters';
 import { queryString } from './filters';
 import { jsonLines } from './json-lines';
 import { LabClient } from './lab-client';
-import type { RawLine, Transport, TransportRequest } from './transport';
+import type { RawConnection, Transport, TransportRequest } from './transport';
 import { refusalOf, streamOf } from './transport';
 
 export interface LogOptions {
@@ -210,7 +210,7 @@ export class EngineClient {
     create: (containerID: string, config: ExecConfig) =>
       this.#post<{ Id: string }>(`/containers/${part(containerID)}/exec`, config),
     /** Starts the command on a raw connection; without a TTY the output is multiplexed. */
-    start: (id: string, options: { Tty?: boolean; signal?: AbortSignal } = {}): Promise<RawLine> =>
+    start: (id: string, options: { Tty?: boolean; signal?: AbortSignal } = {}): Promise<RawConnection> =>
       this.transport.hijack({
         method: 'POST',
         path: `/exec/${part(id)}/start`,

@@ -9,7 +9,7 @@ export function queryString(values: QueryValues): string {
   for (const [key, value] of Object.entries(values)) {
     if (value === undefined || value === false || value === '') continue;
     if (Array.isArray(value)) {
-      for (const one of value as readonly string[]) query.append(key, one);
+      for (const item of value as readonly string[]) query.append(key, item);
     } else if (typeof value === 'object') {
       if (Object.keys(value).length > 0) query.set(key, JSON.stringify(value));
     } else query.set(key, value === true ? '1' : String(value));

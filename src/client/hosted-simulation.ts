@@ -26,7 +26,7 @@ export interface HostedSimulation {
   close(): Promise<void>;
 }
 
-export function hosted(simulation: OpenSimulation): HostedSimulation {
+export function asHostedSimulation(simulation: OpenSimulation): HostedSimulation {
   const { live, clock, damage } = simulation;
   const request = (node: string, asked: EngineRequest) => live.request(node, asked);
   return {

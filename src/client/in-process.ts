@@ -1,7 +1,7 @@
 import type { EngineRequest, EngineResponse } from '../engine/http';
-import { allOf } from '../formats/far-bytes';
-import { lastingCopies } from './lasting-copies';
-import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
+import { allOf } from '../formats/lazy-bytes';
+import { frozenCopies } from './frozen-copies';
+import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { refusalOf } from './transport';
 
 /** Handles a request to an engine. Rejects if the engine is unreachable. */
@@ -23,26 +23,26 @@ export class InProcessTransport implements Transport {
   }
 
   async request(request: TransportRequest): Promise<TransportResponse> {
-    const response = await this.#ask(this.#translate(request));
+    const response = await this.#handleUnlessAborted(this.#translate(request));
     const { status, headers } = response;
     if (response.lasting && Array.isArray(response.json))
-      return { status, headers: lowerCase(headers), body: await lastingCopies(response.json) };
+      return { status, headers: lowerCase(headers), body: await frozenCopies(response.json) };
     if (!response.stream) return { status, headers: lowerCase(headers), body: plainBody(response) };
     const chunks: Uint8Array[] = [];
     for await (const chunk of chunksOf(response, this.#signal(request))) chunks.push(chunk);
-    return { status, headers: lowerCase(headers), body: textOf(chunks) };
+    return { status, headers: lowerCase(headers), body: jsonOrText(chunks) };
   }
 
   async open(request: TransportRequest): Promise<StreamedAnswer> {
-    const response = await this.#ask(this.#translate(request));
+    const response = await this.#handleUnlessAborted(this.#translate(request));
     const { status, headers } = response;
     if (status >= 400) throw refusalOf(request, status, plainBody(response));
-    const chunks = response.stream ? chunksOf(response, this.#signal(request)) : wholeOnce(response);
+    const chunks = response.stream ? chunksOf(response, this.#signal(request)) : singleChunk(response);
     return { status, headers: lowerCase(headers), chunks };
   }
 
-  async hijack(request: TransportRequest): Promise<RawLine> {
-    const input = new TypedInput();
+  async hijack(request: TransportRequest): Promise<RawConnection> {
+    const input = new InputBuffer();
     const gone = new AbortController();
     const signal = AbortSignal.any([gone.signal, this.#signal(request)]);
     const asked = this.#translate(request);
@@ -51,7 +51,7 @@ export class InProcessTransport implements Transport {
     if (response.status >= 400) throw refusalOf(request, response.status, plainBody(response));
     const encoder = new TextEncoder();
     return {
-      output: response.stream ? chunksOf(response, signal) : wholeOnce(response),
+      output: response.stream ? chunksOf(response, signal) : singleChunk(response),
       write: (chunk) => input.write(typeof chunk === 'string' ? encoder.encode(chunk) : chunk),
       end: () => input.end(),
       close: () => gone.abort(),
@@ -64,7 +64,7 @@ export class InProcessTransport implements Transport {
   }
 
   /** Rejects as soon as the request is aborted, even while the engine is busy. */
-  #ask(request: EngineRequest): Promise<EngineResponse> {
+  #handleUnlessAborted(request: EngineRequest): Promise<EngineResponse> {
     const { signal } = request;
     return new Promise((resolve, reject) => {
       const gone = (): void => reject(signal?.reason);
@@ -80,7 +80,7 @@ export class InProcessTransport implements Transport {
       method: request.method,
       path: request.path,
       headers: lowerCase(request.headers ?? {}),
-      body: request.body === undefined ? undefined : ownCopy(request.body),
+      body: request.body === undefined ? undefined : jsonClone(request.body),
       signal: this.#signal(request),
     };
   }
@@ -91,13 +91,13 @@ export class InProcessTransport implements Transport {
   }
 }
 
-async function* wholeOnce(response: EngineResponse): AsyncGenerator<Uint8Array> {
+async function* singleChunk(response: EngineResponse): AsyncGenerator<Uint8Array> {
   const bytes = wholeBytes(response);
   if (bytes.length > 0) yield bytes;
 }
 
 /** Buffers a client's input on a raw connection until the engine subscribes to it. */
-class TypedInput {
+class InputBuffer {
   readonly #data: ((chunk: Uint8Array) => void)[] = [];
   readonly #end: (() => void)[] = [];
   readonly #held: Uint8Array[] = [];
@@ -127,14 +127,14 @@ class TypedInput {
 }
 
 /** Copies a value like a JSON round trip, in a quarter of the time. Byte arrays aren't copied. */
-function ownCopy(value: unknown): unknown {
+function jsonClone(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
-  if (Array.isArray(value)) return value.map((one) => ownCopy(one ?? null));
+  if (Array.isArray(value)) return value.map((item) => jsonClone(item ?? null));
   if ('toJSON' in value) return JSON.parse(JSON.stringify(value));
   const copy: Record<string, unknown> = { ...value };
   for (const name of Object.keys(copy)) {
     const field = copy[name];
-    if (typeof field === 'object') copy[name] = ownCopy(field);
+    if (typeof field === 'object') copy[name] = jsonClone(field);
     else if (field === undefined) delete copy[name];
   }
   return copy;
@@ -145,7 +145,7 @@ function lowerCase(headers: Readonly<Record<string, string>>): Record<string, st
 }
 
 function plainBody(response: EngineResponse): unknown {
-  if (response.json !== undefined) return response.own ? response.json : ownCopy(response.json);
+  if (response.json !== undefined) return response.own ? response.json : jsonClone(response.json);
   if (response.bytes) return allOf(response.bytes);
   return response.text ?? '';
 }
@@ -157,7 +157,7 @@ function wholeBytes(response: EngineResponse): Uint8Array {
 }
 
 /** Returns the chunks as parsed JSON if they form one JSON value, or else as text. */
-function textOf(chunks: readonly Uint8Array[]): unknown {
+function jsonOrText(chunks: readonly Uint8Array[]): unknown {
   const decoder = new TextDecoder();
   const text = chunks.map((chunk) => decoder.decode(chunk, { stream: true })).join('') + decoder.decode();
   try {

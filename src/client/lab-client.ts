@@ -35,7 +35,7 @@ import type { LabUnchecked } from '../api/lab-unchecked';
 import { momentHeader } from '../engine/past/moment';
 import { queryString } from './filters';
 import { jsonLines } from './json-lines';
-import type { RawLine, Transport, TransportRequest } from './transport';
+import type { RawConnection, Transport, TransportRequest } from './transport';
 import { streamOf } from './transport';
 
 /**
@@ -44,7 +44,7 @@ import { streamOf } from './transport';
  */
 export type LabResetKind = 'none' | 'swarm1' | 'swarm3' | 'managers3';
 
-const ofShell = (shell: string | undefined) => (shell === undefined ? {} : { headers: { [shellHeader]: shell } });
+const shellHeaders = (shell: string | undefined) => (shell === undefined ? {} : { headers: { [shellHeader]: shell } });
 
 /** The `/lab` routes of a simulated cluster: time, faults, explanations. A real engine answers them with 404. */
 export class LabClient {
@@ -93,7 +93,7 @@ export class LabClient {
    * Claims a remote command; both sides then exchange JSON lines. Throws EngineApiError if the command has ended or
    * another shell runs it.
    */
-  takeRemoteCommand({ id }: LabRemoteCommand): Promise<RawLine> {
+  takeRemoteCommand({ id }: LabRemoteCommand): Promise<RawConnection> {
     // Without a body, Node would write an end-of-body marker into the raw stream.
     return this.#transport.hijack({ method: 'POST', path: `/lab/errands/${encodeURIComponent(id)}`, body: {} });
   }
@@ -151,7 +151,7 @@ export class LabClient {
   /** Puts files on a machine's disk. With a `shell`, the machine's other shells get them, too. */
   storeFiles(node: string, files: LabFiles, shell?: string): Promise<void> {
     const path = `/lab/nodes/${encodeURIComponent(node)}/files`;
-    return this.#call({ method: 'PUT', path, body: files, ...ofShell(shell) });
+    return this.#call({ method: 'PUT', path, body: files, ...shellHeaders(shell) });
   }
 
   /**
@@ -160,7 +160,7 @@ export class LabClient {
    */
   writtenFiles(node: string, since: number, logs?: true, shell?: string): Promise<LabWrittenFiles> {
     const path = `/lab/nodes/${encodeURIComponent(node)}/files${queryString({ since, logs })}`;
-    return this.#call({ method: 'GET', path, ...ofShell(shell) });
+    return this.#call({ method: 'GET', path, ...shellHeaders(shell) });
   }
 
   diskMark(node: string, offer: string): Promise<LabDiskMark> {

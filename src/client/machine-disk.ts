@@ -1,7 +1,7 @@
-import type { LabFiles, LabOwned, LabWrittenFiles } from '../api';
-import { grown, isGrown, isLink, isOwned } from '../api';
-import type { FarBytes } from '../formats/far-bytes';
-import { longestArchive } from '../formats/far-bytes';
+import type { LabFiles, LabFileWithOwner, LabWrittenFiles } from '../api';
+import { asAppended, isAppended, isLink, isOwned } from '../api';
+import type { LazyBytes } from '../formats/lazy-bytes';
+import { longestArchive } from '../formats/lazy-bytes';
 import { isInReadOnlyShare, mountTable } from '../formats/mount-table';
 import { asText } from '../formats/octets';
 import { freshMark, isAtOrBelow, isBashrc, isInVolume, skippedFolders } from '../formats/paths';
@@ -15,35 +15,35 @@ import { fileOf } from './user-files';
  * The largest file that fits in a request. A larger file, such as a swap file, stays in the shell, and containers see
  * it as empty.
  */
-const longestTold = 32 * 2 ** 20;
+const maxSyncedSize = 32 * 2 ** 20;
 
 /**
  * When not empty, these files represent one shell's processes. Another shell would run their jobs twice, or kill a
  * process of its own.
  */
-const ofOneShell = /^\/(?:run\/systemd\/[^/]+\.(?:active|pid)$|var\/spool\/cron\/)/;
+const perShellFiles = /^\/(?:run\/systemd\/[^/]+\.(?:active|pid)$|var\/spool\/cron\/)/;
 
-export const firstBashrc = '# ~/.bashrc of a simulated machine: bash reads it before its first prompt.\n';
+export const bashrcHeader = '# ~/.bashrc of a simulated machine: bash reads it before its first prompt.\n';
 
 /** The disk of a simulated machine, as an overlay on the user's files. Writes never reach the user's files. */
 export class MachineDisk {
   readonly #own: FileSystem;
   /** Paths at which the user's files are hidden. */
-  readonly #gone = new Set<string>();
+  readonly #hidden = new Set<string>();
   readonly #homes = new Set<string>();
   #written: Record<string, LabFiles[string]> = {};
   /**
    * Paths at which the machine has its own version, because a container wrote a file that differs from the user's or is
    * new.
    */
-  readonly #taken = new Set<string>();
+  readonly #claimed = new Set<string>();
   /** The user's folder whose files appear in the machine's home folders. */
-  #shown = '/';
+  #homeSource = '/';
   /** Owners and modes that were set on real files. */
   readonly #granted = new Map<string, FileFacts>();
   /** The paths in `#granted` that haven't been sent to the machine yet. */
-  readonly #untold = new Set<string>();
-  readonly #long = new Set<string>();
+  readonly #unsentGrants = new Set<string>();
+  readonly #oversized = new Set<string>();
   /** True if the home folders hide the user's real `.bashrc`, because an interactive shell would run it. */
   hasOwnBashrc = false;
 
@@ -57,15 +57,16 @@ export class MachineDisk {
 
   /** Returns the changes since the last call. */
   written(): LabFiles {
-    for (const path of this.#untold) {
+    for (const path of this.#unsentGrants) {
       const { kind, size, mode = 0, modified = 0 } = this.below.stat(path, true) ?? {};
       // Only mounts copy contents to the machine. A file that arrives later gets the owner of its folder.
-      const isBare = !this.isTaken(path) && (kind === 'folder' || (kind === 'file' && size === 0));
-      const file = isBare && granting({ mode, modified, ...this.#granted.get(path) }, kind === 'file' ? '' : undefined);
+      const isBare = !this.isClaimed(path) && (kind === 'folder' || (kind === 'file' && size === 0));
+      const file =
+        isBare && withWriteAccess({ mode, modified, ...this.#granted.get(path) }, kind === 'file' ? '' : undefined);
       if (file) this.#written[path] = file;
       else this.#granted.delete(path);
     }
-    this.#untold.clear();
+    this.#unsentGrants.clear();
     const written = this.#written;
     this.#written = {};
     return written;
@@ -81,8 +82,8 @@ export class MachineDisk {
     isCopy?: (path: string) => boolean,
   ): void {
     const putBack = isAnother ? this.#clear({ ...others, ...files }) : undefined;
-    this.#take(files, isBelow);
-    this.#takeOthers(others, isCopy);
+    this.#applyFiles(files, isBelow);
+    this.#applyOtherShellsFiles(others, isCopy);
     putBack?.();
     if (isAnother && this.#isFresh) for (const home of this.#homes) this.#own.makeFolder(home);
   }
@@ -100,27 +101,27 @@ export class MachineDisk {
     const { files = {}, folders = [] } = own.state();
     const isSame = (path: string): boolean => {
       const file = all[path] ?? null;
-      return isOwned(file) && file.text === (this.#long.has(path) ? '' : own.read(path));
+      return isOwned(file) && file.text === (this.#oversized.has(path) ? '' : own.read(path));
     };
     const kept = [...folders, ...Object.keys(files)].filter(isSame).map((path) => {
       const { mode, uid, gid, modified } = own.stat(path)!;
       return {
         path,
         facts: { mode, uid, gid, modified },
-        isLong: this.#long.has(path),
-        isTaken: this.#taken.has(path),
+        isLong: this.#oversized.has(path),
+        isTaken: this.#claimed.has(path),
       };
     });
     own.restore({});
-    for (const known of [this.#gone, this.#taken, this.#granted, this.#long]) known.clear();
+    for (const known of [this.#hidden, this.#claimed, this.#granted, this.#oversized]) known.clear();
     return () => {
       for (const { path, facts, isLong, isTaken } of kept) {
         const content = files[path];
         if (content === undefined || content === null) own.makeFolder(path);
         else own.write(path, content);
         own.change(path, facts);
-        if (isLong) this.#long.add(path);
-        if (isTaken) this.#taken.add(path);
+        if (isLong) this.#oversized.add(path);
+        if (isTaken) this.#claimed.add(path);
       }
     };
   }
@@ -128,22 +129,22 @@ export class MachineDisk {
   /**
    * Applies the files that containers wrote. `isBelow` returns true if a change has already reached the user's files.
    */
-  #take(files: LabFiles, isBelow?: (path: string) => boolean): void {
+  #applyFiles(files: LabFiles, isBelow?: (path: string) => boolean): void {
     for (const [path, file] of Object.entries(files)) {
       // The machine sends this file again once it has received the appended lines.
-      if (isGrown(this.#written[path])) continue;
+      if (isAppended(this.#written[path])) continue;
       const { below } = this;
-      const near = this.#near(path);
+      const near = this.#localPath(path);
       const owned = isOwned(file) ? file : undefined;
       const isFolder = file === true || (owned !== undefined && owned.text === undefined);
-      this.#long.delete(path);
-      this.#taken.delete(path);
-      this.#gone.delete(path);
+      this.#oversized.delete(path);
+      this.#claimed.delete(path);
+      this.#hidden.delete(path);
       if (!isFolder || owned?.anew !== false || this.#own.stat(path, true)?.kind !== 'folder') this.#own.remove(path);
       if (isBelow?.(path)) continue;
       if (file === null) {
         if (!below.exists(near)) continue;
-        this.#gone.add(path);
+        this.#hidden.add(path);
       } else if (isFolder) {
         if (below.isFolder(near)) continue;
         this.#own.makeFolder(path);
@@ -158,14 +159,14 @@ export class MachineDisk {
       // The machine's initial files have no modification time.
       const { modified = 0, ...facts } = owned?.facts ?? {};
       if (owned) this.#own.change(path, { ...facts, ...(modified > 0 && { modified }) });
-      this.#taken.add(path);
+      this.#claimed.add(path);
       // Claims the file's missing parent folders too.
       for (
         let at = folderOf(path);
-        file !== null && at !== '/' && !this.#taken.has(at) && !below.exists(this.#near(at));
+        file !== null && at !== '/' && !this.#claimed.has(at) && !below.exists(this.#localPath(at));
         at = folderOf(at)
       )
-        this.#taken.add(at);
+        this.#claimed.add(at);
     }
   }
 
@@ -173,21 +174,21 @@ export class MachineDisk {
    * Applies the files that other shells wrote. `isCopy` returns true if the machine's file may be a stale copy of a
    * real file.
    */
-  #takeOthers(files: LabFiles, isCopy = (path: string): boolean => this.below.exists(path)): void {
+  #applyOtherShellsFiles(files: LabFiles, isCopy = (path: string): boolean => this.below.exists(path)): void {
     const isOwnBashrc = (path: string, file: LabFiles[string]): boolean =>
-      this.hasOwnBashrc && isBashrc(path) && isOwned(file) && file.text?.startsWith(firstBashrc) === true;
+      this.hasOwnBashrc && isBashrc(path) && isOwned(file) && file.text?.startsWith(bashrcHeader) === true;
     const isWanted = ([path, file]: [string, LabFiles[string]]): boolean =>
-      !(path in this.#written || (ofOneShell.test(path) && isOwned(file) && file.text)) &&
+      !(path in this.#written || (perShellFiles.test(path) && isOwned(file) && file.text)) &&
       (isOwnBashrc(path, file) || !isCopy(path));
-    this.#take(Object.fromEntries(Object.entries(files).filter(isWanted)));
+    this.#applyFiles(Object.fromEntries(Object.entries(files).filter(isWanted)));
   }
 
   /** Removes the files that containers wrote at or below a path, after the real files were deleted. */
   forget(path: string): void {
     this.#granted.delete(path);
-    const taken = [...this.#taken].filter((one) => isAtOrBelow(one, path));
+    const taken = [...this.#claimed].filter((claimed) => isAtOrBelow(claimed, path));
     if (taken.length === 0) return;
-    for (const one of taken) this.#taken.delete(one);
+    for (const claimed of taken) this.#claimed.delete(claimed);
     this.#own.remove(path);
     this.#written[path] = null;
   }
@@ -198,15 +199,16 @@ export class MachineDisk {
     // An unchanged owner grants no new access.
     const owner = { ...(uid && uid !== stat?.uid && { uid }), ...(gid && gid !== stat?.gid && { gid }) };
     const facts = { ...before, ...owner, ...(mode && { mode }) };
-    if (!stat || !(before || granting(facts)) || path.split('/').some((name) => skippedFolders.has(name))) return;
+    if (!stat || !(before || withWriteAccess(facts)) || path.split('/').some((name) => skippedFolders.has(name)))
+      return;
     this.#granted.set(path, facts);
-    this.#untold.add(path);
+    this.#unsentGrants.add(path);
   }
 
   /** Moves the files that containers wrote in a real folder when that folder is renamed. */
   move(from: string, to: string): void {
     const { files } = this;
-    for (const path of [...this.#taken].filter((one) => isAtOrBelow(one, from)).sort()) {
+    for (const path of [...this.#claimed].filter((claimed) => isAtOrBelow(claimed, from)).sort()) {
       const place = to + path.slice(from.length);
       if (this.#own.isFolder(path)) files.makeFolder(place);
       else if (this.#own.exists(path)) files.write(place, this.#own.read(path) ?? '');
@@ -217,20 +219,20 @@ export class MachineDisk {
   }
 
   claim(path: string): void {
-    this.#taken.add(path);
+    this.#claimed.add(path);
   }
 
   /** Drops the machine's version of a path, so that the user's file is visible again. */
   release(path: string): void {
-    for (const known of [this.#taken, this.#gone, this.#long]) known.delete(path);
+    for (const known of [this.#claimed, this.#hidden, this.#oversized]) known.delete(path);
     this.#own.remove(path);
     delete this.#written[path];
   }
 
   /** Returns true if the machine has its own version of the path or of a parent folder. */
-  isTaken(path: string): boolean {
-    if (this.#taken.size === 0) return false;
-    for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (this.#taken.has(at)) return true;
+  isClaimed(path: string): boolean {
+    if (this.#claimed.size === 0) return false;
+    for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (this.#claimed.has(at)) return true;
     return false;
   }
 
@@ -239,16 +241,16 @@ export class MachineDisk {
     const home = homeOf(user);
     this.#homes.add(home);
     if ((this.#isFresh || !this.below.isFolder(from)) && !this.#own.isFolder(home)) this.#own.makeFolder(home);
-    this.#shown = this.#isFresh ? '/nonexistent' : from;
+    this.#homeSource = this.#isFresh ? '/nonexistent' : from;
     return home;
   }
 
   /** Maps a path on the machine to the local path that shows through there. */
-  #near(path: string): string {
+  #localPath(path: string): string {
     if (this.hasOwnBashrc && isBashrc(path)) return '/nonexistent';
     for (const home of this.#homes) {
       if (`${path}/`.startsWith(`${home}/`)) {
-        const near = normalizePath(`.${path.slice(home.length)}`, this.#shown);
+        const near = normalizePath(`.${path.slice(home.length)}`, this.#homeSource);
         if (this.below.exists(near)) return near;
       }
     }
@@ -258,7 +260,7 @@ export class MachineDisk {
   /** Returns true if the machine has written or deleted the path, so that the user's files don't show through. */
   #isOwn(path: string): boolean {
     if (this.#own.exists(path) || this.#own.readLink(path) !== undefined) return true;
-    for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (this.#gone.has(at)) return true;
+    for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (this.#hidden.has(at)) return true;
     return false;
   }
 
@@ -267,7 +269,7 @@ export class MachineDisk {
     const { below } = this;
     const at = <Result>(path: string, ask: (files: Files, path: string) => Result, follows = true): Result => {
       const place = follows ? own.resolve(path) : path;
-      return this.#isOwn(place) ? ask(own, place) : ask(below, this.#near(place));
+      return this.#isOwn(place) ? ask(own, place) : ask(below, this.#localPath(place));
     };
     /**
      * Volumes keep owners and modes. Elsewhere the machine doesn't know the writing user, and accepts only those that
@@ -275,25 +277,25 @@ export class MachineDisk {
      */
     const note = (path: string): void => {
       const { mode, uid, gid, modified } = own.stat(path)!;
-      const text = this.#long.has(own.resolve(path)) ? '' : own.read(path);
+      const text = this.#oversized.has(own.resolve(path)) ? '' : own.read(path);
       const plain = text === undefined ? true : fileOf(text, mode | (mode & 0o111 ? 0o755 : 0));
       const facts = { mode, uid, gid, modified: Math.max(0, Math.round(modified)) };
       this.#written[own.resolve(path)] = isInVolume(own.resolve(path))
         ? { facts, ...(text !== undefined && { text }) }
-        : (granting(facts, text) ?? plain);
+        : (withWriteAccess(facts, text) ?? plain);
     };
     const checkWritable = (path: string): void => {
       if (isInReadOnlyShare(path, own.read(mountTable))) throw new Error('Read-only file system');
     };
-    const write = (path: string, content: string | Uint8Array | FarBytes): void => {
+    const write = (path: string, content: string | Uint8Array | LazyBytes): void => {
       checkWritable(path);
-      const isLong = typeof content !== 'string' && content.length > longestTold;
-      this.#long[isLong ? 'add' : 'delete'](own.resolve(path));
+      const isLong = typeof content !== 'string' && content.length > maxSyncedSize;
+      this.#oversized[isLong ? 'add' : 'delete'](own.resolve(path));
       own.write(path, isLong ? content : asText(content));
       note(path);
     };
     const read = (path: string): string | undefined => {
-      if (this.#long.size > 0 && this.#long.has(own.resolve(path)) && own.stat(path)!.size > longestArchive)
+      if (this.#oversized.size > 0 && this.#oversized.has(own.resolve(path)) && own.stat(path)!.size > longestArchive)
         throw new Error(`${path}: the simulation doesn't read a file of more than 256 MB`);
       return at(path, (files, place) => files.read(place));
     };
@@ -303,21 +305,21 @@ export class MachineDisk {
       append: (path, text) => {
         const place = own.resolve(path);
         const [old = '', untold] = [read(path), this.#written[place]];
-        if (text !== '' && old.length + text.length > longestTold) throw new Error('No space left on device');
+        if (text !== '' && old.length + text.length > maxSyncedSize) throw new Error('No space left on device');
         // The machine may lack the content of a file that only shows through from the user's disk.
-        const isKnown = untold === undefined && (old === '' || own.exists(place)) && !this.#long.has(place);
+        const isKnown = untold === undefined && (old === '' || own.exists(place)) && !this.#oversized.has(place);
         write(path, old + text);
-        if (isKnown || isGrown(untold))
-          this.#written[place] = grown(this.#written[place]!, isGrown(untold) ? untold.known : old.length);
+        if (isKnown || isAppended(untold))
+          this.#written[place] = asAppended(this.#written[place]!, isAppended(untold) ? untold.known : old.length);
       },
       isWritten: (path) => at(path, (files, place) => files.isWritten(place)),
       stat: (path, link) => at(path, (files, place) => files.stat(place, link), !link),
       change: (path, facts) => {
-        const near = this.#near(path);
+        const near = this.#localPath(path);
         if (!this.#isOwn(path) && below.stat(near)?.kind === 'file') write(path, below.read(near) ?? '');
-        else if (!this.#isOwn(path) && below.isFolder(near) && granting(facts)) own.makeFolder(path);
+        else if (!this.#isOwn(path) && below.isFolder(near) && withWriteAccess(facts)) own.makeFolder(path);
         own.change(path, facts);
-        if (own.exists(path) && (isInVolume(path) || !own.isFolder(path) || granting(facts))) note(path);
+        if (own.exists(path) && (isInVolume(path) || !own.isFolder(path) || withWriteAccess(facts))) note(path);
       },
       link: (path, link) => {
         checkWritable(path);
@@ -333,8 +335,8 @@ export class MachineDisk {
         if (own.stat(path, true)?.kind === 'folder')
           for (const name of own.list(path)) this.#written[`${path}/${name}`] = null;
         own.remove(path);
-        this.#long.delete(path);
-        this.#gone.add(path);
+        this.#oversized.delete(path);
+        this.#hidden.add(path);
         if (isThere) this.#written[path] = null;
         return isThere;
       },
@@ -346,15 +348,15 @@ export class MachineDisk {
       keepFolder: (path) => {
         if (own.isFolder(path)) return false;
         this.#written[path] = true;
-        const isShown = this.#near(path) !== path && !this.#homes.has(path);
+        const isShown = this.#localPath(path) !== path && !this.#homes.has(path);
         if (isShown) own.makeFolder(path);
         return isShown;
       },
       isFolder: (path) => own.isFolder(path) || at(path, (files, place) => files.isFolder(place)),
       exists: (path) => at(path, (files, place) => files.exists(place)),
       list: (path) => {
-        const near = this.#near(own.resolve(path));
-        const ofHere = this.#gone.has(path) || !below.isFolder(near) ? [] : below.list(near);
+        const near = this.#localPath(own.resolve(path));
+        const ofHere = this.#hidden.has(path) || !below.isFolder(near) ? [] : below.list(near);
         const seen = ofHere.filter((name) => !this.#isOwn(`${path === '/' ? '' : path}/${name}`));
         return [...new Set([...own.list(path), ...seen])].sort();
       },
@@ -363,7 +365,10 @@ export class MachineDisk {
 }
 
 /** Returns a world-readable entry with this owner and mode, if they let users other than root write. */
-function granting({ mode = 0, uid = 0, gid = 0, modified = 0 }: FileFacts, text?: string): LabOwned | undefined {
+function withWriteAccess(
+  { mode = 0, uid = 0, gid = 0, modified = 0 }: FileFacts,
+  text?: string,
+): LabFileWithOwner | undefined {
   if (uid === 0 && gid === 0 && (mode & (text === undefined ? 0o022 : 0o002)) === 0) return undefined;
   const usual = text === undefined || mode & 0o111 ? 0o755 : 0o644;
   return {
@@ -377,13 +382,13 @@ export const homeOf = (user: string): string => (user === 'root' ? '/root' : `/h
 const folderOf = (path: string): string => normalizePath('..', path);
 
 /** The user's files that must not be modified: changes to them apply only to the machine. */
-export interface KeptFiles {
+export interface ProtectedFiles {
   has(path: string): boolean;
   changes(path: string): void;
 }
 
-interface BesideOptions {
-  readonly kept?: KeptFiles | undefined;
+interface MachineDiskOptions {
+  readonly kept?: ProtectedFiles | undefined;
   /** Collects the paths of the user's changed files; the value is true if a file was only appended to. */
   readonly changed: Map<string, boolean>;
   /** Collects the paths of the user's files that a login session removed from the machine. */
@@ -396,14 +401,14 @@ interface BesideOptions {
  * Combines the user's files with a machine's disk, which serves all other paths and the files that containers wrote.
  * Files created through the result aren't protected by `kept`.
  */
-export function besideDisk(
+export function withMachineDisk(
   files: Files,
   machine: MachineDisk,
   isUsers: (path: string) => boolean,
-  { kept, changed, removed, isSimulated }: BesideOptions,
+  { kept, changed, removed, isSimulated }: MachineDiskOptions,
 ): Files {
   const disk = machine.files;
-  const isOwn = (path: string): boolean => isUsers(path) && !machine.isTaken(path);
+  const isOwn = (path: string): boolean => isUsers(path) && !machine.isClaimed(path);
   const at = (path: string): Files => (isOwn(path) ? files : disk);
   const made = new Set<string>();
   const isMade = (path: string): boolean => made.has(path) || (path !== '/' && isMade(folderOf(path)));
@@ -439,7 +444,7 @@ export function besideDisk(
   const behind = (path: string): string | undefined => {
     const link = isOwn(path) ? files.readLink(path) : undefined;
     const target = link && normalizePath(link, folderOf(path));
-    return target && machine.isTaken(target) ? target : undefined;
+    return target && machine.isClaimed(target) ? target : undefined;
   };
   const following = <Result>(path: string, ask: (files: Files, path: string) => Result): Result => {
     const result = ask(at(path), path);

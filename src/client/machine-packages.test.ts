@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { FileSystem } from '../unix/files/file-system';
 import { bringFiles } from '../unix/programs/package-files';
-import { besideDisk, MachineDisk } from './machine-disk';
+import { MachineDisk, withMachineDisk } from './machine-disk';
 
 it("a machine's package leaves the user's real files as they are, also in folders that the user owns", () => {
   const real = new FileSystem();
   real.write('/etc/nginx/nginx.conf', 'mine');
   real.makeFolder('/var/www');
   const before = real.state();
-  const fs = besideDisk(real, new MachineDisk(real), (path) => /^\/(?:etc\/nginx|var\/www)/.test(path), {
+  const fs = withMachineDisk(real, new MachineDisk(real), (path) => /^\/(?:etc\/nginx|var\/www)/.test(path), {
     changed: new Map(),
     removed: new Set(),
     isSimulated: () => false,

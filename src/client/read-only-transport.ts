@@ -1,4 +1,4 @@
-import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
+import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 
 /** A transport that passes only read requests, so that its users can't change a real swarm. */
 export class ReadOnlyTransport implements Transport {
@@ -27,7 +27,7 @@ export class ReadOnlyTransport implements Transport {
    * Raw connections count as writes. After a switch to read-only, the next input closes an open connection with the
    * error.
    */
-  async hijack(request: TransportRequest): Promise<RawLine> {
+  async hijack(request: TransportRequest): Promise<RawConnection> {
     this.refuse(request);
     const line = await this.inner.hijack(request);
     let refusal: unknown;

@@ -4,7 +4,7 @@ import { parseReference } from '../formats/reference';
 import { fromBase64, toBase64 } from '../sim/base64';
 
 /** The key of the Docker Hub login in config.json. */
-export const hub = 'https://index.docker.io/v1/';
+export const dockerHub = 'https://index.docker.io/v1/';
 
 export interface Credentials {
   readonly username: string;
@@ -23,7 +23,7 @@ export interface Login {
 }
 
 /** Returns the user's login for an image's registry. Rejects with the reason if the login can't be read. */
-export type Logins = (image: string) => Promise<Login | undefined>;
+export type LoginLookup = (image: string) => Promise<Login | undefined>;
 
 type Auths = Readonly<Record<string, Partial<Credentials> & { readonly auth?: string }>>;
 
@@ -39,11 +39,11 @@ export function credentialsFor({ auths = {} }: { readonly auths?: Auths }, serve
 }
 
 /** Returns only the string-valued fields of a parsed value. */
-export const textsOf = (value: unknown): Record<string, string> =>
+export const stringFields = (value: unknown): Record<string, string> =>
   Object.fromEntries(Object.entries(value ?? {}).filter(([, member]) => typeof member === 'string'));
 
 export const authsOf = ({ auths }: { readonly auths?: object }): Auths =>
-  Object.fromEntries(Object.entries(auths ?? {}).map(([name, entry]) => [name, textsOf(entry)]));
+  Object.fromEntries(Object.entries(auths ?? {}).map(([name, entry]) => [name, stringFields(entry)]));
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -56,11 +56,11 @@ export const authsOfEnvironment = ({ DOCKER_AUTH_CONFIG: text }: Environment): A
 
 /** Returns the key of an image's registry in config.json. */
 export const serverOf = (image: string): string =>
-  /^([^/]*[.:][^/]*|localhost)\//.exec(parseReference(image).repository)?.[1] ?? hub;
+  /^([^/]*[.:][^/]*|localhost)\//.exec(parseReference(image).repository)?.[1] ?? dockerHub;
 
 export const hostOf = (address: string): string => address.replace(/^https?:\/\//, '').split('/')[0]!;
 
-export const asHeader = (value: object): string =>
+export const encodeAuthHeader = (value: object): string =>
   toBase64(new TextEncoder().encode(JSON.stringify(value)))
     .replaceAll('+', '-')
     .replaceAll('/', '_');

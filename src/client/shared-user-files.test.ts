@@ -9,7 +9,7 @@ import { EngineClient } from './engine-client';
 import { SharedUserFiles } from './shared-user-files';
 import type { OpenSimulation } from './simulation';
 import { openSimulation } from './simulation';
-import type { Ask, WrittenBack } from './user-files';
+import type { MountWriter, SendRequest } from './user-files';
 import { UserFilesTransport } from './user-files-transport';
 
 let [folder, real, swarm] = ['', new FileSystem(), undefined as unknown as OpenSimulation];
@@ -31,9 +31,9 @@ async function reopen(): Promise<void> {
   await open();
 }
 
-function client(folders = ['/me'], writeBack?: WrittenBack, began = 1e18) {
+function client(folders = ['/me'], writeBack?: MountWriter, began = 1e18) {
   const transport = swarm.transportFor('swarm-1');
-  const ask: Ask = (method, path, body) => transport.request({ method, path, body });
+  const ask: SendRequest = (method, path, body) => transport.request({ method, path, body });
   const files = new SharedUserFiles(real, folders, ask, { writeBack, now: () => began });
   const through = new UserFilesTransport(transport, files);
   const post = (path: string, body?: unknown) => through.request({ method: 'POST', path, body });

@@ -1,10 +1,10 @@
-import type { LabFiles, LabPrints } from '../api';
+import type { LabFiles, LabFingerprints } from '../api';
 import { printOf } from '../daemon/copies';
 import { isAtOrBelow } from '../formats/paths';
 import type { Files } from '../unix/files';
 import { normalizePath } from '../unix/files/file-system';
-import type { Ask, UserFilesOptions } from './user-files';
-import { looksInside, routeOf, startedBy, TooManyFiles, UserFiles } from './user-files';
+import type { SendRequest, UserFilesOptions } from './user-files';
+import { routeOf, startedBy, TooManyFiles, touchesRunningContainer, UserFiles } from './user-files';
 
 type Entry = readonly [path: string, file: LabFiles[string]];
 
@@ -13,26 +13,26 @@ type Entry = readonly [path: string, file: LabFiles[string]];
  * other clients' mounts, except for files that a container has changed: this client can't know which change is newer.
  */
 export class SharedUserFiles extends UserFiles {
-  readonly #ask: Ask;
+  readonly #ask: SendRequest;
   /** Reads the sources of other clients' mounts, and sends the copies through `#put`. */
   readonly #reader: UserFiles;
   /** The fingerprints of the machine's copies. Each is dropped once the real file has been compared with it. */
-  readonly #prints = new Map<string, string>();
-  readonly #met = new Set<string>();
+  readonly #fingerprints = new Map<string, string>();
+  readonly #knownSources = new Set<string>();
   readonly #tooLarge = new Set<string>();
   /** The paths that a shell has written, regardless of their modification times. */
   readonly #written = new Set<string>();
-  readonly #began: number;
+  readonly #startedAt: number;
 
-  constructor(files: Files, folders: readonly string[], ask: Ask, options: UserFilesOptions = {}) {
-    const noting: Ask = async (method, path, body) =>
+  constructor(files: Files, folders: readonly string[], ask: SendRequest, options: UserFilesOptions = {}) {
+    const noting: SendRequest = async (method, path, body) =>
       method === 'PUT'
         ? ask(method, `${path}?copies`, await this.#withoutOld(body as LabFiles))
         : ask(method, path, body);
     super(files, folders, noting, options);
     this.#ask = ask;
-    this.#began = options.now?.() ?? Number.NEGATIVE_INFINITY;
-    const careful: Ask = async (_, __, body) => ({
+    this.#startedAt = options.now?.() ?? Number.NEGATIVE_INFINITY;
+    const careful: SendRequest = async (_, __, body) => ({
       status: 204,
       body: await this.#put(Object.entries(body as LabFiles)),
     });
@@ -42,16 +42,16 @@ export class SharedUserFiles extends UserFiles {
   override async before(method: string, path: string, body: unknown): Promise<void> {
     const route = routeOf(path);
     // Syncs first: a new container may turn a mount into this client's own, and must not see deleted files.
-    if (route === '/containers/create') await this.#bringOthers();
+    if (route === '/containers/create') await this.#syncOtherMounts();
     await super.before(method, path, body);
-    if (looksInside(route) || startedBy(route)) await this.#bringOthers(startedBy(route));
+    if (touchesRunningContainer(route) || startedBy(route)) await this.#syncOtherMounts(startedBy(route));
   }
 
   override async bring(changes: ReadonlyMap<string, boolean>, removed?: readonly string[]): Promise<void> {
     for (const path of changes.keys()) this.#written.add(path);
     await super.bring(changes, removed);
     await this.#reader.bring(changes, removed);
-    await this.#bringOthers(undefined, (source) => !this.#met.has(source));
+    await this.#syncOtherMounts(undefined, (source) => !this.#knownSources.has(source));
   }
 
   /**
@@ -63,32 +63,32 @@ export class SharedUserFiles extends UserFiles {
       for (let above = path; above !== ''; above = above.replace(/\/?[^/]*$/, ''))
         if (this.#written.has(above)) return false;
       const stat = this.files.stat(path);
-      return stat?.kind === 'file' && stat.modified < this.#began && !this.options.writeBack?.allows(path);
+      return stat?.kind === 'file' && stat.modified < this.#startedAt && !this.options.writeBack?.allows(path);
     };
-    let prints: LabPrints | undefined;
+    let prints: LabFingerprints | undefined;
     const left: Entry[] = [];
     for (const [path, file] of Object.entries(given)) {
       const mayBeThere = file !== null && isOld(path);
-      if (mayBeThere) prints ??= (await this.#read<LabPrints>('/copies')) ?? {};
+      if (mayBeThere) prints ??= (await this.#read<LabFingerprints>('/copies')) ?? {};
       if (!mayBeThere || printOf(file) !== prints![path]) left.push([path, file]);
       await this.options.rest?.();
     }
     return Object.fromEntries(left);
   }
 
-  async #bringOthers(started?: string, isChosen = (_: string) => true): Promise<void> {
+  async #syncOtherMounts(started?: string, isChosen = (_: string) => true): Promise<void> {
     // A swarm from another person may name any folder, so sources are restricted. Files that containers write back have
     // no fingerprints.
     const isWanted = (source: string): boolean =>
       isAtOrBelow(normalizePath(source), this.folders[0]!) &&
       !this.options.writeBack?.allows(source) &&
-      (this.#met.has(source) || !this.hasMounted(source)) &&
+      (this.#knownSources.has(source) || !this.hasMounted(source)) &&
       !this.#tooLarge.has(source) &&
       // A container keeps its mount after the source is removed.
       this.files.exists(source);
     const sources = await this.#read<string[]>(started ? `/mounts?with=${started}` : '/mounts');
     for (const source of sources?.filter(isChosen).filter(isWanted) ?? []) {
-      if (!this.#met.has(source)) await this.#meet(source);
+      if (!this.#knownSources.has(source)) await this.#loadSource(source);
       await this.#reader.copy(source).catch((error) => {
         if (!(error instanceof TooManyFiles)) throw error;
         this.#tooLarge.add(source);
@@ -97,12 +97,12 @@ export class SharedUserFiles extends UserFiles {
   }
 
   /** Fetches the fingerprints of a mount, and removes the files that the user has deleted. */
-  async #meet(source: string): Promise<void> {
-    this.#met.add(source);
-    const prints = await this.#read<LabPrints>(`/copies?path=${encodeURIComponent(source)}`);
+  async #loadSource(source: string): Promise<void> {
+    this.#knownSources.add(source);
+    const prints = await this.#read<LabFingerprints>(`/copies?path=${encodeURIComponent(source)}`);
     const gone: Entry[] = [];
     for (const [path, print] of Object.entries(prints ?? {})) {
-      this.#prints.set(path, print);
+      this.#fingerprints.set(path, print);
       if (!this.files.stat(path, true)) gone.push([path, null]);
       await this.options.rest?.();
     }
@@ -112,8 +112,8 @@ export class SharedUserFiles extends UserFiles {
   async #put(entries: readonly Entry[]): Promise<void> {
     const changed: Entry[] = [];
     for (const [path, file] of entries) {
-      if (file === null || printOf(file) !== this.#prints.get(path)) changed.push([path, file]);
-      this.#prints.delete(path);
+      if (file === null || printOf(file) !== this.#fingerprints.get(path)) changed.push([path, file]);
+      this.#fingerprints.delete(path);
       await this.options.rest?.();
     }
     if (changed.every(([, file]) => file === null)) changed.sort(([a], [b]) => b.length - a.length);

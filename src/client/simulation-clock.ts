@@ -1,4 +1,4 @@
-import type { LiveCluster } from '../engine/live-cluster';
+import type { LiveCluster } from '../engine/lifecycle/live-cluster';
 import { millisecond } from '../sim';
 
 export interface SimulationClock {
@@ -9,7 +9,7 @@ export interface SimulationClock {
 }
 
 /** The wall milliseconds between a sleep's checks for a replaced cluster, since a reset discards its timer. */
-const lookEvery = 500;
+const pollInterval = 500;
 
 export function simulationClock(live: LiveCluster): SimulationClock {
   const now = (): number => {
@@ -21,23 +21,23 @@ export function simulationClock(live: LiveCluster): SimulationClock {
     sleep: (milliseconds, signal) =>
       new Promise<void>((resolve) => {
         const { cluster } = live;
-        let stopLooking = (): void => {};
+        let stopPolling = (): void => {};
         let cancel = (): void => {};
         const done = (): void => {
           signal?.removeEventListener('abort', done);
-          stopLooking();
+          stopPolling();
           cancel();
           resolve();
         };
-        const look = (): void => {
-          stopLooking = live.host.schedule(lookEvery, () => (live.cluster === cluster ? look() : done()));
+        const poll = (): void => {
+          stopPolling = live.host.schedule(pollInterval, () => (live.cluster === cluster ? poll() : done()));
         };
         if (signal?.aborted) {
           resolve();
           return;
         }
         signal?.addEventListener('abort', done);
-        look();
+        poll();
         void live.pacer.enter(() => {
           const timer = cluster.sim.after(milliseconds * millisecond, done);
           cancel = () => timer.cancel();

@@ -25,7 +25,7 @@ export interface StreamedAnswer {
 }
 
 /** A hijacked connection, as for exec and attach (API-60): bytes flow both ways until one side closes. */
-export interface RawLine {
+export interface RawConnection {
   /** The bytes that the engine sends. */
   readonly output: AsyncIterable<Uint8Array>;
   write(chunk: string | Uint8Array): void;
@@ -44,7 +44,7 @@ export interface Transport {
    */
   open(request: TransportRequest): Promise<StreamedAnswer>;
   /** Opens a raw connection. Throws EngineApiError for an error response. */
-  hijack(request: TransportRequest): Promise<RawLine>;
+  hijack(request: TransportRequest): Promise<RawConnection>;
   close(): void;
 }
 

@@ -1,4 +1,4 @@
-import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
+import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import type { UserFiles } from './user-files';
 import { TooManyFiles } from './user-files';
 
@@ -29,7 +29,7 @@ export class UserFilesTransport implements Transport {
     return this.inner.open(request);
   }
 
-  hijack(request: TransportRequest): Promise<RawLine> {
+  hijack(request: TransportRequest): Promise<RawConnection> {
     return this.inner.hijack(request);
   }
 

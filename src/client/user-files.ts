@@ -1,9 +1,9 @@
 import type { LabDiskMark, LabFile, LabFiles, Mount } from '../api';
-import { grown, isLink, mountedFolder } from '../api';
+import { asAppended, isLink, mountedFolder } from '../api';
 import { isAtOrBelow, skippedFolders } from '../formats/paths';
 import type { Files } from '../unix/files';
 import { FileSystem, normalizePath } from '../unix/files/file-system';
-import { DiskWatch, newName } from './disk-watch';
+import { DiskWatch, randomName } from './disk-watch';
 
 /**
  * Converts a user's file for a machine's disk. Only executables keep their mode. `age` is the seconds since the last
@@ -14,8 +14,8 @@ export function fileOf(text: string, mode: number, age = 0): LabFile {
   return age > 0 ? { text, mode: isProgram ? mode : 0o644, age } : isProgram ? { text, mode } : text;
 }
 
-function isSame(one: LabFile | undefined, other: LabFile): boolean {
-  const [first, next] = [one, other].map((file) => (typeof file === 'string' ? { text: file, mode: 0o644 } : file));
+function isSame(copied: LabFile | undefined, other: LabFile): boolean {
+  const [first, next] = [copied, other].map((file) => (typeof file === 'string' ? { text: file, mode: 0o644 } : file));
   if (typeof first !== 'object' || typeof next !== 'object') return first === next;
   if (isLink(first) || isLink(next)) return JSON.stringify(first) === JSON.stringify(next);
   return first.text === next.text && first.mode === next.mode;
@@ -25,20 +25,20 @@ const textOf = (file: LabFile | undefined): string | undefined =>
   typeof file === 'string' ? file : typeof file === 'object' && !isLink(file) ? file.text : undefined;
 
 /** The limits of one mount. A larger mount is a mistake, and would be copied at each start. */
-const mostFiles = 5_000;
-const mostCharacters = 16 * 1024 ** 2;
+const maxFiles = 5_000;
+const maxCharacters = 16 * 1024 ** 2;
 /** A mount of this folder, which all programs share, copies only the newest small files and no subfolders. */
-const shared = '/tmp';
-const mostShared = 500;
+const sharedFolder = '/tmp';
+const maxSharedFiles = 500;
 
 /** After this many microseconds, another change gives a file a new modification time on any file system. */
-const settled = 2_000_000;
+const timestampGranularity = 2_000_000;
 
 /** Without a clock, a file above this many bytes is read again only if its size or time has changed. */
-const large = 50_000;
+const largeFileSize = 50_000;
 
 /** Writes containers' changes back to the real files, where the user allows it. */
-export interface WrittenBack {
+export interface MountWriter {
   /**
    * Called before a container mounts a source. Writes the pending changes, and records them and later ones in `copied`.
    */
@@ -49,7 +49,7 @@ export interface WrittenBack {
 }
 
 export interface UserFilesOptions {
-  readonly writeBack?: WrittenBack | undefined;
+  readonly writeBack?: MountWriter | undefined;
   readonly machine?: string;
   /** Returns the time of the files' clock in microseconds. With it, only changed files are read again. */
   readonly now?: () => number;
@@ -60,7 +60,7 @@ export interface UserFilesOptions {
 export class TooManyFiles extends Error {}
 
 /** Sends a request to the engine of the machine that has the user's files. */
-export type Ask = (
+export type SendRequest = (
   method: 'GET' | 'PUT' | 'POST',
   path: string,
   body?: unknown,
@@ -74,13 +74,13 @@ interface Spec {
 export const routeOf = (path: string): string => path.replace(/^\/v\d+\.\d+/, '').replace(/\?.*$/, '');
 
 /** Returns true for the routes whose body is a service spec. */
-export const bringsService = (route: string): boolean => /^\/services\/(create|[^/]+\/update)$/.test(route);
+export const hasServiceSpec = (route: string): boolean => /^\/services\/(create|[^/]+\/update)$/.test(route);
 
 /**
  * Returns true for the routes that inspect or act on a running container, which must see the user's changes since its
  * start.
  */
-export const looksInside = (route: string): boolean =>
+export const touchesRunningContainer = (route: string): boolean =>
   /^\/(?:containers\/[^/]+\/(?:archive|exec|kill|logs|stop|wait)|lab\/http)$/.test(route);
 
 export const startedBy = (route: string): string | undefined =>
@@ -108,7 +108,7 @@ export class UserFiles {
   /** The files copied so far, so that only changes are copied again. */
   readonly #copied = new Map<string, LabFile>();
   /** The size, time and mode of each file when it was last read. */
-  readonly #marks = new Map<string, string>();
+  readonly #signatures = new Map<string, string>();
   readonly #mounted = new Set<string>();
   /** Mount sources that don't exist yet. A service's tasks see them as soon as the user creates them. */
   readonly #missing = new Set<string>();
@@ -120,12 +120,12 @@ export class UserFiles {
   readonly #removed = new Set<string>();
   readonly #disk = new DiskWatch();
   /** Paths that were copied to an earlier disk of the machine. The next new mount copies them again. */
-  #doubted = new Set<string>();
+  #stale = new Set<string>();
 
   constructor(
     protected readonly files: Files,
     protected readonly folders: readonly string[],
-    private readonly ask: Ask,
+    private readonly ask: SendRequest,
     protected readonly options: UserFilesOptions = {},
   ) {}
 
@@ -135,7 +135,7 @@ export class UserFiles {
       await this.#checkDisk();
       for (const [place, file] of Object.entries((parsed(body) ?? {}) as LabFiles)) {
         if (isLink(file)) this.#links.link(place, String(file.link));
-        else if (file !== null && file !== true) this.#keep(place);
+        else if (file !== null && file !== true) this.#markAsCopied(place);
         // A removal also deletes the machine's copies below that path.
         for (const copy of file === null ? this.#copied.keys() : [])
           if (isAtOrBelow(copy, place)) this.#copied.delete(copy);
@@ -144,9 +144,9 @@ export class UserFiles {
     for (const source of this.#missing) if (this.files.exists(source)) await this.copy(source);
     // Skips the wait of `docker run`, which has a condition: its mounts are already copied.
     const route = routeOf(path);
-    if ((method !== 'POST' && !looksInside(route)) || path.includes('/wait?condition=')) return;
-    const sources = (await this.#wanted(route, body)).map((source) => this.#links.resolve(source));
-    if (sources.length > 0 && !looksInside(route)) await this.#forgetDoubted(sources);
+    if ((method !== 'POST' && !touchesRunningContainer(route)) || path.includes('/wait?condition=')) return;
+    const sources = (await this.#neededSources(route, body)).map((source) => this.#links.resolve(source));
+    if (sources.length > 0 && !touchesRunningContainer(route)) await this.#forgetStale(sources);
     for (const source of sources)
       await this.copy(source).catch((error) => {
         // A mount that has grown too large must not prevent stopping or inspecting a container.
@@ -176,17 +176,17 @@ export class UserFiles {
   }
 
   async #checkDisk(): Promise<void> {
-    const { status, body } = await this.ask('GET', `${this.route}/mark?offer=${newName()}`);
-    if (status !== 200 || !this.#disk.isAnother(body as LabDiskMark)) return;
-    this.#doubted = new Set(this.#copied.keys());
+    const { status, body } = await this.ask('GET', `${this.route}/mark?offer=${randomName()}`);
+    if (status !== 200 || !this.#disk.hasChanged(body as LabDiskMark)) return;
+    this.#stale = new Set(this.#copied.keys());
     this.#removed.clear();
   }
 
-  async #forgetDoubted(sources: readonly string[]): Promise<void> {
+  async #forgetStale(sources: readonly string[]): Promise<void> {
     await this.#checkDisk();
-    for (const path of this.#doubted)
+    for (const path of this.#stale)
       if (sources.some((source) => isAtOrBelow(path, source))) {
-        this.#doubted.delete(path);
+        this.#stale.delete(path);
         this.#copied.delete(path);
       }
   }
@@ -203,10 +203,10 @@ export class UserFiles {
    * Records that a shell wrote the machine's own version of a file. The user's file replaces it only after it changes
    * again.
    */
-  #keep(path: string): void {
+  #markAsCopied(path: string): void {
     const stat = this.folders.some((folder) => isAtOrBelow(path, folder)) ? this.files.stat(path) : undefined;
     if (stat?.kind === 'folder') this.#copied.set(path, true);
-    if (stat?.kind === 'file' && stat.size <= mostCharacters)
+    if (stat?.kind === 'file' && stat.size <= maxCharacters)
       this.#copied.set(path, fileOf(this.files.read(path) ?? '', stat.mode));
   }
 
@@ -218,9 +218,9 @@ export class UserFiles {
     return `/lab/nodes/${this.options.machine ?? 'swarm-1'}/files`;
   }
 
-  async #wanted(route: string, body: unknown): Promise<readonly string[]> {
+  async #neededSources(route: string, body: unknown): Promise<readonly string[]> {
     // A running container keeps its mount after the source is removed or renamed.
-    if (looksInside(route)) return [...this.#mounted].filter((source) => this.files.exists(source));
+    if (touchesRunningContainer(route)) return [...this.#mounted].filter((source) => this.files.exists(source));
     if (route === '/containers/create')
       return sourcesOf((parsed(body) as { HostConfig?: Spec })?.HostConfig ?? {}, this.#volumes);
     if (route === '/volumes/create') {
@@ -229,7 +229,7 @@ export class UserFiles {
       if (folder) this.#volumes.set(Name, String(folder.path));
       return folder ? [normalizePath(String(folder.path))] : [];
     }
-    if (bringsService(route)) {
+    if (hasServiceSpec(route)) {
       const spec = parsed(body) as { TaskTemplate?: { ContainerSpec?: Spec } } | undefined;
       return sourcesOf(spec?.TaskTemplate?.ContainerSpec ?? {}, this.#volumes);
     }
@@ -280,7 +280,7 @@ export class UserFiles {
     if (Object.keys(changes).length === 0) return;
     const sent = entries.map(([path, file]) => [
       path,
-      file === true ? this.#folder(path) : file && this.#grown(path, file, appended?.get(path)),
+      file === true ? this.#folder(path) : file && this.#markAppend(path, file, appended?.get(path)),
     ]);
     await this.ask('PUT', this.route, Object.fromEntries(sent));
     for (const [path, file] of Object.entries(changes)) {
@@ -290,10 +290,10 @@ export class UserFiles {
   }
 
   /** Marks a file as appended to. If `isAppended` is unknown, new text after complete lines counts as an append. */
-  #grown(path: string, file: LabFile, isAppended?: boolean): LabFiles[string] {
+  #markAppend(path: string, file: LabFile, isAppended?: boolean): LabFiles[string] {
     const [old = '', text = ''] = [textOf(this.#copied.get(path)), textOf(file)];
     const hasGrown = (isAppended ?? old.endsWith('\n')) && text.length > old.length && text.startsWith(old);
-    return hasGrown ? grown(file, old.length) : file;
+    return hasGrown ? asAppended(file, old.length) : file;
   }
 
   /** A world-writable folder keeps its mode, which servers with their own users need. */
@@ -309,11 +309,11 @@ export class UserFiles {
 
   #sharedNames(): readonly string[] {
     return this.files
-      .list(shared)
-      .map((name) => ({ name, stat: this.files.stat(`${shared}/${name}`) }))
-      .filter(({ stat }) => stat?.kind === 'file' && stat.size <= mostCharacters / mostShared)
+      .list(sharedFolder)
+      .map((name) => ({ name, stat: this.files.stat(`${sharedFolder}/${name}`) }))
+      .filter(({ stat }) => stat?.kind === 'file' && stat.size <= maxCharacters / maxSharedFiles)
       .sort((a, b) => b.stat!.modified - a.stat!.modified)
-      .slice(0, mostShared)
+      .slice(0, maxSharedFiles)
       .map(({ name }) => name);
   }
 
@@ -321,7 +321,7 @@ export class UserFiles {
     let characters = 0;
     const tooMuch = () =>
       new TooManyFiles(
-        `${source} has more than ${mostFiles} files or ${mostCharacters / 1024 ** 2} MB: mount a smaller folder into the simulated container`,
+        `${source} has more than ${maxFiles} files or ${maxCharacters / 1024 ** 2} MB: mount a smaller folder into the simulated container`,
       );
     const sources = new Set([source]);
     for (let path of this.#mounted) for (; path !== ''; path = path.replace(/\/?[^/]*$/, '')) sources.add(path);
@@ -334,26 +334,26 @@ export class UserFiles {
       const { kind, mode = 0, size = 0, modified = 0 } = this.files.stat(path, !isFollowed) ?? {};
       if (kind === 'folder') {
         found.set(path, true);
-        const names = path === shared ? this.#sharedNames() : this.files.list(path);
+        const names = path === sharedFolder ? this.#sharedNames() : this.files.list(path);
         for (const name of names) if (!skippedFolders.has(name)) await visit(`${path}/${name}`);
         // An empty `node_modules` signals that the packages are installed.
         if (names.includes('node_modules')) found.set(`${path}/node_modules`, true);
       } else if (kind === 'file') {
         const mark = `${size} ${modified} ${mode}`;
-        const known = this.#marks.get(path) === mark ? this.#copied.get(path) : undefined;
-        if (size > mostCharacters) throw tooMuch();
+        const known = this.#signatures.get(path) === mark ? this.#copied.get(path) : undefined;
+        if (size > maxCharacters) throw tooMuch();
         const file = known ?? fileOf(this.files.read(path) ?? '', mode, this.#ageOf(modified));
         characters += typeof file === 'object' && !isLink(file) ? file.text.length : String(file).length;
         found.set(path, file);
         // A file that was just written may change again without getting a new timestamp.
         const { now } = this.options;
-        if (now ? modified < now() - settled : size > large) this.#marks.set(path, mark);
+        if (now ? modified < now() - timestampGranularity : size > largeFileSize) this.#signatures.set(path, mark);
       } else {
         // A link that is dangling on the host may point to a folder of the simulated machine.
         const link = this.files.readLink(path);
         if (link !== undefined) found.set(path, { link });
       }
-      if (found.size > mostFiles || characters > mostCharacters) throw tooMuch();
+      if (found.size > maxFiles || characters > maxCharacters) throw tooMuch();
     };
     await visit(source);
   }

@@ -1,4 +1,4 @@
-import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
+import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 
 /** The minor number of the newest API version that this client supports. */
 const newestApi = 55;
@@ -44,7 +44,7 @@ export class VersionedTransport implements Transport {
     return this.inner.open(await this.#versioned(request));
   }
 
-  async hijack(request: TransportRequest): Promise<RawLine> {
+  async hijack(request: TransportRequest): Promise<RawConnection> {
     return this.inner.hijack(await this.#versioned(request));
   }
 

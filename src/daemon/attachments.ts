@@ -27,7 +27,7 @@ export class Attachments {
       container.task || !this.daemon.attacher
         ? []
         : wantedNetworks(container)
-            .map((one) => [targetOf(one), one[1]] as const)
+            .map((entry) => [targetOf(entry), entry[1]] as const)
             .filter(
               ([name]) =>
                 !['local', 'global'].includes(
@@ -49,8 +49,9 @@ export class Attachments {
 
   detachFrom(container: Container, networkID: string): void {
     const attachments = this.attached.get(container.id) ?? [];
-    for (const one of attachments) if (one.networkID === networkID) this.daemon.attacher?.detach(one.taskID);
-    const rest = attachments.filter((one) => one.networkID !== networkID);
+    for (const attachment of attachments)
+      if (attachment.networkID === networkID) this.daemon.attacher?.detach(attachment.taskID);
+    const rest = attachments.filter((attachment) => attachment.networkID !== networkID);
     if (rest.length > 0) this.attached.set(container.id, rest);
     else this.attached.delete(container.id);
   }

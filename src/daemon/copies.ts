@@ -1,15 +1,15 @@
-import type { LabFiles, LabPrints } from '../api';
-import { isGrown, isLink, isOwned } from '../api';
+import type { LabFiles, LabFingerprints } from '../api';
+import { isAppended, isLink, isOwned } from '../api';
 import { isAtOrBelow } from '../formats/paths';
 import { hashText } from '../sim/hash';
 import type { Files } from '../unix/files';
 
-type Given = LabFiles[string];
+type UserFile = LabFiles[string];
 
 const folderPrint = 'folder';
 
 /** Returns a fingerprint of a file's version. The fingerprint of a regular file starts with its length. */
-export function printOf(file: Given): string | undefined {
+export function printOf(file: UserFile): string | undefined {
   if (file === null) return undefined;
   if (isLink(file)) return `link ${file.link}`;
   if (typeof file === 'string') return printOf({ text: file, mode: 0o644 });
@@ -35,16 +35,16 @@ export function hasPrint(files: Files, path: string, print: string | undefined):
  * Tracks which versions of the user's files a machine has received for its mounts. Containers may have changed those
  * copies since.
  */
-export class Copies {
+export class FileCopies {
   #prints = new Map<string, string>();
 
   constructor(private readonly files: Files) {}
 
-  get state(): LabPrints | undefined {
+  get state(): LabFingerprints | undefined {
     return this.#prints.size > 0 ? Object.fromEntries(this.#prints) : undefined;
   }
 
-  restore(stored: LabPrints = {}): void {
+  restore(stored: LabFingerprints = {}): void {
     this.#prints = new Map(Object.entries(stored).map(([path, print]) => [path, String(print)]));
   }
 
@@ -64,16 +64,16 @@ export class Copies {
     return this.get(path) !== folderPrint && !hasPrint(this.files, path, this.get(path));
   }
 
-  at(path: string): LabPrints {
-    return Object.fromEntries([...this.#prints].filter(([one]) => isAtOrBelow(one, path)));
+  at(path: string): LabFingerprints {
+    return Object.fromEntries([...this.#prints].filter(([tracked]) => isAtOrBelow(tracked, path)));
   }
 
   /** Records the version that the machine has received. Null forgets everything at and below the path. */
-  note(path: string, file: Given): void {
+  record(path: string, file: UserFile): void {
     const print = printOf(file);
     if (print !== undefined) this.#prints.set(path, print);
     else if ((this.#prints.get(path) ?? folderPrint) !== folderPrint) this.#prints.delete(path);
-    else for (const one of Object.keys(this.at(path))) this.#prints.delete(one);
+    else for (const tracked of Object.keys(this.at(path))) this.#prints.delete(tracked);
   }
 
   /**
@@ -95,9 +95,9 @@ export class Copies {
    * Adapts a file that has grown to this machine's copy. Another client may already have sent some of its new lines, or
    * different ones.
    */
-  fitted(path: string, file: Given): Given {
+  adaptToMachine(path: string, file: UserFile): UserFile {
     const print = withoutMode(this.#prints.get(path));
-    if (!isGrown(file) || print === undefined) return file;
+    if (!isAppended(file) || print === undefined) return file;
     const { known, ...whole } = file;
     if (this.isUntouched(path)) return { mode: 0o644, ...whole };
     const got = Number.parseInt(print, 10);

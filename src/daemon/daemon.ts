@@ -1,7 +1,7 @@
 import type { Architecture, EnginePlugin, GenericResource, Labels, NodeDescription, Profile } from '../api';
 import { serverAt } from '../formats/machine-servers';
 import { hostOf } from '../network/address';
-import type { NetworkController, Stay } from '../network/libnetwork';
+import type { BackendAffinity, NetworkController } from '../network/libnetwork';
 import type { Micros, Random, Simulation } from '../sim';
 import { millisecond } from '../sim';
 import type { HttpOutcome, HttpRequest } from '../unix';
@@ -18,7 +18,7 @@ import { readLog } from './containers/log-files';
 import { Networking } from './containers/networking';
 import { StdinHub } from './containers/stdin';
 import { bridgeSettings, engineSettings, genericResourcesOf } from './engine-settings';
-import type { Recorded } from './events/event-log';
+import type { LocalEvent } from './events/event-log';
 import { EventLog } from './events/event-log';
 import type { MachinePorts } from './guest';
 import type { StoredDisk } from './host-disk';
@@ -29,7 +29,7 @@ import { askGuests } from './installed-guests';
 import { describeNode } from './node-description';
 import type { ManagedPlugin } from './plugins/plugin-store';
 import { PluginStore } from './plugins/plugin-store';
-import { registriesOf } from './registry-way';
+import { registriesOf } from './registry-access';
 import { VolumeStore } from './volumes/volume-store';
 import type { WireNode } from './wire';
 import { Wire } from './wire';
@@ -83,7 +83,7 @@ export interface StoredDaemon extends Counters {
   readonly unhealthy: readonly string[];
   /** The attachments of standalone containers to swarm networks, by container ID. */
   readonly attached: Readonly<Record<string, readonly Attachment[]>>;
-  readonly events: readonly Recorded[];
+  readonly events: readonly LocalEvent[];
   readonly agent?: StoredAgent;
   readonly installed?: readonly ManagedPlugin[];
 }
@@ -178,10 +178,10 @@ export class Daemon implements WireNode {
       this.profile.marksAnonymousVolumes,
     );
     this.plugins = new PluginStore(this.random.stream('plugins'), this.events, () => {
-      this.#findDrivers();
+      this.#updateDrivers();
       this.agent.describeAgain();
     });
-    this.#findDrivers();
+    this.#updateDrivers();
     this.networking = new Networking(this.networks, this.events, this.wire, this, this.profile);
     const machineName = () => this.machineName;
     this.containers = new Containers({
@@ -273,7 +273,7 @@ export class Daemon implements WireNode {
   }
 
   /** Rebuilds the sets of volume and log drivers from the plugins. */
-  #findDrivers(): void {
+  #updateDrivers(): void {
     this.#description = undefined;
     const all = [...this.#ownPlugins, ...this.plugins.drivers];
     for (const [kind, drivers] of [
@@ -317,7 +317,7 @@ export class Daemon implements WireNode {
     this.events.restore(stored.events);
     if (stored.installed) {
       this.plugins.restore(stored.installed);
-      this.#findDrivers();
+      this.#updateDrivers();
     }
   }
 
@@ -373,12 +373,13 @@ export class Daemon implements WireNode {
   leaveSwarm(): void {
     for (const container of this.containers.list()) {
       for (const { networkID } of this.attachments.attached.get(container.id) ?? []) {
-        const endpoint = container.sandbox?.endpoints.find((one) => one.networkID === networkID);
+        const endpoint = container.sandbox?.endpoints.find((candidate) => candidate.networkID === networkID);
         if (!endpoint) continue;
         this.networking.disconnect(container, networkID);
         this.containers.ports.followNetworks(container);
         this.attachments.detachFrom(container, networkID);
-        for (const name of [networkID, endpoint.networkName]) this.networking.choose(container, name, undefined);
+        for (const name of [networkID, endpoint.networkName])
+          this.networking.setEndpointSettings(container, name, undefined);
       }
     }
     this.agent.leave();
@@ -453,7 +454,7 @@ export class Daemon implements WireNode {
   }
 
   /** Returns the target of a published port. `container` is undefined if packets are lost on the way (DISC-71). */
-  published(protocol: 'tcp' | 'udp', port: number, stays?: Stay) {
+  published(protocol: 'tcp' | 'udp', port: number, stays?: BackendAffinity) {
     if (!this.#powered) return undefined;
     const own = this.containers.ports.find(protocol, port);
     if (own) {

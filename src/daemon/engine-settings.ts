@@ -82,7 +82,7 @@ function flagsOf(files: ServiceFiles): string {
 }
 
 const valuesOf = (flags: string, flag: string): string[] =>
-  [...flags.matchAll(new RegExp(`--${flag}[= ]\\s*["']?([^\\s"'\\\\]+)`, 'g'))].map(([, one = '']) => one);
+  [...flags.matchAll(new RegExp(`--${flag}[= ]\\s*["']?([^\\s"'\\\\]+)`, 'g'))].map(([, value = '']) => value);
 
 /** Reads an engine's settings from `/etc/docker/daemon.json` and the flags of its service. */
 export function engineSettings(files: FileSystem): EngineSettings {
@@ -92,7 +92,9 @@ export function engineSettings(files: FileSystem): EngineSettings {
   const named = (key: string, flag: string): readonly string[] => {
     const listed = json[key];
     const given = valuesOf(flags, flag);
-    return [...new Set([...(Array.isArray(listed) ? listed.filter((one) => typeof one === 'string') : []), ...given])];
+    return [
+      ...new Set([...(Array.isArray(listed) ? listed.filter((entry) => typeof entry === 'string') : []), ...given]),
+    ];
   };
   const [metrics = json['metrics-addr']] = named('metrics-addr', 'metrics-addr');
   const port = Number(/:(\d+)$/.exec(String(metrics))?.[1]);
@@ -102,7 +104,7 @@ export function engineSettings(files: FileSystem): EngineSettings {
   return {
     ...(isOpen && { api: { port: Number(apiPort), isLocal: /^(?:127\.|localhost)/.test(host) } }),
     insecureRegistries: named('insecure-registries', 'insecure-registry'),
-    mirrors: named('registry-mirrors', 'registry-mirror').map((one) => one.replace(/\/*$/, '/')),
+    mirrors: named('registry-mirrors', 'registry-mirror').map((mirror) => mirror.replace(/\/*$/, '/')),
     labels: named('labels', 'label'),
     ...((json.experimental === true || /--experimental\b(?![= ]false)/.test(flags)) && { isExperimental: true }),
     ...(port > 0 && { metricsPort: port }),
@@ -132,8 +134,8 @@ function listIn(files: Pick<FileSystem, 'read'> | undefined, key: string): reado
 
 /** Returns the resources that the engine offers to tasks: `node-generic-resources` in `/etc/docker/daemon.json`. */
 export function genericResourcesOf(files: Pick<FileSystem, 'read'>): readonly GenericResource[] {
-  return listIn(files, 'node-generic-resources').flatMap((one): GenericResource[] => {
-    const [, Kind, Value] = /^([^=]+)=(.+)$/.exec(String(one)) ?? [];
+  return listIn(files, 'node-generic-resources').flatMap((resource): GenericResource[] => {
+    const [, Kind, Value] = /^([^=]+)=(.+)$/.exec(String(resource)) ?? [];
     if (Kind === undefined || Value === undefined) return [];
     return [
       /^\d+$/.test(Value)
@@ -146,8 +148,8 @@ export function genericResourcesOf(files: Pick<FileSystem, 'read'>): readonly Ge
 /** Returns `bip`, `mtu` and `default-address-pools` from `/etc/docker/daemon.json`, if they are valid for IPv4. */
 export function bridgeSettings(files: Pick<FileSystem, 'read'>): BridgeSettings {
   const { bip, mtu } = readJson(files.read(settingsFile));
-  const pools = listIn(files, 'default-address-pools').flatMap((one) => {
-    const { base, size } = Object(one) as Readonly<Record<string, unknown>>;
+  const pools = listIn(files, 'default-address-pools').flatMap((pool) => {
+    const { base, size } = Object(pool) as Readonly<Record<string, unknown>>;
     const prefix = parsePrefix(String(base));
     const fits = prefix?.family === 4 && Number.isInteger(size) && Number(size) >= prefix.length && Number(size) <= 30;
     return fits ? [{ base: String(base), size: Number(size) }] : [];
@@ -160,15 +162,17 @@ export function bridgeSettings(files: Pick<FileSystem, 'read'>): BridgeSettings 
 }
 
 /** Returns the default name servers of containers: `dns` in `/etc/docker/daemon.json`. */
-export function usualDns(files: Pick<FileSystem, 'read'> | undefined): readonly string[] {
-  return listIn(files, 'dns').filter((one): one is string => typeof one === 'string' && /^\d+(?:\.\d+){3}$/.test(one));
+export function defaultDns(files: Pick<FileSystem, 'read'> | undefined): readonly string[] {
+  return listIn(files, 'dns').filter(
+    (server): server is string => typeof server === 'string' && /^\d+(?:\.\d+){3}$/.test(server),
+  );
 }
 
 /**
  * Returns the default logging driver and its options: `log-driver` and `log-opts` in `/etc/docker/daemon.json`, or the
  * same flags.
  */
-export function usualLogging(files: ServiceFiles): Required<LogConfig> {
+export function defaultLogging(files: ServiceFiles): Required<LogConfig> {
   const text = files.read(settingsFile);
   const flags = flagsOf(files);
   const { 'log-driver': driver = valuesOf(flags, 'log-driver').at(-1), 'log-opts': options } = readJson(text);
@@ -185,7 +189,7 @@ export function usualLogging(files: ServiceFiles): Required<LogConfig> {
 /** Merges a container's logging configuration with the engine's defaults. */
 export function loggingOf(given: LogConfig | undefined, files: ServiceFiles): LogConfig | undefined {
   if (files.read(settingsFile) === undefined && flagsOf(files) === '') return given;
-  const usual = usualLogging(files);
+  const usual = defaultLogging(files);
   const Type = given?.Type || usual.Type;
   const isUsual = Type === 'json-file' && Object.keys(usual.Config ?? {}).length === 0;
   return isUsual || Type !== usual.Type ? given : { Type, Config: { ...usual.Config, ...given?.Config } };

@@ -1,5 +1,5 @@
-import type { LabFiles, LabPrints, LabWrittenFiles } from '../api';
-import { isGrown, isLink, isOwned } from '../api';
+import type { LabFiles, LabFingerprints, LabWrittenFiles } from '../api';
+import { isAppended, isLink, isOwned } from '../api';
 import { mountTable, readShares } from '../formats/mount-table';
 import {
   addressesFile,
@@ -15,7 +15,7 @@ import type { Micros } from '../sim';
 import { second } from '../sim';
 import type { MountedFiles, StoredFiles } from '../unix/files/file-system';
 import { FileSystem } from '../unix/files/file-system';
-import { Copies } from './copies';
+import { FileCopies } from './copies';
 import { serviceFiles, serviceText } from './engine-settings';
 import { programFile, systemFiles } from './images/system-files';
 import { MountChanges } from './mount-changes';
@@ -95,21 +95,21 @@ const firstWritten: ReadonlySet<string> = new Set([
 
 /** The folder with an engine's swarm state. A machine that loses it is no longer in the swarm. */
 const swarmFolder = '/var/lib/docker/swarm';
-const ofNode = [
+const nodeFiles = [
   'certificates/swarm-node.crt',
   'certificates/swarm-node.key',
   'certificates/swarm-root-ca.crt',
   'worker/tasks.db',
 ];
 const wal = raftLogFile.slice(swarmFolder.length + 1);
-const ofManager = ['raft/snap-v3-encrypted/', wal];
+const managerFiles = ['raft/snap-v3-encrypted/', wal];
 /** The file that holds the first line of the raft log that the engine last wrote. */
 const ownLog = '/run/docker/swarm.sum';
 
 export const volumeFolder = (name: string): string => `/var/lib/docker/volumes/${name}/_data`;
 
 export interface StoredDisk extends StoredFiles {
-  readonly copies?: LabPrints;
+  readonly copies?: LabFingerprints;
 }
 
 /** A machine's own disk. It is the source of bind mounts, and volumes are mounted in it. */
@@ -123,14 +123,14 @@ export class HostDisk {
   readonly #seen = new Map<string, { readonly at: number; readonly facts: string; readonly content: unknown }>();
   readonly files = new FileSystem({ base: common, links, mounts: this.#mounts });
   readonly changes = new MountChanges(this.files);
-  readonly copies = new Copies(this.files);
+  readonly copies = new FileCopies(this.files);
   diskAt: (address: string) => HostDisk | undefined = () => undefined;
   /** The paths that containers wrote, oldest first, with their sequence numbers. */
   readonly #written = new Map<string, number>();
   /** The paths that containers removed, with the sequence number of the removal. */
   readonly #removed = new Map<string, number>();
   /** The paths that shells wrote, each with its sequence number and shell. */
-  readonly #ofShells = new Map<string, readonly [number: number, shell: string]>();
+  readonly #shellWrites = new Map<string, readonly [number: number, shell: string]>();
   /** The last sequence number. The paths in `firstWritten` have number 1. */
   #count = 1;
   /** The path that `give` is writing, which needn't be reported back to its caller. */
@@ -149,7 +149,7 @@ export class HostDisk {
     this.files.write('/etc/hosts', names);
     this.files.write('/etc/hostname', `${hostname}\n`);
     for (const path of others) if (!this.files.exists(path)) this.files.makeFolder(path);
-    this.files.onChange = (path) => this.#note(path);
+    this.files.onChange = (path) => this.#recordWrite(path);
   }
 
   get hostname(): string | undefined {
@@ -185,7 +185,7 @@ export class HostDisk {
     this.files.makeFolder(swarmFolder);
     if (role === undefined) return;
     for (const name of ['docker-state.json', 'state.json']) this.files.write(`${swarmFolder}/${name}`, '{}\n');
-    for (const name of [...ofNode, ...(role === 'manager' ? ofManager : [])]) {
+    for (const name of [...nodeFiles, ...(role === 'manager' ? managerFiles : [])]) {
       if (name.endsWith('/')) this.files.makeFolder(`${swarmFolder}/${name.slice(0, -1)}`);
       else this.files.write(`${swarmFolder}/${name}`, '');
     }
@@ -251,13 +251,13 @@ export class HostDisk {
   showVolume(name: string, files: FileSystem): void {
     const target = volumeFolder(name);
     this.#mounts.push({ target, files, source: '', readOnly: false });
-    files.onChange = (path) => this.#note(path === '/' ? target : target + path);
-    this.#note(target);
+    files.onChange = (path) => this.#recordWrite(path === '/' ? target : target + path);
+    this.#recordWrite(target);
   }
 
   /** For a machine that is a container, mounts one of that container's folders at the same path. */
   showFolder(target: string, files: FileSystem): void {
-    const at = this.#mounts.findIndex((one) => one.source === target && one.target === target);
+    const at = this.#mounts.findIndex((mount) => mount.source === target && mount.target === target);
     this.#mounts.splice(at < 0 ? this.#mounts.length : at, 1, { target, files, source: target, readOnly: false });
   }
 
@@ -265,12 +265,12 @@ export class HostDisk {
     const target = volumeFolder(name);
     const at = this.#mounts.findLastIndex((volume) => volume.target === target);
     if (at >= 0) this.#mounts.splice(at, 1);
-    this.#note(target);
+    this.#recordWrite(target);
   }
 
   /** Writes a user's file to the disk: a text, true for a folder, or null to remove the path. */
   give(path: string, file: LabFiles[string], now: Micros = 0, shell?: string): void {
-    if (shell !== undefined) this.#ofShells.set(path, [++this.#count, shell]);
+    if (shell !== undefined) this.#shellWrites.set(path, [++this.#count, shell]);
     this.#giving = path;
     if (file !== true) this.changes.forget(path, file === null);
     try {
@@ -292,17 +292,17 @@ export class HostDisk {
       } else if (isOwned(file)) {
         const { mode, uid, gid, modified } = file.facts;
         if (file.text === undefined) this.files.makeFolder(path);
-        else this.files.write(path, this.#joined(path, file, file.text));
+        else this.files.write(path, this.#mergeAppended(path, file, file.text));
         this.files.change(path, { mode, uid, gid, modified });
       } else {
         const { text, age = 0, ...facts } = typeof file === 'string' ? { text: file } : file;
-        this.files.write(path, this.#joined(path, file, text));
+        this.files.write(path, this.#mergeAppended(path, file, text));
         this.files.change(path, {
           ...('mode' in facts && { mode: facts.mode }),
           modified: Math.max(0, now - age * second),
         });
       }
-      for (const one of added) this.#handOver(one);
+      for (const addedPath of added) this.#assignOwner(addedPath);
     } finally {
       this.#giving = undefined;
     }
@@ -310,8 +310,8 @@ export class HostDisk {
   }
 
   /** Returns the text of a user's file, merged with what containers have appended meanwhile. */
-  #joined(path: string, file: LabFiles[string], text: string): string {
-    if (!isGrown(file)) return text;
+  #mergeAppended(path: string, file: LabFiles[string], text: string): string {
+    if (!isAppended(file)) return text;
     const own = this.files.read(path) ?? '';
     return own.length < file.known ? text : own + text.slice(file.known);
   }
@@ -322,7 +322,7 @@ export class HostDisk {
   }
 
   /** Guesses the owner of a user's new file: the owner of its folder, or UID 1000 for a home folder. */
-  #handOver(path: string): void {
+  #assignOwner(path: string): void {
     const folder = path.replace(/\/[^/]*$/, '');
     const { uid = 0, gid = 0 } = /^\/(?:home|Users)$/.test(folder)
       ? { uid: 1_000, gid: 1_000 }
@@ -330,7 +330,7 @@ export class HostDisk {
     if (uid !== 0 && !isInVolume(path)) this.files.change(path, { uid, gid });
   }
 
-  #note(path: string): void {
+  #recordWrite(path: string): void {
     if (path === '/etc/hostname' || path === addressesFile || path === reloadMark) this.onName();
     if (path === mountTable) this.#mountShares();
     // A user's own write is recorded only if the path was written before, for example by a container.
@@ -352,25 +352,25 @@ export class HostDisk {
     const ofVagrant = readShares(this.files.read(mountTable)).filter(({ device }) => device === 'vagrant');
     const isKnown = (path: string): boolean =>
       ofVagrant.some(({ target }) => isAtOrBelow(path, target)) &&
-      this.#look(path) <= since &&
+      this.#firstSeen(path) <= since &&
       !this.#isReplaced(path, since);
     // Sorting puts folders before their files.
-    for (const path of [...this.#shared].sort()) if (!isKnown(path)) files[path] = this.#shown(path);
+    for (const path of [...this.#shared].sort()) if (!isKnown(path)) files[path] = this.#toLabFile(path);
     const synced = (since < 1 && shell !== undefined && this.files.read(syncedFile)?.match(/^\/[^/\n].*/gm)) || [];
-    for (const source of synced) this.#recall(source);
+    for (const source of synced) this.#recoverSyncedWrites(source);
     const paths = new Set<string>();
     // The volumes of a restored swarm have files whose writes weren't recorded.
     if (since < 1) for (const { target } of this.#mounts) if (isInVolume(target)) this.#walk(target, paths);
-    if (since < 1) for (const path of firstWritten) files[path] = this.#shown(path);
+    if (since < 1) for (const path of firstWritten) files[path] = this.#toLabFile(path);
     for (const [path, at] of this.#written) if (at > since) paths.add(path);
-    for (const path of [...paths].sort()) files[path] = this.#shown(path, (this.#removed.get(path) ?? 0) > since);
+    for (const path of [...paths].sort()) files[path] = this.#toLabFile(path, (this.#removed.get(path) ?? 0) > since);
     if (shell === undefined) return { to: this.#count, files };
-    const others = this.#ofOthers(since, shell).filter((path) => !(path in files));
+    const others = this.#writtenByOtherShells(since, shell).filter((path) => !(path in files));
     const inSynced = Object.keys(files).filter((path) => synced.some((source) => isAtOrBelow(path, source)));
     return {
       to: this.#count,
       files,
-      others: Object.fromEntries(others.sort().map((path) => [path, this.#shown(path)])),
+      others: Object.fromEntries(others.sort().map((path) => [path, this.#toLabFile(path)])),
       ...(inSynced.length > 0 && {
         prints: Object.fromEntries(inSynced.map((path) => [path, this.copies.get(path) ?? null])),
       }),
@@ -378,7 +378,7 @@ export class HostDisk {
   }
 
   /** Returns the sequence number at which the current version of a path in a share was first seen. */
-  #look(path: string): number {
+  #firstSeen(path: string): number {
     const { kind, mode, uid, gid, modified, target } = this.files.stat(path, true) ?? {};
     const facts = `${kind} ${mode} ${uid} ${gid} ${modified} ${target}`;
     // Compare the stored bytes by reference, since decoding them to text is slow.
@@ -396,7 +396,7 @@ export class HostDisk {
    */
   #isReplaced(path: string, since: number): boolean {
     for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/')))
-      if ((this.#removed.get(at) ?? 0) > since || (this.#ofShells.get(at)?.[0] ?? 0) > since) return true;
+      if ((this.#removed.get(at) ?? 0) > since || (this.#shellWrites.get(at)?.[0] ?? 0) > since) return true;
     return false;
   }
 
@@ -404,7 +404,7 @@ export class HostDisk {
    * Finds the files that machines wrote in a synced folder, which a stored swarm doesn't record, by their fingerprints.
    * They count as written from the start.
    */
-  #recall(source: string): void {
+  #recoverSyncedWrites(source: string): void {
     const paths = new Set(Object.keys(this.copies.at(source)));
     this.#walk(source, paths);
     for (const path of paths) if (!this.#written.has(path) && this.copies.isChanged(path)) this.#written.set(path, 1);
@@ -413,13 +413,14 @@ export class HostDisk {
   /**
    * Returns the paths that other shells wrote. A stored swarm doesn't record writers, so a new shell gets all paths.
    */
-  #ofOthers(since: number, shell: string): string[] {
-    if (since > 0) return [...this.#ofShells].flatMap(([path, [at, by]]) => (at > since && by !== shell ? path : []));
+  #writtenByOtherShells(since: number, shell: string): string[] {
+    if (since > 0)
+      return [...this.#shellWrites].flatMap(([path, [at, by]]) => (at > since && by !== shell ? path : []));
     const { files = {}, folders = [], links = {} } = this.files.state();
     return [...Object.keys(files), ...folders, ...Object.keys(links)];
   }
 
-  #shown(path: string, anew = false): LabFiles[string] {
+  #toLabFile(path: string, anew = false): LabFiles[string] {
     const link = this.files.readLink(path);
     if (link !== undefined) return { link };
     const stat = this.files.stat(path);

@@ -31,13 +31,13 @@ export { exportArchive, filesForCopy, readArchive, statPath, writeArchive } from
 export { changesOf, ownLayerOf } from './containers/changes';
 export { warningsOf } from './containers/check-resources';
 export type { Container } from './containers/container';
-export { keptConfiguration } from './containers/create';
-export { networkingFaults } from './containers/endpoint-faults';
+export { normalizedConfiguration } from './containers/create';
+export { networkingErrors } from './containers/endpoint-errors';
 export type { Exec, ExecConfig } from './containers/execs';
 export { logDriverOf } from './containers/host-config-view';
 export type { LogLine } from './containers/log-buffer';
 export { attributesText, logAttributes } from './containers/log-options';
-export { hostNetwork, noNetwork, sharesNetwork, wantedNetworks } from './containers/networking';
+export { hostNetworkError, noneNetworkError, sharedNetworkError, wantedNetworks } from './containers/networking';
 export { signalNumber } from './containers/signals';
 export { containerStats } from './containers/stats';
 export { TypedInput } from './containers/stdin';
@@ -54,25 +54,33 @@ export {
   healthSummary,
   layerIdOf,
 } from './containers/views';
-export { tellVolumes } from './containers/volume-events';
+export { emitVolumeEvents } from './containers/volume-events';
 export { writtenBytes } from './containers/written-at-start';
 export { Daemon, type NetworkAttacher, type StoredDaemon } from './daemon';
-export { engineSettings, serviceFiles, serviceText, usualLogging } from './engine-settings';
+export { defaultLogging, engineSettings, serviceFiles, serviceText } from './engine-settings';
 export { unpackError } from './errors';
 export { parseCatalogue } from './images/catalogue-file';
 export { withChanges } from './images/changes';
-export { containerdPushError, pluginPullError } from './images/containerd-words';
+export { containerdPushError, pluginPullError } from './images/containerd-errors';
 export type { ImageDefinition } from './images/definition';
 export { readDescription } from './images/description';
 export { loadImages, saveImages, withFiles } from './images/image-archive';
 export { type LocalImage, type StoredImage, storedImage } from './images/image-store';
-export { isBlock } from './images/insecure-registries';
+export { isCidr } from './images/insecure-registries';
 export { instructionsOf } from './images/instructions';
-export { descriptorOf, indexSize, isFromRegistry, keptSizes, layersOf, manifestOf, sharedSizes } from './images/layers';
+export {
+  containerdSizes,
+  descriptorOf,
+  indexSize,
+  isFromRegistry,
+  layersOf,
+  manifestOf,
+  sharedSizes,
+} from './images/layers';
 export { asBase, withMain, withWritten } from './images/made-image';
-export { type GivenImages, identity, Registry } from './images/registry';
+export { identity, Registry, type UserImages } from './images/registry';
 export type { PluginConfig, PluginPrivilege } from './plugins/plugin-config';
-export { privilegesOf, readPluginConfig, usualPluginConfig } from './plugins/plugin-config';
+export { assumedPluginConfig, privilegesOf, readPluginConfig } from './plugins/plugin-config';
 export type { ManagedPlugin } from './plugins/plugin-store';
 export { anonymousLabel, type StoredVolume } from './volumes/volume-store';
 export { Wire } from './wire';

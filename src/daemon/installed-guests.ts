@@ -5,12 +5,12 @@ import type { Behaviour, ImageDefinition } from './images/definition';
 
 const guests: Guest[] = [];
 const servers = new Map<string | undefined, GuestServer>();
-let ofLanguages: Applications | undefined;
+let installedApplications: Applications | undefined;
 
 export function addGuest(guest: Guest): void {
   guests.push(guest);
   for (const [name, server] of Object.entries(guest.servers ?? {})) servers.set(name, server);
-  ofLanguages ??= guest.applications;
+  installedApplications ??= guest.applications;
 }
 
 /** Asks each guest in turn, and returns the first answer. */
@@ -26,7 +26,7 @@ export const guestNamed = (name: string | undefined): GuestServer | undefined =>
 
 export const guestOf = ({ site, server }: Behaviour): GuestServer | undefined => servers.get(site ?? server);
 
-export const applications = (): Applications | undefined => ofLanguages;
+export const applications = (): Applications | undefined => installedApplications;
 
 /** Gives an image the server of the guest that lists that image, if there is one. */
 export function withGuest(image: ImageDefinition): ImageDefinition {

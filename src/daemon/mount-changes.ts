@@ -4,14 +4,14 @@ import type { FileSystem, Writer } from '../unix/files/file-system';
 import { normalizePath } from '../unix/files/file-system';
 
 /** The size in bytes of the largest file whose text is reported. */
-const largest = 16 * 1024 ** 2;
+const maxFileSize = 16 * 1024 ** 2;
 
 /**
  * Tracks the changes that containers make to a machine's disk through their mounts. Tracking starts with the first
  * `take`, which isn't in the journal, so a replayed, past or copied cluster has no changes and they affect no state.
  */
 export class MountChanges {
-  readonly #waiting = new Map<string, { readonly before: LabEntry; readonly writers: Set<Writer> }>();
+  readonly #pending = new Map<string, { readonly before: LabEntry; readonly writers: Set<Writer> }>();
 
   constructor(private readonly files: FileSystem) {}
 
@@ -20,27 +20,32 @@ export class MountChanges {
     const isFirst = this.files.beforeChange === undefined;
     this.files.beforeChange ??= (path, writer) => this.#note(path, writer);
     const changes: LabMountChange[] = [];
-    for (const [path, { before, writers }] of this.#waiting) {
+    for (const [path, { before, writers }] of this.#pending) {
       if (!sources.some((source) => isAtOrBelow(path, source))) continue;
-      changes.push({ path, before, after: this.#entry(path), isStandIn: [...writers].some((one) => one.standsIn) });
+      changes.push({
+        path,
+        before,
+        after: this.#entry(path),
+        isStandIn: [...writers].some((writer) => writer.standsIn),
+      });
     }
-    this.#waiting.clear();
+    this.#pending.clear();
     return { isFirst, changes };
   }
 
   /** Drops the pending change of a path that a user, not a container, has replaced or removed. */
   forget(path: string, withAllBelow: boolean): void {
-    this.#waiting.delete(path);
+    this.#pending.delete(path);
     if (withAllBelow)
-      for (const other of this.#waiting.keys()) if (isAtOrBelow(other, path)) this.#waiting.delete(other);
+      for (const other of this.#pending.keys()) if (isAtOrBelow(other, path)) this.#pending.delete(other);
   }
 
   #note(path: string, writer: Writer): void {
     const named = normalizePath(path.slice(path.lastIndexOf('/') + 1), this.files.resolve(normalizePath('..', path)));
     // A write to a link changes either the link or its target, so both are tracked.
     for (const place of [named, this.files.resolve(path)]) {
-      const known = this.#waiting.get(place) ?? { before: this.#entry(place), writers: new Set() };
-      this.#waiting.set(place, known);
+      const known = this.#pending.get(place) ?? { before: this.#entry(place), writers: new Set() };
+      this.#pending.set(place, known);
       known.writers.add(writer);
     }
   }
@@ -49,6 +54,8 @@ export class MountChanges {
     const { kind, mode = 0, size = 0 } = this.files.stat(path, true) ?? {};
     if (kind === undefined) return { kind: 'none' };
     if (kind === 'folder') return { kind, mode };
-    return kind === 'file' && size <= largest ? { kind, mode, text: this.files.read(path) ?? '' } : { kind: 'other' };
+    return kind === 'file' && size <= maxFileSize
+      ? { kind, mode, text: this.files.read(path) ?? '' }
+      : { kind: 'other' };
   }
 }

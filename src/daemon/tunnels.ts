@@ -10,7 +10,7 @@ import type { Exchange, Tap } from '../unix/capture';
 import { inBatches } from '../unix/capture';
 import { packetsOn } from '../unix/programs/tcpdump/packets';
 
-interface Cables {
+interface TunnelWire {
   nodeOf(networkID: string, address: string): string | undefined;
   addressOf(hostname: string): string | undefined;
   reachable(from: string, to: string, networkID: string): boolean;
@@ -18,14 +18,14 @@ interface Cables {
 }
 
 /** A path through an overlay, from the address `own` on the node `sender` to the container at `peer`. */
-export interface Crossing {
+export interface OverlayPath {
   readonly networkID: string;
   readonly sender: string;
   readonly own: string;
   readonly peer: string;
 }
 
-type Tunnelled = Exchange & Crossing & { readonly receiver: string };
+type Tunnelled = Exchange & OverlayPath & { readonly receiver: string };
 
 /** Returns the size in bytes of the VXLAN, Ethernet, IP and inner protocol headers. */
 const headersOf = ({ protocol, text }: LabPacket): number =>
@@ -34,14 +34,14 @@ const headersOf = ({ protocol, text }: LabPacket): number =>
 export class Tunnels {
   readonly #taps = new Map<(exchange: Tunnelled) => void, string>();
 
-  constructor(private readonly wire: Cables) {}
+  constructor(private readonly wire: TunnelWire) {}
 
   get isTapped(): boolean {
     return this.#taps.size > 0;
   }
 
   /** Reports an exchange to the packet captures on both nodes. Only the sender sees lost packets. */
-  carry(exchange: Exchange & Crossing): void {
+  carry(exchange: Exchange & OverlayPath): void {
     const { networkID, sender, peer } = exchange;
     const receiver = this.wire.nodeOf(networkID, peer);
     if (receiver === undefined || receiver === sender) return;
@@ -54,7 +54,7 @@ export class Tunnels {
     return (hear) => {
       const counts = new Map<string, number>();
       const listener = inBatches<Tunnelled>(sim, (all) => {
-        if (this.#taps.has(listener)) hear(all.flatMap((one) => this.#packets(one, hostname, sim, counts)));
+        if (this.#taps.has(listener)) hear(all.flatMap((exchange) => this.#packets(exchange, hostname, sim, counts)));
       });
       this.#taps.set(listener, hostname);
       return () => this.#taps.delete(listener);

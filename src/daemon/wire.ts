@@ -1,12 +1,12 @@
 import { hostOf } from '../network/address';
-import type { Route, Stay } from '../network/libnetwork';
+import type { BackendAffinity, Route } from '../network/libnetwork';
 import type { Store } from '../swarm/store';
 import type { HttpOutcome, HttpRequest } from '../unix';
 import { RemoteCommands } from '../unix/remote-commands';
 import type { Container } from './containers/container';
 import type { EngineSettings } from './engine-settings';
 import type { HostDisk } from './host-disk';
-import type { Crossing } from './tunnels';
+import type { OverlayPath } from './tunnels';
 import { Tunnels } from './tunnels';
 
 /** A node as other nodes and containers reach it by its address. */
@@ -19,7 +19,7 @@ export interface WireNode {
   published(
     protocol: 'tcp' | 'udp',
     port: number,
-    stays?: Stay,
+    stays?: BackendAffinity,
   ):
     | {
         readonly container: Container | undefined;
@@ -32,7 +32,7 @@ export interface WireNode {
          */
         readonly isDirect?: boolean;
         /** The path through the ingress network. */
-        readonly crossing?: Crossing | undefined;
+        readonly crossing?: OverlayPath | undefined;
         readonly route?: Route;
         /** True if the port is published only on loopback. */
         readonly isLocal?: boolean;
@@ -109,18 +109,18 @@ export class Wire {
   }
 
   /** Returns the container in which a machine runs, as with `docker:dind`. It has the machine's address and name. */
-  around(address: string, hostname: string): Container | undefined {
+  outerContainer(address: string, hostname: string): Container | undefined {
     const found = [...this.#networks.values()].map((network) => network.get(address)?.container);
     return (
-      found.find((one) => one?.hostname === hostname) ??
-      (this.wake(address) ? this.around(address, hostname) : undefined)
+      found.find((container) => container?.hostname === hostname) ??
+      (this.wake(address) ? this.outerContainer(address, hostname) : undefined)
     );
   }
 
   /** Returns true for the first address of a network that machines are in. */
   isRouter(address: string): boolean {
     const network = address.slice(0, address.lastIndexOf('.') + 1);
-    return address === `${network}1` && [...this.#nodes.keys()].some((one) => one.startsWith(network));
+    return address === `${network}1` && [...this.#nodes.keys()].some((nodeAddress) => nodeAddress.startsWith(network));
   }
 
   /** Registers a container's address on a network. `address` may have a prefix length. */

@@ -4,7 +4,7 @@ import { expiryOf } from '../swarm/ca/authority';
 import { certificateOne, keyOne } from '../swarm/ca/testing/certificates';
 import { diagnose } from './diagnose';
 import { read } from './read';
-import type { TestSwarm, Wishes } from './testing/swarm';
+import type { ServiceOptions, TestSwarm } from './testing/swarm';
 import { intercepted, testSwarm, troubles } from './testing/swarm';
 
 /** Expects these errors and warnings, and no others. */
@@ -64,7 +64,7 @@ describe('a healthy swarm', () => {
 });
 
 describe('a sick service', () => {
-  it.each<[string, Wishes, RegExp]>([
+  it.each<[string, ServiceOptions, RegExp]>([
     ['a command that ends', { script: 'true' }, /^error exit-loop/],
     ['a command that ends before its health check', { script: 'true', container: { Healthcheck } }, /^error exit-loop/],
     [
@@ -155,7 +155,7 @@ describe('a sick service', () => {
     await finds(swarm, /^error no-suitable-node.*needs 1GiB; swarm-2 has the most, 300MiB free/);
   });
 
-  it.each<[string, Wishes, RegExp]>([
+  it.each<[string, ServiceOptions, RegExp]>([
     ['paused', { script: 'echo bad flag; exit 1' }, /^error update-paused.*Log: bad flag.*service rollback app/],
     [
       'stuck',

@@ -3,7 +3,7 @@ import { groupBy } from '../formats/collections';
 import { say } from '../formats/message';
 import { compareNatural } from '../formats/natural';
 import type { Diagnosis, Finding } from './finding';
-import { bySeverity, someOf } from './finding';
+import { bySeverity, shortList } from './finding';
 import type { Observation } from './observation';
 import { tasksByService } from './observation';
 import { ambiguousName } from './rules/ambiguous-name';
@@ -47,7 +47,7 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
   // The engine's task list omits plugin tasks.
   const judged = swarm.tasks ? services.filter(({ Spec }) => !Spec.TaskTemplate.PluginSpec) : [];
   const ids = new Set(services.map(({ ID }) => ID));
-  const findings = folded([
+  const findings = mergeByCause([
     ...rules.flatMap((rule) => rule(swarm)),
     ...judged.flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm)),
   ]).filter((finding) => !counts || (finding.services?.some((id) => ids.has(id)) ?? true));
@@ -55,7 +55,7 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
 }
 
 /** Merges findings with the same cause: later findings become evidence of the first. Sorts the worst first. */
-export function folded(findings: readonly Finding[]): Finding[] {
+export function mergeByCause(findings: readonly Finding[]): Finding[] {
   return [...groupBy(findings, (finding) => finding.cause || finding).values()]
     .map((group): Finding => {
       const [first, ...effects] = group as [Finding, ...Finding[]];
@@ -63,8 +63,8 @@ export function folded(findings: readonly Finding[]): Finding[] {
       const more = effects.slice(3).map(({ subject }) => subject.name);
       const shown = effects
         .slice(0, 3)
-        .flatMap((one) =>
-          one.code === first.code && one.subject.id === first.subject.id ? one.evidence : [one.message],
+        .flatMap((effect) =>
+          effect.code === first.code && effect.subject.id === first.subject.id ? effect.evidence : [effect.message],
         );
       return {
         ...first,
@@ -72,7 +72,7 @@ export function folded(findings: readonly Finding[]): Finding[] {
         evidence: [
           ...first.evidence,
           ...shown,
-          ...(more.length > 0 ? [say('Also affected: {0}', someOf(more, 20))] : []),
+          ...(more.length > 0 ? [say('Also affected: {0}', shortList(more, 20))] : []),
         ],
         services: first.services && [...new Set(group.flatMap(({ services = [] }) => services))],
       };

@@ -5,7 +5,7 @@ import { explainNode } from '../swarm/scheduler/explain';
 import { remediesFor } from '../swarm/scheduler/remedies';
 import type { Observation } from './observation';
 import { byID, isGlobal, tasksByNode, tasksByService } from './observation';
-import { booksOf, needsOf } from './room';
+import { needsOf, nodeInfosOf } from './room';
 import { isLive } from './slots';
 import { diagnoseService } from './state';
 
@@ -35,10 +35,10 @@ export function explainTask(swarm: Observation, id: string): TaskExplanation {
       remedies: finding ? [english(finding.fix)] : [],
     };
   }
-  const others = { ...swarm, tasks: swarm.tasks?.filter((one) => one !== task) };
+  const others = { ...swarm, tasks: swarm.tasks?.filter((other) => other !== task) };
   const needs = needsOf(task, service);
-  const isSibling = (one: Task) => one.ServiceID === service.ID && isLive(one);
-  const views = [...booksOf(others).values()]
+  const isSibling = (other: Task) => other.ServiceID === service.ID && isLive(other);
+  const views = [...nodeInfosOf(others).values()]
     .filter(({ node }) => !isGlobal(service) || node.ID === task.NodeID)
     .map((info) => ({
       ...info,

@@ -4,7 +4,7 @@ import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { minute, outlivedHealthCheck, restartDelayOf } from './ends';
 import type { Severity } from './finding';
-import { someOf } from './finding';
+import { shortList } from './finding';
 import { knownOf } from './known';
 import type { Observation } from './observation';
 import { byID, isDown, isJob, nodeNameOf, since } from './observation';
@@ -50,7 +50,7 @@ export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Fa
     last,
     count: all.length,
     mayBeMore: failing.some(({ tasks, failures }) => failures.at(-1) === tasks.at(-1) && !isFirst(tasks.at(-1)!)),
-    nodes: someOf(all.map((task) => nodeNameOf(swarm, task)).sort()),
+    nodes: shortList(all.map((task) => nodeNameOf(swarm, task)).sort()),
     severity: isHistory ? 'note' : isSure ? 'error' : 'warning',
     evidence: [...evidenceOf(last, swarm), ...(isGivenUp ? [say('The restart policy starts no further task.')] : [])],
   };
@@ -89,6 +89,6 @@ function errorLine(log: readonly string[]): string | undefined {
     .filter((line) => !/^\s+(at|File) /.test(line))
     .map((line) => line.trim())
     .filter(Boolean);
-  const line = signs.map((sign) => lines.findLast((one) => sign.test(one))).find(Boolean) ?? lines.at(-1);
+  const line = signs.map((sign) => lines.findLast((candidate) => sign.test(candidate))).find(Boolean) ?? lines.at(-1);
   return line && line.length > 300 ? `${line.slice(0, 300)}…` : line;
 }

@@ -67,7 +67,7 @@ export const aboutNetwork = ({ Id, Name }: { readonly Id: string; readonly Name:
 export const verbatim = (text: string): Message => say('{0}', text);
 
 /** Joins the first few distinct names, and appends the number of the others. */
-export function someOf(names: Iterable<string>, most = 5): string {
+export function shortList(names: Iterable<string>, most = 5): string {
   const all = [...new Set(names)];
   return all.slice(0, most).join(', ') + (all.length > most ? ` (+${all.length - most})` : '');
 }

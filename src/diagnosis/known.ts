@@ -1,5 +1,5 @@
 import type { Task } from '../api';
-import type { Known } from '../formats/credentials';
+import type { CredentialContext } from '../formats/credentials';
 import { knownFrom, namesIn } from '../formats/credentials';
 import type { Observation } from './observation';
 import { byID } from './observation';
@@ -7,7 +7,7 @@ import { byID } from './observation';
 const namesBySwarm = new WeakMap<Observation, Set<string>>();
 
 /** Returns the values to hide in a task's output, and the swarm's names, which may be shown. */
-export function knownOf(task: Task, swarm: Observation): Known {
+export function knownOf(task: Task, swarm: Observation): CredentialContext {
   const names = namesBySwarm.get(swarm) ?? namesIn([swarm.nodes, swarm.services, swarm.networks]);
   namesBySwarm.set(swarm, names);
   return knownFrom([{ ...task, Status: task.Status.ContainerStatus }, byID(swarm.services, task.ServiceID)?.Spec], {

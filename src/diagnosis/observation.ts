@@ -34,7 +34,7 @@ export interface Unread {
   readonly why: Message;
 }
 
-const indexOf = once((list: readonly { readonly ID: string }[]) => new Map(list.map((one) => [one.ID, one])));
+const indexOf = once((list: readonly { readonly ID: string }[]) => new Map(list.map((object) => [object.ID, object])));
 
 /** Finds an object in a list that never changes; the list is indexed once. */
 export const byID = <T extends { readonly ID: string }>(list: readonly T[] | undefined, id = ''): T | undefined =>

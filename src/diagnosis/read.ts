@@ -8,11 +8,11 @@ import { verbatim } from './finding';
 import { knownOf } from './known';
 import type { Observation, Unread } from './observation';
 import { byID, isDown, tasksByService } from './observation';
-import { inLanes, lanes, logOf, NoAnswer, within } from './requests';
+import { forEachConcurrently, logOf, maxConcurrency, NoAnswer, withTimeout } from './requests';
 import { diagnoseService } from './state';
 
 /** The timeout of a list request, in milliseconds. A log or a network gets a third of it. */
-const patience = 15_000;
+const listTimeout = 15_000;
 
 export interface ReadOptions {
   /** Selects the services whose logs are read. */
@@ -38,13 +38,13 @@ export async function read(
   async function attempt<T>(
     command: string,
     request: (signal: AbortSignal) => Promise<T>,
-    limit = patience,
+    limit = listTimeout,
   ): Promise<T | undefined> {
     try {
-      return await within(limit, request, signal);
+      return await withTimeout(limit, request, signal);
     } catch (error) {
       signal?.throwIfAborted();
-      if (isBrokenAnswer(error) && limit === patience) throw error;
+      if (isBrokenAnswer(error) && limit === listTimeout) throw error;
       firstError ??= error as Error;
       if (error instanceof NoAnswer) hung++;
       unread.push({
@@ -57,7 +57,7 @@ export async function read(
   }
   /** Reads a log or network, unless too many requests have hung already. */
   async function detail<T>(command: string, request: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
-    if (hung <= lanes) return attempt(command, request, patience / 3);
+    if (hung <= maxConcurrency) return attempt(command, request, listTimeout / 3);
     unread.push({ command, why: say('not sent, because too many others hung') });
     return undefined;
   }
@@ -73,7 +73,7 @@ export async function read(
 
   const [version, info, cluster, nodes, services, listed] = await Promise.all([
     // `/version` goes first: without a quorum the other requests can hang, and over SSH they would block it.
-    within(patience, get('/version'), signal).catch(() => undefined),
+    withTimeout(listTimeout, get('/version'), signal).catch(() => undefined),
     attempt('docker info', get<SystemInfo>('/info')),
     attempt('docker swarm ca', get<Swarm>('/swarm')),
     attempt('docker node ls', get<Node[]>('/nodes')),
@@ -93,7 +93,7 @@ export async function read(
   const networks = listed
     ?.filter(({ Scope }) => Scope === 'swarm')
     .map(({ Peers: _, ...network }): NetworkResource => network);
-  await inLanes(gossip && services && networks ? [...networks.entries()] : [], async ([index, network]) => {
+  await forEachConcurrently(gossip && services && networks ? [...networks.entries()] : [], async ([index, network]) => {
     if (network.Driver !== 'overlay') return;
     const request = get<NetworkResource>(`/networks/${encodeURIComponent(network.Id)}?verbose=true`);
     networks![index] = (await detail(`docker network inspect -v ${quoted(network.Name)}`, request)) ?? network;
@@ -119,7 +119,7 @@ export async function read(
   const log = (task: Task) =>
     detail(`docker service logs ${task.ID}`, (signal) => logOf(client, task, 50, signal, knownOf(task, swarm)));
   hung = 0;
-  await inLanes(crashed, async (task) => {
+  await forEachConcurrently(crashed, async (task) => {
     // A node that has just gone silent still counts as ready, so fall back to the log of a task that failed alike
     // elsewhere.
     const other = tasksByService(swarm)

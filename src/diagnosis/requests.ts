@@ -1,7 +1,7 @@
 import type { Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { logLines } from '../client/log-lines';
-import type { Known } from '../formats/credentials';
+import type { CredentialContext } from '../formats/credentials';
 import { knownFrom, shownOutput } from '../formats/credentials';
 
 export class NoAnswer extends Error {
@@ -11,15 +11,15 @@ export class NoAnswer extends Error {
 }
 
 /** Runs a request. After the timeout in milliseconds, aborts it and throws `NoAnswer`. */
-export async function within<T>(
-  patience: number,
+export async function withTimeout<T>(
+  timeout: number,
   request: (signal: AbortSignal) => Promise<T>,
   stop?: AbortSignal,
 ): Promise<T> {
   stop?.throwIfAborted();
   const controller = new AbortController();
   const { signal } = controller;
-  const timer = setTimeout(() => controller.abort(new NoAnswer(patience / 1_000)), patience);
+  const timer = setTimeout(() => controller.abort(new NoAnswer(timeout / 1_000)), timeout);
   const cancel = () => controller.abort(stop?.reason);
   stop?.addEventListener('abort', cancel);
   try {
@@ -31,12 +31,12 @@ export async function within<T>(
   }
 }
 
-export const lanes = 6;
+export const maxConcurrency = 6;
 
-export async function inLanes<T>(items: readonly T[], work: (item: T) => Promise<unknown>): Promise<void> {
+export async function forEachConcurrently<T>(items: readonly T[], work: (item: T) => Promise<unknown>): Promise<void> {
   const queue = items.values();
   await Promise.all(
-    Array.from({ length: lanes }, async () => {
+    Array.from({ length: maxConcurrency }, async () => {
       for (const item of queue) await work(item);
     }),
   );
@@ -61,7 +61,7 @@ export async function logOf(
   task: Task,
   tail: number,
   signal: AbortSignal,
-  known: Known = knownFrom(task.Spec),
+  known: CredentialContext = knownFrom(task.Spec),
 ): Promise<string[]> {
   return (await rawLogOf(client, task, tail, signal)).map((line) => shownOutput(line, known));
 }

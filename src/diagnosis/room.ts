@@ -28,7 +28,7 @@ const stored = (task: Task, Endpoint: Service['Endpoint']): StoredTask => ({
 });
 
 /** Rebuilds the scheduler's reservations and host ports for each node. A dead node counts as empty. */
-export const booksOf = once(({ nodes = [], tasks = [] }: Observation) => {
+export const nodeInfosOf = once(({ nodes = [], tasks = [] }: Observation) => {
   const volumes = new VolumeSet();
   const books = new Map(
     nodes.map((node, index) => [node.ID, new NodeInfo(index, { ...node, Role: node.Spec.Role }, volumes)]),
@@ -61,7 +61,7 @@ export function candidatesFor(
   const asked = filters.filter((filter) => filter.enabled(needs));
   const nodes = (swarm.nodes ?? []).filter(({ ID }) => !task.NodeID || ID === task.NodeID);
   const candidates = nodes.map((node) => {
-    const info = booksOf(swarm).get(node.ID)!;
+    const info = nodeInfosOf(swarm).get(node.ID)!;
     const own = placed.get(node.ID)?.length ?? 0;
     const failed = asked.filter((filter) => !filter.check(needs, info, own));
     return { node, info, failed: new Map(failed.map((filter) => [filter.name, filter.value(needs, info, own)])) };

@@ -4,7 +4,7 @@ import { diagnose } from './diagnose';
 import { tasksByService } from './observation';
 import { read } from './read';
 import { stateOf } from './state';
-import type { TestSwarm, Wishes } from './testing/swarm';
+import type { ServiceOptions, TestSwarm } from './testing/swarm';
 import { testSwarm, troubles } from './testing/swarm';
 
 async function stateText({ client }: TestSwarm): Promise<string> {
@@ -23,7 +23,7 @@ const once = { RestartPolicy: { Condition: 'on-failure' } } as const;
 const port = { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080 }] } };
 
 describe('the state of a service', () => {
-  it.each<[string, Wishes, number, string]>([
+  it.each<[string, ServiceOptions, number, string]>([
     ['a start', { replicas: 2 }, 0, 'changing 0+0/2'],
     ['a server', { replicas: 2 }, 30, 'well 2+0/2'],
     ['no replicas', { replicas: 0 }, 0, 'well 0+0/0'],
@@ -74,7 +74,7 @@ describe('the state of a service', () => {
 });
 
 describe('no false alarm', () => {
-  it.each<[string, Wishes]>([
+  it.each<[string, ServiceOptions]>([
     ['a restart delay', { script: 'true', task: { RestartPolicy: { Delay: 20e9 } } }],
     ['a sleep', { script: 'sleep 30' }],
     ['a time limit', { script: 'timeout 8 sleep 9999; exit $?' }],
@@ -105,7 +105,7 @@ describe('no false alarm', () => {
 
 describe('the cause and the fix', () => {
   const bind = (Source: string) => ({ container: { Mounts: [{ Type: 'bind' as const, Source, Target: '/x' }] } });
-  it.each<[string, Wishes, number, RegExp]>([
+  it.each<[string, ServiceOptions, number, RegExp]>([
     [
       'crashes every few minutes',
       { script: 'sleep 150; echo panic: full; exit 2' },

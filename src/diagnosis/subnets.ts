@@ -68,7 +68,9 @@ function sizeOf({ IPAM }: NetworkResource): number {
     const [subnet, range] = [parsePrefix(Subnet), parsePrefix(IPRange || Subnet)];
     if (subnet?.family !== 4 || !range) continue;
     const gateway = parsePrefix(`${Gateway}/32`)?.first ?? range.first;
-    const reserved = [subnet.first, subnet.last, gateway].filter((one) => one >= range.first && one <= range.last);
+    const reserved = [subnet.first, subnet.last, gateway].filter(
+      (address) => address >= range.first && address <= range.last,
+    );
     size += Number(range.last - range.first) + 1 - reserved.length;
   }
   return size;

@@ -3,7 +3,7 @@ import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { english, say } from '../formats/message';
 import { expiryOf } from '../swarm/ca/authority';
-import { hostnameOf, someOf } from './finding';
+import { hostnameOf, shortList } from './finding';
 import { restartedNodes } from './nodes';
 import type { Observation } from './observation';
 import { attachmentsOf, isDown, isJob, tasksByService } from './observation';
@@ -16,13 +16,13 @@ export function uncheckedOf(swarm: Observation, services: readonly Service[]): M
     say(
       'Requests that failed ({0}). Try them by hand: {1}',
       [group[0]!.why],
-      someOf(group.map(({ command }) => command)),
+      shortList(group.map(({ command }) => command)),
     ),
   );
   if (!swarm.services || !swarm.tasks)
     return [say('Services and their tasks. Ask again when a manager can list them.'), ...open];
   const list = (names: readonly string[], text: (names: string) => Message) =>
-    names.length > 0 && open.push(text(someOf(names.toSorted())));
+    names.length > 0 && open.push(text(shortList(names.toSorted())));
 
   const states = services.map((service) => ({
     service,
@@ -55,7 +55,7 @@ export function uncheckedOf(swarm: Observation, services: readonly Service[]): M
   const used = new Set(services.flatMap(attachmentsOf).map(({ Target }) => Target));
   const heard = new Set(heardNetworks(swarm));
   const unheard = (swarm.networks ?? []).filter(
-    (one) => one.Driver === 'overlay' && used.has(one.Id) && !heard.has(one),
+    (network) => network.Driver === 'overlay' && used.has(network.Id) && !heard.has(network),
   );
   list(
     unheard.map(({ Name }) => Name),

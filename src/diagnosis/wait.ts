@@ -10,14 +10,14 @@ import { isLive } from './slots';
 import type { ServiceState } from './state';
 import { stateOf } from './state';
 
-export interface Followed {
+export interface WatchedService {
   readonly service: Service;
   readonly state: ServiceState;
 }
 
 export interface WaitOptions {
   /** The engine milliseconds for which a service may be sick. By default, the limit depends on the cause. */
-  readonly patience?: number;
+  readonly sickTimeout?: number;
   /** If true, a rollback isn't an outcome until it has completed. */
   readonly followsRollback?: boolean;
   /** If true, a one-shot service counts only when it has completed. */
@@ -26,18 +26,18 @@ export interface WaitOptions {
 }
 
 export interface Verdict {
-  readonly services: readonly Followed[];
+  readonly services: readonly WatchedService[];
   /** Undefined while the outcome is open. */
   readonly outcome?: 'well' | 'failed';
   /** The services that have failed for sure, each with the cause. */
-  readonly failures: readonly (Followed & { readonly finding: ServiceFinding })[];
+  readonly failures: readonly (WatchedService & { readonly finding: ServiceFinding })[];
 }
 
 /**
  * The milliseconds for which a service may be sick before it has failed. A program may crash until a dependency is
  * ready, and a pending task may get another task's room. Other causes only have to outlast a retry.
  */
-const patience = { dependent: 45_000, other: 10_000 };
+const gracePeriods = { dependent: 45_000, other: 10_000 };
 const dependentCodes: readonly string[] = ['crash-loop', 'task-failed', 'exit-loop', 'unhealthy'];
 
 /** Decides from successive observations whether a change has succeeded. It sends no request itself. */
@@ -53,7 +53,7 @@ export class DeploymentWatch {
     this.#sickSince.clear();
   }
 
-  look(services: readonly Service[], tasks: readonly Task[], swarm: Observation): Verdict {
+  evaluate(services: readonly Service[], tasks: readonly Task[], swarm: Observation): Verdict {
     const { now } = swarm;
     this.#began ??= now;
     const byService = groupBy(tasks, ({ ServiceID }) => ServiceID);
@@ -85,7 +85,7 @@ export class DeploymentWatch {
     return runsOnce ? { ...state, kind: 'changing', reason: say("runs once, and hasn't completed") } : state;
   }
 
-  #sureFailure({ service, state }: Followed, now: number, hasOthers: boolean): ServiceFinding | undefined {
+  #sureFailure({ service, state }: WatchedService, now: number, hasOthers: boolean): ServiceFinding | undefined {
     const { findings, kind } = state;
     const paused = findings.find(({ code }) => code === 'update-paused');
     const rollback = this.options.followsRollback ? undefined : findings.find(({ code }) => code === 'rolled-back');
@@ -97,9 +97,10 @@ export class DeploymentWatch {
     const calmSince = Math.max(sickSince, this.#lastProgress);
     // The task that is running now may still last.
     if (state.running >= state.wanted && dependentCodes.includes(finding.code)) return undefined;
-    if (this.options.patience !== undefined) return now - calmSince >= this.options.patience ? finding : undefined;
+    if (this.options.sickTimeout !== undefined)
+      return now - calmSince >= this.options.sickTimeout ? finding : undefined;
     const isDependent = hasOthers && (dependentCodes.includes(finding.code) || finding.needsRoom);
-    return (isDependent ? now - calmSince >= patience.dependent : now - sickSince >= patience.other)
+    return (isDependent ? now - calmSince >= gracePeriods.dependent : now - sickSince >= gracePeriods.other)
       ? finding
       : undefined;
   }

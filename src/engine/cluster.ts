@@ -1,6 +1,6 @@
 import type { EventMessage, LabAddNode, LabDockerFolder, Profile } from '../api';
 import { profiles, recordedProfiles } from '../api';
-import type { GivenImages } from '../daemon';
+import type { UserImages } from '../daemon';
 import { Daemon, install, Registry, Wire } from '../daemon';
 import { storagePorts } from '../formats/machine-servers';
 import { bootMark } from '../formats/paths';
@@ -10,26 +10,26 @@ import type { Micros, Random } from '../sim';
 import { Simulation, second } from '../sim';
 import { hashText } from '../sim/hash';
 import type { Change } from '../swarm/store';
-import { logOf } from './backup';
 import type { ClusterConfig } from './config';
 import { completeNode, machines } from './config';
 import { dnsraw } from './dns/raw-program';
 import { EngineError } from './http';
-import { readImages } from './images';
-import { InnerEngines } from './inner-engines';
+import type { ClusterControl } from './lab/cluster-control';
 import type { StoredFaults } from './lab/faults';
 import { Faults } from './lab/faults';
-import type { Keeper } from './lab/keeper';
 import type { StoredKeys } from './lab/network-keys';
 import { NetworkKeys } from './lab/network-keys';
-import { boot, forgetRemovedData } from './machine-start';
-import type { Machine, StoredEngine } from './node-engine';
-import { NodeEngine } from './node-engine';
-import { recordedImageNames, recordedImages } from './recorded-images';
-import { hasService, namesPort } from './service-ports';
-import type { Swarm } from './swarm';
+import { readImages } from './machines/images';
+import { InnerEngines } from './machines/inner-engines';
+import { boot, forgetRemovedData } from './machines/machine-start';
+import type { Machine, StoredEngine } from './machines/node-engine';
+import { NodeEngine } from './machines/node-engine';
+import { recordedImageNames, recordedImages } from './machines/recorded-images';
+import { serializeRaftLog } from './managers/backup';
+import { hasService, namesPort } from './managers/service-ports';
+import type { Swarm } from './managers/swarm';
+import { EngineUnreachable } from './request/unreachable';
 import { engineMetrics } from './system/metrics';
-import { EngineUnreachable } from './unreachable';
 
 /** The stored form of a cluster, without its machines and swarms. */
 export interface StoredCluster {
@@ -46,14 +46,14 @@ export interface StoredCluster {
   readonly dockerFolder?: LabDockerFolder;
   readonly fabric: StoredFabric;
   /** The names of locally created images, and the images that were pushed. */
-  readonly givenImages?: GivenImages;
+  readonly givenImages?: UserImages;
 }
 
 /**
  * The virtual time that a new swarm runs before the cluster's start time. By then all nodes have joined, but
  * docker_gwbridge doesn't exist yet.
  */
-const settling = second / 2;
+const settlingTime = second / 2;
 
 // `dnsraw` is installed here because it needs the DNS wire format, which lower layers can't import.
 install({ dnsraw });
@@ -83,7 +83,7 @@ export class Cluster {
   /** The Docker client's settings inside the simulation (`/lab/docker`). */
   dockerFolder: LabDockerFolder = {};
   /** Controls the cluster's clock and journal, if it has any such owner. */
-  keeper: Keeper | undefined;
+  clusterControl: ClusterControl | undefined;
   /**
    * Read-only listeners for changed nodes, services and tasks in every swarm, and for changes of the leader or of
    * reachable managers.
@@ -120,7 +120,7 @@ export class Cluster {
     this.profile = (config.registry === 'offline' ? recordedProfiles : profiles)[config.profile];
     this.#boot = (stored?.boot ?? 0) + 1;
     const seed = stored ? hashText(`boot ${this.#boot}`, config.seed) : config.seed;
-    this.sim = new Simulation({ seed, start: stored?.t ?? config.start - settling });
+    this.sim = new Simulation({ seed, start: stored?.t ?? config.start - settlingTime });
     this.#keys = new NetworkKeys(this.sim, () => this.reachabilityChanged(), stored?.keys);
     const random = this.sim.random.stream('network');
     this.fabric = createNetworkFabric({
@@ -160,11 +160,12 @@ export class Cluster {
     this.wire.isService = (name) => [...this.swarms].some(({ store }) => hasService(store, name));
     this.wire.renamedTo = (name) => this.engines.find(({ hostname }) => hostname === name)?.address;
     this.wire.advertisedBy = (address) =>
-      this.engines.find((engine) => engine.hasMore(address) || (engine.advertised && engine.swarmAddress === address))
-        ?.address;
+      this.engines.find(
+        (engine) => engine.hasExtraAddress(address) || (engine.advertised && engine.swarmAddress === address),
+      )?.address;
     this.wire.listens = (name, port) => {
       const { daemon, membership, isManager } = this.machine(name);
-      if (storagePorts(daemon.disk.files).some((one) => one.port === port)) return true;
+      if (storagePorts(daemon.disk.files).some((listener) => listener.port === port)) return true;
       return port === 22 || (port === 7946 && membership !== undefined) || (port === 2377 && isManager);
     };
     this.wire.metrics = (name) => engineMetrics(this.machine(name));
@@ -205,20 +206,20 @@ export class Cluster {
   }
 
   /** Finds a machine by its original name or its current host name. */
-  #named(name: string): NodeEngine | undefined {
+  #findMachine(name: string): NodeEngine | undefined {
     return this.#engines.get(name) ?? this.engines.find(({ hostname }) => hostname === name);
   }
 
   /** Returns a machine by its name or its node ID. Throws 404. */
   machine(nameOrId: string): NodeEngine {
-    const found = this.#named(nameOrId) ?? this.engines.find(({ membership }) => membership?.nodeID === nameOrId);
+    const found = this.#findMachine(nameOrId) ?? this.engines.find(({ membership }) => membership?.nodeID === nameOrId);
     if (!found) throw new EngineError(404, `node ${nameOrId} not found`);
     return found;
   }
 
   /** Returns a machine's engine. Throws EngineUnreachable if the machine is off or doesn't exist. */
   reach(name: string): NodeEngine {
-    const engine = this.#named(name);
+    const engine = this.#findMachine(name);
     if (!engine || engine.power === 'off') throw new EngineUnreachable(name);
     return engine;
   }
@@ -246,8 +247,8 @@ export class Cluster {
     const engine = this.#build(machine);
     const manager = this.engines.find((other) => other.isManager && other.power === 'on');
     if (manager && wanted.join !== false) {
-      const invitation = this.#invitation(manager, wanted.role ?? 'worker');
-      this.#enter(machine, () => engine.membershipOffice.joinNow(invitation));
+      const invitation = this.#joinRequest(manager, wanted.role ?? 'worker');
+      this.#withNodeID(machine, () => engine.membershipManager.joinNow(invitation));
     }
     return engine;
   }
@@ -269,7 +270,7 @@ export class Cluster {
     const { membership, daemon } = engine;
     if (engine.isManager) engine.unlockKey = membership!.swarm.store.cluster?.UnlockKey;
     if (ended === 'stopped' && membership && engine.isManager && daemon.disk.raftLog === '')
-      daemon.disk.keepRaftLog(logOf(membership.swarm, membership.nodeID));
+      daemon.disk.keepRaftLog(serializeRaftLog(membership.swarm, membership.nodeID));
     if (ended === 'stopped') engine.daemon.agent.giveUpContainers();
     engine.daemon.powerOff(ended !== undefined, isOrderly);
     engine.endStreams();
@@ -294,7 +295,7 @@ export class Cluster {
     this.fabric.revive(engine.name);
     engine.daemon.powerOn();
     this.#powerChanged(engine);
-    if (engine.membership && !engine.daemon.disk.hasSwarm) engine.membershipOffice.leave(true);
+    if (engine.membership && !engine.daemon.disk.hasSwarm) engine.membershipManager.leave(true);
     forgetRemovedData(engine.daemon);
   }
 
@@ -351,9 +352,11 @@ export class Cluster {
           membership!.swarm === node.membership!.swarm && this.faults.reaches(name, node.name, 'control'),
       );
     const givers = new Set(
-      managers.filter((one) => managersOf(one).length * 2 > one.membership!.swarm.raft.members.length),
+      managers.filter((manager) => managersOf(manager).length * 2 > manager.membership!.swarm.raft.members.length),
     );
-    return new Set(members.filter((node) => !managersOf(node).some((one) => givers.has(one))).map(({ name }) => name));
+    return new Set(
+      members.filter((node) => !managersOf(node).some((manager) => givers.has(manager))).map(({ name }) => name),
+    );
   }
 
   #hasPower(name: string): boolean {
@@ -415,7 +418,7 @@ export class Cluster {
       this.#sleeping--;
       engine.daemon = this.#daemonOf(machine, random, this.fabric.controller(machine.name), []);
       fill(engine);
-      engine.quietly((daemon) => this.#inner.restore(daemon));
+      engine.peek((daemon) => this.#inner.restore(daemon));
     }, cut);
     return engine;
   }
@@ -486,21 +489,23 @@ export class Cluster {
     const [first, ...others] = members;
     if (!first) return;
     const [machine, ...more] = machines(this.config);
-    this.#enter(machine!, () => first.membershipOffice.init({ AdvertiseAddr: first.address, DefaultAddrPool: [] }));
+    this.#withNodeID(machine!, () =>
+      first.membershipManager.init({ AdvertiseAddr: first.address, DefaultAddrPool: [] }),
+    );
     for (const [index, engine] of others.entries()) {
-      const invitation = this.#invitation(first, index + 1 < managers ? 'manager' : 'worker');
-      this.#enter(more[index]!, () => engine.membershipOffice.joinNow(invitation));
+      const invitation = this.#joinRequest(first, index + 1 < managers ? 'manager' : 'worker');
+      this.#withNodeID(more[index]!, () => engine.membershipManager.joinNow(invitation));
       if (index % 16 === 15) yield;
     }
   }
 
   /** Runs an init or join so that the machine gets its configured node ID. */
-  #enter({ nodeID }: Machine, act: () => void): void {
+  #withNodeID({ nodeID }: Machine, act: () => void): void {
     if (nodeID === undefined) act();
     else this.sim.random.given.during({ known: { node: [nodeID] }, made: {} }, act);
   }
 
-  #invitation(manager: NodeEngine, role: 'worker' | 'manager') {
+  #joinRequest(manager: NodeEngine, role: 'worker' | 'manager') {
     const tokens = manager.membership!.swarm.store.cluster!.JoinTokens;
     return {
       RemoteAddrs: [manager.remoteAddress],

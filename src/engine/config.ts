@@ -74,8 +74,8 @@ export const defaultConfig: ClusterConfig = {
 };
 
 /** A machine's configuration with all defaults applied. */
-export type Machine = Required<Omit<NodeConfig, Rare>> & Pick<NodeConfig, Rare>;
-type Rare = 'hasNat' | 'nodeID' | 'genericResources' | 'csiPlugins' | 'plugins' | 'folders';
+export type Machine = Required<Omit<NodeConfig, OptionalMachineField>> & Pick<NodeConfig, OptionalMachineField>;
+type OptionalMachineField = 'hasNat' | 'nodeID' | 'genericResources' | 'csiPlugins' | 'plugins' | 'folders';
 
 /** Returns a configuration's machines with all defaults applied. */
 export function machines(config: ClusterConfig): Machine[] {

@@ -1,7 +1,7 @@
 /** An HTTP request as the routes see it. It is independent of sockets; the listeners translate. */
 
-import type { FarBytes } from '../formats/far-bytes';
-import type { Slip } from '../sim';
+import type { LazyBytes } from '../formats/lazy-bytes';
+import type { RequestIds } from '../sim';
 import type { BodyKind } from './router/request-types';
 
 export interface EngineRequest {
@@ -17,7 +17,7 @@ export interface EngineRequest {
   /** The client's input on a hijacked connection (exec, attach): its bytes and its end. */
   readonly input?: { onData(listener: (chunk: Uint8Array) => void): void; onEnd(listener: () => void): void };
   /** Records the IDs that the request generates, and holds those that a replay must reuse. */
-  readonly slip?: Slip;
+  readonly requestIds?: RequestIds;
   /** True if the target cluster's clock stands still, so that the request must not wait for anything. */
   readonly still?: boolean;
 }
@@ -40,7 +40,7 @@ export interface EngineResponse {
   /** True if no other code can change `json`, so that it needs no copy. */
   readonly own?: boolean;
   readonly text?: string;
-  readonly bytes?: Uint8Array | FarBytes;
+  readonly bytes?: Uint8Array | LazyBytes;
   /** Starts the stream after the headers are sent. With `hijack`, the connection becomes raw (API-60). */
   readonly stream?: (sink: StreamSink) => void;
   readonly hijack?: boolean;

@@ -2,8 +2,8 @@ import type * as vscode from 'vscode';
 import type { EngineClient } from '../client/engine-client';
 import type { ClusterModel } from '../views/model/cluster-model';
 import type { OpenCluster, Session } from '../views/session';
-import type { Travel } from '../views/timeline/travel';
-import type { RealPlace } from './cluster/real';
+import type { TimeTravel } from '../views/timeline/time-travel';
+import type { RealTarget } from './cluster/real';
 
 /** The state that all features share. Each feature registers itself with it and knows no other feature. */
 export interface App {
@@ -17,7 +17,7 @@ export interface App {
   /**
    * Selects the displayed moment of the simulation's history. `model.clock.present` is set while that is in the past.
    */
-  readonly travel: Travel;
+  readonly travel: TimeTravel;
   /** Fires after services, tasks, nodes or networks changed. */
   readonly onDidChange: vscode.Event<void>;
   /** Fires with the request's path after an action on the simulation itself (time, faults, reset). */
@@ -44,7 +44,7 @@ export interface App {
   /** Shows a file's cluster, read only. Undefined returns to the simulation. */
   showFile(shown: { readonly name: string; readonly cluster: OpenCluster } | undefined): Promise<void>;
   /** Switches to a real cluster. If it is unreachable, rejects and keeps the simulation. */
-  connect(place: RealPlace, readOnly?: boolean): Promise<void>;
+  connect(place: RealTarget, readOnly?: boolean): Promise<void>;
   /** True if the active cluster refuses changes: a read-only connection, a file, or another window's swarm. */
   readonly readOnly: boolean;
   /** Makes the real connection read only or writable, and fires `model.onDidChange`. */

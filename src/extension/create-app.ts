@@ -2,15 +2,15 @@ import * as vscode from 'vscode';
 import type { ClusterModel } from '../views/model/cluster-model';
 import { t } from '../views/model/l10n';
 import { Session } from '../views/session';
-import { showSession } from '../views/shown';
+import { createViewContext } from '../views/view-context';
 import type { App } from './app';
+import { ActiveSwarm } from './cluster/active-swarm';
 import { copiedFrom } from './cluster/copy-mark';
 import { rememberConnection, resumeConnection } from './cluster/last-connection';
-import { OnShow } from './cluster/on-show';
 import { hasMachine } from './cluster/reach';
 import { needNewCluster } from './cluster/settings';
 import { rememberPace, simulationOpener } from './cluster/simulation';
-import { adviseOn } from './ui/errors';
+import { setIsReal } from './ui/errors';
 import { notify } from './ui/notify';
 
 /** The delay between a change and saving the elapsed time, in wall-clock milliseconds. */
@@ -26,14 +26,14 @@ export function createApp(context: vscode.ExtensionContext): App {
         travel.forget();
         session.reopen().catch((error: unknown) => model.fail(error));
       },
-      lost: (error) => shown.lost(error),
+      lost: (error) => active.onSimulationEnded(error),
     }),
   );
   const changed = new vscode.EventEmitter<void>();
   const labChanged = new vscode.EventEmitter<string>();
   const switching = new vscode.EventEmitter<void>();
-  const { client, model, travel } = showSession(session, (path) => labChanged.fire(path));
-  const shown = new OnShow({
+  const { client, model, travel } = createViewContext(session, (path) => labChanged.fire(path));
+  const active = new ActiveSwarm({
     session,
     model,
     travel,
@@ -41,15 +41,16 @@ export function createApp(context: vscode.ExtensionContext): App {
     willSwitch: () => switching.fire(),
     remember: (place) => rememberConnection(context.workspaceState, place),
   });
-  void resumeConnection(context.workspaceState, shown);
-  adviseOn(() => shown.real !== undefined);
+  void resumeConnection(context.workspaceState, active);
+  setIsReal(() => active.real !== undefined);
 
   let checkpoint: ReturnType<typeof setTimeout> | undefined;
   let before = model.state;
   const stop = model.onDidChange((change) => {
-    const { real, file } = shown;
-    tellMenus(model, shown, session.guest);
-    if (model.state === 'failed' && before === 'running' && real !== undefined) void tellLost(real, model.failure);
+    const { real, file } = active;
+    updateContextKeys(model, active, session.guest);
+    if (model.state === 'failed' && before === 'running' && real !== undefined)
+      void notifyConnectionLost(real, model.failure);
     before = model.state;
     // Don't save a guest's pace: its clock is paused and follows the other window's journal.
     if (model.clock && !model.clock.present && file === undefined && !session.guest && model.state === 'running')
@@ -68,7 +69,7 @@ export function createApp(context: vscode.ExtensionContext): App {
     { dispose: stop },
     { dispose: () => clearTimeout(checkpoint) },
   );
-  const open = () => shown.isOpen && shown.real === undefined;
+  const open = () => active.isOpen && active.real === undefined;
   context.subscriptions.push(vscode.workspace.onDidChangeConfiguration(offerStartOver(open)));
   return {
     context,
@@ -80,39 +81,39 @@ export function createApp(context: vscode.ExtensionContext): App {
     onDidChange: changed.event,
     onDidChangeLab: labChanged.event,
     onWillSwitch: switching.event,
-    start: (again) => shown.start(again),
+    start: (again) => active.start(again),
     async startOver() {
-      await shown.startOver();
+      await active.startOver();
       labChanged.fire('/lab/reset'); // Fire the same event as when a program resets the swarm.
     },
-    openAgain: (undo) => shown.openAgain(undo),
+    openAgain: (undo) => active.openAgain(undo),
     get real() {
-      return shown.real;
+      return active.real;
     },
     get realLabel() {
-      return shown.realLabel;
+      return active.realLabel;
     },
     get copyOf() {
-      const { real, file } = shown;
+      const { real, file } = active;
       return copiedFrom.name({ context, model, real, file });
     },
     get file() {
-      return shown.file;
+      return active.file;
     },
-    showFile: (file) => shown.showFile(file),
-    connect: (place, readOnly) => shown.connect(place, readOnly),
+    showFile: (file) => active.showFile(file),
+    connect: (place, readOnly) => active.connect(place, readOnly),
     get readOnly() {
-      return shown.readOnly;
+      return active.readOnly;
     },
-    setReadOnly: (readOnly) => shown.setReadOnly(readOnly),
-    withOwnConnection: (act) => shown.withOwnConnection(act),
-    disconnect: () => shown.disconnect(),
-    reconnect: () => shown.reconnect(),
+    setReadOnly: (readOnly) => active.setReadOnly(readOnly),
+    withOwnConnection: (act) => active.withOwnConnection(act),
+    disconnect: () => active.disconnect(),
+    reconnect: () => active.reconnect(),
   };
 }
 
 /** Reports a lost connection, and offers to reconnect or to return to the simulation. */
-async function tellLost(label: string, why: string): Promise<void> {
+async function notifyConnectionLost(label: string, why: string): Promise<void> {
   const again = t('Reconnect');
   const back = t('Return to the Simulation');
   const chosen = await notify('error', t('The connection to {0} was lost: {1}', label, why), again, back);
@@ -121,9 +122,9 @@ async function tellLost(label: string, why: string): Promise<void> {
 }
 
 /** The context keys already sent to the editor. Each message takes time from its rendering. */
-const told = new Map<string, unknown>();
+const sentKeys = new Map<string, unknown>();
 
-function tellMenus(model: ClusterModel, { real, file, readOnly }: OnShow, guest: boolean): void {
+function updateContextKeys(model: ClusterModel, { real, file, readOnly }: ActiveSwarm, guest: boolean): void {
   const { clock, state } = model;
   const keys = {
     'swarmscope.state': state,
@@ -136,8 +137,8 @@ function tellMenus(model: ClusterModel, { real, file, readOnly }: OnShow, guest:
     'swarmscope.time': !clock ? 'none' : clock.present ? 'past' : clock.paused ? 'paused' : 'running',
   };
   for (const [key, value] of Object.entries(keys)) {
-    if (told.get(key) === value) continue;
-    told.set(key, value);
+    if (sentKeys.get(key) === value) continue;
+    sentKeys.set(key, value);
     void vscode.commands.executeCommand('setContext', key, value);
   }
 }

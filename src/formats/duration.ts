@@ -13,8 +13,8 @@ const units: Readonly<Record<string, number>> = {
 
 /** Parses a Go duration (`1m30s`, `500ms`, `0`). Throws Go's error messages. */
 export function parseDuration(text: string): Nanoseconds {
-  const told = JSON.stringify(text);
-  const invalid = () => new Error(`time: invalid duration ${told}`);
+  const quotedText = JSON.stringify(text);
+  const invalid = () => new Error(`time: invalid duration ${quotedText}`);
   let rest = text.replace(/^[-+]/, '');
   if (rest === '0') return 0;
   if (rest === '') throw invalid();
@@ -22,9 +22,9 @@ export function parseDuration(text: string): Nanoseconds {
   while (rest !== '') {
     const [, amount, unit] = /^(\d+\.?\d*|\.\d+)([^\d.]*)/.exec(rest) ?? [];
     if (amount === undefined) throw invalid();
-    if (unit === '') throw new Error(`time: missing unit in duration ${told}`);
+    if (unit === '') throw new Error(`time: missing unit in duration ${quotedText}`);
     const size = units[unit!];
-    if (size === undefined) throw new Error(`time: unknown unit ${JSON.stringify(unit)} in duration ${told}`);
+    if (size === undefined) throw new Error(`time: unknown unit ${JSON.stringify(unit)} in duration ${quotedText}`);
     total += Number(amount) * size;
     rest = rest.slice(amount.length + unit!.length);
   }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { addressFault, hardwareAddressFault, portFault, prefixFault } from './go-addresses';
+import { addressParseError, macParseError, portParseError, prefixParseError } from './go-addresses';
 
 describe("addresses as Go's netip reads them", () => {
   it.each(['10.0.0.1', '0.0.0.0', '::', '::1', 'fd00::', 'fe80::1%eth0', '1:2:3:4:5:6:7:8', '::ffff:1.2.3.4'])(
     '%s is one',
-    (text) => expect(addressFault(text)).toBeUndefined(),
+    (text) => expect(addressParseError(text)).toBeUndefined(),
   );
 
   it.each([
@@ -20,7 +20,7 @@ describe("addresses as Go's netip reads them", () => {
     ['1:2:3', 'ParseAddr("1:2:3"): address string too short'],
     ['1:2:3:4:5:6:7:8:9', 'ParseAddr("1:2:3:4:5:6:7:8:9"): trailing garbage after address (at "9")'],
     ['fd00:zz::', 'ParseAddr("fd00:zz::"): each colon-separated field must have at least one digit (at "zz::")'],
-  ])('%j: %s', (text, fault) => expect(addressFault(text)).toBe(fault));
+  ])('%j: %s', (text, fault) => expect(addressParseError(text)).toBe(fault));
 
   it.each([
     ['10.0.0.0/24', undefined],
@@ -29,15 +29,15 @@ describe("addresses as Go's netip reads them", () => {
     ['10.0/8', 'netip.ParsePrefix("10.0/8"): ParseAddr("10.0"): IPv4 address too short'],
     ['10.0.0.0/033', 'netip.ParsePrefix("10.0.0.0/033"): bad bits after slash: "033"'],
     ['10.0.0.0/33', 'netip.ParsePrefix("10.0.0.0/33"): prefix length out of range'],
-  ])('%s as a subnet: %s', (text, fault) => expect(prefixFault(text)).toBe(fault));
+  ])('%s as a subnet: %s', (text, fault) => expect(prefixParseError(text)).toBe(fault));
 
   it('hardware addresses and ports', () => {
-    expect(['02:42:ac:11:00:02', '02-42-ac-11-00-02', '0242.ac11.0002'].map(hardwareAddressFault)).toEqual(
+    expect(['02:42:ac:11:00:02', '02-42-ac-11-00-02', '0242.ac11.0002'].map(macParseError)).toEqual(
       Array(3).fill(undefined),
     );
-    expect(hardwareAddressFault('02:42:ac')).toBe('address 02:42:ac: invalid MAC address');
-    expect(['80', '80/tcp', '0/udp'].map(portFault)).toEqual(Array(3).fill(undefined));
-    expect(['', '/tcp', 'a/tcp', '70000'].map(portFault)).toEqual([
+    expect(macParseError('02:42:ac')).toBe('address 02:42:ac: invalid MAC address');
+    expect(['80', '80/tcp', '0/udp'].map(portParseError)).toEqual(Array(3).fill(undefined));
+    expect(['', '/tcp', 'a/tcp', '70000'].map(portParseError)).toEqual([
       'invalid port: value is empty',
       "invalid port '': value is empty",
       "invalid port 'a': invalid syntax",

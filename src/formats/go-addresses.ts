@@ -10,7 +10,7 @@ function addressError(text: string, why: string, at = ''): string {
 }
 
 /** Returns Go's error for an invalid IPv4 address. `part` is the dotted portion of `text`. */
-function dottedFault(text: string, part: string): string | undefined {
+function ipv4ParseError(text: string, part: string): string | undefined {
   let dots = 0;
   let number = '';
   for (let index = 0; index < part.length; index++) {
@@ -30,7 +30,7 @@ function dottedFault(text: string, part: string): string | undefined {
   return dots < 3 ? addressError(text, 'IPv4 address too short') : undefined;
 }
 
-function colonFault(text: string): string | undefined {
+function ipv6ParseError(text: string): string | undefined {
   const [whole = '', ...zone] = text.split('%');
   if (zone.length > 0 && zone.join('%') === '') return addressError(text, 'zone must be a non-empty string');
   let rest = whole;
@@ -50,7 +50,7 @@ function colonFault(text: string): string | undefined {
         return addressError(text, 'embedded IPv4 address must replace the final 2 fields of the address', rest);
       if (fields > 6)
         return addressError(text, 'too many hex fields to fit an embedded IPv4 at the end of the address', rest);
-      const fault = dottedFault(text, rest);
+      const fault = ipv4ParseError(text, rest);
       if (fault) return fault;
       rest = '';
       fields += 2;
@@ -74,20 +74,20 @@ function colonFault(text: string): string | undefined {
 }
 
 /** Returns Go's error if the text isn't an address such as `10.0.0.1` or `fd00::1`. */
-export function addressFault(text: string): string | undefined {
+export function addressParseError(text: string): string | undefined {
   const [kind] = /[.:%]/.exec(text) ?? [];
-  if (kind === '.') return dottedFault(text, text);
-  if (kind === ':') return colonFault(text);
+  if (kind === '.') return ipv4ParseError(text, text);
+  if (kind === ':') return ipv6ParseError(text);
   return addressError(text, kind === '%' ? 'missing IPv6 address' : 'unable to parse IP');
 }
 
 /** Returns Go's error if the text isn't a subnet such as `10.0.0.0/24`. */
-export function prefixFault(text: string): string | undefined {
+export function prefixParseError(text: string): string | undefined {
   const error = (why: string) => `netip.ParsePrefix(${quoted(text)}): ${why}`;
   const slash = text.lastIndexOf('/');
   if (slash < 0) return error("no '/'");
   const [address, bits] = [text.slice(0, slash), text.slice(slash + 1)];
-  const fault = addressFault(address);
+  const fault = addressParseError(address);
   if (fault) return error(fault);
   if (address.includes('%')) return error('IPv6 zones cannot be present in a prefix');
   if (!/^(?:\d|[1-9]\d*)$/.test(bits)) return error(`bad bits after slash: ${quoted(bits)}`);
@@ -95,7 +95,7 @@ export function prefixFault(text: string): string | undefined {
 }
 
 /** Returns Go's error if the text isn't a MAC address of 6, 8 or 20 bytes, with colons, hyphens or dots. */
-export function hardwareAddressFault(text: string): string | undefined {
+export function macParseError(text: string): string | undefined {
   const bytes = /^(?:[\da-f]{2}([:-])(?:[\da-f]{2}\1)*[\da-f]{2}|[\da-f]{4}(?:\.[\da-f]{4})+)$/i.test(text)
     ? text.replace(/[^\da-f]/gi, '').length / 2
     : 0;
@@ -103,7 +103,7 @@ export function hardwareAddressFault(text: string): string | undefined {
 }
 
 /** Returns Docker's error if the text isn't a port such as `80/tcp`. */
-export function portFault(text: string): string | undefined {
+export function portParseError(text: string): string | undefined {
   if (text === '') return 'invalid port: value is empty';
   const [port = ''] = text.split('/');
   const error = (why: string) => `invalid port '${port}': ${why}`;

@@ -23,7 +23,7 @@ export class IgnoreList {
     const above = names.map((_name, place) => names.slice(0, place + 1).join('/'));
     let ignored = false;
     for (const { keep, test } of this.#patterns) {
-      if (keep === ignored && above.some((one) => test.test(one))) ignored = !keep;
+      if (keep === ignored && above.some((ancestor) => test.test(ancestor))) ignored = !keep;
     }
     return ignored;
   }

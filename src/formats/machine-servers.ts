@@ -45,7 +45,7 @@ export const serverPorts = (disk: Disk): { readonly name: MachineServer; readonl
   });
 
 export const serverAt = (disk: Disk, port: number): MachineServer | undefined =>
-  serverPorts(disk).find((one) => one.port === port)?.name;
+  serverPorts(disk).find((server) => server.port === port)?.name;
 
 /**
  * Returns the ports of a machine's NFS and GlusterFS servers that are installed and not stopped. They only accept

@@ -16,15 +16,18 @@ export function say(text: string, ...values: MessageValue[]): Message {
 }
 
 /** Formats a message. `translate` returns a text in the user's language with its placeholders filled. */
-export function inWords(message: Message, translate: (text: string, ...values: (string | number)[]) => string): string {
+export function formatMessage(
+  message: Message,
+  translate: (text: string, ...values: (string | number)[]) => string,
+): string {
   const values = message.values.map((value) =>
-    typeof value === 'object' ? value.map((one) => inWords(one, translate)).join('; ') : value,
+    typeof value === 'object' ? value.map((nested) => formatMessage(nested, translate)).join('; ') : value,
   );
   return translate(message.text, ...values);
 }
 
 export function english(message: Message): string {
-  return inWords(message, (text, ...values) =>
+  return formatMessage(message, (text, ...values) =>
     text.replace(/\{(\d+)\}/g, (whole, index: string) => String(values[Number(index)] ?? whole)),
   );
 }

@@ -48,8 +48,8 @@ export const isInReadOnlyShare = (path: string, table = ''): boolean =>
 export const sharesText = (shares: readonly Share[]): string =>
   shares
     .map(
-      (one) =>
-        `${one.device} ${escaped(one.target)} ${shareType(one)} ${shareOptions(one)},root=${escaped(one.source)} 0 0\n`,
+      (share) =>
+        `${share.device} ${escaped(share.target)} ${shareType(share)} ${shareOptions(share)},root=${escaped(share.source)} 0 0\n`,
     )
     .join('');
 

@@ -1,5 +1,5 @@
-import type { Content } from './far-bytes';
-import { allOf, FarBytes, longestText } from './far-bytes';
+import type { Content } from './lazy-bytes';
+import { allOf, LazyBytes, longestText } from './lazy-bytes';
 
 const encoder = new TextEncoder();
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -62,14 +62,14 @@ function characterAt(bytes: Uint8Array, at: number): number {
 }
 
 /** Returns content as a string, decoding it if it is bytes. */
-export function asText(content: string | Uint8Array | FarBytes): string {
+export function asText(content: string | Uint8Array | LazyBytes): string {
   return typeof content === 'string' ? content : contentOf(allOf(content));
 }
 
 /** Converts bytes to the form that a file system stores: a string, unless they are large. */
-export function keptOf(bytes: Uint8Array | FarBytes): Content {
+export function toStoredContent(bytes: Uint8Array | LazyBytes): Content {
   if (bytes.length <= longestText) return contentOf(allOf(bytes));
-  return FarBytes.of(bytes);
+  return LazyBytes.of(bytes);
 }
 
 /** Encodes a file's string back into bytes, even if it mixes text with escaped bytes. */

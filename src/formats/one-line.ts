@@ -9,7 +9,10 @@ const short: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r' };
 
 /** Replaces line breaks, control characters and bidirectional marks with escapes. */
 export function oneLine(text: string): string {
-  return text.replace(hidden, (one) => short[one] ?? `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return text.replace(
+    hidden,
+    (character) => short[character] ?? `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
 
 /** Escapes unsafe characters like `oneLine`, but keeps line breaks. */

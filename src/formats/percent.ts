@@ -1,5 +1,5 @@
 /** Decodes `%XX` escapes in a URL component. Returns invalid text unchanged. */
-export function decoded(text: string): string {
+export function percentDecoded(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

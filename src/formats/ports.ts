@@ -47,8 +47,8 @@ export function parsePorts(text: string): PortMapping[] {
   const protocol = word === '' ? 'tcp' : word.toLowerCase();
   if (!protocols.includes(protocol)) throw new Error(`invalid proto: ${word}`);
   return new Array(last - first + 1).fill(0).map((_, place) => {
-    const one = String(hostFirst + place);
-    const among = first === last && hostFirst !== hostLast ? `${one}-${hostLast}` : one;
+    const single = String(hostFirst + place);
+    const among = first === last && hostFirst !== hostLast ? `${single}-${hostLast}` : single;
     return { port: `${first + place}/${protocol}`, hostIP, hostPort: hostPort === '' ? '' : among };
   });
 }

@@ -19,16 +19,16 @@ function isDomain(part: string): boolean {
 }
 
 /** A cache of parsed references, since all tasks use the same few. */
-const readBefore = new Map<string, Reference>();
-const mostRemembered = 1_000;
+const referenceCache = new Map<string, Reference>();
+const maxCached = 1_000;
 
 /** Parses an image reference; the default tag is `latest`. Throws the engine's `invalid reference format` errors. */
 export function parseReference(text: string): Reference {
-  let reference = readBefore.get(text);
+  let reference = referenceCache.get(text);
   if (!reference) {
     reference = read(text);
-    if (readBefore.size >= mostRemembered) readBefore.clear();
-    readBefore.set(text, reference);
+    if (referenceCache.size >= maxCached) referenceCache.clear();
+    referenceCache.set(text, reference);
   }
   return reference;
 }

@@ -42,7 +42,7 @@ function setWidths(
     let end = row;
     let width = options.least;
     for (; end < to && has(end); end++) width = Math.max(width, textWidth(lines[end]![column]!) + options.padding);
-    for (let one = row; one < end; one++) widths[one]![column] = width;
+    for (let line = row; line < end; line++) widths[line]![column] = width;
     setWidths(lines, widths, column + 1, row, end, options);
     row = end;
   }

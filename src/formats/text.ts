@@ -34,14 +34,14 @@ export function strayOctet(text: string): number | undefined {
  */
 export const isUtf16 = (text: string): boolean => /^(?:\udcff\udcfe|\udcfe\udcff|[^\0]\0|\0[^\0])/.test(text);
 
-export const markless = 'the file is UTF-16 text without a byte-order mark; save it as UTF-8';
+export const utf16WithoutBomError = 'the file is UTF-16 text without a byte-order mark; save it as UTF-8';
 
 /**
  * Decodes a file that only Swarmscope reads, with any line endings. Throws with the position of the first invalid byte.
  */
 export function plainTextOf(bytes: Uint8Array): string {
   const text = textOf(bytes);
-  if (isUtf16(text)) throw new Error(markless);
+  if (isUtf16(text)) throw new Error(utf16WithoutBomError);
   const at = strayOctet(text);
   if (at === undefined) return text.replace(/\r(?!\n)/g, '\n');
   const before = text.slice(0, at).split(/\r\n?|\n/);

@@ -7,7 +7,7 @@ const combining = /[\p{Mn}\p{Me}\u200b-\u200f]/u;
 export function textWidth(text: string): number {
   if (/^[\x20-\x7e]*$/.test(text)) return text.length;
   let width = 0;
-  for (const one of text) width += combining.test(one) ? 0 : wide.test(one) ? 2 : 1;
+  for (const character of text) width += combining.test(character) ? 0 : wide.test(character) ? 2 : 1;
   return width;
 }
 
@@ -18,10 +18,10 @@ export function ellipsis(text: string, most: number): string {
   if (textWidth(text) <= most) return text;
   let width = 0;
   let kept = '';
-  for (const one of text) {
-    width += wide.test(one) ? 2 : 1;
+  for (const character of text) {
+    width += wide.test(character) ? 2 : 1;
     if (width > most - 1) break;
-    kept += one;
+    kept += character;
   }
   return `${kept}…`;
 }

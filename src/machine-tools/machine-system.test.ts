@@ -3,12 +3,12 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { systemPath } from '../client/node/real-system';
 import { emptyFolder } from '../swarmscope/sh/testing/empty-folder';
-import type { Ran } from '../swarmscope/sh/testing/run';
+import type { ScriptResult } from '../swarmscope/sh/testing/run';
 import { runShell } from '../swarmscope/sh/testing/run';
 
 const { cwd, run, runText, printed, page } = emptyFolder();
 /** Runs a script as a file, for which the machines begin as it expects them. */
-function runFile(text: string, ...words: string[]): Promise<Ran> {
+function runFile(text: string, ...words: string[]): Promise<ScriptResult> {
   fs.writeFileSync(path.join(cwd, 'file.sh'), text);
   return runShell(cwd, ['file.sh', ...words]);
 }

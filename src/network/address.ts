@@ -38,13 +38,13 @@ export function addressOfReverse(name: string): string | undefined {
   if (name.endsWith(suffix6)) {
     const nibbles = name.slice(0, -suffix6.length).split('.').reverse();
     if (nibbles.length !== 32 || nibbles.some((nibble) => !/^[0-9a-f]$/.test(nibble))) return undefined;
-    return shortest(nibbles.join(''));
+    return compressIPv6(nibbles.join(''));
   }
   return undefined;
 }
 
 /** Formats 32 hex digits as an IPv6 address, with the longest run of zeros compressed. */
-function shortest(digits: string): string {
+function compressIPv6(digits: string): string {
   const groups = (digits.match(/.{4}/g) ?? []).map((group) => group.replace(/^0{1,3}/, ''));
   const text = groups.join(':');
   let longest = '';

@@ -2,17 +2,17 @@ import type { Profile, Trouble } from '../api';
 import type { Random, Simulation } from '../sim';
 import { hashText } from '../sim/hash';
 import { Controller } from './controller/controller';
-import type { FabricNode, Surroundings } from './controller/surroundings';
+import type { FabricContext, FabricNode } from './controller/fabric-context';
 import { OverlayTunnel } from './controller/tunnel';
 import { DataPlane } from './data-plane';
 import type { Era } from './eras/era';
-import type { StoredOldDiscovery } from './eras/old-discovery';
-import { OldDiscovery } from './eras/old-discovery';
+import type { StoredLegacyDiscovery } from './eras/legacy-discovery';
+import { LegacyDiscovery } from './eras/legacy-discovery';
 import type { Links } from './gossip/links';
 import type { LossRates, StoredLoss } from './gossip/loss';
 import type { StoredMembership } from './gossip/membership';
 import { Membership } from './gossip/membership';
-import type { NetworkDbEntry, NotedNetworkNames, StoredNetworkNames } from './gossip/networkdb';
+import type { NetworkDbEntry, NetworkNamesSnapshot, StoredNetworkNames } from './gossip/networkdb';
 import { NetworkDb } from './gossip/networkdb';
 import type { NetworkController, SandboxEndpoint, Tunnel } from './libnetwork';
 import { destinations } from './loadbalancer/virtual-server';
@@ -33,12 +33,12 @@ export interface StoredFabric {
   /** The time of a change to links or node liveness that isn't applied yet. */
   readonly changedAt?: number;
   readonly membership: StoredMembership;
-  readonly networks: readonly NotedNetworkNames[];
+  readonly networks: readonly NetworkNamesSnapshot[];
   readonly lamport: readonly number[];
   /** The packet loss of container traffic. */
   readonly loss: readonly StoredLoss[];
   readonly upstream: StoredUpstream;
-  readonly old?: StoredOldDiscovery;
+  readonly old?: StoredLegacyDiscovery;
 }
 
 /**
@@ -57,7 +57,7 @@ export type NetworkDbRow = Omit<NetworkDbEntry, 'owner'> & { readonly owner: str
 export class NetworkFabric {
   readonly upstream: Upstream;
   /** The service discovery of engines before swarm mode. */
-  readonly old: OldDiscovery | undefined;
+  readonly old: LegacyDiscovery | undefined;
   /** Loads a node's full state, which may still be waiting for a lazy restore. */
   wake: (node: string) => void = () => {};
   readonly #sim: Simulation;
@@ -68,7 +68,7 @@ export class NetworkFabric {
   readonly #membership: Membership;
   readonly #db: NetworkDb;
   readonly #dataPlane = new DataPlane();
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: FabricContext;
   /** The time of a change to links or node liveness that isn't applied yet. */
   #changedAt: number | undefined;
 
@@ -78,7 +78,7 @@ export class NetworkFabric {
     this.#random = random;
     this.upstream = options.upstream ?? new Upstream();
     const { era = '1.12' } = options;
-    this.old = era === '1.12' ? undefined : new OldDiscovery(era, sim, profile);
+    this.old = era === '1.12' ? undefined : new LegacyDiscovery(era, sim, profile);
     const seed = options.stored?.seed ?? hashText(random.stream('gossip').hexId(16));
     this.#seed = seed;
     this.#membership = new Membership(seed);
@@ -167,26 +167,26 @@ export class NetworkFabric {
     this.#nodes.push(node);
     const controller = new Controller(this.#surroundings, node, random);
     this.#byName.set(name, { node, controller });
-    if (!this.#membership.whole || !this.#membership.links.whole) this.#partsChanged();
+    if (!this.#membership.whole || !this.#membership.links.whole) this.#topologyChanged();
     return controller;
   }
 
   /** Saves the resolvers' random state. The returned function restores it, as if no query had been made. */
-  markQuestions(): () => void {
+  checkpointDnsRandom(): () => void {
     return this.#surroundings.dnsRandom.mark();
   }
 
   controller(name: string): NetworkController {
-    return this.#known(name).controller;
+    return this.#requireNode(name).controller;
   }
 
   moveNode(name: string, address: string): void {
-    this.#known(name).node.address = address;
+    this.#requireNode(name).node.address = address;
   }
 
   /** Removes a machine permanently. The other nodes drop its entries (DISC-90). */
   removeNode(name: string): void {
-    const { node, controller } = this.#known(name);
+    const { node, controller } = this.#requireNode(name);
     this.#applyFaults();
     controller.powerOff();
     this.#db.evict(node.number);
@@ -201,24 +201,24 @@ export class NetworkFabric {
    * DISC-103), or at once if `leaves` is true (DISC-90).
    */
   kill(name: string, leaves = false): void {
-    const { node, controller } = this.#known(name);
+    const { node, controller } = this.#requireNode(name);
     if (!this.#membership.isAlive(node.number)) return;
     this.#beforeChange();
     controller.powerOff();
     if (leaves) this.#db.evict(node.number);
     this.#membership.setAlive(node.number, false);
-    this.#partsChanged();
+    this.#topologyChanged();
   }
 
   /** Powers a machine on again, with only its local networks. Its old entries are discarded (DISC-88). */
   revive(name: string): void {
-    const { node } = this.#known(name);
+    const { node } = this.#requireNode(name);
     if (this.#membership.isAlive(node.number)) return;
     this.#beforeChange();
     this.#db.evict(node.number);
     this.#membership.forget(node.number);
     this.#membership.setAlive(node.number, true);
-    this.#partsChanged();
+    this.#topologyChanged();
     this.#applyFaults();
   }
 
@@ -233,7 +233,7 @@ export class NetworkFabric {
   }
 
   /** Undoes one `cut` of a node. Partitions stay. */
-  mend(name: string, plane: Plane = 'both'): void {
+  reconnect(name: string, plane: Plane = 'both'): void {
     this.#fault(plane, (links) => links.setCut(this.#number(name), false));
   }
 
@@ -278,10 +278,10 @@ export class NetworkFabric {
   /** Returns an overlay's tunnel between two different nodes. */
   tunnel(networkID: string, from: string, to: string): Tunnel | undefined {
     this.#applyFaults();
-    const { node, controller } = this.#known(from);
+    const { node, controller } = this.#requireNode(from);
     const network = controller.findNetwork(networkID);
     if (from === to || network?.driver !== 'overlay') return undefined;
-    return new OverlayTunnel(this.#surroundings, network, node, this.#known(to).node);
+    return new OverlayTunnel(this.#surroundings, network, node, this.#requireNode(to).node);
   }
 
   /** Returns the nodes that have a container of this name on an overlay. */
@@ -307,13 +307,13 @@ export class NetworkFabric {
   staleRecords(node: string, networkID: string, serviceID: string): readonly Trouble[] {
     const number = this.#number(node);
     if (!this.#db.isMember(networkID, number)) return [];
-    return destinations(this.#db.table(networkID), this.#db.sight(networkID, number), serviceID)
+    return destinations(this.#db.table(networkID), this.#db.viewOf(networkID, number), serviceID)
       .filter(({ record }) => record.staleFrom !== undefined && !record.serviceDisabled)
       .map(({ record }) => ({ kind: 'stale-record', node, service: record.serviceName, address: record.endpointIP }));
   }
 
   gossipName(name: string): string {
-    return this.#known(name).node.gossipName;
+    return this.#requireNode(name).node.gossipName;
   }
 
   /** Returns the loss rate of container packets from one node to another. */
@@ -353,7 +353,7 @@ export class NetworkFabric {
     if (plane === 'data' || plane === 'esp') return;
     this.#beforeChange();
     change(this.#membership.links);
-    this.#partsChanged();
+    this.#topologyChanged();
   }
 
   /**
@@ -364,7 +364,7 @@ export class NetworkFabric {
     if (this.#changedAt !== undefined && this.#changedAt < this.#sim.now) this.#applyFaults();
   }
 
-  #partsChanged(): void {
+  #topologyChanged(): void {
     this.#changedAt = this.#sim.now;
   }
 
@@ -387,10 +387,10 @@ export class NetworkFabric {
   }
 
   #number(name: string): number {
-    return this.#known(name).node.number;
+    return this.#requireNode(name).node.number;
   }
 
-  #known(name: string): { readonly node: FabricNode; readonly controller: Controller } {
+  #requireNode(name: string): { readonly node: FabricNode; readonly controller: Controller } {
     const known = this.#byName.get(name);
     if (!known) throw new Error(`there is no node ${name}`);
     return known;

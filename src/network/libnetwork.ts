@@ -23,7 +23,7 @@ import type { StoredMarks } from './loadbalancer/firewall-marks';
 export type { StoredController, StoredSandbox };
 
 /** The settings that a network's creator may request for one subnet. */
-export interface WantedSubnet {
+export interface SubnetRequest {
   readonly subnet?: string;
   /** True to choose an IPv6 subnet when `subnet` is absent. */
   readonly ipv6?: true;
@@ -33,7 +33,7 @@ export interface WantedSubnet {
   readonly auxiliary?: Readonly<Record<string, string>>;
 }
 
-export interface LocalSubnet extends WantedSubnet {
+export interface LocalSubnet extends SubnetRequest {
   readonly subnet: string;
   readonly gateway: string;
   /** True if the creator specified the subnet but the node chose the gateway. */
@@ -73,7 +73,7 @@ export interface LocalNetwork {
  * True if each node has its own separate instance of the network: local networks, and swarm networks with a single-host
  * driver (ALLOC-12).
  */
-export function isOfOneNode({ scope, driver }: LocalNetwork): boolean {
+export function isNodeLocal({ scope, driver }: LocalNetwork): boolean {
   return scope === 'local' || (scope === 'swarm' && !spansNodes(driver));
 }
 
@@ -137,7 +137,7 @@ export interface SandboxEndpoint {
 }
 
 /** The fields of a new endpoint that are cheap to compute. */
-export type Connected = Pick<SandboxEndpoint, 'id' | 'networkID' | 'networkName' | 'address' | 'interfaceName'>;
+export type NewEndpoint = Pick<SandboxEndpoint, 'id' | 'networkID' | 'networkName' | 'address' | 'interfaceName'>;
 
 export interface QueryOptions {
   readonly id?: number;
@@ -183,10 +183,10 @@ export interface Tunnel {
 /**
  * The address of the backend that a connection keeps while that backend exists. `true` means the last chosen backend.
  */
-export type Stay = boolean | string;
+export type BackendAffinity = boolean | string;
 
 /** The affinity of an open connection whose backend isn't known. */
-export const openEarlier = 'open';
+export const unknownBackend = 'open';
 
 export interface Route {
   /** The chosen container's address, without prefix length. */
@@ -233,7 +233,7 @@ export interface Sandbox {
   /** Applies `docker rename` to the DNS names and table entries. Throws NetworkError where the real engine fails. */
   rename(containerName: string): void;
   /** Connects to a network. Throws NetworkError if it is unknown, already connected or out of addresses. */
-  connect(options: EndpointOptions): Connected;
+  connect(options: EndpointOptions): NewEndpoint;
   disconnect(networkID: string): void;
   /**
    * Adds the container to DNS and load balancing: a task once it runs or is first healthy (DISC-60), a plain container
@@ -289,7 +289,7 @@ export interface NetworkController {
   create(request: {
     readonly name: string;
     readonly driver: string;
-    readonly subnets: readonly WantedSubnet[];
+    readonly subnets: readonly SubnetRequest[];
     readonly configOnly?: boolean;
     readonly configFrom?: string;
     /** True to allow a name that another network on this node already has. */
@@ -335,9 +335,9 @@ export interface NetworkController {
   /** Returns this node's view of an overlay's peers and, with `verbose`, its services (API-36). */
   overlayDetails(networkID: string, verbose: boolean): Pick<NetworkResource, 'Peers' | 'Services'>;
   /** Routes a request to this node's published port. Returns undefined if nothing listens (DISC-71, ALLOC-58). */
-  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: Stay): Route | undefined;
+  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: BackendAffinity): Route | undefined;
   /** Routes a sandbox's connection to an address, by round robin for a virtual IP (DISC-70, DISC-72). */
-  routeAddress(sandboxID: string, address: string, stays?: Stay): Route | undefined;
+  routeAddress(sandboxID: string, address: string, stays?: BackendAffinity): Route | undefined;
   /** True if this node's balancer serves the address as a virtual IP on the network (DISC-111). */
   isVirtualIP(networkID: string, address: string): boolean;
   /**

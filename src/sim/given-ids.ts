@@ -2,7 +2,7 @@
 export type Ids = Readonly<Record<string, readonly string[]>>;
 
 /** The IDs that one request generated (`made`), and those that it must reuse when replayed (`known`). */
-export interface Slip {
+export interface RequestIds {
   readonly known?: Ids | undefined;
   readonly made: Record<string, string[]>;
 }
@@ -12,7 +12,7 @@ export interface Slip {
  * whatever the generator draws now, because later requests refer to them.
  */
 export class GivenIds {
-  #slip: Slip | undefined;
+  #requestIds: RequestIds | undefined;
   /** The recorded IDs to reuse, by purpose. */
   readonly #recorded = new Map<string, string[]>();
   /** All IDs in `#recorded`. A replay by another version of the code may draw one of them for another object. */
@@ -29,14 +29,14 @@ export class GivenIds {
    * Runs a request's handler and collects the IDs that it generates. A request that had to wait runs again, and starts
    * with no collected IDs.
    */
-  during<T>(slip: Slip | undefined, act: () => T): T {
-    const before = this.#slip;
-    for (const kind in slip?.made) delete slip.made[kind];
-    this.#slip = slip;
+  during<T>(requestIds: RequestIds | undefined, act: () => T): T {
+    const before = this.#requestIds;
+    for (const kind in requestIds?.made) delete requestIds.made[kind];
+    this.#requestIds = requestIds;
     try {
       return act();
     } finally {
-      this.#slip = before;
+      this.#requestIds = before;
     }
   }
 
@@ -93,8 +93,8 @@ export class GivenIds {
 
   /** Returns the ID for an object that a request creates: the recorded one, or else `drawn`. */
   give(kind: string, drawn: string): string {
-    if (!this.#slip) return drawn;
-    const { known, made } = this.#slip;
+    if (!this.#requestIds) return drawn;
+    const { known, made } = this.#requestIds;
     made[kind] ??= [];
     const all = made[kind];
     const recorded = known?.[kind]?.[all.length];

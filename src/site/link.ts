@@ -4,9 +4,9 @@ import { fromBase64, toBase64 } from '../sim/base64';
 /** Encodes a swarm in a URL fragment: `#swarm=…`, with `&at=…` for an earlier moment. */
 
 /** The longest fragment that is generated, since other programs truncate longer links. */
-const longest = 30_000;
+const maxLinkLength = 30_000;
 /** The limit for a decompressed fragment, in bytes: a small input can expand hugely. */
-const most = 4 * 2 ** 20;
+const maxBytes = 4 * 2 ** 20;
 
 export interface LinkedSwarm {
   readonly file: Uint8Array;
@@ -15,10 +15,10 @@ export interface LinkedSwarm {
 
 /** Returns the URL fragment for a swarm's file, or undefined if it would be too long. */
 export async function toLink(file: string, moment?: string): Promise<string | undefined> {
-  const packed = await through(new TextEncoder().encode(file), new CompressionStream('deflate-raw'));
+  const packed = await pipeBytes(new TextEncoder().encode(file), new CompressionStream('deflate-raw'));
   const text = toBase64(packed).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
   const link = `#swarm=${text}${moment === undefined ? '' : `&at=${encodeURIComponent(moment)}`}`;
-  return link.length > longest ? undefined : link;
+  return link.length > maxLinkLength ? undefined : link;
 }
 
 /** Decodes the swarm in an untrusted URL fragment. Returns undefined if there is none. */
@@ -29,23 +29,23 @@ export async function fromLink(link: string): Promise<LinkedSwarm | undefined> {
   const moment = values.get('at');
   try {
     const packed = fromBase64(text.replaceAll('-', '+').replaceAll('_', '/'));
-    const file = await through(packed, new DecompressionStream('deflate-raw'));
+    const file = await pipeBytes(packed, new DecompressionStream('deflate-raw'));
     return { file, ...(moment !== null && { moment }) };
   } catch {
     throw new Error('the link is damaged: copy the whole link again');
   }
 }
 
-async function through(bytes: Uint8Array, stream: CompressionStream | DecompressionStream): Promise<Uint8Array> {
+async function pipeBytes(bytes: Uint8Array, stream: CompressionStream | DecompressionStream): Promise<Uint8Array> {
   const reader = new Blob([bytes as Uint8Array<ArrayBuffer>]).stream().pipeThrough(stream).getReader();
   const chunks: Uint8Array[] = [];
   let length = 0;
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
     const chunk = next.value as Uint8Array;
     length += chunk.length;
-    if (length > most) {
+    if (length > maxBytes) {
       await reader.cancel();
-      throw new Error(`more than ${most / 2 ** 20} MB`);
+      throw new Error(`more than ${maxBytes / 2 ** 20} MB`);
     }
     chunks.push(chunk);
   }

@@ -5,20 +5,20 @@ import type { FromPage as FromTopology, ToPage as ToTopology } from '../views/to
 /** Messages between the site's page and its worker, which runs the swarm and the shells. */
 
 /** The site's views. Each runs in an iframe with its own port to the worker. */
-export const pictures = ['topology', 'dns', 'timeline'] as const;
-export type Picture = (typeof pictures)[number];
-export type ToPicture = ToTopology | ToDns | ToTimeline;
-export type FromPicture = FromTopology | FromDns | FromTimeline;
+export const viewNames = ['topology', 'dns', 'timeline'] as const;
+export type ViewName = (typeof viewNames)[number];
+export type ToView = ToTopology | ToDns | ToTimeline;
+export type FromView = FromTopology | FromDns | FromTimeline;
 
 /** The part of `MessagePort` that the worker uses. */
-export interface PicturePort {
+export interface FramePort {
   onmessage: ((event: { readonly data: unknown }) => void) | null;
-  postMessage(message: ToPicture): void;
+  postMessage(message: ToView): void;
 }
 
 /** The buttons that show a first visitor what the page can do. */
-export const tries = ['list', 'scale', 'drain'] as const;
-export type Try = (typeof tries)[number];
+export const demoActions = ['list', 'scale', 'drain'] as const;
+export type DemoAction = (typeof demoActions)[number];
 
 export interface Size {
   readonly columns: number;
@@ -28,14 +28,14 @@ export interface Size {
 export type ToWorker =
   /** `link` is the URL fragment, which may hold a swarm. `journal` is this tab's swarm from before a reload. */
   | { readonly kind: 'begin'; readonly language: string; readonly link: string; readonly journal?: string }
-  | { readonly kind: 'picture'; readonly picture: Picture; readonly port: PicturePort }
+  | { readonly kind: 'picture'; readonly picture: ViewName; readonly port: FramePort }
   /** A terminal was opened or resized. */
   | { readonly kind: 'terminal'; readonly node: string; readonly size: Size }
   | { readonly kind: 'keys'; readonly node: string; readonly text: string }
   /** Types a command at the prompt, and runs it if `enter` is true. */
   | { readonly kind: 'command'; readonly node: string; readonly text: string; readonly enter: boolean }
   | { readonly kind: 'share' }
-  | { readonly kind: 'try'; readonly what: Try }
+  | { readonly kind: 'try'; readonly what: DemoAction }
   | { readonly kind: 'open'; readonly file: Uint8Array }
   | { readonly kind: 'follow'; readonly link: string }
   /** Starts a lesson, or ends the current lesson if `id` is absent. */

@@ -20,7 +20,7 @@ export function readArguments<const Options extends NonNullable<ParseArgsConfig[
 
 /** Returns an option's value if it is one of `words`, and otherwise throws UsageError. */
 export function oneOf<const Word extends string>(text: string, option: string, words: readonly Word[]): Word {
-  const word = words.find((one) => one === text);
+  const word = words.find((candidate) => candidate === text);
   if (word !== undefined) return word;
   throw new UsageError(`${option} must be ${either(words)}, not '${text}'`);
 }

@@ -1,6 +1,6 @@
 import { defaultProfile, profileNames } from '../api';
 import { oneLineIn } from '../formats/one-line';
-import { defaultAllowance } from '../stack/chaos/chaos';
+import { defaultChaosLimits } from '../stack/chaos/chaos';
 import { tryChaos } from '../stack/chaos/stack-chaos';
 import { chaosText } from '../stack/chaos/text';
 import { assumptionLines } from '../stack/plan/text';
@@ -43,7 +43,7 @@ export async function chaos(args: readonly string[]): Promise<number> {
     process.stdout.write(usage);
     return 0;
   }
-  const failed = Number(values['allow-failed'] ?? defaultAllowance.failed);
+  const failed = Number(values['allow-failed'] ?? defaultChaosLimits.failed);
   if (!(failed >= 0 && failed <= 1)) {
     throw new UsageError(`--allow-failed must be a number from 0 to 1, not '${values['allow-failed']}'`);
   }
@@ -51,8 +51,8 @@ export async function chaos(args: readonly string[]): Promise<number> {
     seed: wholeNumber(values.seed ?? '1', '--seed', 0, 2 ** 31 - 1),
     lasts: milliseconds(values.for, '--for') ?? 30 * 60_000,
     allow: {
-      below: milliseconds(values['allow-below'], '--allow-below') ?? defaultAllowance.below,
-      down: milliseconds(values['allow-down'], '--allow-down') ?? defaultAllowance.down,
+      below: milliseconds(values['allow-below'], '--allow-below') ?? defaultChaosLimits.below,
+      down: milliseconds(values['allow-down'], '--allow-down') ?? defaultChaosLimits.down,
       failed,
     },
   };

@@ -1,7 +1,7 @@
 import { oneLine, withoutCommands } from '../formats/one-line';
 import type { Diagnostic, Fix } from '../stack/checks';
-import { english, grouped, pages, pageText } from '../stack/checks';
-import { shownFix } from '../stack/checks/shown-fix';
+import { english, groupDiagnostics, pages, pageText } from '../stack/checks';
+import { redactedFix } from '../stack/checks/redacted-fix';
 import type { SourceDocument } from '../stack/yaml/source';
 
 type Documents = ReadonlyMap<string, SourceDocument>;
@@ -23,16 +23,16 @@ function region(files: Documents, file: string, range: { readonly start: number;
 
 /** Formats each diagnostic on one line, as compilers do, followed by its first fix. */
 function text(all: readonly Diagnostic[], files: Documents): string {
-  const found = grouped(all);
-  const lines = found.map((one) => {
-    const { line, column } = region(files, one.file, one.range);
-    const first = one.fixes[0] && shownFix(files.get(one.file)!, one.fixes[0]);
+  const found = groupDiagnostics(all);
+  const lines = found.map((diagnostic) => {
+    const { line, column } = region(files, diagnostic.file, diagnostic.range);
+    const first = diagnostic.fixes[0] && redactedFix(files.get(diagnostic.file)!, diagnostic.fixes[0]);
     const fix = first ? `\n    ${first.isSecondChoice ? 'or' : 'fix'}: ${oneLine(english(first.title))}` : '';
-    const message = oneLine(english(one.message));
-    return `${oneLine(one.file)}:${line}:${column}: ${one.severity}: ${message} [${one.code}]${fix}\n`;
+    const message = oneLine(english(diagnostic.message));
+    return `${oneLine(diagnostic.file)}:${line}:${column}: ${diagnostic.severity}: ${message} [${diagnostic.code}]${fix}\n`;
   });
   const count = (severity: Diagnostic['severity'], word: string) => {
-    const number = found.filter((one) => one.severity === severity).length;
+    const number = found.filter((diagnostic) => diagnostic.severity === severity).length;
     return `${number} ${word}${number === 1 ? '' : 's'}`;
   };
   const where = `${files.size} file${files.size === 1 ? '' : 's'}`;
@@ -40,19 +40,19 @@ function text(all: readonly Diagnostic[], files: Documents): string {
 }
 
 function json(found: readonly Diagnostic[], files: Documents): string {
-  const diagnostics = found.map((one) => ({
-    file: one.file,
-    ...region(files, one.file, one.range),
-    severity: one.severity,
-    code: one.code,
-    message: english(one.message),
-    ...(one.fixes[0] ? { fix: fixed(files, one.file, one.fixes[0]) } : {}),
+  const diagnostics = found.map((diagnostic) => ({
+    file: diagnostic.file,
+    ...region(files, diagnostic.file, diagnostic.range),
+    severity: diagnostic.severity,
+    code: diagnostic.code,
+    message: english(diagnostic.message),
+    ...(diagnostic.fixes[0] ? { fix: fixed(files, diagnostic.file, diagnostic.fixes[0]) } : {}),
   }));
   return `${JSON.stringify({ diagnostics }, null, 2)}\n`;
 }
 
 function fixed(files: Documents, file: string, whole: Fix) {
-  const fix = shownFix(files.get(file)!, whole);
+  const fix = redactedFix(files.get(file)!, whole);
   const edits = fix.edits.map((edit) => ({ ...region(files, file, edit), text: edit.text }));
   return { title: english(fix.title), edits };
 }
@@ -61,7 +61,7 @@ const levels = { error: 'error', warning: 'warning', information: 'note' } as co
 
 /** Formats diagnostics as SARIF 2.1.0, which code hosts show beside the changed lines. */
 function sarif(found: readonly Diagnostic[], files: Documents): string {
-  const codes = [...new Set(found.map((one) => one.code))].sort();
+  const codes = [...new Set(found.map((diagnostic) => diagnostic.code))].sort();
   const rules = codes.map((code) => ({
     id: code,
     shortDescription: { text: pages[code as keyof typeof pages].title },
@@ -74,13 +74,13 @@ function sarif(found: readonly Diagnostic[], files: Documents): string {
       region: { startLine: line, startColumn: column, endLine, endColumn },
     };
   };
-  const results = found.map((one) => ({
-    ruleId: one.code,
-    ruleIndex: codes.indexOf(one.code),
-    level: levels[one.severity],
-    message: { text: english(one.message) },
-    locations: [{ physicalLocation: physical(one.file, one.range) }],
-    relatedLocations: one.related.map(({ file, range, message }) => ({
+  const results = found.map((diagnostic) => ({
+    ruleId: diagnostic.code,
+    ruleIndex: codes.indexOf(diagnostic.code),
+    level: levels[diagnostic.severity],
+    message: { text: english(diagnostic.message) },
+    locations: [{ physicalLocation: physical(diagnostic.file, diagnostic.range) }],
+    relatedLocations: diagnostic.related.map(({ file, range, message }) => ({
       physicalLocation: physical(file, range),
       message: { text: english(message) },
     })),

@@ -13,7 +13,7 @@ import { readArguments } from './arguments';
 import { formats } from './check-formats';
 import { clusterOf, clusterOptions } from './real-swarm';
 import { variablesOf, variablesOptions } from './stack-files';
-import { complain, fileTrouble, isUsageError, UsageError } from './usage';
+import { fileErrorText, isUsageError, printError, UsageError } from './usage';
 
 const usage = `Usage: swarmscope check [OPTIONS] STACK.yml...
 
@@ -74,7 +74,7 @@ export async function check(args: readonly string[]): Promise<number> {
     cluster = await clusterOf(values);
   } catch (error) {
     if (isUsageError(error)) throw error;
-    complain((error as Error).message);
+    printError((error as Error).message);
     return 2;
   }
   const groups = [...(parts.length > 0 ? [parts] : []), ...[...new Set(positionals)].map((file) => [file])];
@@ -85,12 +85,12 @@ export async function check(args: readonly string[]): Promise<number> {
   const stacks = read.filter((stack) => stack !== null);
   const contents = new Map(
     (await Promise.all(stacks.map(({ stack }) => readContents(stack, (file) => fs.promises.readFile(file))))).flatMap(
-      (one) => [...one],
+      (entries) => [...entries],
     ),
   );
   const found = checkStacks(stacks, { cluster, contents, ignore, ...engine });
   const documents = new Map(
-    stacks.flatMap(({ stack }) => stack.sources.map((one) => [one.name, one.document] as const)),
+    stacks.flatMap(({ stack }) => stack.sources.map((source) => [source.name, source.document] as const)),
   );
   process.stdout.write(format(found, documents));
   if (read.includes(null)) return 2;
@@ -102,7 +102,7 @@ function readText(file: string): string | null {
   try {
     return textOf(fs.readFileSync(file));
   } catch (error) {
-    complain(fileTrouble(file, error));
+    printError(fileErrorText(file, error));
     return null;
   }
 }

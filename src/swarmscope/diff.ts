@@ -11,7 +11,7 @@ import { readCluster } from '../stack/snapshot/read-swarm';
 import { readArguments } from './arguments';
 import { clusterOf, clusterOptions, withSwarm } from './real-swarm';
 import { stackFiles, variablesOf, variablesOptions } from './stack-files';
-import { complain, isUsageError, UsageError } from './usage';
+import { isUsageError, printError, UsageError } from './usage';
 
 const usage = `Usage: swarmscope diff [OPTIONS] STACK.yml...
 
@@ -57,11 +57,11 @@ export async function diff(args: readonly string[]): Promise<number> {
     const text = diffText(compareStack(cluster, loaded.config, name, values['show-values']), loaded);
     process.stdout.write(withoutCommands(text.split('\n').map(oneLine).join('\n')));
     for (const [service, names] of withFileValues(cluster, { loaded, stack: name }).hidden)
-      complain(oneLine(`not checked: whether ${names} of ${service} changes: the snapshot has no value of it`));
+      printError(oneLine(`not checked: whether ${names} of ${service} changes: the snapshot has no value of it`));
     return text === '' ? 0 : 1;
   } catch (error) {
     if (isUsageError(error)) throw error;
-    complain(eachLine((error as Error).message));
+    printError(eachLine((error as Error).message));
     return 2;
   }
 }

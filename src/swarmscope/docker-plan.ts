@@ -3,7 +3,7 @@ import type { EngineClient } from '../client/engine-client';
 import { listDockerContexts } from '../client/node/docker-contexts';
 import { stackLabel } from '../stack';
 import { plan } from './plan';
-import type { SwarmPlace } from './real-swarm';
+import type { SwarmLocation } from './real-swarm';
 import { withSwarm } from './real-swarm';
 
 const description = "Show the effects of 'docker stack deploy' without changing the swarm";
@@ -70,7 +70,7 @@ export async function dockerPlan(args: readonly string[]): Promise<number> {
   // Docker passes the whole command line, including the global flags before the plugin's name.
   const isCompletion = args[0] === '__complete' || args[0] === '__completeNoDesc';
   let at = isCompletion ? 1 : 0;
-  let place: SwarmPlace = {};
+  let place: SwarmLocation = {};
   for (; at < args.length && args[at] !== 'plan'; at++) {
     const [, name = args[at]!, inline] = /^(--[^=]+)=(.*)$/s.exec(args[at]!) ?? [];
     const value = inline ?? (globals.has(name) ? args[++at] : undefined);
@@ -88,7 +88,7 @@ export async function dockerPlan(args: readonly string[]): Promise<number> {
   return run(own, place);
 }
 
-async function run(given: readonly string[], place: SwarmPlace): Promise<number> {
+async function run(given: readonly string[], place: SwarmLocation): Promise<number> {
   const args = [...given];
   const switches = new Set<string>();
   const files: string[] = [];
@@ -112,7 +112,7 @@ async function run(given: readonly string[], place: SwarmPlace): Promise<number>
     }
     const [, name = '', inline] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
     const short = name === '' ? word[1] : undefined;
-    const flag = flags.find((one) => (short === undefined ? one.name === name : one.short === short));
+    const flag = flags.find((candidate) => (short === undefined ? candidate.name === name : candidate.short === short));
     if (!flag)
       return fail(short === undefined ? `unknown flag: --${name}` : `unknown shorthand flag: '${short}' in ${word}`);
     if (!flag.value) {
@@ -147,7 +147,7 @@ async function current(): Promise<string> {
  * Prints shell completions as Docker's commands do: one per line, then a directive that says whether to complete file
  * names too.
  */
-async function complete(words: readonly string[], place: SwarmPlace): Promise<number> {
+async function complete(words: readonly string[], place: SwarmLocation): Promise<number> {
   const last = words.at(-1) ?? '';
   const before = words.at(-2) ?? '';
   const answer = (lines: readonly string[], kind: number): number => {

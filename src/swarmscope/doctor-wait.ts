@@ -1,16 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { someOf } from '../diagnosis/finding';
-import type { Followed } from '../diagnosis/wait';
+import { shortList } from '../diagnosis/finding';
+import type { WatchedService } from '../diagnosis/wait';
 import type { Message } from '../formats/message';
 import { english } from '../formats/message';
 import { oneLine, withoutCommands } from '../formats/one-line';
 import type { Report } from '../stack/doctor/report';
 import { progressOf, waitForStack } from '../stack/doctor/wait';
-import type { SwarmPlace } from './real-swarm';
+import type { SwarmLocation } from './real-swarm';
 import { withSwarm } from './real-swarm';
 
 /** Runs `swarmscope doctor --wait`, and prints its progress to stderr. `timeout` is in milliseconds. */
-export function waitWithProgress(place: SwarmPlace, stack: string, timeout: number): Promise<Report> {
+export function waitWithProgress(place: SwarmLocation, stack: string, timeout: number): Promise<Report> {
   const began = performance.now();
   const seconds = () => `${Math.round((performance.now() - began) / 1_000)}s`;
   const progress = process.stderr.isTTY ? statusLine(seconds) : changeLog(seconds);
@@ -18,20 +18,22 @@ export function waitWithProgress(place: SwarmPlace, stack: string, timeout: numb
   return withSwarm(place, (client) => waitForStack(client, stack, { timeout, clock, progress }));
 }
 
-type Look = readonly Followed[] | Message;
+type PollResult = readonly WatchedService[] | Message;
 
-const lineOf = ({ service, state }: Followed): string => `${service.Spec.Name}: ${english(progressOf(state))}`;
+const lineOf = ({ service, state }: WatchedService): string => `${service.Spec.Name}: ${english(progressOf(state))}`;
 
 /** Shows progress on a terminal as a single line, cut so that it doesn't wrap. */
-const statusLine = (seconds: () => string) => (look: Look) => {
+const statusLine = (seconds: () => string) => (look: PollResult) => {
   const open = 'text' in look ? [] : look.filter(({ state }) => state.kind !== 'well');
   const text =
-    'text' in look ? english(look) : `${look.length - open.length}/${look.length} well  ${someOf(open.map(lineOf), 3)}`;
+    'text' in look
+      ? english(look)
+      : `${look.length - open.length}/${look.length} well  ${shortList(open.map(lineOf), 3)}`;
   process.stderr.write(`\r\x1b[K${oneLine(`${seconds()}  ${text}`).slice(0, (process.stderr.columns || 80) - 1)}`);
 };
 
 /** Shows progress in a log, with one line for each change. */
-function changeLog(seconds: () => string): (look: Look) => void {
+function changeLog(seconds: () => string): (look: PollResult) => void {
   let shown = new Set<string>();
   return (look) => {
     const lines = 'text' in look ? [english(look)] : look.map(lineOf);

@@ -20,7 +20,7 @@ import { readCluster } from '../stack/snapshot/read-swarm';
 import { milliseconds, oneOf, readArguments } from './arguments';
 import { waitWithProgress } from './doctor-wait';
 import { clusterOf, clusterOptions, withSwarm, withWritableSwarm } from './real-swarm';
-import { complain, isUsageError, UsageError } from './usage';
+import { isUsageError, printError, UsageError } from './usage';
 
 const usage = `Usage: swarmscope doctor [OPTIONS] [STACK]
 
@@ -99,7 +99,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
     return report.examined || values.wait ? 0 : 2;
   } catch (error) {
     if (isUsageError(error)) throw error;
-    complain((error as Error).message);
+    printError((error as Error).message);
     return 2;
   }
 }
@@ -151,7 +151,7 @@ async function addProbe(report: Report, swarm: Observation, values: Values): Pro
     if (isUsageError(error)) throw error;
     if (!signal.aborted) return withFailure(report, 'probe', error);
     showProgress();
-    complain(error instanceof LeftBehind ? error.message : 'The probe was interrupted, and its objects are removed.');
+    printError(error instanceof LeftBehind ? error.message : 'The probe was interrupted, and its objects are removed.');
     return undefined;
   } finally {
     for (const name of signals) process.off(name, stop);

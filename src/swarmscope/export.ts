@@ -5,8 +5,8 @@ import { exportStack, stackText } from '../stack/export/export-stack';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { readArguments } from './arguments';
 import { clusterOf, clusterOptions, withSwarm } from './real-swarm';
-import { complain, isUsageError } from './usage';
-import { writeWhole } from './write-whole';
+import { isUsageError, printError } from './usage';
+import { writeAtomically } from './write-atomically';
 
 const usage = `Usage: swarmscope export [OPTIONS] [STACK]
 
@@ -42,21 +42,23 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
     const { config, lost, unpinned, withCredentials } = exportStack(cluster, stack);
     const text = stackText(config);
     if (output === undefined || output === '-') process.stdout.write(text);
-    else await writeWhole(output, text, 0o600);
+    else await writeAtomically(output, text, 0o600);
     for (const { service, member } of lost)
-      complain(withoutCommands(`${service}: a stack file can't express ${member}`));
+      printError(withoutCommands(`${service}: a stack file can't express ${member}`));
     for (const { service, digest } of unpinned)
-      complain(
+      printError(
         withoutCommands(
           `${service}: the file leaves out the pinned digest ${digest}, so a deployment may get a newer image`,
         ),
       );
     if (withCredentials.length > 0)
-      complain(withoutCommands(`the file may contain credentials: see ${withCredentials.join(', ')}. Keep it private`));
+      printError(
+        withoutCommands(`the file may contain credentials: see ${withCredentials.join(', ')}. Keep it private`),
+      );
     return 0;
   } catch (error) {
     if (isUsageError(error)) throw error;
-    complain((error as Error).message);
+    printError((error as Error).message);
     return 2;
   }
 }

@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { EngineClient } from '../client/engine-client';
 import { openSimulation } from '../client/simulation';
 import { nodeTimers } from '../engine/listeners/host-timers';
-import { act } from './lab';
+import { runLabCommand } from './lab';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -13,7 +13,7 @@ it('DISC-79: lab breaks the network and explains it, also in a stored copy of th
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const lab = async (line: string) => {
     write.mockClear();
-    await act(client.lab, line.split(' '));
+    await runLabCommand(client.lab, line.split(' '));
     return write.mock.calls.join('');
   };
   await client.networks.create({ Name: 'net', Driver: 'overlay' });

@@ -54,17 +54,17 @@ export async function lab(args: readonly string[]): Promise<number> {
   if (!host) throw new UsageError('give the address of an engine with --host');
   const transport = new HttpTransport(host);
   try {
-    await act(new EngineClient(transport).lab, words);
+    await runLabCommand(new EngineClient(transport).lab, words);
     return 0;
   } catch (error) {
-    throw told(host, error as NodeJS.ErrnoException);
+    throw explainError(host, error as NodeJS.ErrnoException);
   } finally {
     transport.close();
   }
 }
 
 /** Rewords the error if no engine answers, or if the engine isn't simulated. */
-function told(host: string, error: NodeJS.ErrnoException): Error {
+function explainError(host: string, error: NodeJS.ErrnoException): Error {
   if (error.code === 'ENOENT' || error.code === 'ECONNREFUSED') {
     return new Error(`no engine answers at ${host}: is 'swarmscope serve' running?`);
   }
@@ -84,7 +84,7 @@ function takeHost(words: string[], at: number): string | undefined {
   return value;
 }
 
-export async function act(client: LabClient, words: readonly string[]): Promise<void> {
+export async function runLabCommand(client: LabClient, words: readonly string[]): Promise<void> {
   const [verb, ...rest] = words;
   const need = (what: string): string => {
     const [first] = rest;

@@ -8,7 +8,7 @@ import { crc32, gunzipSync } from 'node:zlib';
 import { makeFolder } from '../engine/listeners/make-folder';
 
 /** V8's compiled code for a bundle part, with the checksum of its source. */
-interface Code {
+interface CachedCode {
   readonly stamp: number;
   readonly code: Buffer;
 }
@@ -16,13 +16,13 @@ interface Code {
 const folder = path.join(__dirname, 'program');
 const opening = Buffer.from('(function (exports, require, module, __filename, __dirname) {');
 const closing = Buffer.from('\n})');
-const outside = createRequire(path.join(folder, 'part.js'));
+const nodeRequire = createRequire(path.join(folder, 'part.js'));
 
 const modules = new Map<string, { readonly exports: unknown }>();
 /** V8's code cache from the previous run of the same command. */
-let kept: ReadonlyMap<string, Code> | undefined;
+let codeCache: ReadonlyMap<string, CachedCode> | undefined;
 /** The scripts that had no usable cached code. */
-const fresh = new Map<string, { readonly stamp: number; readonly script: Script }>();
+const uncached = new Map<string, { readonly stamp: number; readonly script: Script }>();
 
 /**
  * Loads a bundle part like `require`, with V8's code cache from the previous run of the same command (built into Node
@@ -37,8 +37,8 @@ export function loadPart(name: string): unknown {
   const stamp = crc32(bytes);
   // The bundler writes only ASCII. Node keeps a long string from one buffer off the heap, so V8 needn't copy it.
   const source = Buffer.concat([opening, bytes, closing]).toString('latin1');
-  kept ??= read();
-  const before = kept.get(name);
+  codeCache ??= readCache();
+  const before = codeCache.get(name);
   const cachedData = before?.stamp === stamp ? before.code : undefined;
   const script = new Script(source, {
     filename: file,
@@ -46,12 +46,12 @@ export function loadPart(name: string): unknown {
   });
   if (!cachedData || script.cachedDataRejected) {
     // Write the cache on exit, when all code that the command needs has been compiled.
-    if (fresh.size === 0) process.once('exit', write);
-    fresh.set(name, { stamp, script });
+    if (uncached.size === 0) process.once('exit', writeCache);
+    uncached.set(name, { stamp, script });
   }
   const module = { exports: {} };
   modules.set(name, module);
-  script.runInThisContext()(module.exports, need, module, file, folder);
+  script.runInThisContext()(module.exports, requireFromPart, module, file, folder);
   return module.exports;
 }
 
@@ -59,17 +59,17 @@ export function loadPart(name: string): unknown {
 const seldomUsed = /^(?:node:)?(?:crypto|child_process|dgram|https?|readline(?:\/promises)?|stream\/consumers)$/;
 
 /** The `require` function that bundle parts get. */
-function need(wanted: string): unknown {
+function requireFromPart(wanted: string): unknown {
   if (modules.has(wanted) || isPart(wanted)) return loadPart(wanted);
-  if (!seldomUsed.test(wanted)) return outside(wanted);
+  if (!seldomUsed.test(wanted)) return nodeRequire(wanted);
   // The bundler copies a module's own properties eagerly but keeps its prototype, so the lazy proxy is the prototype.
   return Object.create(
-    new Proxy({}, { get: (_, name) => (name === '__esModule' ? undefined : outside(wanted)[name]) }),
+    new Proxy({}, { get: (_, name) => (name === '__esModule' ? undefined : nodeRequire(wanted)[name]) }),
   );
 }
 
 const isPart = (name: string): boolean =>
-  /^\.\/[^/]+\.js$/.test(name) && [name, `${name}.gz`].some((one) => fs.existsSync(path.join(folder, one)));
+  /^\.\/[^/]+\.js$/.test(name) && [name, `${name}.gz`].some((file) => fs.existsSync(path.join(folder, file)));
 
 /** Returns the current command's cache file, or undefined if caching is off. */
 function cacheFile(): string | undefined {
@@ -92,7 +92,7 @@ function cacheFile(): string | undefined {
 const headerSize = 4;
 
 /** Reads the code cache if it is intact and owned by this user. V8 itself rejects code from another version. */
-function read(): ReadonlyMap<string, Code> {
+function readCache(): ReadonlyMap<string, CachedCode> {
   const file = cacheFile();
   try {
     const bytes = file === undefined ? Buffer.alloc(0) : fs.readFileSync(file);
@@ -105,15 +105,15 @@ function read(): ReadonlyMap<string, Code> {
   return new Map();
 }
 
-function write(): void {
+function writeCache(): void {
   const file = cacheFile();
   if (file === undefined) return;
   const own = `${file}.${process.pid}`;
   try {
     makeFolder(path.dirname(file), 0o700);
     fs.writeFileSync(own, '', { mode: 0o600 }); // Fail early if the folder is read-only.
-    const codes = new Map([...(kept ?? [])].filter(([name]) => isPart(name)));
-    for (const [name, { stamp, script }] of fresh) codes.set(name, { stamp, code: script.createCachedData() });
+    const codes = new Map([...(codeCache ?? [])].filter(([name]) => isPart(name)));
+    for (const [name, { stamp, script }] of uncached) codes.set(name, { stamp, code: script.createCachedData() });
     const bytes = serialize(codes);
     const header = Buffer.alloc(headerSize);
     header.writeUInt32LE(crc32(bytes), 0);

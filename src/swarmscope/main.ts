@@ -1,6 +1,6 @@
 import './node-version';
 import { version } from '../../package.json';
-import { complain, isUsageError, UsageError } from './usage';
+import { isUsageError, printError, UsageError } from './usage';
 
 const usage = `Usage: swarmscope COMMAND [OPTIONS]
 
@@ -82,7 +82,7 @@ void main(process.argv.slice(2)).then(
   },
   (error: unknown) => {
     const message = error instanceof Error ? error.message : String(error);
-    complain(message);
+    printError(message);
     process.exitCode = isUsageError(error) ? 125 : 1;
     end();
   },

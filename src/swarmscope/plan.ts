@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { defaultProfile, profileNames } from '../api';
 import { userLogins } from '../client/node/user-logins';
-import type { Logins } from '../client/registry-login';
+import type { LoginLookup } from '../client/registry-login';
 import { eachLine, oneLineIn } from '../formats/one-line';
 import { textOf } from '../formats/text';
 import { checkStacks, readContents } from '../stack/checks';
@@ -11,14 +11,14 @@ import { assumedHosts, withFlaws } from '../stack/plan/flaws';
 import { planMarkdown } from '../stack/plan/markdown';
 import type { Plan } from '../stack/plan/plan';
 import { planStack } from '../stack/plan/plan';
-import { askRegistries, imagesOf } from '../stack/plan/registry';
+import { imagesOf, queryRegistries } from '../stack/plan/registry';
 import { planText } from '../stack/plan/text';
 import { hasChanges, isCertain, isSound, planReport } from '../stack/plan/verdict';
 import { either, oneOf, readArguments } from './arguments';
 import { withSwarm } from './real-swarm';
 import { environment, stackFiles } from './stack-files';
 import { trialOptions, trialUsage, tryStack } from './try-stack';
-import { complain } from './usage';
+import { printError } from './usage';
 
 const usage = `Usage: swarmscope plan [OPTIONS] STACK.yml...
 
@@ -79,7 +79,7 @@ export async function plan(args: readonly string[]): Promise<number> {
       const options = {
         ...{ ...trial, stack: name, prune, resolveImage, withRegistryAuth, showValues },
         registry: isLive
-          ? await withSwarm(values, (client) => askRegistries(client, loaded.config, cluster, logins))
+          ? await withSwarm(values, (client) => queryRegistries(client, loaded.config, cluster, logins))
           : undefined,
         logins: await registriesWithLogin(imagesOf(loaded.config), logins),
       };
@@ -96,7 +96,7 @@ export async function plan(args: readonly string[]): Promise<number> {
       };
       const shown = { ...oneLineIn(found), refusal: found.refusal && eachLine(found.refusal) };
       if (strict && isSound(found) && !isCertain(found))
-        complain('--strict: the plan has a specific doubt, or data stays behind');
+        printError('--strict: the plan has a specific doubt, or data stays behind');
       return {
         report: planReport(found),
         text: planText(shown),
@@ -111,9 +111,9 @@ export async function plan(args: readonly string[]): Promise<number> {
 /**
  * Maps each image to its registry, if the user is logged in there. Docker's official images are public and are skipped.
  */
-async function registriesWithLogin(images: readonly string[], logins: Logins): Promise<Map<string, string>> {
+async function registriesWithLogin(images: readonly string[], logins: LoginLookup): Promise<Map<string, string>> {
   const found = new Map<string, string>();
-  for (const image of images.filter((one) => one.includes('/'))) {
+  for (const image of images.filter((name) => name.includes('/'))) {
     const login = await logins(image).catch(() => undefined);
     if (login) found.set(image, login.registry);
   }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { makeFolder } from '../engine/listeners/make-folder';
 import { singleQuoted } from '../formats/words';
 import { readArguments } from './arguments';
-import { complain, fileTrouble, UsageError } from './usage';
+import { fileErrorText, printError, UsageError } from './usage';
 
 const usage = `Usage: swarmscope plugin install|remove
 
@@ -29,7 +29,7 @@ export async function plugin(args: readonly string[]): Promise<number> {
     throw new UsageError("say what to do: 'swarmscope plugin install' or 'swarmscope plugin remove'");
   }
   if (process.platform === 'win32') {
-    complain("docker on Windows accepts only executables as plugins. Use 'swarmscope plan --context NAME'.");
+    printError("docker on Windows accepts only executables as plugins. Use 'swarmscope plan --context NAME'.");
     return 1;
   }
   const folder = path.join(process.env.DOCKER_CONFIG || path.join(os.homedir(), '.docker'), 'cli-plugins');
@@ -40,7 +40,7 @@ export async function plugin(args: readonly string[]): Promise<number> {
       throw error;
     });
     if (there !== undefined && !there.includes(mark)) {
-      complain(`${file} belongs to another program. Remove it to install this one.`);
+      printError(`${file} belongs to another program. Remove it to install this one.`);
       return 1;
     }
     if (action === 'remove') {
@@ -57,7 +57,7 @@ export async function plugin(args: readonly string[]): Promise<number> {
     process.stdout.write(`Installed ${file}\nTry: docker plan -c stack.yml mystack\n`);
     return 0;
   } catch (error) {
-    complain(fileTrouble(file, error));
+    printError(fileErrorText(file, error));
     return 1;
   }
 }

@@ -15,7 +15,7 @@ export const swarmOptions = {
 
 export const clusterOptions = { cluster: { type: 'string' }, ...swarmOptions } as const;
 
-export interface SwarmPlace {
+export interface SwarmLocation {
   readonly context?: string;
   readonly host?: string;
 }
@@ -24,12 +24,15 @@ export interface SwarmPlace {
  * Calls `act` with a read-only client for the named swarm, or else for docker's current context. Throws if there is no
  * such swarm.
  */
-export function withSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => Promise<T>): Promise<T> {
+export function withSwarm<T>(place: SwarmLocation, act: (client: EngineClient) => Promise<T>): Promise<T> {
   return withWritableSwarm(place, ({ transport }) => act(new EngineClient(new ReadOnlyTransport(transport))));
 }
 
 /** Like `withSwarm`, but the client can write. Only the doctor's probe writes. */
-export async function withWritableSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => Promise<T>): Promise<T> {
+export async function withWritableSwarm<T>(
+  place: SwarmLocation,
+  act: (client: EngineClient) => Promise<T>,
+): Promise<T> {
   const { host, tls } = await endpointOf(place);
   const version = process.env.DOCKER_API_VERSION;
   const client = new EngineClient(await realTransport(host, tls, { version }));
@@ -40,7 +43,7 @@ export async function withWritableSwarm<T>(place: SwarmPlace, act: (client: Engi
   }
 }
 
-async function endpointOf({ context, host }: SwarmPlace): Promise<EngineEndpoint> {
+async function endpointOf({ context, host }: SwarmLocation): Promise<EngineEndpoint> {
   if (context !== undefined && host !== undefined) throw new UsageError('give either --context or --host');
   if (host !== undefined) {
     // Use the TLS certificates from the environment, as `docker --host` does.
@@ -61,7 +64,7 @@ async function endpointOf({ context, host }: SwarmPlace): Promise<EngineEndpoint
 export async function clusterOf({
   cluster,
   ...place
-}: SwarmPlace & { readonly cluster?: string }): Promise<ClusterView | undefined> {
+}: SwarmLocation & { readonly cluster?: string }): Promise<ClusterView | undefined> {
   const isReal = place.context !== undefined || place.host !== undefined;
   if (cluster === undefined) return isReal ? withSwarm(place, readCluster) : undefined;
   if (isReal) throw new UsageError('give one of --cluster, --context and --host');

@@ -1,5 +1,5 @@
 import type { Run } from '../client/node/backup/journal';
-import { keptBytes, keptDays, listRuns, summaryOf } from '../client/node/backup/journal';
+import { listRuns, maxBackupBytes, retentionDays, summaryOf } from '../client/node/backup/journal';
 import { restoreRun } from '../client/node/backup/restore';
 import { disk, shownPath } from '../client/node/disk';
 import { oneLine } from '../formats/one-line';
@@ -14,7 +14,7 @@ Undo the changes that 'swarmscope sh' or a Swarm terminal made to your files
 
 Without RUN, it undoes the last run that began in the current folder: it brings the originals
 back, and removes the files that the run created. A file that has changed since stays as it is.
-Runs are kept for ${keptDays} days, and up to ${keptBytes / 1024 ** 3} GB in all.
+Runs are kept for ${retentionDays} days, and up to ${maxBackupBytes / 1024 ** 3} GB in all.
 
 Options:
       --list   Show the runs of the current folder, the newest first

@@ -9,7 +9,7 @@ import { parseListenAddress } from '../engine/listeners/hosts';
 import { plainTextOf } from '../formats/text';
 import { eras } from '../network';
 import { either, oneOf, readArguments, readProfile, wholeNumber } from './arguments';
-import { fileTrouble, UsageError } from './usage';
+import { fileErrorText, UsageError } from './usage';
 import { checkWritable } from './write-files';
 
 export const serveUsage = `Usage: swarmscope serve [OPTIONS]
@@ -91,7 +91,7 @@ const options = {
 } as const;
 
 /** The options that apply only to a new cluster, by config field. */
-const making = {
+const creationOptions = {
   nodes: 'nodes',
   managers: 'managers',
   init: 'no-init',
@@ -127,8 +127,8 @@ export function readServeOptions(args: readonly string[]): ServeOptions | undefi
       ...(values.images === undefined ? {} : { images: readImages(values.images) }),
     },
     asked: new Map(
-      Object.entries(making).flatMap(([field, option]) =>
-        values[option] === undefined ? [] : [[field as keyof typeof making, `--${option}`] as const],
+      Object.entries(creationOptions).flatMap(([field, option]) =>
+        values[option] === undefined ? [] : [[field as keyof typeof creationOptions, `--${option}`] as const],
       ),
     ),
     ...readDns(values['dns-port'], values['dns-from']),
@@ -178,6 +178,6 @@ function readImages(file: string): string {
   try {
     return plainTextOf(fs.readFileSync(file));
   } catch (error) {
-    throw new UsageError(`--images: ${fileTrouble(file, error)}`);
+    throw new UsageError(`--images: ${fileErrorText(file, error)}`);
   }
 }

@@ -6,7 +6,7 @@ import { userFiles } from '../client/node/user-files';
 import type { WriteBack } from '../client/node/write-back';
 import type { OpenSimulation } from '../client/simulation';
 import { openSimulation } from '../client/simulation';
-import type { Ask } from '../client/user-files';
+import type { SendRequest } from '../client/user-files';
 import { routeOf, TooManyFiles } from '../client/user-files';
 import type { ClusterConfig } from '../engine/config';
 import type { EngineResponse } from '../engine/http';
@@ -20,16 +20,16 @@ import type { ListenAddress } from '../engine/listeners/hosts';
 import { checkSocketPath } from '../engine/listeners/hosts';
 import type { HttpListener, RequestHandler } from '../engine/listeners/http-listener';
 import { listenHttp } from '../engine/listeners/http-listener';
-import type { Fence, Held } from '../engine/listeners/lock';
+import type { Fence, HeldLock } from '../engine/listeners/lock';
 import { lock } from '../engine/listeners/lock';
 import { memoryLimit } from '../engine/listeners/memory-limit';
-import { noteOf, Opening, stoppedAt } from '../engine/listeners/opening';
 import { linkTarget } from '../engine/listeners/replace-file';
+import { markerFileOf, ReplayMarker, stoppedAt } from '../engine/listeners/replay-marker';
 import { useShellLibrary } from '../engine/listeners/shell-library';
-import { refusal } from '../engine/refusal';
+import { refusal } from '../engine/request/refusal';
 import type { ServeOptions } from './serve-options';
 import { readServeOptions, serveUsage } from './serve-options';
-import { fileTrouble } from './usage';
+import { fileErrorText } from './usage';
 import { writeBackTo } from './write-files';
 
 /** The interval at which the virtual time is saved to the journal, in milliseconds. */
@@ -46,7 +46,7 @@ export async function serve(args: readonly string[]): Promise<number> {
   if (options.journal === undefined) return run(options, undefined);
   // Follow symlinks, because the lock and the large contents are stored beside the real file.
   const journal = linkTarget(options.journal);
-  const release = await claim(journal);
+  const release = await lockJournal(journal);
   try {
     return await run({ ...options, journal }, release.fence);
   } finally {
@@ -55,9 +55,9 @@ export async function serve(args: readonly string[]): Promise<number> {
 }
 
 /** Locks the journal, which two writers would corrupt. Returns the function that releases the lock. */
-async function claim(journal: string): Promise<Held> {
+async function lockJournal(journal: string): Promise<HeldLock> {
   const release = await lock(`${journal}.lock`).catch((error: unknown) => {
-    throw new Error(fileTrouble(journal, error));
+    throw new Error(fileErrorText(journal, error));
   });
   if (!release) throw new Error(`${journal}: another swarmscope keeps its cluster there; end it, or name another file`);
   return release;
@@ -75,7 +75,7 @@ async function run(options: ServeOptions, fence: Fence | undefined): Promise<num
   const openSockets = async (): Promise<void> => {
     for (const [index, { name }] of simulation.cluster.engines.entries()) {
       if (simulation.live.hosts.has(name)) continue;
-      const listener = await listenHttp(options.hosts[index] ?? places.next(name), door(name));
+      const listener = await listenHttp(options.hosts[index] ?? places.next(name), handlerFor(name));
       simulation.live.hosts.set(name, listener.address);
       listeners.push(listener);
     }
@@ -83,10 +83,10 @@ async function run(options: ServeOptions, fence: Fence | undefined): Promise<num
   let opened = Promise.resolve();
   const say = (text: string): void => void process.stderr.write(`swarmscope: ${text}\n`);
   const writeBack = options.writesFiles
-    ? writeBackTo(options.files, { ask: askFirst(simulation), machine: 'swarm-1', say })
+    ? writeBackTo(options.files, { ask: requestToFirstNode(simulation), machine: 'swarm-1', say })
     : undefined;
   // Listing the machines opens sockets for any that were created since startup.
-  const door = doors(simulation, options, writeBack, () => (opened = opened.then(openSockets)));
+  const handlerFor = createHandlers(simulation, options, writeBack, () => (opened = opened.then(openSockets)));
   try {
     await openSockets();
     const { dns } = options;
@@ -104,8 +104,8 @@ async function run(options: ServeOptions, fence: Fence | undefined): Promise<num
   }
 }
 
-const askFirst =
-  ({ live }: OpenSimulation): Ask =>
+const requestToFirstNode =
+  ({ live }: OpenSimulation): SendRequest =>
   async (method, path, body) => {
     const { status, json } = await live.request('swarm-1', { method, path, body });
     return { status, body: json };
@@ -133,13 +133,13 @@ async function afterWriting(answer: EngineResponse, path: string, writeBack: Wri
 }
 
 /** Creates the request handler of each node's engine. swarm-1 also gets the user's files. */
-function doors(
+function createHandlers(
   simulation: OpenSimulation,
   { log, files: folder }: ServeOptions,
   writeBack: WriteBack | undefined,
   openSockets: () => Promise<void>,
 ): (node: string) => RequestHandler {
-  const files = userFiles([folder], askFirst(simulation), { writeBack, isShared: true });
+  const files = userFiles([folder], requestToFirstNode(simulation), { writeBack, isShared: true });
   return (node) => async (request) => {
     let answer: Awaited<ReturnType<RequestHandler>>;
     try {
@@ -179,7 +179,7 @@ async function open(options: ServeOptions, fence: Fence | undefined): Promise<Op
     unrepeated: (requests: readonly string[]) => {
       for (const request of requests) say(`a request from before the last stop has no effect: ${request}`);
     },
-    ...(options.log !== 'error' && { progress: sayProgress(journal) }),
+    ...(options.log !== 'error' && { progress: progressPrinter(journal) }),
     sink: new FileSink(journal, { sync: options.sync, fence, closed: () => opening.remove() }),
     branches: new BranchFiles(journal),
     troubled: (trouble: Error | undefined) => {
@@ -188,19 +188,19 @@ async function open(options: ServeOptions, fence: Fence | undefined): Promise<Op
     },
   };
   if (options.undo) say(await undo(journal));
-  else if (fs.existsSync(noteOf(journal))) say(await wayOut(journal));
-  const opening = new Opening(journal);
+  else if (fs.existsSync(markerFileOf(journal))) say(await undoHint(journal));
+  const opening = new ReplayMarker(journal);
   const simulation = await openSimulation({ ...kept, reopen: true, playing: opening.playing }).catch((error) => {
     opening.remove();
     if (error instanceof ForeignJournal)
       throw new Error(`${journal} can't be opened as a stored swarm, and stays as it is: ${error.message}`);
-    throw isSystemError(error) ? new Error(fileTrouble(journal, error)) : error;
+    throw isSystemError(error) ? new Error(fileErrorText(journal, error)) : error;
   });
   opening.finish();
-  const vain = withoutEffect(options, simulation.cluster.config);
-  if (vain.length > 0 && options.log !== 'error')
+  const ignored = withoutEffect(options, simulation.cluster.config);
+  if (ignored.length > 0 && options.log !== 'error')
     process.stderr.write(
-      `swarmscope: ${journal}: the saved cluster has other settings; ignoring ${vain.join(', ')}. Name another file for a new cluster\n`,
+      `swarmscope: ${journal}: the saved cluster has other settings; ignoring ${ignored.join(', ')}. Name another file for a new cluster\n`,
     );
   return simulation;
 }
@@ -216,7 +216,7 @@ async function undo(journal: string): Promise<string> {
   return change === undefined ? 'there is no change to undo' : `opens as it was before ${change}`;
 }
 
-async function wayOut(journal: string): Promise<string> {
+async function undoHint(journal: string): Promise<string> {
   const stopped = await stoppedAt(journal);
   const how = stopped ? `without ${stopped.name}, which it replayed last` : 'as it was before its last change';
   return `the program ended while it opened this cluster. To open it ${how}, add --undo`;
@@ -226,7 +226,7 @@ async function wayOut(journal: string): Promise<string> {
  * Prints the loading progress every few seconds. A long journal from the first release takes minutes to open the first
  * time.
  */
-function sayProgress(journal: string): (share: number) => void {
+function progressPrinter(journal: string): (share: number) => void {
   let said = Date.now();
   return (share) => {
     if (Date.now() - said < 3_000) return;

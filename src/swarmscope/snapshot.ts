@@ -1,8 +1,8 @@
 import { readSnapshot } from '../stack/snapshot/read-swarm';
 import { readArguments } from './arguments';
 import { swarmOptions, withSwarm } from './real-swarm';
-import { complain, isUsageError } from './usage';
-import { writeWhole } from './write-whole';
+import { isUsageError, printError } from './usage';
+import { writeAtomically } from './write-atomically';
 
 const usage = `Usage: swarmscope snapshot [OPTIONS]
 
@@ -40,11 +40,11 @@ export async function snapshot(args: readonly string[]): Promise<number> {
     );
     const text = `${JSON.stringify(found, null, 1)}\n`;
     if (output === undefined || output === '-') process.stdout.write(text);
-    else await writeWhole(output, text, 0o600);
+    else await writeAtomically(output, text, 0o600);
     return 0;
   } catch (error) {
     if (isUsageError(error)) throw error;
-    complain((error as Error).message);
+    printError((error as Error).message);
     return 2;
   }
 }

@@ -8,7 +8,7 @@ import { readCluster } from '../stack/checks/cluster/read-cluster';
 import { parseDotEnv } from '../stack/compose/dotenv';
 import { lookupIn } from '../stack/compose/template';
 import type { StackFiles } from '../stack/deploy/read';
-import { complain, fileTrouble } from './usage';
+import { fileErrorText, printError } from './usage';
 
 export const environment = (): Record<string, string> =>
   Object.fromEntries(Object.entries(process.env).map(([key, value]) => [key, value ?? '']));
@@ -32,7 +32,7 @@ export function variablesOf(
   },
 ): Record<string, string> {
   if (options['env-file'] !== undefined)
-    complain('use --variables instead of --env-file: Node reads that option too, and obeys NODE_OPTIONS in the file');
+    printError('use --variables instead of --env-file: Node reads that option too, and obeys NODE_OPTIONS in the file');
   const file = options.variables ?? options['env-file'];
   return file === undefined ? environment() : { ...readEnvFile(file), ...environment() };
 }
@@ -51,7 +51,7 @@ function readEnvFile(file: string): Readonly<Record<string, string>> {
   const text = readTextFile(file);
   try {
     return parseDotEnv(text, lookupIn(environment()), (name) =>
-      complain(`${file} uses the variable ${name}, which isn't set and so is empty`),
+      printError(`${file} uses the variable ${name}, which isn't set and so is empty`),
     );
   } catch (error) {
     throw new Error(`${file}: ${(error as Error).message}`);
@@ -73,7 +73,7 @@ function readTextFile(file: string): string {
   try {
     return plainTextOf(readFileSync(file));
   } catch (error) {
-    throw new Error(fileTrouble(file, error));
+    throw new Error(fileErrorText(file, error));
   }
 }
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { disk } from '../client/node/disk';
 import { nodeTimers } from '../engine/listeners/host-timers';
 import { useShellLibrary } from '../engine/listeners/shell-library';
-import { isUtf16, markless, textOf } from '../formats/text';
+import { isUtf16, textOf, utf16WithoutBomError } from '../formats/text';
 import type { ClusterView } from '../stack/checks';
 import { readLesson } from '../stack/lesson/read-lesson';
 import { readScenario } from '../stack/scenario/read-scenario';
@@ -16,7 +16,7 @@ import { readArguments } from './arguments';
 import { clusterOf, clusterOptions } from './real-swarm';
 import { readImagesFile, variablesOf, variablesOptions } from './stack-files';
 import { tryLesson } from './try-lesson';
-import { complain, fileTrouble, isUsageError, UsageError } from './usage';
+import { fileErrorText, isUsageError, printError, UsageError } from './usage';
 
 const usage = `Usage: swarmscope test [OPTIONS] FILE...
 
@@ -75,7 +75,7 @@ export async function test(args: readonly string[]): Promise<number> {
     swarm = await clusterOf(values);
   } catch (error) {
     if (isUsageError(error)) throw error;
-    complain((error as Error).message);
+    printError((error as Error).message);
     return 2;
   }
   const results: ScenarioResult[] = [];
@@ -99,9 +99,9 @@ async function runFile(
   try {
     text = textOf(fs.readFileSync(file));
   } catch (error) {
-    return { file, tests: [], problems: [{ line: 1, column: 1, message: fileTrouble(file, error) }] };
+    return { file, tests: [], problems: [{ line: 1, column: 1, message: fileErrorText(file, error) }] };
   }
-  if (isUtf16(text)) return { file, tests: [], problems: [{ line: 1, column: 1, message: markless }] };
+  if (isUtf16(text)) return { file, tests: [], problems: [{ line: 1, column: 1, message: utf16WithoutBomError }] };
   if (/\.(md|markdown)$/i.test(file)) {
     const { lesson, problems } = readLesson(text);
     return { file, problems, tests: problems.length > 0 ? [] : await tryLesson(lesson, given.images) };
@@ -117,11 +117,11 @@ async function runFile(
     read: (name: string): Promise<Uint8Array> => fs.promises.readFile(name),
   };
   const results: ScenarioResult['tests'][number][] = [];
-  for (const one of tests.filter((test) => test.name.includes(only))) {
-    const { name, took, failure } = await runTest(cluster, one, { host: nodeTimers, files, disk, ...given });
+  for (const selected of tests.filter((test) => test.name.includes(only))) {
+    const { name, took, failure } = await runTest(cluster, selected, { host: nodeTimers, files, disk, ...given });
     results.push({
       name,
-      ...at(one.place),
+      ...at(selected.place),
       took,
       ...(failure ? { failure: { ...at(failure.place), message: failure.message, at: failure.at } } : {}),
     });

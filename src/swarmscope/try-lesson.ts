@@ -16,9 +16,9 @@ import { FileSystem } from '../unix/files/file-system';
 import { FastForward } from './sh/fast-forward';
 
 /** These durations are in virtual milliseconds. */
-const reading = 20_000;
+const readingTime = 20_000;
 const timeout = 5 * 60_000;
-const look = 500;
+const pollInterval = 500;
 
 /**
  * Tests a lesson on its own cluster and files. Each step's goal must be unmet before its commands run, and met soon
@@ -56,7 +56,7 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
   const results: ScenarioResult['tests'][number][] = [];
   try {
     for (const step of steps) {
-      await clock.sleep(reading);
+      await clock.sleep(readingTime);
       const began = clock.now();
       const message = await tryStep(step, client, shell);
       const took = clock.now() - began;
@@ -83,7 +83,7 @@ async function tryStep(
   const { clock } = machine;
   const end = clock.now() + timeout;
   let said = '';
-  const tell = (text: string): void => {
+  const collect = (text: string): void => {
     said += text;
   };
   const ended = new AbortController();
@@ -93,8 +93,8 @@ async function tryStep(
       env: { HOME: '/root', USER: 'root' },
       cwd: '/root',
       stdin: noInput,
-      stdout: tell,
-      stderr: tell,
+      stdout: collect,
+      stderr: collect,
       ended: () => {
         ended.abort();
         resolve(true);
@@ -113,6 +113,6 @@ async function tryStep(
       const last = said.trim().split('\n').at(-1);
       return `${missing}. ${hasEnded ? 'The commands ended' : "The commands didn't end"}${last ? ` with: ${last}` : ''}`;
     }
-    await clock.sleep(look);
+    await clock.sleep(pollInterval);
   }
 }

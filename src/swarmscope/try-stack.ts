@@ -5,7 +5,7 @@ import { disk } from '../client/node/disk';
 import { nodeTimers } from '../engine/listeners/host-timers';
 import { useShellLibrary } from '../engine/listeners/shell-library';
 import { withoutCommands } from '../formats/one-line';
-import { isUtf16, markless } from '../formats/text';
+import { isUtf16, utf16WithoutBomError } from '../formats/text';
 import type { LoadedStack } from '../stack';
 import type { ClusterView } from '../stack/checks';
 import { readStack } from '../stack/deploy/read';
@@ -17,7 +17,7 @@ import type { Files } from '../unix/files';
 import { oneOf, readProfile } from './arguments';
 import { clusterOf, clusterOptions } from './real-swarm';
 import { readImagesFile, stackFiles, variablesOf, variablesOptions } from './stack-files';
-import { complain, isUsageError, UsageError } from './usage';
+import { isUsageError, printError, UsageError } from './usage';
 
 /** Options of all commands that try a stack on a simulated cluster. */
 export const trialOptions = {
@@ -113,7 +113,7 @@ export async function tryStack(
     const read = (fillsAll: boolean) => completeStack(files, from, { fillsGaps: !cluster, fillsAll });
     const complete = await read(values.assume ?? false);
     const garbled = complete.loaded.sources.find(({ document }) => isUtf16(document.text));
-    if (garbled) throw new Error(`${garbled.name}: ${markless}`);
+    if (garbled) throw new Error(`${garbled.name}: ${utf16WithoutBomError}`);
     const documents = new Map(complete.loaded.sources.map(({ document }) => [document.text, document]));
     isIncomplete = isMissing(complete.missing);
     const { report, text, markdown, status } = await attempt({
@@ -134,7 +134,7 @@ export async function tryStack(
     return status;
   } catch (error) {
     if (isUsageError(error)) throw error;
-    complain((error as Error).message);
+    printError((error as Error).message);
     if (isIncomplete) process.stderr.write(`${missingHelp}\n`);
     return unreadable;
   }

@@ -12,12 +12,12 @@ export class UsageError extends Error {
 /** Recognises a UsageError by name, because each bundle has its own copy of the class. */
 export const isUsageError = (error: unknown): boolean => error instanceof Error && error.name === 'UsageError';
 
-export function complain(message: string): void {
+export function printError(message: string): void {
   process.stderr.write(withoutCommands(`swarmscope: ${eachLine(message)}\n`));
 }
 
 /** Formats a file error as Docker does: `open stack.yml: no such file or directory`. */
-export function fileTrouble(file: string, error: unknown): string {
+export function fileErrorText(file: string, error: unknown): string {
   const { errno, message } = error as NodeJS.ErrnoException;
   const why = errno === undefined ? undefined : getSystemErrorMap().get(errno)?.[1];
   return why === undefined ? `${file}: ${message}` : `open ${file}: ${why}`;

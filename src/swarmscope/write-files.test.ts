@@ -7,7 +7,7 @@ import type { LabMountChange } from '../api';
 import { disk } from '../client/node/disk';
 import { userFiles } from '../client/node/user-files';
 import { openSimulation } from '../client/simulation';
-import type { Ask } from '../client/user-files';
+import type { SendRequest } from '../client/user-files';
 import { nodeTimers } from '../engine/listeners/host-timers';
 import { momentHeader } from '../engine/past/moment';
 import { second } from '../sim';
@@ -164,7 +164,7 @@ it('refuses a shared folder and another engine', async () => {
 it('the past, and a history that is rewound or loaded, write nothing', async () => {
   const simulation = await openSimulation({ config: { nodes: 1 }, host: nodeTimers, paused: true });
   const { live } = simulation;
-  const ask: Ask = (method, path, body) => simulation.transportFor('swarm-1').request({ method, path, body });
+  const ask: SendRequest = (method, path, body) => simulation.transportFor('swarm-1').request({ method, path, body });
   const writeBack = writeBackTo(project, { ask, machine: 'swarm-1', onlyWhenAsked: true, say: () => {} });
   const pass = async (seconds: number) => {
     await live.pacer.advanceTo(live.cluster.sim.now + seconds * second);

@@ -1,4 +1,4 @@
-import type { FarBytes } from '../formats/far-bytes';
+import type { LazyBytes } from '../formats/lazy-bytes';
 import type { FileFacts } from './files/file-facts';
 import type { FileSystem, Writer } from './files/file-system';
 
@@ -27,7 +27,7 @@ export type Files = Pick<
   /** Writes at the end of a file, where that costs less than writing the whole. Throws like `write`. */
   append?(path: string, text: string): void;
   /** The bytes of a file, where many of them need not be read at once. */
-  farBytes?(path: string): Uint8Array | FarBytes | undefined;
+  farBytes?(path: string): Uint8Array | LazyBytes | undefined;
   /**
    * Gives the simulated machine a folder that is shown here already. True when it was only shown: a login sees the user's folders in
    * its home folder.

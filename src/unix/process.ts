@@ -1,4 +1,4 @@
-import type { EngineWay } from '../api';
+import type { EngineLookup } from '../api';
 import { messageOf } from '../api/errors';
 import type { Sandbox } from '../network/libnetwork';
 import type { Micros, Simulation } from '../sim';
@@ -95,7 +95,7 @@ export interface Process {
   /** Runs `docker`, where the container reaches an engine. */
   readonly engine?: Program | undefined;
   /** The same for an engine at a TCP address, or for that of its machine. A health check gets none. */
-  engineAt?(way?: EngineWay): Program | undefined;
+  engineAt?(way?: EngineLookup): Program | undefined;
   /** Its image has files that nobody listed: one that isn't found may well be there. */
   readonly anyFile?: boolean;
   /** Whether its image is sure to lack a file, in spite of `anyFile`. `isIncluded`: a program in PHP includes it. */

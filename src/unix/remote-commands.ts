@@ -1,4 +1,4 @@
-import type { EngineWay, LabRemoteCommand, LabRemoteCommandAnswer, LabRemoteCommandWord } from '../api';
+import type { EngineLookup, LabRemoteCommand, LabRemoteCommandAnswer, LabRemoteCommandMessage } from '../api';
 import { messageOf } from '../api/errors';
 import { BrokenPipe } from './pipe';
 import type { Process, Program, Wait } from './process';
@@ -68,7 +68,7 @@ export class RemoteCommand {
   }
 
   /** Hears what the command prints, how it ended, or what it asks for. */
-  hear(word: LabRemoteCommandWord): void {
+  hear(word: LabRemoteCommandMessage): void {
     if (this.status !== undefined) return;
     if ('exit' in word) this.end(word.exit);
     else if ('ask' in word) this.#asked(word);
@@ -82,7 +82,7 @@ export class RemoteCommand {
       }
   }
 
-  #asked({ ask, of, words = [] }: Extract<LabRemoteCommandWord, { readonly ask: number }>): void {
+  #asked({ ask, of, words = [] }: Extract<LabRemoteCommandMessage, { readonly ask: number }>): void {
     const { fs, stdin, terminal } = this.process;
     if (of === 'keys') {
       if (terminal) terminal.keys = words[0] === 'on';
@@ -112,7 +112,7 @@ export class RemoteCommands {
   readonly #runners = new Set<(order: LabRemoteCommand) => void>();
 
   /** Makes a program that waits until a shell has run it. `container`: the ID of its container, on that node. */
-  program(container: string, node: string, way?: EngineWay): Program {
+  program(container: string, node: string, way?: EngineLookup): Program {
     const [open, runners] = [this.#open, this.#runners];
     return function* (process) {
       const { argv, cwd, env, pid } = process;

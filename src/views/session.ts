@@ -3,7 +3,13 @@ import { EngineClient } from '../client/engine-client';
 import type { RequestHandler } from '../client/in-process';
 import { wallTime } from '../client/node/wall-time';
 import type { SimulationClock } from '../client/simulation-clock';
-import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from '../client/transport';
+import type {
+  RawConnection,
+  StreamedAnswer,
+  Transport,
+  TransportRequest,
+  TransportResponse,
+} from '../client/transport';
 import { glanceHeader, momentHeader } from '../engine/past/moment';
 import { t } from './model/l10n';
 
@@ -23,13 +29,13 @@ export interface OpenCluster {
   /** Takes the cluster over from the window that owns it. */
   takeOver?(): Promise<void>;
   /** Subscribes to the owner's changes. The callback's argument is true if the history was replaced. */
-  follow?(changed: (anew: boolean) => void): void;
+  follow?(changed: (isNewHistory: boolean) => void): void;
   /** Saves the simulation's current time, if the cluster is stored. */
   checkpoint?(): Promise<void>;
   close(): Promise<void>;
 }
 
-export interface Opening {
+export interface OpenOptions {
   /** True to discard the saved cluster. */
   readonly fresh: boolean;
   /** True to open the saved cluster as it was before its last change. */
@@ -43,7 +49,7 @@ export interface ClientOptions {
   readonly simulated?: boolean;
 }
 
-export type Opener = (options: Opening) => Promise<OpenCluster>;
+export type Opener = (options: OpenOptions) => Promise<OpenCluster>;
 
 /**
  * Holds the cluster that all views show: the simulation, opened on demand and reopened on a restart, or a connected
@@ -59,9 +65,9 @@ export class Session {
   #closed = false;
   #moment: string | undefined;
   /** Aborts pending requests for the displayed moment when another moment replaces it. */
-  #left = new AbortController();
+  #momentAbort = new AbortController();
   /** True to request only those lists of an earlier moment that are available at once. */
-  glance = false;
+  listsOnly = false;
 
   constructor(opener: Opener) {
     this.#opener = opener;
@@ -75,8 +81,8 @@ export class Session {
   set moment(moment: string | undefined) {
     if (moment === this.#moment) return;
     this.#moment = moment;
-    this.#left.abort(new Error('another moment is shown now'));
-    this.#left = new AbortController();
+    this.#momentAbort.abort(new Error('another moment is shown now'));
+    this.#momentAbort = new AbortController();
   }
 
   /** Returns the current cluster. With `simulated`, never returns a real swarm. */
@@ -100,7 +106,7 @@ export class Session {
   }
 
   /** Returns the simulation, whether it is shown or not. The next call retries a failed opening. */
-  simulation(options: Opening = { fresh: false }): Promise<OpenCluster> {
+  simulation(options: OpenOptions = { fresh: false }): Promise<OpenCluster> {
     if (this.#closed) return Promise.reject(new Error('the swarm is closed'));
     return this.#opened ?? this.#begin(this.#opener(options));
   }
@@ -110,7 +116,7 @@ export class Session {
     opened.then(
       (cluster) => {
         this.#simulated = cluster;
-        cluster.follow?.((anew) => this.onLabChange(anew ? '/lab/journal' : '/lab/clock'));
+        cluster.follow?.((isNewHistory) => this.onLabChange(isNewHistory ? '/lab/journal' : '/lab/clock'));
       },
       () => {
         if (this.#opened === opened) this.#opened = undefined;
@@ -120,7 +126,7 @@ export class Session {
   }
 
   /** Closes the simulation and opens another. Concurrent callers wait for the new one instead of reopening the old. */
-  #replace(options: Opening): Promise<OpenCluster> {
+  #replace(options: OpenOptions): Promise<OpenCluster> {
     if (this.#closed) return Promise.reject(new Error('the swarm is closed'));
     const before = this.#opened;
     const closed = async () => (await before?.catch(() => undefined))?.close();
@@ -200,7 +206,7 @@ export class Session {
   /** Returns a request's abort signal, which also fires when the user leaves the request's moment. */
   signalFor({ path, signal }: TransportRequest, moment: string | undefined): AbortSignal | undefined {
     if (moment !== this.#moment || this.#real || momentOf(moment, path) === undefined) return signal;
-    return signal ? AbortSignal.any([signal, this.#left.signal]) : this.#left.signal;
+    return signal ? AbortSignal.any([signal, this.#momentAbort.signal]) : this.#momentAbort.signal;
   }
 
   /** Returns the headers for the user agent and the moment. A real engine gets neither. */
@@ -211,7 +217,7 @@ export class Session {
   ): Readonly<Record<string, string>> {
     if (!simulated && this.#real && !this.#real.simulated) return {};
     const at = momentOf(moment, request.path);
-    return { 'user-agent': userAgent, ...at, ...(at && this.glance && { [glanceHeader]: '1' }) };
+    return { 'user-agent': userAgent, ...at, ...(at && this.listsOnly && { [glanceHeader]: '1' }) };
   }
 }
 
@@ -219,10 +225,10 @@ export class Session {
 const userAgent = 'Swarmscope';
 
 /** The paths that ignore the displayed moment: event streams follow the present, and the history is always the same. */
-const ofNoMoment = /^(\/v[\d.]+)?\/events|^\/lab\/(changes|timeline|branches)/;
+const timelessPaths = /^(\/v[\d.]+)?\/events|^\/lab\/(changes|timeline|branches)/;
 
 function momentOf(moment: string | undefined, path: string): Readonly<Record<string, string>> | undefined {
-  return moment === undefined || ofNoMoment.test(path) ? undefined : { [momentHeader]: moment };
+  return moment === undefined || timelessPaths.test(path) ? undefined : { [momentHeader]: moment };
 }
 
 const unreachable = (error: unknown): boolean =>
@@ -263,13 +269,13 @@ class SessionTransport implements Transport {
 
   async request(request: TransportRequest): Promise<TransportResponse> {
     const signal = this.#session.signalFor(request, this.#moment());
-    const whole = { ...this.#complete(request), ...(signal && { signal }) };
+    const whole = { ...this.#withHeaders(request), ...(signal && { signal }) };
     const response = await this.#request(whole);
     const { method, path } = request;
     // A worker stands in only until a manager answers again.
     if (path === '/info' && this.#current !== undefined && isOfNoManager(response)) {
       const cluster = await this.#session.open(this.#simulated);
-      const other = (isUseless: typeof noManager) => this.#elsewhere(cluster, this.#current, whole, isUseless);
+      const other = (isUseless: typeof noManager) => this.#tryOtherNodes(cluster, this.#current, whole, isUseless);
       // Without an active manager, prefer a locked manager's answer, which shows the reason.
       return (await other(isOfNoManager)) ?? (isUnlocked(response) ? await other(isUnlocked) : undefined) ?? response;
     }
@@ -285,10 +291,10 @@ class SessionTransport implements Transport {
     try {
       const response = await cluster.transportFor(first).request(request);
       if (this.#node !== undefined || request.path.startsWith('/lab') || !noManager(response)) return response;
-      return (await this.#elsewhere(cluster, first, request)) ?? response;
+      return (await this.#tryOtherNodes(cluster, first, request)) ?? response;
     } catch (error) {
       if (this.#node !== undefined || !unreachable(error)) throw error;
-      const other = await this.#elsewhere(cluster, first, request);
+      const other = await this.#tryOtherNodes(cluster, first, request);
       if (!other) throw error;
       return other;
     }
@@ -296,15 +302,15 @@ class SessionTransport implements Transport {
 
   async open(request: TransportRequest): Promise<StreamedAnswer> {
     const cluster = await this.#session.open(this.#simulated);
-    return cluster.transportFor(this.#first(cluster)).open(this.#complete(request));
+    return cluster.transportFor(this.#first(cluster)).open(this.#withHeaders(request));
   }
 
-  async hijack(request: TransportRequest): Promise<RawLine> {
+  async hijack(request: TransportRequest): Promise<RawConnection> {
     const cluster = await this.#session.open(this.#simulated);
-    return cluster.transportFor(this.#first(cluster)).hijack(this.#complete(request));
+    return cluster.transportFor(this.#first(cluster)).hijack(this.#withHeaders(request));
   }
 
-  #complete(request: TransportRequest): TransportRequest {
+  #withHeaders(request: TransportRequest): TransportRequest {
     return {
       ...request,
       headers: { ...this.#session.headersFor(request, this.#moment(), this.#simulated), ...request.headers },
@@ -319,7 +325,7 @@ class SessionTransport implements Transport {
     return this.#current !== undefined && names.includes(this.#current) ? this.#current : names[0];
   }
 
-  async #elsewhere(
+  async #tryOtherNodes(
     cluster: OpenCluster,
     tried: string | undefined,
     request: TransportRequest,

@@ -6,9 +6,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { LabResolver } from '../../src/api';
 import { defaultConfig } from '../../src/engine/config';
 import { recorded } from '../../src/engine/dns/testing/recorded';
+import { LiveCluster } from '../../src/engine/lifecycle/live-cluster';
 import { dnsOpener } from '../../src/engine/listeners/dns-listener';
 import { nodeTimers } from '../../src/engine/listeners/host-timers';
-import { LiveCluster } from '../../src/engine/live-cluster';
 import { second } from '../../src/sim';
 
 const headers = { 'content-type': 'application/json' };

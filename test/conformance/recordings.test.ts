@@ -3,8 +3,8 @@ import path from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { profileFor } from '../../src/api';
 import { defaultConfig } from '../../src/engine/config';
+import { LiveCluster } from '../../src/engine/lifecycle/live-cluster';
 import { nodeTimers } from '../../src/engine/listeners/host-timers';
-import { LiveCluster } from '../../src/engine/live-cluster';
 import { millisecond, second } from '../../src/sim';
 import { alike } from './recordings/alike';
 

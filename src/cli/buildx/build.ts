@@ -1,11 +1,11 @@
 import type { ImageSummary } from '../../api';
 import { messageOf } from '../../api/errors';
 import { jsonLines } from '../../client/json-lines';
+import type { AnswerLine } from '../../daemon/build/buildkit-progress';
+import { StepFailure, showBuildProgress, showExportStep } from '../../daemon/build/buildkit-progress';
 import { readDockerfile } from '../../daemon/build/dockerfile';
 import type { Plan } from '../../daemon/build/plan';
 import { planOf, wholeName } from '../../daemon/build/plan';
-import type { AnswerLine } from '../../daemon/build/retell';
-import { retell, StepFailure, tellExport } from '../../daemon/build/retell';
 import { withSecrets } from '../../daemon/build/secrets';
 import { parseReference } from '../../formats/reference';
 import { humanSize } from '../../formats/units';
@@ -111,8 +111,8 @@ export const build =
       const hasSecrets = before && prepared.archive && (secrets.size > 0 || text.includes('type=secret'));
       const body = hasSecrets ? writeTar(withSecrets(entries, secrets)) : undefined;
       const answer = jsonLines<AnswerLine>(await prepared.send(false, before ? 2 : 1, body));
-      id = await retell(answer, display, { instructions, plan, pulled });
-      tellExport(display, id, tags, await cli.isNewer());
+      id = await showBuildProgress(answer, display, { instructions, plan, pulled });
+      showExportStep(display, id, tags, await cli.isNewer());
       if (push) digest = await pushAll(cli, display, tags);
     } catch (error) {
       display.close();

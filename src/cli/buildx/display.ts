@@ -1,4 +1,4 @@
-import type { StepDisplay } from '../../daemon/build/retell';
+import type { StepDisplay } from '../../daemon/build/buildkit-progress';
 import type { HostClock, HostOutput } from '../host-process';
 
 /** A step of a build, as BuildKit names and times it. */

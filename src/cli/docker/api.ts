@@ -1,7 +1,7 @@
 import type { EngineClient } from '../../client/engine-client';
 import type { QueryValues } from '../../client/filters';
 import { queryString } from '../../client/filters';
-import type { RawLine, TransportRequest } from '../../client/transport';
+import type { RawConnection, TransportRequest } from '../../client/transport';
 import { isBrokenAnswer, isRefusal } from '../../client/transport';
 import { userAgent } from './cli-version';
 import { CliError } from './errors';
@@ -91,7 +91,7 @@ export class Api {
   }
 
   /** A raw connection (API-60). */
-  hijack(path: string, options: Options = {}): Promise<RawLine> {
+  hijack(path: string, options: Options = {}): Promise<RawConnection> {
     return this.#tried(() => this.engine.transport.hijack(this.#asked('POST', path, options)));
   }
 

@@ -1,5 +1,5 @@
-import { FarBytes } from '../../formats/far-bytes';
-import { TextOfBytes } from '../../formats/text-of-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
+import { StreamDecoder } from '../../formats/stream-decoder';
 import { second } from '../../sim';
 import type { NearEntry, TarEntry } from '../../unix/archive/tar';
 import { keepFacts } from '../../unix/files';
@@ -17,14 +17,14 @@ export async function replaceFile({ files, isReal }: HostProcess, path: string, 
     const all: Uint8Array[] = [];
     for await (const chunk of chunks) all.push(chunk);
     if (near?.readLink(path) !== undefined) near.remove(path);
-    return files.write(path, FarBytes.joined(all).all(), mode);
+    return files.write(path, LazyBytes.joined(all).all(), mode);
   }
   const draft = resolvePath(path, `../.tmp-${crypto.randomUUID()}`);
-  const text = new TextOfBytes();
+  const text = new StreamDecoder();
   try {
     await files.write(draft, '', 0o600);
     for await (const chunk of chunks)
-      for (const piece of FarBytes.of(chunk).pieces()) near.append(draft, text.take(piece));
+      for (const piece of LazyBytes.of(chunk).pieces()) near.append(draft, text.take(piece));
     near.append(draft, text.end());
     near.change(draft, { mode });
     near.rename(draft, path);

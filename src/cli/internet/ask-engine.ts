@@ -1,7 +1,7 @@
 import type { EngineClient } from '../../client/engine-client';
 import type { TransportRequest, TransportResponse } from '../../client/transport';
 import { isRefusal } from '../../client/transport';
-import { TextOfBytes } from '../../formats/text-of-bytes';
+import { StreamDecoder } from '../../formats/stream-decoder';
 import type { HttpAnswer, HttpOutcome, HttpRequest } from '../../unix/programs/http';
 import { byteLength } from '../../unix/programs/http-client';
 import type { Run } from '../../unix/run-command';
@@ -14,7 +14,7 @@ type Print = (text: string) => void;
 async function streamed(engine: EngineClient, request: TransportRequest, print: Print): Promise<TransportResponse> {
   try {
     const { status, headers, chunks } = await engine.transport.open(request);
-    const text = new TextOfBytes();
+    const text = new StreamDecoder();
     for await (const chunk of chunks) print(text.take(chunk));
     return { status, headers, body: text.end() };
   } catch (error) {

@@ -1,10 +1,10 @@
-import type { DnsRecord, DnsReply, LabHolder, LabHttpResponse, LabNode } from '../../api';
+import type { DnsRecord, DnsReply, LabDelayingContainer, LabHttpResponse, LabNode } from '../../api';
 import { isBetween } from '../../api';
-import { DiskReader, newName } from '../../client/disk-watch';
+import { DiskReader, randomName } from '../../client/disk-watch';
 import type { EngineClient } from '../../client/engine-client';
 import { serverPorts, storagePorts } from '../../formats/machine-servers';
 import { hostOf } from '../../network/address';
-import { ofWorld, siteAddress, wildcardAddress } from '../../network/resolver/upstream';
+import { publicResolvers, siteAddress, wildcardAddress } from '../../network/resolver/upstream';
 import type { Micros } from '../../sim';
 import { millisecond } from '../../sim';
 import { noteUnchecked } from '../../sim/unchecked';
@@ -112,7 +112,7 @@ async function hintFor(client: EngineClient, name: string): Promise<string> {
 }
 
 /** Lets a client watch the container that works on its request. */
-const watched = (holder: LabHolder, engine: EngineClient): Holder => ({
+const watched = (holder: LabDelayingContainer, engine: EngineClient): Holder => ({
   ...holder,
   runs: () =>
     waitFor(
@@ -257,7 +257,7 @@ export function outside(
   { clock, sync, network: real, tools }: ShellMachine,
 ): Outside {
   const { ignoresDomains, meet } = guesses;
-  const shell = newName();
+  const shell = randomName();
   const readers = new Map<string, DiskReader>();
   const hinted = new WeakSet<Process['signals']>();
   /** Names that were asked for in vain. */
@@ -307,7 +307,7 @@ export function outside(
         const data = type === 'TXT' ? `"${own?.address}"` : (own?.address ?? '');
         return { reply: replyOf(name, type, [{ name, ttl: 60, type, data }], true), forwarded: true, took: 0 };
       }
-      if (server !== undefined && ofWorld.test(server)) {
+      if (server !== undefined && publicResolvers.test(server)) {
         // Public resolvers know no machine of the swarm.
         const reply = yield* waitFor(ownReply(client, name, type, false, ignoresDomains));
         const isKnown = reply.rcode === 'NOERROR' && /\.[^.]/.test(name);

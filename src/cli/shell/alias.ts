@@ -1,5 +1,5 @@
 import { EngineClient } from '../../client/engine-client';
-import { LaterTransport } from '../../client/later-transport';
+import { LazyTransport } from '../../client/lazy-transport';
 import type { Process } from '../../unix';
 import type { EngineTls } from '../host-process';
 import { configured, isInLogin } from '../tools/login';
@@ -28,5 +28,5 @@ export function engineFor(process: Process, machine: ShellMachine, address?: str
     const isThere = nodes.some((node) => isCalled(node, meant) || hasAddress(node, meant));
     return machine.engine(isThere ? `ssh://${meant}` : address, tls).transport;
   };
-  return new EngineClient(new LaterTransport(address!, find));
+  return new EngineClient(new LazyTransport(address!, find));
 }

@@ -1,4 +1,4 @@
-import { longestText } from '../../formats/far-bytes';
+import { longestText } from '../../formats/lazy-bytes';
 import { mountTable } from '../../formats/mount-table';
 import { contentOf } from '../../formats/octets';
 import { bootMark } from '../../formats/paths';

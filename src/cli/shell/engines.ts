@@ -1,6 +1,6 @@
 import type { LabNode } from '../../api';
 import { EngineClient } from '../../client/engine-client';
-import { LaterTransport } from '../../client/later-transport';
+import { LazyTransport } from '../../client/lazy-transport';
 import type { Transport } from '../../client/transport';
 import { isRefusal } from '../../client/transport';
 import { CliError } from '../docker/errors';
@@ -134,5 +134,5 @@ export function engineAt(engines: Engines, address: string | undefined, tls?: En
     const isOwn = isHere && (await isPublished(here, /:(\d+)\/?$/.exec(address)?.[1]));
     throw new CliError(isOwn ? why : `${why}\n${engines.way(address)}`.trimEnd());
   };
-  return new EngineClient(new LaterTransport(address, find));
+  return new EngineClient(new LazyTransport(address, find));
 }

@@ -1,4 +1,4 @@
-import { allOf } from '../../formats/far-bytes';
+import { allOf } from '../../formats/lazy-bytes';
 import { bytesOf, contentOf } from '../../formats/octets';
 import type { Files } from '../../unix/files';
 import type { FileStat } from '../../unix/files/file-facts';

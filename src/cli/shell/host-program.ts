@@ -1,6 +1,6 @@
 import { messageOf } from '../../api/errors';
 import { bytesOf } from '../../formats/octets';
-import { TextOfBytes } from '../../formats/text-of-bytes';
+import { StreamDecoder } from '../../formats/stream-decoder';
 import type { Process, Program, Wait } from '../../unix';
 import { hasWindow } from '../../unix/input';
 import { BrokenPipe } from '../../unix/pipe';
@@ -65,7 +65,7 @@ type Output = HostOutput & { flush(): void };
 
 function outputOf(process: Process, descriptor: 1 | 2, screen: Screen | undefined, life: Life): Output {
   const isTerminal = process.isTerminal?.(descriptor) ?? false;
-  const text = new TextOfBytes();
+  const text = new StreamDecoder();
   const write = descriptor === 1 ? process.stdout : process.stderr;
   const pass = (whole: string): void => {
     if (life.over || whole === '') return;

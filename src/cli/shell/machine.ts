@@ -1,6 +1,6 @@
 import type { LabNode } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import type { HostTimers } from '../../engine/pacer';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
 import type { Process, Program } from '../../unix';
 import type { Files } from '../../unix/files';
 import type { Run } from '../../unix/run-command';

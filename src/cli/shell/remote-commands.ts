@@ -1,13 +1,19 @@
-import type { EngineWay, LabRemoteCommand, LabRemoteCommandAnswer, LabRemoteCommandWord, SocketProxy } from '../../api';
+import type {
+  EngineLookup,
+  LabRemoteCommand,
+  LabRemoteCommandAnswer,
+  LabRemoteCommandMessage,
+  SocketProxy,
+} from '../../api';
 import { proxyPasses, proxyRefusal } from '../../api';
 import { messageOf } from '../../api/errors';
 import { EngineClient } from '../../client/engine-client';
 import { jsonLines } from '../../client/json-lines';
-import { LaterTransport } from '../../client/later-transport';
+import { LazyTransport } from '../../client/lazy-transport';
 import type { Transport, TransportRequest } from '../../client/transport';
 import { refusalOf } from '../../client/transport';
 import { bytesOf } from '../../formats/octets';
-import { TextOfBytes } from '../../formats/text-of-bytes';
+import { StreamDecoder } from '../../formats/stream-decoder';
 import { socketCommand } from '../../unix/programs/engine-socket';
 import type { HttpRequest } from '../../unix/programs/http';
 import { ownEnginePort } from '../../unix/remote-commands';
@@ -89,7 +95,7 @@ function behind(proxy: SocketProxy, { transport }: EngineClient): EngineClient {
 }
 
 /** The engine that a container has found. A machine of the swarm also answers to a name that no resolver knows. */
-function engineBy(way: EngineWay, machine: ShellMachine, tls?: EngineTls): EngineClient {
+function engineBy(way: EngineLookup, machine: ShellMachine, tls?: EngineTls): EngineClient {
   if ('proxy' in way) return behind(way.proxy, machine.engine(`tcp://${way.proxy.node}:2375`));
   if ('address' in way) return machine.engine(way.address, tls);
   const find = async (): Promise<Transport> => {
@@ -97,7 +103,7 @@ function engineBy(way: EngineWay, machine: ShellMachine, tls?: EngineTls): Engin
     if (!nodes.some((node) => isCalled(node, way.host))) throw new CliError(way.failure);
     return machine.engine(`tcp://${way.host}:2375`).transport;
   };
-  return new EngineClient(new LaterTransport(way.host, find));
+  return new EngineClient(new LazyTransport(way.host, find));
 }
 
 /** The program for a remote command. The image `docker`, which its variable shows, has Compose 2 as `docker-compose`. */
@@ -116,7 +122,7 @@ async function run(remote: LabRemoteCommand, machine: ShellMachine): Promise<voi
   const program = programFor(remote, machine);
   if (!program) return;
   const line = await machine.engine().lab.takeRemoteCommand(remote);
-  const say = (word: LabRemoteCommandWord): void => line.write(`${JSON.stringify(word)}\n`);
+  const say = (word: LabRemoteCommandMessage): void => line.write(`${JSON.stringify(word)}\n`);
   const abort = new AbortController();
   const questions: ((answer: { readonly value?: unknown; readonly refusal?: string }) => void)[] = [];
   const ask = <Result>(of: string, ...words: string[]): Promise<Result> =>
@@ -198,7 +204,7 @@ async function run(remote: LabRemoteCommand, machine: ShellMachine): Promise<voi
 
 /** Makes an output, which is a terminal if it has a size. */
 function outputOf(write: (text: string) => void, size: HostOutput['size']): HostOutput & { flush(): void } {
-  const text = new TextOfBytes();
+  const text = new StreamDecoder();
   const pass = (whole: string): void => {
     if (whole !== '') write(whole);
   };

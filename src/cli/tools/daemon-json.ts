@@ -1,4 +1,4 @@
-import { findFault } from '../../formats/json-fault';
+import { scanJson } from '../../formats/json-scanner';
 
 const names = (text: string): readonly string[] => text.split(/\s+/);
 
@@ -52,7 +52,7 @@ export function mistakeIn(given: string): string | undefined {
   try {
     settings = JSON.parse(text);
   } catch {
-    const { trailing, end, message } = findFault(text, false);
+    const { trailing, end, message } = scanJson(text, false);
     if (trailing) return `invalid JSON: invalid character '${text.slice(end).trim()[0]}' after top-level value`;
     return `invalid JSON: ${message.replace('unexpected EOF', 'unexpected end of JSON input')}`;
   }

@@ -1,4 +1,4 @@
-import { firstBashrc } from '../../client/machine-disk';
+import { bashrcHeader } from '../../client/machine-disk';
 import { second } from '../../sim';
 import type { Process, Program } from '../../unix';
 import { sleep } from '../../unix';
@@ -173,7 +173,7 @@ export function* loggedIn(process: Process, { name, user, url }: Place, given: r
     disk.files.makeFolder(`${cwd}/.ssh`);
   const hasOwnBashrc = disk.disk?.hasOwnBashrc ?? false;
   for (const path of hasOwnBashrc ? [`${cwd}/.bashrc`, '/root/.bashrc'] : [])
-    if (!disk.files.exists(path) && !(yield* isPast(process))) disk.files.write(path, firstBashrc);
+    if (!disk.files.exists(path) && !(yield* isPast(process))) disk.files.write(path, bashrcHeader);
   const fs = onMachine(disk.files, process, hostname, user);
   const { pid, processes } = process;
   const before = processes.get(pid)?.far;

@@ -1,7 +1,7 @@
 import { MessageChannel } from 'node:worker_threads';
 import { afterEach, describe, expect, it } from 'vitest';
 import { nodeTimers } from '../../engine/listeners/host-timers';
-import { allOf, FarBytes } from '../../formats/far-bytes';
+import { allOf, LazyBytes } from '../../formats/lazy-bytes';
 import { second } from '../../sim';
 import { writeTar } from '../../unix/archive/tar';
 import { EngineClient } from '../engine-client';
@@ -61,7 +61,7 @@ describe('a simulation in another thread', () => {
     const data = writeTar([
       { name: 'Dockerfile', kind: 'file', mode: 0o644, time: 0, data: Buffer.from('FROM alpine') },
     ]);
-    expect((await remote.request('swarm-1', { method: 'POST', path: '/build', body: FarBytes.of(data) })).status).toBe(
+    expect((await remote.request('swarm-1', { method: 'POST', path: '/build', body: LazyBytes.of(data) })).status).toBe(
       200,
     );
   });
@@ -156,7 +156,7 @@ describe('a simulation in another thread', () => {
     const next = events.next();
     await client.system.info();
     const asked = client.system.info();
-    expect(remote.lose(new Error('no memory'))).toBe(true);
+    expect(remote.disconnect(new Error('no memory'))).toBe(true);
     await expect(asked).rejects.toThrow('no memory');
     expect((await next).done).toBe(true);
     await expect(client.system.info()).rejects.toThrow('no memory');

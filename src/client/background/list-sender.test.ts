@@ -1,8 +1,8 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
+import { ListReceiver } from './list-receiver';
 import { ListSender } from './list-sender';
-import { ListTaker } from './list-taker';
 import type { FromSimulation } from './messages';
 
 const turn = () => new Promise((done) => setImmediate(done));
@@ -13,7 +13,7 @@ it('sends lists in parts, those of several lists in turn, and members that never
   const sent: FromSimulation[] = [];
   const sender = new ListSender({ send: (message) => sent.push(message), room: async () => {} });
   await Promise.all([sender.send(1, members, true), sender.send(2, texts, false), sender.send(3, members, true)]);
-  const taker = new ListTaker();
+  const taker = new ListReceiver();
   const ids: number[] = [];
   let letters = 0;
   for (const message of sent) {
@@ -50,7 +50,7 @@ it('sends no part before there is room', async () => {
 it('members are forgotten together with those that were sent with them, when none is left', async () => {
   const sent: FromSimulation[] = [];
   const sender = new ListSender({ send: (message) => sent.push(message), room: async () => {} });
-  const taker = new ListTaker();
+  const taker = new ListReceiver();
   const take = (): void => {
     for (const message of sent.splice(0)) {
       if (message.kind === 'part') taker.take(message.id, structuredClone(message.part));

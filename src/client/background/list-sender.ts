@@ -1,13 +1,13 @@
-import type { FromSimulation, Part } from './messages';
+import type { FromSimulation, ListPart } from './messages';
 import { batchSize } from './messages';
 
 /** A part's limits for JSON characters and for new items, so that it is read in a millisecond or two. */
-const mostLetters = 50_000;
-const mostFresh = 200;
+const maxPartCharacters = 50_000;
+const maxNewItems = 200;
 /** A part's limit for items that the receiver already has. */
-const mostNumbers = 10_000;
+const maxKnownItems = 10_000;
 
-export interface Lane {
+export interface PartChannel {
   send(message: FromSimulation): void;
   /** Resolves when another message may be sent. */
   room(): Promise<void>;
@@ -18,7 +18,7 @@ interface Batch {
   readonly number: number;
 }
 
-interface Place {
+interface BatchPosition {
   readonly batch: Batch;
   readonly index: number;
 }
@@ -28,18 +28,18 @@ interface Place {
  * them by number.
  */
 export class ListSender {
-  readonly #lane: Lane;
+  readonly #lane: PartChannel;
   /**
    * Each item stores its batch position under this private symbol. A WeakMap of some 100,000 items paused the garbage
    * collector for seconds.
    */
   readonly #place = Symbol('place');
   /** Tracks batches instead of items, because hundreds of thousands of items may be collected at once. */
-  readonly #gone = new FinalizationRegistry<number>((batch) => this.#forget(batch));
+  readonly #finalizer = new FinalizationRegistry<number>((batch) => this.#forget(batch));
   #forgotten: number[] = [];
   #last = 0;
 
-  constructor(lane: Lane) {
+  constructor(lane: PartChannel) {
     this.#lane = lane;
   }
 
@@ -53,13 +53,13 @@ export class ListSender {
     }
   }
 
-  #members(list: readonly object[], from: number): { readonly part: Part; readonly end: number } {
+  #members(list: readonly object[], from: number): { readonly part: ListPart; readonly end: number } {
     const numbers: number[] = [];
     const fresh: object[] = [];
     let batch: Batch | undefined;
     let end = from;
-    for (; end < list.length && fresh.length < mostFresh && numbers.length < mostNumbers; end++) {
-      const member = list[end] as { readonly [place: symbol]: Place | undefined };
+    for (; end < list.length && fresh.length < maxNewItems && numbers.length < maxKnownItems; end++) {
+      const member = list[end] as { readonly [place: symbol]: BatchPosition | undefined };
       let place = member[this.#place];
       if (!place) {
         batch ??= this.#newBatch();
@@ -74,7 +74,7 @@ export class ListSender {
 
   #newBatch(): Batch {
     const batch = { number: this.#last++ };
-    this.#gone.register(batch, batch.number);
+    this.#finalizer.register(batch, batch.number);
     return batch;
   }
 
@@ -89,10 +89,10 @@ export class ListSender {
   }
 }
 
-function texts(list: readonly unknown[], from: number): { readonly part: Part; readonly end: number } {
+function texts(list: readonly unknown[], from: number): { readonly part: ListPart; readonly end: number } {
   const parts: string[] = [];
   let end = from;
-  for (let letters = 0; end < list.length && letters < mostLetters; end++) {
+  for (let letters = 0; end < list.length && letters < maxPartCharacters; end++) {
     const text = JSON.stringify(list[end]) ?? 'null';
     letters += text.length;
     parts.push(text);

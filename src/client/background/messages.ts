@@ -10,13 +10,13 @@ export interface Port {
 }
 
 /** The current virtual time, and its speed in virtual seconds per wall second. */
-export interface Reading {
+export interface ClockReading {
   readonly now: Micros;
   readonly speed: number;
 }
 
 /** An operation on the whole simulation. */
-export type Deed = 'load' | 'follow' | 'checkpoint' | 'settle' | 'release' | 'sleep' | 'close';
+export type SimulationCommand = 'load' | 'follow' | 'checkpoint' | 'settle' | 'release' | 'sleep' | 'close';
 
 export type ToSimulation =
   | {
@@ -36,7 +36,7 @@ export type ToSimulation =
   | {
       readonly kind: 'do';
       readonly id: number;
-      readonly deed: Deed;
+      readonly command: SimulationCommand;
       readonly lines?: readonly string[];
       readonly milliseconds?: number;
     }
@@ -52,7 +52,7 @@ export type ToSimulation =
 export const batchSize = 256;
 
 /** A part of a list: either JSON text or the numbers of immutable items. */
-export type Part =
+export type ListPart =
   | { readonly text: string }
   /** `fresh` holds the items that are sent for the first time, in order. */
   | { readonly numbers: readonly number[]; readonly fresh: readonly object[] };
@@ -61,7 +61,7 @@ export type FromSimulation =
   | {
       readonly kind: 'answer';
       readonly id: number;
-      readonly reading: Reading;
+      readonly reading: ClockReading;
       /** The machines' names, sent only when they have changed. */
       readonly names?: readonly string[];
       readonly status: number;
@@ -75,14 +75,14 @@ export type FromSimulation =
       readonly hijack?: boolean;
       readonly bare?: boolean;
     }
-  | { readonly kind: 'part'; readonly id: number; readonly part: Part }
+  | { readonly kind: 'part'; readonly id: number; readonly part: ListPart }
   /** The receiver may drop the items of these batches. */
   | { readonly kind: 'forget'; readonly batches: readonly number[] }
   /** The engine has started to read the client's input. */
   | { readonly kind: 'listen'; readonly id: number }
   | { readonly kind: 'chunk'; readonly id: number; readonly chunk: string | Uint8Array }
   | { readonly kind: 'end'; readonly id: number }
-  | { readonly kind: 'done'; readonly id: number; readonly reading: Reading; readonly names: readonly string[] }
+  | { readonly kind: 'done'; readonly id: number; readonly reading: ClockReading; readonly names: readonly string[] }
   /** The request failed. `node` is set if that node's engine is unreachable. */
   | { readonly kind: 'refused'; readonly id: number; readonly message: string; readonly node?: string }
   /** `message` is the reason why the journal can't be written; without it, writing works again. */
@@ -93,7 +93,7 @@ export type FromSimulation =
   | { readonly kind: 'progress'; readonly share: number }
   | {
       readonly kind: 'open';
-      readonly reading: Reading;
+      readonly reading: ClockReading;
       readonly names: readonly string[];
       readonly damage?: string;
       /** The port on which lists arrive: see `SideChannelReader`. */

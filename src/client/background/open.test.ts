@@ -7,7 +7,7 @@ import { EngineClient } from '../engine-client';
 import type { HostedSimulation } from '../hosted-simulation';
 import { InProcessTransport } from '../in-process';
 import type { BackgroundListeners, BackgroundOptions } from './open';
-import { openInBackground, usualMemory } from './open';
+import { defaultMemoryLimit, openInBackground } from './open';
 import type { SimulationEnded } from './simulation-ended';
 
 let folder: string;
@@ -68,7 +68,7 @@ describe('a simulation in a thread of its own', () => {
       file,
       `const { parentPort, resourceLimits } = require('worker_threads'); parentPort.postMessage(${telling});`,
     );
-    await expect(openInBackground({}, {}, file)).rejects.toThrow(String(usualMemory()));
+    await expect(openInBackground({}, {}, file)).rejects.toThrow(String(defaultMemoryLimit()));
     await expect(openInBackground({ memory: 200 }, {}, file)).rejects.toThrow('200');
   });
 

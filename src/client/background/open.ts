@@ -6,7 +6,7 @@ import { ForeignJournal } from '../../engine/journal/foreign';
 import type { Fence } from '../../engine/listeners/lock';
 import type { FromSimulation } from './messages';
 import { RemoteSimulation } from './remote-simulation';
-import { endOf, SimulationEnded } from './simulation-ended';
+import { SimulationEnded, toSimulationEnded } from './simulation-ended';
 
 export interface BackgroundOptions {
   /** Overrides for the default cluster, which is a swarm of three nodes. */
@@ -47,7 +47,7 @@ export interface BackgroundListeners {
  * Returns the default heap limit in MB: half of the machine's memory, within bounds. In Electron all threads share 4
  * GB, and exceeding that ends the whole process.
  */
-export const usualMemory = (): number => {
+export const defaultMemoryLimit = (): number => {
   const most = process.versions.electron === undefined ? 4_096 : 3_072;
   return Math.min(most, Math.max(1_024, Math.floor(os.totalmem() / 2 ** 21)));
 };
@@ -59,7 +59,7 @@ export function openInBackground(
   program = path.join(__dirname, 'simulation-worker.js'),
 ): Promise<RemoteSimulation> {
   return new Promise((resolve, reject) => {
-    const limit = options.memory ?? usualMemory();
+    const limit = options.memory ?? defaultMemoryLimit();
     const worker = new Worker(program, { workerData: options, resourceLimits: { maxOldGenerationSizeMb: limit } });
     const kept = options.file !== undefined;
     let simulation: RemoteSimulation | undefined;
@@ -89,14 +89,14 @@ export function openInBackground(
     };
     worker.on('message', begin);
     worker.on('error', (error) => {
-      failure = endOf(error, kept, limit);
+      failure = toSimulationEnded(error, kept, limit);
     });
     worker.on('exit', (code) => {
       signal?.removeEventListener('abort', abort);
       const why = failure ?? new SimulationEnded(`its thread ended (${code})`, kept);
       const unanswered = simulation?.unanswered ?? [];
       if (!simulation) reject(why);
-      else if (simulation.lose(why) && why instanceof SimulationEnded) lost?.(why, unanswered);
+      else if (simulation.disconnect(why) && why instanceof SimulationEnded) lost?.(why, unanswered);
     });
   });
 }

@@ -1,7 +1,7 @@
 import { openFormer } from '../../engine/listeners/former/open-former';
 import { nodeTimers, wallClock } from '../../engine/listeners/host-timers';
 import type { HostedSimulation } from '../hosted-simulation';
-import { hosted } from '../hosted-simulation';
+import { asHostedSimulation } from '../hosted-simulation';
 import { makeSimulation } from '../make-simulation';
 import { browser } from './browser';
 import type { BackgroundOptions } from './open';
@@ -14,7 +14,7 @@ export async function openInBackground({
   paused,
 }: BackgroundOptions): Promise<HostedSimulation> {
   await browser.load?.();
-  return hosted(
+  return asHostedSimulation(
     await makeSimulation({
       host: nodeTimers,
       wallClock,

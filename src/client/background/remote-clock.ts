@@ -1,20 +1,20 @@
-import type { Reading } from './messages';
+import type { ClockReading } from './messages';
 
 /** A clock that is ahead by up to this many wall milliseconds waits; a larger lead counts as a jump in time. */
-const patience = 1_000;
+const maxClockLead = 1_000;
 
 /** The clock of a simulation in another thread. It is synchronized by each response, and extrapolated in between. */
 export class RemoteClock {
-  #reading: Reading;
+  #reading: ClockReading;
   #readAt: number;
-  #shown = 0;
+  #lastReturned = 0;
 
-  constructor(reading: Reading) {
+  constructor(reading: ClockReading) {
     this.#reading = reading;
     this.#readAt = performance.now();
   }
 
-  read(reading: Reading): void {
+  read(reading: ClockReading): void {
     this.#reading = reading;
     this.#readAt = performance.now();
   }
@@ -23,8 +23,8 @@ export class RemoteClock {
   now(): number {
     const { now, speed } = this.#reading;
     const present = now / 1_000 + (performance.now() - this.#readAt) * speed;
-    const ahead = this.#shown - present;
-    if (ahead <= 0 || ahead > patience * Math.max(1, speed)) this.#shown = present;
-    return this.#shown;
+    const ahead = this.#lastReturned - present;
+    if (ahead <= 0 || ahead > maxClockLead * Math.max(1, speed)) this.#lastReturned = present;
+    return this.#lastReturned;
   }
 }

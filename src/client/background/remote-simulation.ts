@@ -1,16 +1,16 @@
 import type { EngineRequest, EngineResponse, StreamSink } from '../../engine/http';
-import { EngineUnreachable } from '../../engine/unreachable';
-import { FarBytes } from '../../formats/far-bytes';
+import { EngineUnreachable } from '../../engine/request/unreachable';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import type { HostedSimulation } from '../hosted-simulation';
 import type { SimulationClock } from '../simulation-clock';
-import { LaneReader } from './lane';
-import { ListTaker } from './list-taker';
-import type { Deed, FromSimulation, Port, ToSimulation } from './messages';
+import { ListReceiver } from './list-receiver';
+import type { FromSimulation, Port, SimulationCommand, ToSimulation } from './messages';
 import { RemoteClock } from './remote-clock';
+import { SideChannelReader } from './side-channel';
 
 type Answer = Extract<FromSimulation, { kind: 'answer' }>;
 
-interface Waiting {
+interface PendingRequest {
   readonly answered?: (answer: Answer) => void;
   readonly done?: () => void;
   readonly failed: (error: Error) => void;
@@ -32,9 +32,9 @@ export class RemoteSimulation implements HostedSimulation {
   readonly #port: Port;
   readonly #options: RemoteOptions;
   readonly #time: RemoteClock;
-  readonly #lists = new ListTaker();
-  readonly #lane: LaneReader;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #lists = new ListReceiver();
+  readonly #lane: SideChannelReader;
+  readonly #waiting = new Map<number, PendingRequest>();
   readonly #streams = new Map<number, StreamSink>();
   #names: readonly string[];
   #last = 0;
@@ -52,8 +52,8 @@ export class RemoteSimulation implements HostedSimulation {
       sleep: (milliseconds, signal) => this.#sleep(milliseconds, signal),
     };
     const taken = (count: number): void => this.#send({ kind: 'taken', count });
-    this.#lane = new LaneReader(open.lane, (message) => this.#take(message), taken);
-    port.on('message', (message) => this.#take(message as FromSimulation));
+    this.#lane = new SideChannelReader(open.lane, (message) => this.#receive(message), taken);
+    port.on('message', (message) => this.#receive(message as FromSimulation));
   }
 
   get nodeNames(): readonly string[] {
@@ -61,11 +61,11 @@ export class RemoteSimulation implements HostedSimulation {
   }
 
   request(node: string, request: EngineRequest): Promise<EngineResponse> {
-    return this.#ask(node, request, false);
+    return this.#sendRequest(node, request, false);
   }
 
   relay(node: string, request: EngineRequest): Promise<EngineResponse> {
-    return this.#ask(node, request, true);
+    return this.#sendRequest(node, request, true);
   }
 
   /** The write requests that still wait for a response, such as `POST /networks/create`. */
@@ -74,34 +74,34 @@ export class RemoteSimulation implements HostedSimulation {
   }
 
   load(lines: readonly string[]): Promise<void> {
-    return this.#do('load', { lines });
+    return this.#sendCommand('load', { lines });
   }
 
   follow(lines: readonly string[]): Promise<void> {
-    return this.#do('follow', { lines });
+    return this.#sendCommand('follow', { lines });
   }
 
   checkpoint(): Promise<void> {
-    return this.#do('checkpoint');
+    return this.#sendCommand('checkpoint');
   }
 
   settle(): Promise<void> {
-    return this.#do('settle');
+    return this.#sendCommand('settle');
   }
 
   release(): Promise<void> {
-    return this.#do('release');
+    return this.#sendCommand('release');
   }
 
   async close(): Promise<void> {
     if (this.#ended) return;
-    await this.#do('close').finally(() => this.lose(new Error('the simulation is closed')));
+    await this.#sendCommand('close').finally(() => this.disconnect(new Error('the simulation is closed')));
     await this.#options.end();
   }
 
   /** Terminates the simulation's thread at once. Changes that it has confirmed are kept. */
   async end(): Promise<void> {
-    this.lose(new Error('the simulation was ended'));
+    this.disconnect(new Error('the simulation was ended'));
     await this.#options.end();
   }
 
@@ -109,7 +109,7 @@ export class RemoteSimulation implements HostedSimulation {
    * Fails all pending requests and ends all streams, because the thread is gone. Returns false if that was already
    * done.
    */
-  lose(error: Error): boolean {
+  disconnect(error: Error): boolean {
     if (this.#ended) return false;
     this.#ended = error;
     this.#lane.close();
@@ -125,10 +125,10 @@ export class RemoteSimulation implements HostedSimulation {
     if (!this.#ended) this.#port.postMessage(message);
   }
 
-  #ask(node: string, request: EngineRequest, bytes: boolean): Promise<EngineResponse> {
+  #sendRequest(node: string, request: EngineRequest, bytes: boolean): Promise<EngineResponse> {
     const { method, path, headers = {}, signal, input } = request;
     // A lazily read file can't be posted to another thread, so its bytes are sent.
-    const body = request.body instanceof FarBytes ? request.body.all() : request.body;
+    const body = request.body instanceof LazyBytes ? request.body.all() : request.body;
     const id = ++this.#last;
     return new Promise<EngineResponse>((resolve, reject) => {
       if (this.#ended) {
@@ -187,18 +187,21 @@ export class RemoteSimulation implements HostedSimulation {
     this.#send({ kind: 'begin', id });
   }
 
-  #do(deed: Deed, more: { readonly lines?: readonly string[]; readonly milliseconds?: number } = {}): Promise<void> {
+  #sendCommand(
+    command: SimulationCommand,
+    more: { readonly lines?: readonly string[]; readonly milliseconds?: number } = {},
+  ): Promise<void> {
     if (this.#ended) return Promise.reject(this.#ended);
     const id = ++this.#last;
     return new Promise((done, failed) => {
       this.#waiting.set(id, { done, failed });
-      this.#send({ kind: 'do', id, deed, ...more });
+      this.#send({ kind: 'do', id, command, ...more });
     });
   }
 
   async #sleep(milliseconds: number, signal?: AbortSignal): Promise<void> {
     if (signal?.aborted || this.#ended) return;
-    const slept = this.#do('sleep', { milliseconds });
+    const slept = this.#sendCommand('sleep', { milliseconds });
     const id = this.#last;
     // An aborted sleep resolves without waiting for the simulation's thread, which may be busy.
     await new Promise<void>((resolve) => {
@@ -216,7 +219,7 @@ export class RemoteSimulation implements HostedSimulation {
     });
   }
 
-  #take(message: FromSimulation): void {
+  #receive(message: FromSimulation): void {
     switch (message.kind) {
       case 'part':
         this.#lists.take(message.id, message.part);

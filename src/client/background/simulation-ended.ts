@@ -11,7 +11,7 @@ export class SimulationEnded extends Error {
   }
 }
 
-export function endOf(error: NodeJS.ErrnoException, kept: boolean, limit: number): SimulationEnded {
+export function toSimulationEnded(error: NodeJS.ErrnoException, kept: boolean, limit: number): SimulationEnded {
   if (error.code !== 'ERR_WORKER_OUT_OF_MEMORY') return new SimulationEnded(error.message, kept);
   return new SimulationEnded(`the simulation needs more than the ${limit} MB of memory that it may take`, kept, limit);
 }

@@ -1,24 +1,24 @@
 import type { Transferable } from 'node:worker_threads';
 import { MessageChannel } from 'node:worker_threads';
 import type { EngineRequest, EngineResponse } from '../../engine/http';
-import { ClientLine } from '../../engine/journal/line';
+import { ClientConnection } from '../../engine/journal/client-connection';
 import { wholeBody } from '../../engine/listeners/whole-body';
-import { EngineUnreachable } from '../../engine/unreachable';
-import { allOf } from '../../formats/far-bytes';
-import { hosted } from '../hosted-simulation';
+import { EngineUnreachable } from '../../engine/request/unreachable';
+import { allOf } from '../../formats/lazy-bytes';
+import { asHostedSimulation } from '../hosted-simulation';
 import type { OpenSimulation } from '../simulation';
-import { LaneWriter } from './lane';
 import { ListSender } from './list-sender';
-import type { FromSimulation, Port, Reading, ToSimulation } from './messages';
+import type { ClockReading, FromSimulation, Port, ToSimulation } from './messages';
+import { SideChannelWriter } from './side-channel';
 
 /** Lists with more items than this are sent in parts. */
-const short = 20;
+const maxUnsplitLength = 20;
 
-type Ask = Extract<ToSimulation, { kind: 'ask' }>;
-type Do = Extract<ToSimulation, { kind: 'do' }>;
+type RequestMessage = Extract<ToSimulation, { kind: 'ask' }>;
+type CommandMessage = Extract<ToSimulation, { kind: 'do' }>;
 
-interface Open {
-  readonly line: ClientLine;
+interface OpenRequest {
+  readonly line: ClientConnection;
   begin?: () => void;
   readonly closers: (() => void)[];
 }
@@ -26,19 +26,19 @@ interface Open {
 export class SimulationServer {
   readonly #port: Port;
   readonly #simulation: OpenSimulation;
-  readonly #lane: LaneWriter;
+  readonly #lane: SideChannelWriter;
   readonly #lists: ListSender;
-  readonly #asked = new Map<number, Open>();
+  readonly #requests = new Map<number, OpenRequest>();
   #names: readonly string[] = [];
-  #told: { readonly cluster: object; readonly count: number } | undefined;
+  #lastSent: { readonly cluster: object; readonly count: number } | undefined;
 
   constructor(port: Port, simulation: OpenSimulation) {
     this.#port = port;
     this.#simulation = simulation;
-    port.on('message', (message) => this.#take(message as ToSimulation));
+    port.on('message', (message) => this.#receive(message as ToSimulation));
     const { damage } = simulation;
     const { port1, port2: lane } = new MessageChannel();
-    this.#lane = new LaneWriter(port1, () => this.#send({ kind: 'more' }));
+    this.#lane = new SideChannelWriter(port1, () => this.#send({ kind: 'more' }));
     this.#lists = new ListSender(this.#lane);
     const open = { kind: 'open', reading: this.#reading(), names: this.#newNames()!, lane } as const;
     this.#send({ ...open, ...(damage !== undefined && { damage }) }, [lane]);
@@ -46,16 +46,16 @@ export class SimulationServer {
 
   /** The number of requests whose responses aren't complete. */
   get open(): number {
-    return this.#asked.size;
+    return this.#requests.size;
   }
 
   #send(message: FromSimulation, transfer: readonly Transferable[] = []): void {
     this.#port.postMessage(message, transfer);
   }
 
-  #take(message: ToSimulation): void {
+  #receive(message: ToSimulation): void {
     if (message.kind === 'taken') {
-      this.#lane.taken(message.count);
+      this.#lane.acknowledge(message.count);
       return;
     }
     if (message.kind === 'ask') {
@@ -63,10 +63,10 @@ export class SimulationServer {
       return;
     }
     if (message.kind === 'do') {
-      void this.#do(message);
+      void this.#runCommand(message);
       return;
     }
-    const open = this.#asked.get(message.id);
+    const open = this.#requests.get(message.id);
     if (!open) return;
     if (message.kind === 'begin') open.begin?.();
     else if (message.kind === 'input') open.line.data(message.chunk);
@@ -75,17 +75,17 @@ export class SimulationServer {
   }
 
   #close(id: number): void {
-    const open = this.#asked.get(id);
+    const open = this.#requests.get(id);
     if (!open) return;
-    this.#asked.delete(id);
+    this.#requests.delete(id);
     open.line.gone();
     for (const closer of open.closers.splice(0)) closer();
   }
 
-  async #answer(asked: Ask): Promise<void> {
+  async #answer(asked: RequestMessage): Promise<void> {
     const { id, node, method, path, headers, body } = asked;
-    const line = new ClientLine();
-    this.#asked.set(id, { line, closers: [] });
+    const line = new ClientConnection();
+    this.#requests.set(id, { line, closers: [] });
     const request: EngineRequest = {
       method,
       path,
@@ -96,15 +96,15 @@ export class SimulationServer {
     };
     try {
       const answer = await this.#simulation.live.request(node, request);
-      await this.#tell(id, answer, asked.bytes);
+      await this.#sendResponse(id, answer, asked.bytes);
     } catch (error) {
-      this.#asked.delete(id);
+      this.#requests.delete(id);
       this.#refuse(id, error);
     }
   }
 
   /** Asks the client's thread for its input only when the engine first subscribes to it. */
-  #inputOf(id: number, line: ClientLine): NonNullable<EngineRequest['input']> {
+  #inputOf(id: number, line: ClientConnection): NonNullable<EngineRequest['input']> {
     let asked = false;
     return {
       onData: (listener) => {
@@ -116,16 +116,16 @@ export class SimulationServer {
     };
   }
 
-  async #tell(id: number, answer: EngineResponse, asBytes: boolean): Promise<void> {
+  async #sendResponse(id: number, answer: EngineResponse, asBytes: boolean): Promise<void> {
     const { status, headers, json, lasting = false, text, hijack, bare, stream } = answer;
     let { bytes } = answer;
-    const list = !asBytes && Array.isArray(json) && (lasting || json.length > short);
+    const list = !asBytes && Array.isArray(json) && (lasting || json.length > maxUnsplitLength);
     if (list) await this.#lists.send(id, json, lasting);
     else if (asBytes && !stream) bytes = wholeBody(answer);
     const own = bytes && new Uint8Array(allOf(bytes));
     const names = this.#newNames();
     if (stream) this.#prepare(id, stream);
-    else this.#asked.delete(id);
+    else this.#requests.delete(id);
     const told = {
       kind: 'answer',
       id,
@@ -144,40 +144,40 @@ export class SimulationServer {
   }
 
   #prepare(id: number, stream: NonNullable<EngineResponse['stream']>): void {
-    const open = this.#asked.get(id);
+    const open = this.#requests.get(id);
     if (!open) return;
     open.begin = () => {
       delete open.begin;
       stream({
         write: (chunk) => {
-          if (this.#asked.has(id)) this.#send({ kind: 'chunk', id, chunk });
+          if (this.#requests.has(id)) this.#send({ kind: 'chunk', id, chunk });
         },
         end: () => {
-          if (this.#asked.has(id)) this.#send({ kind: 'end', id });
+          if (this.#requests.has(id)) this.#send({ kind: 'end', id });
           this.#close(id);
         },
         onClose: (listener) => {
-          if (this.#asked.has(id)) open.closers.push(listener);
+          if (this.#requests.has(id)) open.closers.push(listener);
           else listener();
         },
       });
     };
   }
 
-  async #do({ id, deed, lines = [], milliseconds = 0 }: Do): Promise<void> {
-    const line = new ClientLine();
-    this.#asked.set(id, { line, closers: [] });
+  async #runCommand({ id, command, lines = [], milliseconds = 0 }: CommandMessage): Promise<void> {
+    const line = new ClientConnection();
+    this.#requests.set(id, { line, closers: [] });
     try {
-      const simulation = hosted(this.#simulation);
-      if (deed === 'sleep') await simulation.clock.sleep(milliseconds, line.signal);
-      else if (deed === 'load' || deed === 'follow') await simulation[deed](lines);
-      else await simulation[deed]();
+      const simulation = asHostedSimulation(this.#simulation);
+      if (command === 'sleep') await simulation.clock.sleep(milliseconds, line.signal);
+      else if (command === 'load' || command === 'follow') await simulation[command](lines);
+      else await simulation[command]();
       const names = this.#newNames() ?? this.#names;
       this.#send({ kind: 'done', id, reading: this.#reading(), names });
     } catch (error) {
       this.#refuse(id, error);
     } finally {
-      this.#asked.delete(id);
+      this.#requests.delete(id);
     }
   }
 
@@ -186,7 +186,7 @@ export class SimulationServer {
     this.#send({ kind: 'refused', id, message: error instanceof Error ? error.message : String(error), ...node });
   }
 
-  #reading(): Reading {
+  #reading(): ClockReading {
     const { pacer } = this.#simulation.live;
     const now = this.#simulation.clock.now() * 1_000;
     return { now, speed: pacer.paused ? 0 : pacer.speed };
@@ -196,8 +196,8 @@ export class SimulationServer {
   #newNames(): readonly string[] | undefined {
     const { cluster } = this.#simulation;
     const { engines } = cluster;
-    if (this.#told?.cluster === cluster && this.#told.count === engines.length) return undefined;
-    this.#told = { cluster, count: engines.length };
+    if (this.#lastSent?.cluster === cluster && this.#lastSent.count === engines.length) return undefined;
+    this.#lastSent = { cluster, count: engines.length };
     this.#names = engines.map(({ name }) => name);
     return this.#names;
   }

@@ -6,9 +6,9 @@ import { dnsOpener } from '../../engine/listeners/dns-listener';
 import { FileLines } from '../../engine/listeners/file-lines';
 import { FileSink, setAside } from '../../engine/listeners/file-sink';
 import { nodeTimers, wallClock } from '../../engine/listeners/host-timers';
-import { LentFiles } from '../../engine/listeners/lent-files';
 import { memoryLimit } from '../../engine/listeners/memory-limit';
-import { Opening } from '../../engine/listeners/opening';
+import { ReadOnlyFiles } from '../../engine/listeners/read-only-files';
+import { ReplayMarker } from '../../engine/listeners/replay-marker';
 import { useShellLibrary } from '../../engine/listeners/shell-library';
 import { openSimulation } from '../simulation';
 import type { FromSimulation } from './messages';
@@ -21,7 +21,7 @@ async function main(options: BackgroundOptions): Promise<void> {
   const { file, fence, from, beside = from, ...rest } = options;
   useShellLibrary();
   let told = 0;
-  const opening = file === undefined ? undefined : new Opening(file);
+  const opening = file === undefined ? undefined : new ReplayMarker(file);
   const closed = () => opening?.remove();
   try {
     const simulation = await openSimulation({
@@ -40,8 +40,10 @@ async function main(options: BackgroundOptions): Promise<void> {
         told = share;
         say({ kind: 'progress', share });
       },
-      ...(file !== undefined && { damaged: (_, whole) => say({ kind: 'damaged', aside: keep(file), whole }) }),
-      ...(beside !== undefined && { sink: new LentFiles(beside) }),
+      ...(file !== undefined && {
+        damaged: (_, whole) => say({ kind: 'damaged', aside: setDamagedAside(file), whole }),
+      }),
+      ...(beside !== undefined && { sink: new ReadOnlyFiles(beside) }),
       ...(file !== undefined && { sink: new FileSink(file, { fence, closed }), branches: new BranchFiles(file) }),
     });
     opening?.finish();
@@ -57,7 +59,7 @@ async function main(options: BackgroundOptions): Promise<void> {
  * Saves a damaged journal as `cluster.damaged-1.jsonl` and so on, and returns that name. If writing fails, the file
  * stays in place.
  */
-function keep(file: string): string {
+function setDamagedAside(file: string): string {
   try {
     return path.basename(setAside(file, (number) => file.replace(/(\.[^.]*)?$/, `.damaged-${number}$1`)));
   } catch {

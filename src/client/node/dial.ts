@@ -1,20 +1,20 @@
 import http from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { Dialled, DialRequest } from '../dial-transport';
+import type { DialRequest, DialResponse } from '../dial-transport';
 import type { ParsedHost } from './endpoint';
 
-function placeOf(to: ParsedHost): http.RequestOptions {
+function requestTarget(to: ParsedHost): http.RequestOptions {
   if (to.kind === 'socket') return { socketPath: to.path };
   // The docker command sends this placeholder host through SSH too. It is never resolved.
   if (to.kind === 'ssh') return { host: 'docker.example.com' };
   return { protocol: to.secure ? 'https:' : 'http:', host: to.host.replace(/^\[|\]$/g, ''), port: to.port };
 }
 
-export function dial(to: ParsedHost, agent: http.Agent, request: DialRequest): Promise<Dialled> {
+export function dial(to: ParsedHost, agent: http.Agent, request: DialRequest): Promise<DialResponse> {
   const { method, path, headers, body, signal, hijack } = request;
   return new Promise((resolve, reject) => {
     const outgoing = http.request({
-      ...placeOf(to),
+      ...requestTarget(to),
       agent,
       method,
       path: to.kind === 'tcp' ? `${to.base}${path}` : path,
@@ -25,14 +25,14 @@ export function dial(to: ParsedHost, agent: http.Agent, request: DialRequest): P
         ...headers,
       },
     });
-    outgoing.on('response', (response) => resolve(answered(response)));
-    outgoing.on('upgrade', (_response, socket, head) => resolve(upgraded(socket, head)));
+    outgoing.on('response', (response) => resolve(fromResponse(response)));
+    outgoing.on('upgrade', (_response, socket, head) => resolve(fromUpgrade(socket, head)));
     outgoing.on('error', reject);
     outgoing.end(body);
   });
 }
 
-function answered(response: http.IncomingMessage): Dialled {
+function fromResponse(response: http.IncomingMessage): DialResponse {
   const headers: Record<string, string> = {};
   for (const [name, value] of Object.entries(response.headers)) {
     if (value !== undefined) headers[name] = Array.isArray(value) ? value.join(', ') : value;
@@ -46,7 +46,7 @@ function answered(response: http.IncomingMessage): Dialled {
 }
 
 /** Wraps a hijacked connection. `head` holds the bytes that arrived with the response headers. */
-function upgraded(socket: Duplex, head: Buffer): Dialled {
+function fromUpgrade(socket: Duplex, head: Buffer): DialResponse {
   if (head.length > 0) socket.unshift(head);
   socket.on('error', () => {}); // the output stream reports it
   return {

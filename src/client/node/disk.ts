@@ -4,7 +4,7 @@ import path from 'node:path';
 import { attempt } from '../../api/errors';
 import { bytesOfFile } from '../../engine/listeners/far-file';
 import { makeFolder } from '../../engine/listeners/make-folder';
-import { allOf } from '../../formats/far-bytes';
+import { allOf } from '../../formats/lazy-bytes';
 import { bytesOf, contentOf } from '../../formats/octets';
 import { fromWindows, toWindows } from '../../formats/windows-paths';
 import type { Files } from '../../unix/files';
@@ -29,7 +29,7 @@ function reasonOf(error: unknown): Error {
   return Object.assign(new Error(reasons[code] ?? message), { code });
 }
 
-function changed<Result>(change: () => Result): Result {
+function withShellErrors<Result>(change: () => Result): Result {
   try {
     return change();
   } catch (error) {
@@ -38,7 +38,7 @@ function changed<Result>(change: () => Result): Result {
 }
 
 /** Stats a path without throwing for a missing file, since creating an error costs more than the call. */
-const factsAt = (place: fs.PathLike, link = false): fs.Stats | undefined =>
+const statAt = (place: fs.PathLike, link = false): fs.Stats | undefined =>
   attempt(() => (link ? fs.lstatSync : fs.statSync)(place, { throwIfNoEntry: false }));
 
 const windows = process.platform === 'win32';
@@ -51,12 +51,12 @@ export const nativePath = (shown: string): string =>
 export const shownPath = (native: string): string => (windows ? fromWindows(native) : native);
 
 /** Converts a path for Node's `fs`: to a Buffer if the name isn't valid UTF-8. */
-export const placeOf = (shown: string): string | Buffer =>
+export const fsPath = (shown: string): string | Buffer =>
   !windows && /[\udc80-\udcff]/u.test(shown) ? Buffer.from(bytesOf(shown)) : nativePath(shown);
 
 function denies(shown: string, bit: number): boolean {
   try {
-    fs.accessSync(placeOf(shown), bit);
+    fs.accessSync(fsPath(shown), bit);
     return false;
   } catch (error) {
     return (error as { code?: string }).code === 'EACCES';
@@ -67,7 +67,7 @@ function denies(shown: string, bit: number): boolean {
 const realPath = process.platform === 'linux' ? fs.realpathSync.native : fs.realpathSync;
 
 /** Larger files aren't read into the editor's memory at once. */
-const largest = 256 * 1024 ** 2;
+const maxReadSize = 256 * 1024 ** 2;
 
 /**
  * The host's files, for the shell and its programs. Only regular files are read, because a pipe or device without data
@@ -75,24 +75,26 @@ const largest = 256 * 1024 ** 2;
  */
 export const disk: Files = {
   read(shown) {
-    const place = placeOf(shown);
-    const facts = factsAt(place);
+    const place = fsPath(shown);
+    const facts = statAt(place);
     if (!facts?.isFile() || denies(shown, 4)) return undefined;
-    if (facts.size > largest) throw new Error('File too large');
-    return changed(() => contentOf(fs.readFileSync(place)));
+    if (facts.size > maxReadSize) throw new Error('File too large');
+    return withShellErrors(() => contentOf(fs.readFileSync(place)));
   },
   farBytes(shown) {
-    const place = placeOf(shown);
-    return factsAt(place)?.isFile() ? changed(() => bytesOfFile(place)) : undefined;
+    const place = fsPath(shown);
+    return statAt(place)?.isFile() ? withShellErrors(() => bytesOfFile(place)) : undefined;
   },
   write: (shown, content) =>
-    changed(() => fs.writeFileSync(placeOf(shown), typeof content === 'string' ? bytesOf(content) : allOf(content))),
-  append: (shown, text) => changed(() => fs.appendFileSync(placeOf(shown), bytesOf(text))),
+    withShellErrors(() =>
+      fs.writeFileSync(fsPath(shown), typeof content === 'string' ? bytesOf(content) : allOf(content)),
+    ),
+  append: (shown, text) => withShellErrors(() => fs.appendFileSync(fsPath(shown), bytesOf(text))),
   denies,
   isWritten: () => true,
   stat(shown, link = false) {
-    const place = placeOf(shown);
-    const facts = factsAt(place, link);
+    const place = fsPath(shown);
+    const facts = statAt(place, link);
     if (!facts) return undefined;
     const kind = facts.isFile() ? 'file' : facts.isDirectory() ? 'folder' : facts.isSymbolicLink() ? 'link' : 'device';
     return {
@@ -107,31 +109,31 @@ export const disk: Files = {
     };
   },
   change: (shown, { mode, uid, gid, modified }) =>
-    changed(() => {
-      const place = placeOf(shown);
+    withShellErrors(() => {
+      const place = fsPath(shown);
       if (mode !== undefined) fs.chmodSync(place, mode);
       const facts = fs.statSync(place);
       if (uid !== undefined || gid !== undefined) fs.chownSync(place, uid ?? facts.uid, gid ?? facts.gid);
       if (modified !== undefined) fs.utimesSync(place, facts.atimeMs / 1_000, modified / 1_000_000);
     }),
-  link: (shown, target) => changed(() => fs.symlinkSync(placeOf(target), placeOf(shown))),
+  link: (shown, target) => withShellErrors(() => fs.symlinkSync(fsPath(target), fsPath(shown))),
   readLink: (shown) =>
-    factsAt(placeOf(shown), true)?.isSymbolicLink()
-      ? attempt(() => shownPath(fs.readlinkSync(placeOf(shown))))
+    statAt(fsPath(shown), true)?.isSymbolicLink()
+      ? attempt(() => shownPath(fs.readlinkSync(fsPath(shown))))
       : undefined,
-  resolve: (shown) => (factsAt(placeOf(shown)) && attempt(() => shownPath(realPath(placeOf(shown))))) ?? shown,
+  resolve: (shown) => (statAt(fsPath(shown)) && attempt(() => shownPath(realPath(fsPath(shown))))) ?? shown,
   remove(shown) {
-    const place = placeOf(shown);
-    if (!factsAt(place, true)) return false;
+    const place = fsPath(shown);
+    if (!statAt(place, true)) return false;
     if (path.parse(nativePath(shown)).root === place) throw new Error('Operation not permitted');
-    changed(() => fs.rmSync(place, { recursive: true }));
+    withShellErrors(() => fs.rmSync(place, { recursive: true }));
     return true;
   },
   rename: (from, to) =>
-    changed(() => {
+    withShellErrors(() => {
       const [source, target] = [nativePath(from), nativePath(to)];
       try {
-        fs.renameSync(placeOf(from), placeOf(to));
+        fs.renameSync(fsPath(from), fsPath(to));
       } catch (error) {
         if ((error as { code?: string }).code !== 'EXDEV') throw error;
         // Across file systems, the source is removed only after the copy is complete.
@@ -140,13 +142,12 @@ export const disk: Files = {
       }
     }),
   makeFolder: (shown) =>
-    changed(() => {
-      const place = placeOf(shown);
+    withShellErrors(() => {
+      const place = fsPath(shown);
       if (typeof place === 'string') makeFolder(place);
       else fs.mkdirSync(place, { recursive: true });
     }),
-  isFolder: (shown) => factsAt(placeOf(shown))?.isDirectory() ?? false,
-  exists: (shown) => fs.existsSync(placeOf(shown)),
-  list: (shown) =>
-    (attempt(() => fs.readdirSync(placeOf(shown), 'buffer')) ?? []).map((name) => contentOf(name)).sort(),
+  isFolder: (shown) => statAt(fsPath(shown))?.isDirectory() ?? false,
+  exists: (shown) => fs.existsSync(fsPath(shown)),
+  list: (shown) => (attempt(() => fs.readdirSync(fsPath(shown), 'buffer')) ?? []).map((name) => contentOf(name)).sort(),
 };

@@ -4,12 +4,12 @@ import path from 'node:path';
 import { makeFolder } from '../../engine/listeners/make-folder';
 import { rename } from '../../engine/listeners/replace-file';
 import { plainTextOf } from '../../formats/text';
-import { textsOf } from '../registry-login';
+import { stringFields } from '../registry-login';
 import type { EngineEndpoint, EngineTls } from './endpoint';
 import { homeFolder } from './home';
 
 /** The environment, home folder and platform that determine where the docker command finds its settings. */
-export interface DockerPlace {
+export interface DockerEnvironment {
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly home?: string;
   readonly platform?: NodeJS.Platform;
@@ -34,11 +34,11 @@ interface Meta {
 }
 
 /** Returns the docker command's settings folder: DOCKER_CONFIG or `~/.docker`. */
-export function dockerFolder({ env = process.env, home = homeFolder() }: DockerPlace = {}): string {
+export function dockerFolder({ env = process.env, home = homeFolder() }: DockerEnvironment = {}): string {
   return env.DOCKER_CONFIG || path.join(home, '.docker');
 }
 
-function metaFile(name: string, place: DockerPlace): string {
+function metaFile(name: string, place: DockerEnvironment): string {
   return path.join(dockerFolder(place), 'contexts', 'meta', idOf(name), 'meta.json');
 }
 
@@ -50,7 +50,7 @@ function idOf(name: string): string {
  * Lists the readable Docker contexts, `default` first. The current context is chosen as by the docker command:
  * DOCKER_HOST, then DOCKER_CONTEXT, then config.json.
  */
-export async function listDockerContexts(place: DockerPlace = {}): Promise<DockerContext[]> {
+export async function listDockerContexts(place: DockerEnvironment = {}): Promise<DockerContext[]> {
   const current = await currentContext(place);
   const folder = path.join(dockerFolder(place), 'contexts', 'meta');
   const ids = await fs.readdir(folder).catch(() => []);
@@ -59,24 +59,24 @@ export async function listDockerContexts(place: DockerPlace = {}): Promise<Docke
   return [await defaultContext(current, place), ...named];
 }
 
-async function currentContext(place: DockerPlace): Promise<string> {
+async function currentContext(place: DockerEnvironment): Promise<string> {
   const { env = process.env } = place;
   if (env.DOCKER_HOST) return 'default';
   return env.DOCKER_CONTEXT || (await configuredContext(place)) || 'default';
 }
 
-export async function configuredContext(place: DockerPlace = {}): Promise<string | undefined> {
+export async function configuredContext(place: DockerEnvironment = {}): Promise<string | undefined> {
   const config = (await readJson(path.join(dockerFolder(place), 'config.json'))) as { currentContext?: unknown };
   return typeof config?.currentContext === 'string' ? config.currentContext : undefined;
 }
 
 /** Returns the headers that the docker command adds to each request, such as a proxy's API key. */
-export async function configuredHeaders(place: DockerPlace = {}): Promise<Record<string, string>> {
+export async function configuredHeaders(place: DockerEnvironment = {}): Promise<Record<string, string>> {
   const config = (await readJson(path.join(dockerFolder(place), 'config.json'))) as { HttpHeaders?: unknown };
-  return textsOf(config?.HttpHeaders);
+  return stringFields(config?.HttpHeaders);
 }
 
-async function defaultContext(current: string, place: DockerPlace): Promise<DockerContext> {
+async function defaultContext(current: string, place: DockerEnvironment): Promise<DockerContext> {
   const { env = process.env, platform = process.platform } = place;
   const overTls = env.DOCKER_TLS_VERIFY || env.DOCKER_TLS;
   const socket = platform === 'win32' ? 'npipe:////./pipe/docker_engine' : 'unix:///var/run/docker.sock';
@@ -93,7 +93,11 @@ async function defaultContext(current: string, place: DockerPlace): Promise<Dock
   };
 }
 
-async function readContext(file: string, current: string, place: DockerPlace): Promise<DockerContext | undefined> {
+async function readContext(
+  file: string,
+  current: string,
+  place: DockerEnvironment,
+): Promise<DockerContext | undefined> {
   const meta = (await readJson(file)) as Meta | undefined;
   const { Name: name, Metadata: metadata } = meta ?? {};
   const host = meta?.Endpoints?.docker?.Host;
@@ -126,7 +130,7 @@ async function readJson(file: string): Promise<unknown> {
 }
 
 /** Returns whether the context with this name is missing, belongs to this extension, or belongs to another program. */
-export async function contextOwner(name: string, place: DockerPlace = {}): Promise<'nobody' | 'us' | 'other'> {
+export async function contextOwner(name: string, place: DockerEnvironment = {}): Promise<'nobody' | 'us' | 'other'> {
   const file = metaFile(name, place);
   const there = await fs.stat(file).catch(() => undefined);
   if (!there) return 'nobody';
@@ -134,7 +138,7 @@ export async function contextOwner(name: string, place: DockerPlace = {}): Promi
   return meta?.Metadata?.[MARK] === true ? 'us' : 'other';
 }
 
-export async function ownContextHost(name: string, place: DockerPlace = {}): Promise<string | undefined> {
+export async function ownContextHost(name: string, place: DockerEnvironment = {}): Promise<string | undefined> {
   const meta = (await readJson(metaFile(name, place))) as Meta | undefined;
   const host = meta?.Endpoints?.docker?.Host;
   return meta?.Metadata?.[MARK] === true && typeof host === 'string' ? host : undefined;
@@ -148,7 +152,7 @@ export async function writeContext(
   name: string,
   host: string,
   description: string,
-  options: DockerPlace & { readonly overwrite?: boolean } = {},
+  options: DockerEnvironment & { readonly overwrite?: boolean } = {},
 ): Promise<void> {
   if (!options.overwrite && (await contextOwner(name, options)) === 'other') {
     throw new Error(`context "${name}" already exists`);
@@ -166,7 +170,7 @@ export async function writeContext(
 }
 
 /** Removes a context that this extension wrote. Returns false if there is no such context. */
-export async function removeContext(name: string, place: DockerPlace = {}): Promise<boolean> {
+export async function removeContext(name: string, place: DockerEnvironment = {}): Promise<boolean> {
   if ((await contextOwner(name, place)) !== 'us') return false;
   await fs.rm(path.dirname(metaFile(name, place)), { recursive: true, force: true });
   return true;

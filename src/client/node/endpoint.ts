@@ -42,7 +42,7 @@ const plainPort = 2375;
 const tlsPort = 2376;
 
 /** Hides the password or token in an address, even in an invalid address. An SSH user name stays visible. */
-export function shownHost(host: string): string {
+export function redactedHost(host: string): string {
   if (/^\s*(?:unix|npipe):/.test(host)) return host;
   return host
     .replace(/^(\s*(?:\w+:\/+)?)([^:]*?:)?(.*)@/s, (all, scheme: string, user = '') =>
@@ -55,7 +55,7 @@ export function shownHost(host: string): string {
 export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
   if (tls?.missing)
     throw new Error(`unable to resolve docker endpoint: open ${tls.missing}: no such file or directory`);
-  const host = completeHost(text.trim());
+  const host = withHostDefaults(text.trim());
   if (host.startsWith('unix://')) {
     const path = host.slice('unix://'.length);
     if (!path.startsWith('/')) throw new Error(`${host}: the path of a unix socket must be absolute`);
@@ -70,11 +70,11 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
   // `URL` drops a scheme's default port, so the address is parsed with a scheme that has none.
   const url = scheme === '' ? undefined : tryUrl(`x://${rest}`);
   if (!url?.hostname)
-    throw new Error(`${shownHost(host)}: give unix:///path/docker.sock, tcp://HOST:PORT or ssh://USER@HOST`);
+    throw new Error(`${redactedHost(host)}: give unix:///path/docker.sock, tcp://HOST:PORT or ssh://USER@HOST`);
   const port = url.port === '' ? undefined : Number(url.port);
   if (scheme === 'ssh') {
     if (url.password) throw new Error('ssh: passwords in the address are not supported; use a key');
-    if (url.hostname.startsWith('-')) throw new Error(`${shownHost(host)}: not a host name`);
+    if (url.hostname.startsWith('-')) throw new Error(`${redactedHost(host)}: not a host name`);
     const user = decodeURIComponent(url.username);
     return {
       kind: 'ssh',
@@ -90,10 +90,10 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
 }
 
 /** Fills in Docker's defaults for the omitted parts of an address. */
-function completeHost(host: string): string {
+function withHostDefaults(host: string): string {
   if (host === 'unix://') return 'unix:///var/run/docker.sock';
   if (host === 'npipe://') return 'npipe:////./pipe/docker_engine';
-  if (/^[^/:]*:\d+(?:\/|$)/.test(host)) return completeHost(`tcp://${host}`);
+  if (/^[^/:]*:\d+(?:\/|$)/.test(host)) return withHostDefaults(`tcp://${host}`);
   return host.replace(/^(tcp:\/\/)(?=:|$)/, '$1localhost');
 }
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import type { Files } from '../../unix/files';
 import { FileSystem } from '../../unix/files/file-system';
-import { filesInTime } from './file-times';
+import { withVirtualTimes } from './file-times';
 
 const day = 86_400_000;
 
@@ -19,7 +19,7 @@ it('shows times of files on another clock: new ones are of its present, and old 
     stat: (path) => disk.stat(path),
     change: (path, facts) => disk.change(path, facts),
   };
-  const files = filesInTime(plain as Files, () => now);
+  const files = withVirtualTimes(plain as Files, () => now);
   const age = (name: string): number => Math.round((now - files.stat(name)!.modified / 1_000) / 1_000) / 86_400;
   files.write('/new', '');
   expect([age('/old'), age('/new')]).toEqual([8, 0]);

@@ -2,34 +2,35 @@ import type { Files } from '../../unix/files';
 import { keepFacts } from '../../unix/files';
 
 /** One moment on the host's clock (`here`) and on the virtual clock (`there`), in milliseconds. */
-interface Moment {
+interface ClockPair {
   readonly here: number;
   readonly there: number;
 }
 
 /** A file system's clock lags by at most this many milliseconds. */
-const behind = 10;
+const maxFileClockLag = 10;
 /** Two clocks count as in step if they drift by no more than this many milliseconds. */
-const alike = 20;
+const driftTolerance = 20;
 
 /** Returns how far the two clocks drifted apart between two moments. */
-const distance = (one: Moment, other: Moment): number => Math.abs(other.there - one.there - (other.here - one.here));
+const drift = (first: ClockPair, other: ClockPair): number =>
+  Math.abs(other.there - first.there - (other.here - first.here));
 
 /**
  * Wraps files so that their times follow another clock: new writes get that clock's current time, and older files keep
  * their age. So `find -mtime +7` finds the same files in a simulation as on the host.
  */
-export function filesInTime(files: Files, now: () => number): Files {
-  const moments: Moment[] = [];
-  let written: Moment | undefined;
-  const note = (moment: Moment): void => {
+export function withVirtualTimes(files: Files, now: () => number): Files {
+  const moments: ClockPair[] = [];
+  let written: ClockPair | undefined;
+  const note = (moment: ClockPair): void => {
     const last = moments.at(-1);
-    if (!last || distance(last, moment) > alike) moments.push(moment);
+    if (!last || drift(last, moment) > driftTolerance) moments.push(moment);
   };
   const begin = (): void => {
-    if (moments.length === 0) note({ here: Date.now() - behind, there: now() });
+    if (moments.length === 0) note({ here: Date.now() - maxFileClockLag, there: now() });
   };
-  const converted = (time: number, from: keyof Moment, to: keyof Moment): number => {
+  const converted = (time: number, from: keyof ClockPair, to: keyof ClockPair): number => {
     begin();
     const { [from]: own, [to]: other } = moments.findLast((moment) => moment[from] <= time) ?? moments[0]!;
     return other + time - own;
@@ -42,9 +43,9 @@ export function filesInTime(files: Files, now: () => number): Files {
       work(path, ...values);
       const facts = files.stat(path);
       if (!facts) return;
-      let moment: Moment = { here: facts.modified / 1_000, there: now() };
+      let moment: ClockPair = { here: facts.modified / 1_000, there: now() };
       // The file system's clock ticks every few milliseconds, in which an hour of virtual time may pass.
-      if (written && moment.here <= written.here && distance(written, moment) > alike) {
+      if (written && moment.here <= written.here && drift(written, moment) > driftTolerance) {
         moment = { here: written.here + 1, there: moment.there };
         keepFacts(files, path, { modified: moment.here * 1_000 });
       }
@@ -60,7 +61,7 @@ export function filesInTime(files: Files, now: () => number): Files {
       const facts = files.stat(path, link);
       if (!facts) return undefined;
       const shown = converted(facts.modified / 1_000, 'here', 'there');
-      const isPast = facts.modified / 1_000 <= Date.now() + behind;
+      const isPast = facts.modified / 1_000 <= Date.now() + maxFileClockLag;
       return { ...facts, modified: Math.round(isPast ? Math.min(shown, now()) : shown) * 1_000 };
     },
     change: (path, { modified, ...facts }) =>

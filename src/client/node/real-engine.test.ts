@@ -6,7 +6,7 @@ import type { HttpListener } from '../../engine/listeners/http-listener';
 import { listenHttp } from '../../engine/listeners/http-listener';
 import { DialTransport } from '../dial-transport';
 import { contextOwner, listDockerContexts, ownContextHost, removeContext, writeContext } from './docker-contexts';
-import { parseHost, shownHost } from './endpoint';
+import { parseHost, redactedHost } from './endpoint';
 import { HttpTransport } from './http-transport';
 import { realEngine } from './real-engine';
 
@@ -185,7 +185,7 @@ describe('real engines', () => {
     ['ssh://bob@there:22', 'ssh://bob@there:22'],
     ['ssh://bob@corp@there', 'ssh://bob@corp@there'],
     ['unix:///run/a:b@c.sock', 'unix:///run/a:b@c.sock'],
-  ])('are named without a password: %s', (host, shown) => expect(shownHost(host)).toBe(shown));
+  ])('are named without a password: %s', (host, shown) => expect(redactedHost(host)).toBe(shown));
 
   it('that do not answer are told in the words of the command line', async () => {
     const gone = new DialTransport('x', realEngine({ host: `unix://${folder}/none.sock` }));

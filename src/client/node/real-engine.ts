@@ -4,7 +4,7 @@ import type { Dialler, DialRequest } from '../dial-transport';
 import { dial } from './dial';
 import { configuredHeaders } from './docker-contexts';
 import type { EngineEndpoint, ParsedHost } from './endpoint';
-import { parseHost, shownHost } from './endpoint';
+import { parseHost, redactedHost } from './endpoint';
 import { sshConnections } from './ssh-pool';
 
 /**
@@ -13,7 +13,7 @@ import { sshConnections } from './ssh-pool';
  */
 export function realEngine(endpoint: EngineEndpoint, options: { readonly ssh?: string } = {}): Dialler {
   const to = parseHost(endpoint);
-  const address = shownHost(endpoint.host);
+  const address = redactedHost(endpoint.host);
   const connections = to.kind === 'ssh' ? sshConnections(to, options.ssh) : direct(endpoint, to);
   const configured = configuredHeaders();
   return {
@@ -21,7 +21,7 @@ export function realEngine(endpoint: EngineEndpoint, options: { readonly ssh?: s
     dial: async (request) =>
       connections
         .dial({ ...request, headers: { ...(await configured), ...request.headers } })
-        .catch((error) => Promise.reject(said(address, error))),
+        .catch((error) => Promise.reject(connectionError(address, error))),
     close: () => connections.close(),
   };
 }
@@ -43,7 +43,7 @@ function agentFor({ tls }: EngineEndpoint, to: Exclude<ParsedHost, { kind: 'ssh'
 }
 
 /** Words a connection error as the docker command does. */
-function said(host: string, error: NodeJS.ErrnoException): Error {
+function connectionError(host: string, error: NodeJS.ErrnoException): Error {
   if (error.name === 'AbortError') return error;
   const why = error.message || error.code || 'unknown';
   if (error.code === 'EACCES') {

@@ -8,9 +8,9 @@ import { headerName } from '../../unix/programs/http-client';
 
 type Answer = Extract<HttpOutcome, { kind: 'answer' }>;
 
-const mostMegabytes = 256;
-const nothing: Answer = { kind: 'answer', status: 0, headers: {}, body: '', hops: [], secure: true };
-const failed = (code: number, text: string): Answer => ({ ...nothing, failure: { code, text } });
+const maxMegabytes = 256;
+const emptyAnswer: Answer = { kind: 'answer', status: 0, headers: {}, body: '', hops: [], secure: true };
+const failed = (code: number, text: string): Answer => ({ ...emptyAnswer, failure: { code, text } });
 
 /** Resolves a host name. Names below `localhost` resolve to the loopback address, as in curl. */
 export async function addressOf(name: string): Promise<string | undefined> {
@@ -19,7 +19,11 @@ export async function addressOf(name: string): Promise<string | undefined> {
   return (all.find(({ family }) => family === 4) ?? all[0])?.address;
 }
 
-function brokenBy({ code = '', message }: NodeJS.ErrnoException, request: HttpRequest, isSecured: boolean): Answer {
+function toCurlFailure(
+  { code = '', message }: NodeJS.ErrnoException,
+  request: HttpRequest,
+  isSecured: boolean,
+): Answer {
   if (code.startsWith('HPE_')) return failed(8, 'Weird server reply');
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
     return failed(
@@ -30,7 +34,7 @@ function brokenBy({ code = '', message }: NodeJS.ErrnoException, request: HttpRe
     return failed(60, `SSL certificate problem: ${message.split(';')[0]}`);
   const reason = /SSL routines:\w*:([^:]+)/.exec(message)?.[1];
   if (reason || (request.tls && !isSecured)) return failed(35, `TLS connect error: ${reason ?? message}`);
-  return { ...nothing, raw: '' };
+  return { ...emptyAnswer, raw: '' };
 }
 
 /** Sends an HTTP request to a real server. `authorities` has the certificates to trust instead of the default CAs. */
@@ -68,7 +72,7 @@ export function ask(
     };
     const giveUp = () => {
       if (received) end({ ...received(), isCut: true });
-      else end(isConnected ? { ...nothing, took: Number.POSITIVE_INFINITY } : { kind: 'unreachable', hops: [] });
+      else end(isConnected ? { ...emptyAnswer, took: Number.POSITIVE_INFINITY } : { kind: 'unreachable', hops: [] });
     };
     const after = (seconds: number | undefined, then: () => void) =>
       seconds ? setTimeout(then, Math.min(seconds * 1_000, 2 ** 31 - 1)) : undefined;
@@ -79,7 +83,7 @@ export function ask(
       socket.on('connect', () => (isConnected = true)).on('secureConnect', () => (isSecured = true));
     });
     asking.on('error', (error: NodeJS.ErrnoException) => {
-      if (isConnected) end(brokenBy(error, request, isSecured));
+      if (isConnected) end(toCurlFailure(error, request, isSecured));
       // Without a cause, the client would wait for the timeout of a simulated kernel.
       else
         end(
@@ -92,7 +96,7 @@ export function ask(
       const chunks: Buffer[] = [];
       let size = 0;
       const answer = (): Answer => ({
-        ...nothing,
+        ...emptyAnswer,
         status: response.statusCode ?? 0,
         headers: Object.fromEntries(
           Object.entries(response.headers).map(([name, value]) => [name, [value].flat().join(', ')]),
@@ -105,8 +109,8 @@ export function ask(
         idle?.refresh();
         chunks.push(chunk);
         size += chunk.length;
-        if (size > mostMegabytes * 1e6)
-          end(failed(63, `The answer has more than ${mostMegabytes} MB: use a terminal of your own`));
+        if (size > maxMegabytes * 1e6)
+          end(failed(63, `The answer has more than ${maxMegabytes} MB: use a terminal of your own`));
       });
       response.on('end', () => end(answer()));
       response.on('error', () => end(failed(18, 'transfer closed with outstanding read data remaining')));

@@ -3,7 +3,7 @@ import type { Files } from '../../unix/files';
 import { FileSystem } from '../../unix/files/file-system';
 
 /** Patterns of paths that describe a running system, with its packages, services and disks. */
-const ofSystem = String.raw`
+const systemPatterns = String.raw`
   boot proc sys (?:var/)?run/(?!media|secrets|user)[^/]+ (?:usr/)?lib/(?:modules|systemd)
   dev/(?:block|mapper|r?disk\w*|(?:[hsv]|xv)d[a-z]\d*|(?:dm-|loop|mmcblk|nvme)[\w-]+)
   usr/(?:local/)?share/(?:ca-certificates|keyrings) var/(?:backups|cache|crash|lib|log|mail|snap|spool)
@@ -12,13 +12,13 @@ const ofSystem = String.raw`
   etc/(?:conf|init|logrotate|modprobe|modules-load|profile|rc\w?|rsyslog|sudoers|sysctl|yum\.repos)\.d`;
 
 /** Matches system paths. A simulated machine has its own files there, so the user's real files don't apply. */
-export const systemPath = new RegExp(`^/(?:${ofSystem.trim().split(/\s+/).join('|')})(?:/|$)`);
+export const systemPath = new RegExp(`^/(?:${systemPatterns.trim().split(/\s+/).join('|')})(?:/|$)`);
 
 /**
  * Returns true if a path is in a package's folder, such as `/etc/nginx`: the machine has a program, documentation or
  * data with that folder's name.
  */
-export function isOfPackage(files: Files, path: string): boolean {
+export function belongsToPackage(files: Files, path: string): boolean {
   const [folder, name] = /^\/(?:etc|usr\/(?:lib|share))\/([^/]+)/.exec(path) ?? [];
   const places = ['/usr/bin', '/usr/sbin', '/usr/share/doc', '/var/lib'];
   return folder !== undefined && places.some((place) => files.exists(`${place}/${name}`)) && files.isFolder(folder);

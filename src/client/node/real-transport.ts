@@ -3,7 +3,7 @@ import { DialTransport } from '../dial-transport';
 import type { Transport } from '../transport';
 import { negotiatedVersion, VersionedTransport } from '../versioned-transport';
 import type { EngineTls } from './endpoint';
-import { shownHost } from './endpoint';
+import { redactedHost } from './endpoint';
 
 export interface RealOptions {
   readonly label?: string;
@@ -18,7 +18,7 @@ export interface RealOptions {
 export async function realTransport(host: string, tls?: EngineTls, options: RealOptions = {}): Promise<Transport> {
   const { label = host, version } = options;
   const { realEngine } = await import('./real-engine');
-  const dialled = new DialTransport(shownHost(label), realEngine({ host, ...(tls && { tls }) }));
+  const dialled = new DialTransport(redactedHost(label), realEngine({ host, ...(tls && { tls }) }));
   return new CheckedTransport(
     new VersionedTransport(dialled, version ? async () => version : negotiatedVersion(dialled)),
   );

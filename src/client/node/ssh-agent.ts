@@ -8,7 +8,7 @@ import type { ParsedHost } from './endpoint';
 export type SshHost = Extract<ParsedHost, { kind: 'ssh' }>;
 
 /** The number of characters of ssh's stderr that are kept for the error message. */
-const complaintLimit = 2_000;
+const maxStderrLength = 2_000;
 
 /**
  * An HTTP agent that connects through the user's `ssh` program, as the docker command does, so that the user's keys,
@@ -45,9 +45,9 @@ class ProcessStream extends Duplex {
   constructor(child: ChildProcessWithoutNullStreams, program: string) {
     super({ allowHalfOpen: false });
     this.#child = child;
-    let complaint = '';
+    let stderr = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      complaint = (complaint + text).slice(-complaintLimit);
+      stderr = (stderr + text).slice(-maxStderrLength);
     });
     child.stdout.on('data', (chunk: Buffer) => {
       if (!this.push(chunk)) child.stdout.pause();
@@ -56,7 +56,7 @@ class ProcessStream extends Duplex {
     child.on('error', (error) => this.destroy(new Error(`${program} cannot be run: ${error.message}`)));
     child.on('close', (code) => {
       if (code === 0 || this.destroyed) this.push(null);
-      else this.destroy(new Error(complaint.trim() || `${program} ended with status ${code}`));
+      else this.destroy(new Error(stderr.trim() || `${program} ended with status ${code}`));
     });
   }
 

@@ -1,4 +1,4 @@
-import type { Dialled, Dialler, DialRequest } from '../dial-transport';
+import type { Dialler, DialRequest, DialResponse } from '../dial-transport';
 import { dial } from './dial';
 import type { SshHost } from './ssh-agent';
 import { SshAgent } from './ssh-agent';
@@ -10,7 +10,7 @@ const connections = 3;
  */
 const loginPause = 30_000;
 /** Unused connections close after this many milliseconds. */
-const idleTime = 60_000;
+const idleTimeout = 60_000;
 
 type Connections = Pick<Dialler, 'dial' | 'close'>;
 
@@ -18,7 +18,7 @@ type Connections = Pick<Dialler, 'dial' | 'close'>;
 const isShort = ({ lasting, path }: DialRequest): boolean =>
   !lasting || (/\/tasks\/[^/]+\/logs\?.*\btail=\d/.test(path) && !/\bfollow=(?:1|true)/.test(path));
 
-interface Waiting {
+interface QueuedRequest {
   start(): void;
   fail(error: unknown): void;
 }
@@ -29,7 +29,7 @@ interface Waiting {
  */
 class SshPool {
   readonly #agent: SshAgent;
-  readonly #queue = new Set<Waiting>();
+  readonly #queue = new Set<QueuedRequest>();
   #busy = 0;
   #shares = 0;
   #idle: NodeJS.Timeout | undefined;
@@ -54,7 +54,7 @@ class SshPool {
     closed.signal.addEventListener('abort', () => {
       if (--this.#shares > 0) return;
       for (const socket of Object.values(this.#agent.sockets).flat()) socket?.unref();
-      this.#idle = setTimeout(() => this.destroy(), idleTime).unref();
+      this.#idle = setTimeout(() => this.destroy(), idleTimeout).unref();
     });
     return {
       dial: (request) => {
@@ -70,7 +70,7 @@ class SshPool {
     this.#agent.destroy();
   }
 
-  #enqueue(request: DialRequest): Promise<Dialled> {
+  #enqueue(request: DialRequest): Promise<DialResponse> {
     const { signal } = request;
     return new Promise((resolve, fail) => {
       signal?.throwIfAborted();
@@ -95,7 +95,7 @@ class SshPool {
   }
 
   /** Reads the whole response even if the caller cancels, because aborting a request would drop its connection. */
-  async #exchange(request: DialRequest): Promise<Dialled> {
+  async #exchange(request: DialRequest): Promise<DialResponse> {
     const drop = new AbortController();
     let timer: NodeJS.Timeout | undefined;
     const dropLater = () => {
@@ -103,7 +103,7 @@ class SshPool {
     };
     request.signal?.addEventListener('abort', dropLater);
     const parts: Uint8Array[] = [];
-    let answer: Dialled | undefined;
+    let answer: DialResponse | undefined;
     let failure: Error | undefined;
     this.#busy++;
     try {

@@ -3,17 +3,17 @@ import { isAtOrBelow } from '../../formats/paths';
 import type { Files } from '../../unix/files';
 import { eitherFiles } from '../../unix/files';
 import { normalizePath } from '../../unix/files/file-system';
-import { DiskReader, newName } from '../disk-watch';
+import { DiskReader, randomName } from '../disk-watch';
 import { DockerFolder } from '../docker-folder';
 import type { LabClient } from '../lab-client';
-import { besideDisk, MachineDisk } from '../machine-disk';
+import { MachineDisk, withMachineDisk } from '../machine-disk';
 import { isRefusal } from '../transport';
 import type { UserFiles } from '../user-files';
+import { withBufferedAppends } from './buffered-appends';
 import { disk, shownPath } from './disk';
-import { filesInTime } from './file-times';
-import { withGatheredAppends } from './gathered-appends';
+import { withVirtualTimes } from './file-times';
 import { homeFolder, temporaryFolder } from './home';
-import { isInstalled, isOfPackage, systemPath, withFirstUser, withHidden, withLinuxFolders } from './real-system';
+import { belongsToPackage, isInstalled, systemPath, withFirstUser, withHidden, withLinuxFolders } from './real-system';
 import type { WriteBack } from './write-back';
 
 export interface TerminalFilesOptions {
@@ -47,15 +47,15 @@ export interface TerminalFiles {
   sync(): Promise<void>;
 }
 
-const isBelowOne = (path: string, folders: readonly string[]): boolean =>
+const isBelowAny = (path: string, folders: readonly string[]): boolean =>
   folders.some((folder) => `${path}/`.startsWith(`${folder}/`));
 
-const isOfSystem = (path: string): boolean => systemPath.test(path) || isOfPackage(disk, path);
+const isSystemPath = (path: string): boolean => systemPath.test(path) || belongsToPackage(disk, path);
 
 /** Returns true if a path is the user's own: below their folders, or in a folder that isn't the system's. */
-export function isUsers(path: string, folders: readonly string[]): boolean {
-  if (isBelowOne(path, folders)) return true;
-  if (isOfSystem(path)) return false;
+export function isUserPath(path: string, folders: readonly string[]): boolean {
+  if (isBelowAny(path, folders)) return true;
+  if (isSystemPath(path)) return false;
   if (process.platform === 'win32') return /^\/(?:[a-z]|unc)(?:\/|$)/.test(path);
   for (let at = path; ; at = normalizePath(`${at}/..`)) {
     const facts = disk.stat(at);
@@ -71,7 +71,7 @@ export function isUsers(path: string, folders: readonly string[]): boolean {
 function outsideOf(folder: string, homes: readonly string[]): (path: string) => boolean {
   const real = (path: string): string => disk.resolve(shownPath(path));
   const own = real(folder);
-  const isShared = [...homes, temporaryFolder()].some((one) => isAtOrBelow(real(one), own));
+  const isShared = [...homes, temporaryFolder()].some((shared) => isAtOrBelow(real(shared), own));
   return (path) => isShared || !isAtOrBelow(`${real(normalizePath('..', path))}/${path.replace(/^.*\//, '')}`, own);
 }
 
@@ -104,7 +104,7 @@ export function terminalFiles({
   const isReal = () => !options.simulation();
   const docker = new DockerFolder({
     ...options,
-    files: eitherFiles(isReal, disk, filesInTime(guarded, options.now)),
+    files: eitherFiles(isReal, disk, withVirtualTimes(guarded, options.now)),
     shown: shownPath,
     places,
     initial: new Map([
@@ -121,25 +121,25 @@ export function terminalFiles({
     ),
     (path) =>
       options.simulation() !== undefined &&
-      !isBelowOne(path, shown) &&
+      !isBelowAny(path, shown) &&
       // The user's own folders may be inside a system folder, such as /var/lib/jenkins.
       !shown.some((folder) => isAtOrBelow(folder, path)) &&
-      isOfSystem(path),
+      isSystemPath(path),
   );
   const own = new MachineDisk(real, () => options.now() * 1_000);
-  const shell = newName();
+  const shell = randomName();
   const reader = new DiskReader();
   const isOutside = scriptFolder === undefined ? undefined : outsideOf(scriptFolder, homes as readonly string[]);
   // Docker's settings belong to the simulation.
   const isSetting = (path: string): boolean => places.some((place) => isAtOrBelow(path, place));
   const kept = isOutside && { has: (path: string) => !isSetting(path) && isOutside(path), changes: keeps };
-  const isOwn = (path: string) => isUsers(shownPath(path), shown);
+  const isOwn = (path: string) => isUserPath(shownPath(path), shown);
   // The user's own read-only files reject writes. Writes to other users' read-only files go to the simulated machine.
-  const isProtected = (path: string) => !own.isTaken(path) && guarded.stat(path)?.uid === process.getuid?.();
+  const isProtected = (path: string) => !own.isClaimed(path) && guarded.stat(path)?.uid === process.getuid?.();
   const changed = new Map<string, boolean>();
   const removed = new Set<string>();
-  const simulated = withGatheredAppends({
-    ...besideDisk(real, own, isOwn, { kept, changed, removed, isSimulated: isSetting }),
+  const simulated = withBufferedAppends({
+    ...withMachineDisk(real, own, isOwn, { kept, changed, removed, isSimulated: isSetting }),
     elsewhere: withHidden(
       real,
       (path) => isInstalled(path, shown) || (isPrivate && isOwn(path) && !/^\/(?:dev\/.*|tmp)?$/.test(path)),

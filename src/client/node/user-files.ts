@@ -1,14 +1,14 @@
 import path from 'node:path';
 import type { Files } from '../../unix/files';
 import { SharedUserFiles } from '../shared-user-files';
-import type { Ask, UserFilesOptions } from '../user-files';
+import type { SendRequest, UserFilesOptions } from '../user-files';
 import { UserFiles } from '../user-files';
 import { disk, shownPath } from './disk';
 
 /** Makes the files below some host folders available to a simulated machine. For `isShared`, see `SharedUserFiles`. */
 export function userFiles(
   folders: readonly string[],
-  ask: Ask,
+  ask: SendRequest,
   { isShared, ...options }: UserFilesOptions & { readonly isShared?: boolean } = {},
   files: Files = disk,
 ): UserFiles {

@@ -2,19 +2,27 @@ import { execFile } from 'node:child_process';
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { plainTextOf } from '../../formats/text';
-import type { Credentials, Login, Logins } from '../registry-login';
-import { asHeader, authsOf, authsOfEnvironment, credentialsFor, hub, serverOf, textsOf } from '../registry-login';
-import type { DockerPlace } from './docker-contexts';
+import type { Credentials, Login, LoginLookup } from '../registry-login';
+import {
+  authsOf,
+  authsOfEnvironment,
+  credentialsFor,
+  dockerHub,
+  encodeAuthHeader,
+  serverOf,
+  stringFields,
+} from '../registry-login';
+import type { DockerEnvironment } from './docker-contexts';
 import { dockerFolder } from './docker-contexts';
 
 /** The timeout is long, because a credential helper may ask the user to unlock a key ring. */
-const helperPatience = 60_000;
+const helperTimeout = 60_000;
 
 /**
  * Reads the user's registry logins as the docker command does: from DOCKER_AUTH_CONFIG, a credential helper or
  * config.json. Caches them by registry.
  */
-export function userLogins(place: DockerPlace = {}): Logins {
+export function userLogins(place: DockerEnvironment = {}): LoginLookup {
   const known = new Map<string, Promise<Login | undefined>>();
   return async (image) => {
     const server = serverOf(image);
@@ -23,21 +31,24 @@ export function userLogins(place: DockerPlace = {}): Logins {
   };
 }
 
-async function loginAt(server: string, place: DockerPlace): Promise<Login | undefined> {
+async function loginAt(server: string, place: DockerEnvironment): Promise<Login | undefined> {
   const auths = authsOfEnvironment(place.env ?? process.env);
   const found = credentialsFor({ auths }, server) ?? (await storedCredentials(server, place));
   return (
-    found && { registry: server === hub ? 'docker.io' : server, auth: asHeader({ ...found, serveraddress: server }) }
+    found && {
+      registry: server === dockerHub ? 'docker.io' : server,
+      auth: encodeAuthHeader({ ...found, serveraddress: server }),
+    }
   );
 }
 
-async function storedCredentials(server: string, place: DockerPlace): Promise<Credentials | undefined> {
+async function storedCredentials(server: string, place: DockerEnvironment): Promise<Credentials | undefined> {
   const file = path.join(dockerFolder(place), 'config.json');
   let helper: string | undefined;
   let found: Credentials | undefined;
   try {
     const settings = JSON.parse(plainTextOf(await fs.readFile(file)).trim() || '{}');
-    helper = textsOf(settings.credHelpers)[server] ?? textsOf(settings).credsStore;
+    helper = stringFields(settings.credHelpers)[server] ?? stringFields(settings).credsStore;
     found = credentialsFor({ auths: authsOf(settings) }, server);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
@@ -48,16 +59,16 @@ async function storedCredentials(server: string, place: DockerPlace): Promise<Cr
   return helper ? askHelper(`docker-credential-${helper}`, server, place) : found;
 }
 
-function askHelper(program: string, server: string, { env }: DockerPlace): Promise<Credentials | undefined> {
+function askHelper(program: string, server: string, { env }: DockerEnvironment): Promise<Credentials | undefined> {
   return new Promise((resolve, reject) => {
     const fail = (why: string) => reject(new Error(`${program} returned no login for ${server}: ${why}`));
     if (/[/\\]/.test(program)) return fail("it isn't the name of a program");
-    const child = execFile(program, ['get'], { env, timeout: helperPatience, windowsHide: true }, (error, text) => {
+    const child = execFile(program, ['get'], { env, timeout: helperTimeout, windowsHide: true }, (error, text) => {
       if (error && text.includes('credentials not found')) return resolve(undefined);
       if (error?.code === 'ENOENT') return fail("it isn't on the PATH");
       if (error) return fail(error.killed ? "it didn't answer" : `it ended with ${error.code ?? error.signal}`);
       try {
-        const { Username: username = '', Secret: password } = textsOf(JSON.parse(text));
+        const { Username: username = '', Secret: password } = stringFields(JSON.parse(text));
         if (!password) return resolve(undefined);
         resolve(
           username === '<token>' ? { username: '', password: '', identitytoken: password } : { username, password },

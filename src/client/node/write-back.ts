@@ -4,7 +4,7 @@ import { isAtOrBelow, overlap, skippedFolders } from '../../formats/paths';
 import { looksStandIn } from '../../unix/built-program';
 import type { Files } from '../../unix/files';
 import { normalizePath } from '../../unix/files/file-system';
-import type { Ask, WrittenBack } from '../user-files';
+import type { MountWriter, SendRequest } from '../user-files';
 import { fileOf } from '../user-files';
 import { disk, shownPath } from './disk';
 import { homeFolder, temporaryFolder } from './home';
@@ -21,20 +21,20 @@ const reasons = {
   filled: "the real folder has files that the container didn't delete",
 };
 
-class Kept extends Error {}
+class NotWritten extends Error {}
 
 /**
  * Returns true if a folder holds more than one project: the home folder, the temporary folder, or a parent of either.
  */
 export function isSharedFolder(folder: string): boolean {
   const real = (path: string): string => disk.resolve(shownPath(path));
-  return [homeFolder(), temporaryFolder()].some((one) => isAtOrBelow(real(one), real(folder)));
+  return [homeFolder(), temporaryFolder()].some((shared) => isAtOrBelow(real(shared), real(folder)));
 }
 
 export interface WriteBackOptions {
   /** Returns the folders that may currently be changed, as absolute paths in the shell's form. */
   folders(): readonly string[];
-  readonly ask: Ask;
+  readonly ask: SendRequest;
   /** The real files; pass a wrapper to back up their originals. */
   readonly files?: Files;
   readonly machine: string;
@@ -46,26 +46,27 @@ export interface WriteBackOptions {
 
 const textOf = (entry: LabEntry): string | undefined => (entry.kind === 'file' ? entry.text : undefined);
 const modeOf = (entry: LabEntry): number | undefined => ('mode' in entry ? entry.mode : undefined);
-const isAlike = (one: LabEntry, other: LabEntry): boolean => one.kind === other.kind && textOf(one) === textOf(other);
+const isAlike = (entry: LabEntry, other: LabEntry): boolean =>
+  entry.kind === other.kind && textOf(entry) === textOf(other);
 
 /**
  * Sorts new files first and deletions last, with folders deleted after their files, so that a moved file is never lost.
  */
-function inOrder(changes: readonly LabMountChange[]): LabMountChange[] {
+function inSafeOrder(changes: readonly LabMountChange[]): LabMountChange[] {
   const step = ({ before, after }: LabMountChange): number =>
     after.kind === 'none' ? 2 : before.kind === 'none' ? 0 : 1;
   return changes.toSorted((a, b) => step(a) - step(b) || (a.path.length - b.path.length) * (step(a) === 2 ? -1 : 1));
 }
 
 /** Writes the changes that containers make below bind mounts of the user's folders to the real files. */
-export class WriteBack implements WrittenBack {
+export class WriteBack implements MountWriter {
   /** The sources of the mounts that the user created in the current cluster while write-back was allowed. */
   readonly #sources = new Set<string>();
   readonly #copies = new Set<Map<string, LabFile>>();
   readonly #written = new Set<string>();
   /** The real files whose last write failed, with their state at that time. */
   readonly #failed = new Map<string, LabEntry>();
-  readonly #told = new Map<string, string>();
+  readonly #reported = new Map<string, string>();
   #last = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -73,10 +74,10 @@ export class WriteBack implements WrittenBack {
 
   async mounts(source: string, copied: Map<string, LabFile>): Promise<void> {
     if (!this.allows(source)) return;
-    await this.#inTurn();
+    await this.#enqueueSync();
     this.#sources.add(source);
     this.#copies.add(copied);
-    this.#keepUp();
+    this.#scheduleFlush();
   }
 
   allows(source: string): boolean {
@@ -91,7 +92,7 @@ export class WriteBack implements WrittenBack {
   readonly has = (path: string): boolean => this.#written.has(path);
 
   async flush(): Promise<void> {
-    if (this.#sources.size > 0) await this.#inTurn();
+    if (this.#sources.size > 0) await this.#enqueueSync();
   }
 
   /** Writes the pending changes, and stops. */
@@ -102,26 +103,26 @@ export class WriteBack implements WrittenBack {
   }
 
   /** Writes the changes every second, as long as there are mounts and the simulation responds. */
-  #keepUp(): void {
+  #scheduleFlush(): void {
     clearTimeout(this.#timer);
     if (this.#sources.size > 0 && !this.options.onlyWhenAsked)
       this.#timer = setTimeout(
         () =>
           this.flush().then(
-            () => this.#keepUp(),
+            () => this.#scheduleFlush(),
             () => {},
           ),
         1_000,
       );
   }
 
-  #inTurn(): Promise<void> {
-    const done = this.#last.then(() => this.#take());
+  #enqueueSync(): Promise<void> {
+    const done = this.#last.then(() => this.#sync());
     this.#last = done.catch(() => {});
     return done;
   }
 
-  async #take(): Promise<void> {
+  async #sync(): Promise<void> {
     const { ask, machine, folders } = this.options;
     const { status, body } = await ask('POST', `/lab/nodes/${machine}/files/changes`, [...this.#sources]);
     if (status !== 200) return;
@@ -130,7 +131,7 @@ export class WriteBack implements WrittenBack {
     if (!isFirst && allowed.length > 0) return this.#writeAll(changes, allowed);
     // Write-back is no longer allowed, or the cluster has switched to a history with different files.
     if (isFirst) for (const copied of this.#copies) copied.clear();
-    for (const known of [this.#sources, this.#written, this.#failed, this.#told]) known.clear();
+    for (const known of [this.#sources, this.#written, this.#failed, this.#reported]) known.clear();
   }
 
   #writeAll(changes: readonly LabMountChange[], folders: readonly string[]): void {
@@ -140,9 +141,9 @@ export class WriteBack implements WrittenBack {
      * placeholder.
      */
     const lost = { texts: new Set<string | undefined>(), any: false };
-    for (const change of inOrder(changes)) {
+    for (const change of inSafeOrder(changes)) {
       const { path, before, after } = change;
-      const folder = folders.find((one) => path.startsWith(`${one}/`));
+      const folder = folders.find((candidate) => path.startsWith(`${candidate}/`));
       const isSame = isAlike(before, after) && modeOf(before) === modeOf(after);
       if (isSame && !this.#failed.has(path)) continue;
       const mayBeMoved = before.kind === 'file' && (lost.texts.has(before.text) || (lost.any && after.kind === 'none'));
@@ -151,15 +152,15 @@ export class WriteBack implements WrittenBack {
         this.#write(change, folder, mayBeMoved);
         this.#wrote(path, after);
       } catch (error) {
-        const why = error instanceof Kept ? error.message : `writing failed: ${messageOf(error)}`;
-        if (!(error instanceof Kept) && !this.#failed.has(path)) this.#failed.set(path, before);
+        const why = error instanceof NotWritten ? error.message : `writing failed: ${messageOf(error)}`;
+        if (!(error instanceof NotWritten) && !this.#failed.has(path)) this.#failed.set(path, before);
         if (textOf(after)) lost.texts.add(textOf(after));
         lost.any ||= after.kind !== 'none' && why !== reasons.standIn;
         this.#written.delete(path);
         const alike = kept.get(why);
-        if (this.#told.get(path) !== why)
+        if (this.#reported.get(path) !== why)
           kept.set(why, alike ? { first: alike.first, others: alike.others + 1 } : { first: path, others: 0 });
-        this.#told.set(path, why);
+        this.#reported.set(path, why);
       }
     }
     for (const [why, { first, others }] of kept) {
@@ -171,7 +172,7 @@ export class WriteBack implements WrittenBack {
   #wrote(path: string, after: LabEntry): void {
     this.#written.add(path);
     this.#failed.delete(path);
-    this.#told.delete(path);
+    this.#reported.delete(path);
     for (const copied of this.#copies) {
       if (after.kind === 'none') copied.delete(path);
       else copied.set(path, after.kind === 'file' ? fileOf(after.text, disk.stat(path)?.mode ?? after.mode) : true);
@@ -181,21 +182,21 @@ export class WriteBack implements WrittenBack {
   /** Writes one change to the real file, or throws with the reason for not writing it. */
   #write({ path, before, after, isStandIn }: LabMountChange, folder: string, mayBeMoved: boolean): void {
     const { files = disk } = this.options;
-    checkWay(path, folder);
-    if (before.kind === 'other' || after.kind === 'other') throw new Kept(reasons.kind);
+    checkPath(path, folder);
+    if (before.kind === 'other' || after.kind === 'other') throw new NotWritten(reasons.kind);
     const real = entryAt(path);
     const isDone = isAlike(real, after);
     if (isDone && (before.kind === 'none' || modeOf(before) === modeOf(after) || after.kind === 'none')) return;
-    if (isStandIn || looksStandIn(textOf(after) ?? '')) throw new Kept(reasons.standIn);
+    if (isStandIn || looksStandIn(textOf(after) ?? '')) throw new NotWritten(reasons.standIn);
     if (!isDone && !isAlike(real, before) && !isAlike(real, this.#failed.get(path) ?? before))
-      throw new Kept(reasons.differs);
-    if (!isDone && mayBeMoved) throw new Kept(reasons.moved);
+      throw new NotWritten(reasons.differs);
+    if (!isDone && mayBeMoved) throw new NotWritten(reasons.moved);
     if (after.kind === 'none') {
-      if (real.kind === 'folder' && disk.list(path).length > 0) throw new Kept(reasons.filled);
+      if (real.kind === 'folder' && disk.list(path).length > 0) throw new NotWritten(reasons.filled);
       files.remove(path);
       return;
     }
-    if (real.kind !== 'none' && real.kind !== after.kind) throw new Kept(reasons.kind);
+    if (real.kind !== 'none' && real.kind !== after.kind) throw new NotWritten(reasons.kind);
     // The simulation doesn't know the modes of the user's files, so a mode stays unless a container changes it.
     const mode = (modeOf(before) === after.mode ? (modeOf(real) ?? after.mode) : after.mode) & 0o777;
     files.makeFolder(after.kind === 'folder' ? path : normalizePath('..', path));
@@ -206,15 +207,15 @@ export class WriteBack implements WrittenBack {
 }
 
 /** Throws unless the path is reached from the folder through plain names and real folders, without links. */
-function checkWay(path: string, folder: string): void {
+function checkPath(path: string, folder: string): void {
   let at = folder;
   for (const name of path.slice(folder.length + 1).split('/')) {
     if (/^\.{0,2}$/.test(name) || (process.platform === 'win32' && /[\\:~]|[. ]$/.test(name)))
-      throw new Kept(reasons.name);
-    if (skippedFolders.has(name.toLowerCase())) throw new Kept(reasons.skipped);
+      throw new NotWritten(reasons.name);
+    if (skippedFolders.has(name.toLowerCase())) throw new NotWritten(reasons.skipped);
     at += `/${name}`;
     const { kind = 'folder' } = disk.stat(at, true) ?? {};
-    if (at === path ? kind === 'link' : kind !== 'folder') throw new Kept(reasons.link);
+    if (at === path ? kind === 'link' : kind !== 'folder') throw new NotWritten(reasons.link);
   }
 }
 

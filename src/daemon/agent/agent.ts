@@ -23,17 +23,17 @@ const longestBackOff = 8 * second;
 
 const noAttachments: readonly NodeLoadBalancer[] = [];
 
-function isSame(a: NodeLoadBalancer, b: NodeLoadBalancer): boolean {
+function isSameAddress(a: NodeLoadBalancer, b: NodeLoadBalancer): boolean {
   return a === b || (a.NetworkID === b.NetworkID && a.Address === b.Address);
 }
 
 /** Returns the addresses that were removed and added, ignoring the lists' common prefix and suffix. */
-function difference(a: readonly NodeLoadBalancer[], b: readonly NodeLoadBalancer[]) {
+function listDifference(a: readonly NodeLoadBalancer[], b: readonly NodeLoadBalancer[]) {
   const most = Math.min(a.length, b.length);
   let start = 0;
-  while (start < most && isSame(a[start]!, b[start]!)) start++;
+  while (start < most && isSameAddress(a[start]!, b[start]!)) start++;
   let end = 0;
-  while (end < most - start && isSame(a[a.length - 1 - end]!, b[b.length - 1 - end]!)) end++;
+  while (end < most - start && isSameAddress(a[a.length - 1 - end]!, b[b.length - 1 - end]!)) end++;
   return { went: a.slice(start, a.length - end), came: b.slice(start, b.length - end) };
 }
 
@@ -97,15 +97,15 @@ export class TaskAgent implements Agent, AgentContext {
   #pending = false;
   #tasks = new Map<string, TaskController>();
   /** The latest status of each task that hasn't been reported to the managers yet. */
-  readonly #unsaid = new Map<string, TaskStatus>();
+  readonly #unreported = new Map<string, TaskStatus>();
   readonly #loadBalancers = new Map<string, string>();
   /** The list from which `#loadBalancers` was built. */
   #attached: readonly NodeLoadBalancer[] = [];
   readonly #addressListeners = new Set<() => void>();
   /** Networks that are on this node, with the number of tasks that use them. */
-  readonly #uses = new Map<string, number>();
+  readonly #networkUses = new Map<string, number>();
   /** The version and load balancer address with which each network was last joined, so that a repeat is skipped. */
-  readonly #brought = new Map<string, { readonly network: SwarmNetwork; readonly loadBalancer: string }>();
+  readonly #joinedNetworks = new Map<string, { readonly network: SwarmNetwork; readonly loadBalancer: string }>();
   readonly #secrets = new Map<string, Secret>();
   readonly #configs = new Map<string, Config>();
   #backOff = firstBackOff;
@@ -172,7 +172,7 @@ export class TaskAgent implements Agent, AgentContext {
       ...(this.#pending && { pending: true }),
       cut: this.#cut,
       attached: this.#attached,
-      networks: [...this.#uses.keys()],
+      networks: [...this.#networkUses.keys()],
       secrets: [...this.#secrets.values()],
       configs: [...this.#configs.values()],
     };
@@ -185,7 +185,7 @@ export class TaskAgent implements Agent, AgentContext {
     this.#cut = cut;
     this.#attached = attached;
     for (const { NetworkID, Address } of attached) this.#loadBalancers.set(NetworkID, Address);
-    for (const networkID of networks) this.#uses.set(networkID, 0);
+    for (const networkID of networks) this.#networkUses.set(networkID, 0);
     for (const secret of secrets) this.#secrets.set(secret.ID, secret);
     for (const config of configs) this.#configs.set(config.ID, config);
   }
@@ -194,10 +194,10 @@ export class TaskAgent implements Agent, AgentContext {
     const controller = new TaskController(this, task);
     controller.restore(stored, stored.ContainerID === undefined ? undefined : this.containers.find(stored.ContainerID));
     this.#tasks.set(task.ID, controller);
-    if (stored.Status) this.#unsaid.set(task.ID, stored.Status);
+    if (stored.Status) this.#unreported.set(task.ID, stored.Status);
     if (!controller.usesNetworks) return;
     for (const { Network } of task.NetworksAttachments ?? [])
-      if (!isPredefined(Network)) this.#uses.set(Network.ID, (this.#uses.get(Network.ID) ?? 0) + 1);
+      if (!isPredefined(Network)) this.#networkUses.set(Network.ID, (this.#networkUses.get(Network.ID) ?? 0) + 1);
   }
 
   /**
@@ -209,11 +209,11 @@ export class TaskAgent implements Agent, AgentContext {
     this.after(0, () => {
       for (const controller of [...this.#tasks.values()]) {
         if (gone.has(controller.task.ID)) controller.remove();
-        else controller.goOn();
+        else controller.continueRestored();
       }
       this.#flush();
     });
-    if (!session) this.#again();
+    if (!session) this.#registerAfterBackOff();
   }
 
   /** Returns the request that creates a task's container. Throws the errors of `containerRequest`. */
@@ -241,17 +241,17 @@ export class TaskAgent implements Agent, AgentContext {
     this.#pending = false;
     this.#join = undefined;
     // A dropped task may release its network while its container is still on it.
-    const networkIDs = [...this.#uses.keys()];
+    const networkIDs = [...this.#networkUses.keys()];
     for (const controller of [...this.#tasks.values()]) controller.drop();
     this.#tasks.clear();
-    this.#unsaid.clear();
+    this.#unreported.clear();
     this.#loadBalancers.clear();
     this.#attached = [];
-    this.#uses.clear();
-    this.#brought.clear();
+    this.#networkUses.clear();
+    this.#joinedNetworks.clear();
     // Killed containers need a moment to leave their networks.
     this.after(10 * millisecond, () => {
-      for (const networkID of networkIDs) if (!this.#uses.has(networkID)) this.#leave(networkID);
+      for (const networkID of networkIDs) if (!this.#networkUses.has(networkID)) this.#leaveNetwork(networkID);
     });
     this.#secrets.clear();
     this.#configs.clear();
@@ -279,7 +279,7 @@ export class TaskAgent implements Agent, AgentContext {
     this.#stopWaiting?.();
     this.#pending = true;
     this.#session = undefined;
-    this.#brought.clear();
+    this.#joinedNetworks.clear();
     for (const controller of this.#tasks.values()) controller.forgetOperations();
   }
 
@@ -317,11 +317,11 @@ export class TaskAgent implements Agent, AgentContext {
       return;
     }
     // A restarted engine has lost its overlays, and there may be no task to recreate the ingress network.
-    if (this.#pending) for (const { NetworkID } of this.#attached) this.#bringIngress(NetworkID);
+    if (this.#pending) for (const { NetworkID } of this.#attached) this.#joinIfIngress(NetworkID);
     this.#pending = false;
     this.#backOff = firstBackOff;
     // Report every status again, since the managers may have missed some.
-    for (const controller of this.#tasks.values()) this.#unsaid.set(controller.task.ID, controller.status);
+    for (const controller of this.#tasks.values()) this.#unreported.set(controller.task.ID, controller.status);
     this.#flush();
     this.#host.registered();
   }
@@ -340,10 +340,10 @@ export class TaskAgent implements Agent, AgentContext {
       const pause = Math.min(longestBackOff, Math.max(this.#backOff, sim.now - since));
       this.after(this.random.integer(0, pause), () => this.#register());
     });
-    if (!this.#stopWaiting) this.#again();
+    if (!this.#stopWaiting) this.#registerAfterBackOff();
   }
 
-  #again(): void {
+  #registerAfterBackOff(): void {
     const most = this.#backOff;
     this.#backOff = Math.min(longestBackOff, most * 2);
     this.after(this.random.integer(Math.floor(most / 2), most), () => this.#register());
@@ -353,25 +353,25 @@ export class TaskAgent implements Agent, AgentContext {
     this.#host.changing();
     if (!this.#session) return;
     this.#session = undefined;
-    this.#again();
+    this.#registerAfterBackOff();
   }
 
   nodeChanged(node: StoredNode): void {
     this.#host.changing();
     const attached = node.Attachments ?? noAttachments;
     // A node may be on many networks, but usually only one is added or removed.
-    const { went, came } = difference(this.#attached, attached);
+    const { went, came } = listDifference(this.#attached, attached);
     this.#attached = attached;
     let changed = false;
     for (const { NetworkID } of went) this.#loadBalancers.delete(NetworkID);
     for (const { NetworkID, Address } of came) {
       this.#loadBalancers.set(NetworkID, Address);
-      if (went.some((one) => one.NetworkID === NetworkID && one.Address === Address)) continue;
+      if (went.some((address) => address.NetworkID === NetworkID && address.Address === Address)) continue;
       changed = true;
-      this.#bringIngress(NetworkID);
+      this.#joinIfIngress(NetworkID);
     }
     for (const { NetworkID } of went) {
-      if (!this.#loadBalancers.has(NetworkID) && this.#uses.get(NetworkID) === 0) this.#leave(NetworkID);
+      if (!this.#loadBalancers.has(NetworkID) && this.#networkUses.get(NetworkID) === 0) this.#leaveNetwork(NetworkID);
     }
     if (changed) for (const listener of [...this.#addressListeners]) listener();
   }
@@ -414,43 +414,43 @@ export class TaskAgent implements Agent, AgentContext {
   }
 
   useNetwork(network: SwarmNetwork): void {
-    this.#bring(network);
-    this.#uses.set(network.ID, (this.#uses.get(network.ID) ?? 0) + 1);
+    this.#joinNetwork(network);
+    this.#networkUses.set(network.ID, (this.#networkUses.get(network.ID) ?? 0) + 1);
   }
 
   /** Joins a network if it is the ingress network. If its subnet is taken, the node runs without ingress. */
-  #bringIngress(networkID: string): void {
+  #joinIfIngress(networkID: string): void {
     const network = this.#join?.network?.(networkID);
     if (!network?.Spec.Ingress) return;
     try {
-      this.#bring(network);
+      this.#joinNetwork(network);
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
     }
   }
 
-  #bring(network: SwarmNetwork): void {
+  #joinNetwork(network: SwarmNetwork): void {
     const loadBalancer = this.#loadBalancers.get(network.ID) ?? '';
-    const before = this.#brought.get(network.ID);
+    const before = this.#joinedNetworks.get(network.ID);
     if (before?.network === network && before.loadBalancer === loadBalancer) return;
     const local = toLocalNetwork(network);
     const present = before !== undefined || this.#host.networks.findNetwork(network.ID) !== undefined;
     this.#host.networks.joinOverlay(local, loadBalancer);
-    this.#brought.set(network.ID, { network, loadBalancer });
-    if (!this.#uses.has(network.ID)) this.#uses.set(network.ID, 0);
+    this.#joinedNetworks.set(network.ID, { network, loadBalancer });
+    if (!this.#networkUses.has(network.ID)) this.#networkUses.set(network.ID, 0);
     if (!present) this.#host.events.emit('network', 'create', network.ID, { name: local.name, type: local.driver });
   }
 
   releaseNetwork(networkID: string): void {
-    const uses = (this.#uses.get(networkID) ?? 0) - 1;
+    const uses = (this.#networkUses.get(networkID) ?? 0) - 1;
     if (uses < 0) return;
-    this.#uses.set(networkID, uses);
-    if (uses === 0 && !this.#loadBalancers.has(networkID)) this.#leave(networkID);
+    this.#networkUses.set(networkID, uses);
+    if (uses === 0 && !this.#loadBalancers.has(networkID)) this.#leaveNetwork(networkID);
   }
 
-  #leave(networkID: string): void {
-    this.#uses.delete(networkID);
-    this.#brought.delete(networkID);
+  #leaveNetwork(networkID: string): void {
+    this.#networkUses.delete(networkID);
+    this.#joinedNetworks.delete(networkID);
     const local = this.#host.networks.findNetwork(networkID);
     if (!local) return;
     this.#host.networks.leaveOverlay(networkID);
@@ -479,22 +479,22 @@ export class TaskAgent implements Agent, AgentContext {
 
   report(taskID: string, status: TaskStatus): void {
     if (this.#session && !this.#cut) this.#session.report([{ taskID, status }]);
-    else this.#unsaid.set(taskID, status);
+    else this.#unreported.set(taskID, status);
   }
 
   #flush(): void {
-    if (!this.#session || this.#cut || this.#unsaid.size === 0) return;
-    const reports = [...this.#unsaid].map(([taskID, status]) => ({ taskID, status }));
-    this.#unsaid.clear();
+    if (!this.#session || this.#cut || this.#unreported.size === 0) return;
+    const reports = [...this.#unreported].map(([taskID, status]) => ({ taskID, status }));
+    this.#unreported.clear();
     this.#session.report(reports);
   }
 
   removed(controller: TaskController): void {
     const { ID, NetworksAttachments = [] } = controller.task;
     if (this.#tasks.get(ID) === controller) this.#tasks.delete(ID);
-    this.#unsaid.delete(ID);
+    this.#unreported.delete(ID);
     for (const { Network } of NetworksAttachments) {
-      if (this.#uses.get(Network.ID) === 0 && !Network.Spec.Ingress) this.#leave(Network.ID);
+      if (this.#networkUses.get(Network.ID) === 0 && !Network.Spec.Ingress) this.#leaveNetwork(Network.ID);
     }
   }
 

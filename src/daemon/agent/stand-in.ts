@@ -14,7 +14,7 @@ export function withOutcome(request: CreateRequest, outcome: Outcome | undefined
   const hostConfig = { ...request.hostConfig };
   for (const setting of waived ?? []) delete hostConfig[setting];
   if (outcome.Kind === 'starts') return { ...request, hostConfig };
-  const Healthcheck = passing(config.Healthcheck);
+  const Healthcheck = passingHealthCheck(config.Healthcheck);
   if (outcome.Kind === 'healthy') return { ...request, hostConfig, config: { ...config, Healthcheck } };
   const description = {
     command: [standIn],
@@ -38,7 +38,7 @@ export function withOutcome(request: CreateRequest, outcome: Outcome | undefined
  * Returns a health check with the same timing that always passes. An image whose check is a custom program may lack
  * `true`.
  */
-function passing(check: HealthConfig | undefined): HealthConfig {
+function passingHealthCheck(check: HealthConfig | undefined): HealthConfig {
   const [kind, program = ''] = check?.Test ?? [];
   const hasTools = kind === 'CMD-SHELL' || (kind === 'CMD' && !program.includes('/'));
   return { ...check, Test: hasTools ? ['CMD', 'true'] : ['NONE'] };

@@ -22,7 +22,7 @@ const gossipDelay = 2 * second;
  * The delay until the agent learns that a container exited by itself. So a task whose command exits at once is RUNNING
  * for a moment, and an update moves on to the next slot before it sees the failure.
  */
-const exitNews = 150 * millisecond;
+const exitDelay = 150 * millisecond;
 /** The time that a task waits for its node's load balancer address (ORCH-114). */
 const attachmentLimit = 30 * second;
 
@@ -63,7 +63,7 @@ export class TaskController {
   /** True if the task started its container and the container still runs. */
   #started = false;
   /** The container's exit code, until the agent learns of the exit. */
-  #untold: number | undefined;
+  #pendingExitCode: number | undefined;
 
   constructor(
     private readonly context: AgentContext,
@@ -80,7 +80,7 @@ export class TaskController {
     if (this.#usesNetworks) stored.UsesNetworks = true;
     if (this.#started) stored.Started = true;
     if (this.#unhealthy) stored.Unhealthy = true;
-    if (this.#untold !== undefined) stored.Untold = this.#untold;
+    if (this.#pendingExitCode !== undefined) stored.Untold = this.#pendingExitCode;
     return stored;
   }
 
@@ -91,7 +91,7 @@ export class TaskController {
     this.#usesNetworks = (stored.UsesNetworks ?? false) && this.#state !== 'preparing';
     this.#started = stored.Started ?? false;
     this.#unhealthy = stored.Unhealthy ?? false;
-    this.#untold = stored.Untold;
+    this.#pendingExitCode = stored.Untold;
   }
 
   get usesNetworks(): boolean {
@@ -99,8 +99,8 @@ export class TaskController {
   }
 
   /** Continues the operation that was pending when the task was stored. */
-  goOn(): void {
-    if (this.#untold !== undefined) this.context.after(exitNews, () => this.#ended());
+  continueRestored(): void {
+    if (this.#pendingExitCode !== undefined) this.context.after(exitDelay, () => this.#handleExit());
     if (this.#operation || this.#removed || this.#stopping || isTerminal(this.#state) || this.#lostContainer) return;
     if (compareTaskStates(this.task.DesiredState, 'shutdown') >= 0) this.#shutdown();
     else if (this.#unhealthy) this.#stop(() => {});
@@ -141,16 +141,16 @@ export class TaskController {
     const wanted = compareTaskStates(this.task.DesiredState, state) > 0;
     if (compareTaskStates(state, 'accepted') < 0) {
       if (!wanted) return;
-      this.#set('accepted', 'accepted');
+      this.#setStatus('accepted', 'accepted');
       this.#step();
     } else if (state === 'accepted') {
       if (!wanted) return;
-      this.#set('preparing', 'preparing');
+      this.#setStatus('preparing', 'preparing');
       this.#prepare();
     } else if (state === 'preparing') this.#prepare();
     else if (state === 'ready') {
       if (!wanted) return;
-      this.#set('starting', 'starting');
+      this.#setStatus('starting', 'starting');
       this.#start();
     }
   }
@@ -213,7 +213,7 @@ export class TaskController {
     this.#usesNetworks = true;
     if (this.task.Spec.NetworkAttachmentSpec) {
       this.#operation = undefined;
-      this.#set('ready', 'prepared');
+      this.#setStatus('ready', 'prepared');
       this.#step();
       return;
     }
@@ -251,7 +251,7 @@ export class TaskController {
         return;
       }
       this.#operation = undefined;
-      this.#set('ready', 'prepared');
+      this.#setStatus('ready', 'prepared');
       this.#step();
     });
     operation.cleanUp = () => timer.cancel();
@@ -265,7 +265,7 @@ export class TaskController {
     if (!container) {
       // A network attachment runs without a container of its own (ALLOC-45).
       this.#operation = undefined;
-      this.#set('running', 'started');
+      this.#setStatus('running', 'started');
       this.context.attachmentReady(this.task);
       return;
     }
@@ -289,20 +289,20 @@ export class TaskController {
       }
       this.#started = true;
       const { given, definition } = container;
-      if (!waitsForHealth(given.Healthcheck, definition.healthcheck)) this.#runs();
+      if (!waitsForHealth(given.Healthcheck, definition.healthcheck)) this.#markRunning();
     });
     operation.cleanUp = () => timer.cancel();
   }
 
-  #runs(): void {
+  #markRunning(): void {
     this.#container?.sandbox?.activate();
-    this.#set('running', 'started');
+    this.#setStatus('running', 'started');
   }
 
   /** Called when a health check changes the container's health (ORCH-117, ORCH-118). */
   healthChanged(status: 'starting' | 'healthy' | 'unhealthy'): void {
     if (this.#stopping || this.#removed) return;
-    if (status === 'healthy' && this.#state === 'starting') this.#runs();
+    if (status === 'healthy' && this.#state === 'starting') this.#markRunning();
     if (status !== 'unhealthy' || this.#unhealthy) return;
     if (this.#state !== 'starting' && this.#state !== 'running') return;
     this.#unhealthy = true;
@@ -313,21 +313,21 @@ export class TaskController {
   exited(exitCode: number): void {
     if (!this.#started) return;
     this.#started = false;
-    this.#untold = exitCode;
-    this.context.after(exitNews, () => this.#ended());
+    this.#pendingExitCode = exitCode;
+    this.context.after(exitDelay, () => this.#handleExit());
   }
 
-  #ended(): void {
-    const exitCode = this.#untold;
-    this.#untold = undefined;
+  #handleExit(): void {
+    const exitCode = this.#pendingExitCode;
+    this.#pendingExitCode = undefined;
     if (exitCode === undefined || this.#stopping || this.#removed || isTerminal(this.#state)) return;
     this.#cancel();
     if (exitCode !== 0) {
       this.#fail(`task: non-zero exit (${exitCode})${this.#unhealthy ? ': dockerexec: unhealthy container' : ''}`);
       return;
     }
-    if (this.#state === 'starting') this.#set('running', 'started');
-    this.#set('complete', 'finished');
+    if (this.#state === 'starting') this.#setStatus('running', 'started');
+    this.#setStatus('complete', 'finished');
     this.#release();
   }
 
@@ -341,7 +341,7 @@ export class TaskController {
       if (this.#removed) return;
       this.#stop(() => {
         this.#stopping = false;
-        if (!isTerminal(this.#state)) this.#set('shutdown', 'shutdown');
+        if (!isTerminal(this.#state)) this.#setStatus('shutdown', 'shutdown');
         this.#release();
       });
     };
@@ -418,7 +418,7 @@ export class TaskController {
   giveUpContainer(): void {
     this.#container = undefined;
     this.#started = false;
-    this.#untold = undefined;
+    this.#pendingExitCode = undefined;
   }
 
   /** Stops a container that was started, and removes it once the task has ended with its exit code. */
@@ -429,7 +429,7 @@ export class TaskController {
     const remove = () => {
       if (containers.find(container.id)) containers.remove(container, { force: true, volumes: true }, () => {});
     };
-    this.#stop(() => this.context.after(2 * exitNews, remove));
+    this.#stop(() => this.context.after(2 * exitDelay, remove));
   }
 
   /** Discards all pending operations after a power cut. */
@@ -441,7 +441,7 @@ export class TaskController {
 
   /** Resumes the task after a power cut. A task that was starting fails. */
   resume(): void {
-    this.#ended();
+    this.#handleExit();
     if (isTerminal(this.#state) || this.#lostContainer) return;
     if (this.#state === 'starting') this.#fail('task: non-zero exit (255)');
     else this.#step();
@@ -457,7 +457,7 @@ export class TaskController {
 
   // Sets the task's status and reports it (ORCH-14).
 
-  #set(state: TaskState, message: string, error?: string): void {
+  #setStatus(state: TaskState, message: string, error?: string): void {
     const begun = compareTaskStates(state, 'starting') >= 0;
     const container = begun ? this.#container : undefined;
     const status: { -readonly [Key in keyof TaskStatus]: TaskStatus[Key] } = {
@@ -478,13 +478,13 @@ export class TaskController {
   /** Rejects the task for an error before STARTING; later errors fail it. The status message is kept (ORCH-112). */
   #reject(text: string): void {
     this.#cancel();
-    this.#set('rejected', this.#status.Message ?? '', text);
+    this.#setStatus('rejected', this.#status.Message ?? '', text);
     this.#release();
   }
 
   #fail(text: string): void {
     this.#cancel();
-    this.#set('failed', this.#status.Message ?? '', text);
+    this.#setStatus('failed', this.#status.Message ?? '', text);
     this.#release();
   }
 }

@@ -22,7 +22,7 @@ import type { FileFacts } from '../../unix/files/file-facts';
 import { normalizePath } from '../../unix/files/file-system';
 import type { TaskFile, TaskPlan } from '../containers/container';
 import type { CreateRequest } from '../containers/create';
-import { hostNetwork, sharesNetwork } from '../containers/networking';
+import { hostNetworkError, sharedNetworkError } from '../containers/networking';
 import { checkMounts } from './task-mounts';
 import type { TemplateContext } from './template';
 import { expand } from './template';
@@ -129,11 +129,11 @@ function endpointsOf(attachments: readonly NetworkAttachment[], networks: Networ
  * Returns the start error of a container that combines the host network with another. Throws if the engine is too old
  * to create such a container.
  */
-function clashOf(attachments: readonly NetworkAttachment[], profile: Profile): string | undefined {
+function hostNetworkConflict(attachments: readonly NetworkAttachment[], profile: Profile): string | undefined {
   const host = attachments.findIndex(({ Network }) => isNodeLocal(Network) && Network.Spec.Name === 'host');
   if (host < 0 || attachments.length < 2) return undefined;
-  if (profile.checksNetworks) return `failed to set up container networking: ${sharesNetwork}`;
-  throw new DaemonError('invalid', host === 0 ? sharesNetwork : hostNetwork(profile));
+  if (profile.checksNetworks) return `failed to set up container networking: ${sharedNetworkError}`;
+  throw new DaemonError('invalid', host === 0 ? sharedNetworkError : hostNetworkError(profile));
 }
 
 function decode(data: string | undefined): string {
@@ -168,12 +168,12 @@ function filesOf(
     // A template refers to other secrets and configs by their file names in this task, and gets their unexpanded
     // content.
     secret: (name: string) => {
-      const reference = spec.Secrets?.find((one) => (one.File?.Name ?? one.SecretName) === name);
+      const reference = spec.Secrets?.find((candidate) => (candidate.File?.Name ?? candidate.SecretName) === name);
       const found = reference && secrets.get(reference.SecretID);
       return found && decode(found.Spec.Data);
     },
     config: (name: string) => {
-      const reference = spec.Configs?.find((one) => one.File?.Name === name);
+      const reference = spec.Configs?.find((candidate) => candidate.File?.Name === name);
       const found = reference && configs.get(reference.ConfigID);
       return found && decode(found.Spec.Data);
     },
@@ -289,7 +289,7 @@ function hostConfigOf(context: TemplateContext): HostConfig {
   const hostConfig: HostConfig = {
     NetworkMode: onHost ? 'host' : 'default',
     ...(spec.Mounts?.length
-      ? { Mounts: spec.Mounts.map((mount) => published(expandMount(mount, context), task)) }
+      ? { Mounts: spec.Mounts.map((mount) => toBindMount(expandMount(mount, context), task)) }
       : {}),
     ...(limits?.MemoryBytes ? { Memory: limits.MemoryBytes, ...swapOf(limits.MemoryBytes, task.Spec.Resources) } : {}),
     ...(typeof swappiness === 'number' && { MemorySwappiness: swappiness }),
@@ -315,7 +315,7 @@ function swapOf(memory: number, resources: TaskSpec['Resources']): { readonly Me
 }
 
 /** Turns the mount of a cluster volume into a bind mount of the path where the node publishes the volume. */
-function published(mount: Mount, { Volumes }: StoredTask): Mount {
+function toBindMount(mount: Mount, { Volumes }: StoredTask): Mount {
   if (mount.Type !== 'cluster') return mount;
   const id = Volumes?.find(({ Target }) => Target === mount.Target)?.ID ?? '';
   const Source = `/var/lib/docker/csi/${id}/published`;
@@ -376,7 +376,7 @@ export function containerRequest(
   if (spec.StopSignal) config.StopSignal = spec.StopSignal;
   if (spec.Healthcheck) config.Healthcheck = spec.Healthcheck;
   checkMounts(spec.Mounts ?? []);
-  const clash = clashOf(attachments, profile);
+  const clash = hostNetworkConflict(attachments, profile);
   const { files, unreadable } = filesOf(spec, context, secrets, configs);
   const plan: TaskPlan = {
     taskID: task.ID,

@@ -1,7 +1,7 @@
 import type { ContainerConfig } from '../../api';
 import { DaemonError, messageOf } from '../../api/errors';
-import { FarBytes } from '../../formats/far-bytes';
 import { IgnoreList } from '../../formats/ignore-list';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import { asText } from '../../formats/octets';
 import { familiarName, parseReference, pathInRegistry } from '../../formats/reference';
 import { closest } from '../../formats/spelling';
@@ -18,48 +18,48 @@ import { withChanges } from '../images/changes';
 import type { LocalImage } from '../images/image-store';
 import { asBase, assumedServer, withMain, withWritten } from '../images/made-image';
 import { identity } from '../images/registry';
-import { pairs, substituted, wordOf, writtenWords } from '../images/words';
+import { expandHeredoc, expandWord, parsePairs, splitWords } from '../images/words';
 import { platformArguments, proxiesOf } from './arguments';
+import type { Source } from './assumed-files';
+import { addAssumedFiles, copiedTools } from './assumed-files';
 import { commandOf, scriptOf } from './command';
-import { addRemote, copyFiles, copyFlags, isRepository, makeFolders, modeAfter, writtenText } from './copy';
+import { addRemote, copyFiles, copyFlags, fingerprintOfWrites, isRepository, makeFolders, modeAfter } from './copy';
 import { runText, settingText } from './created-by';
 import type { Instruction } from './dockerfile';
 import {
   expandedText,
+  instructionError,
   jsonWords,
   neededStages,
   parseError,
   readDockerfile,
   readInstruction,
-  refusal,
-  upTo,
+  upToTarget,
 } from './dockerfile';
 import type { BuildLine, BuildRequest } from './request';
 import type { RunMount } from './run-mounts';
-import { mountsOf, outside, showSecrets } from './run-mounts';
+import { mountsOf, withoutMountChanges, writeSecrets } from './run-mounts';
 import type { Stage } from './stage';
 import {
   filesOf,
-  isListed,
-  keepId,
+  hasKnownFiles,
   knownOwner,
-  leftOut,
   ownerOf,
   scratch,
   shellOf,
+  skippedStage,
   stepsOf,
+  useRecordedId,
   variablesIn,
   withCompleteness,
 } from './stage';
-import type { Source } from './supply';
-import { broughtTools, supply } from './supply';
 
 /** Suspends a build until `resume` is called. */
 type Wait = (resume: () => void) => void;
 type Steps<Result = void> = Generator<Wait, Result, void>;
 
 /** Matches the name that clients give to a Dockerfile from outside the context. */
-const isGuest = (name: string) => /^\.dockerfile\.[0-9a-f]+$/.test(name);
+const isExternalDockerfile = (name: string) => /^\.dockerfile\.[0-9a-f]+$/.test(name);
 const idAfter = ({ id }: Stage, createdBy: string, content: string) =>
   identity('build', `${id}\n${createdBy}\n${content}`);
 const short = (id: string) => id.slice(7, 19);
@@ -105,15 +105,15 @@ export class Build {
     const list = this.request.neededOnly && this.#context.exists(normalizePath(own)) ? own : '.dockerignore';
     const ignored = new IgnoreList(this.#context.read(normalizePath(list)) ?? '');
     for (const name of [list, dockerfile])
-      if (ignored.ignores(name) || isGuest(name)) this.#context.remove(normalizePath(name));
-    const instructions = upTo(this.request.target, readDockerfile(text), this.daemon.profile.oldWords);
-    const same = this.request.noCache ? undefined : this.#builtBefore(this.#keyOf(instructions));
+      if (ignored.ignores(name) || isExternalDockerfile(name)) this.#context.remove(normalizePath(name));
+    const instructions = upToTarget(this.request.target, readDockerfile(text), this.daemon.profile.oldWords);
+    const same = this.request.noCache ? undefined : this.#findCachedImage(this.#keyOf(instructions));
     if (same) {
-      this.#tellAgain(instructions, same);
+      this.#printCachedSteps(instructions, same);
       done();
       return;
     }
-    const steps = this.#all(instructions);
+    const steps = this.#runInstructions(instructions);
     const go = (): void => {
       try {
         const { done: over, value } = steps.next();
@@ -125,7 +125,8 @@ export class Build {
         // The tags are the user's own, so no registry has them. If the build failed only at a limit of the simulation,
         // the images are still assumed to exist.
         if (!/\bsimulated\b/.test(message))
-          for (const name of this.request.names) this.daemon.images.registry.named(familiarName(parseReference(name)));
+          for (const name of this.request.names)
+            this.daemon.images.registry.noteLocalName(familiarName(parseReference(name)));
         this.say({ errorDetail: { ...(code !== undefined && { code }), message }, error: message });
         done();
       }
@@ -147,12 +148,12 @@ export class Build {
       name,
       mode,
       target,
-      data instanceof FarBytes ? data.sum() : hashText(asText(data)),
+      data instanceof LazyBytes ? data.sum() : hashText(asText(data)),
     ]);
     return identity('build key', JSON.stringify([base.id, instructions, args, network, hosts, files]));
   }
 
-  #builtBefore(key: string | undefined): LocalImage | undefined {
+  #findCachedImage(key: string | undefined): LocalImage | undefined {
     if (key === undefined) return undefined;
     // An image committed from a container inherits the build key but has different files, so the ID is checked too.
     return this.daemon.images
@@ -160,32 +161,32 @@ export class Build {
       .findLast(({ id, definition }) => definition.buildKey === key && definition.steps?.[0]?.id === id);
   }
 
-  #tellAgain(instructions: readonly Instruction[], image: LocalImage): void {
+  #printCachedSteps(instructions: readonly Instruction[], image: LocalImage): void {
     const steps = [...image.definition.steps!.slice(0, instructions.length)].reverse();
     for (const [index, { name, flags, text }] of instructions.entries()) {
-      this.#announce(`${index + 1}/${instructions.length}`, name, flags, text);
+      this.#printStep(`${index + 1}/${instructions.length}`, name, flags, text);
       if (index > 0) this.say({ stream: ' ---> Using cache\n' });
       this.say({ stream: ` ---> ${short(steps[index]!.id)}\n` });
     }
-    this.#named(image);
+    this.#tagImage(image);
   }
 
-  #announce(place: string, name: string, flags: Instruction['flags'], text: string): void {
+  #printStep(place: string, name: string, flags: Instruction['flags'], text: string): void {
     const options = flags.map(([flag, value]) => `--${flag}${value === '' ? '' : `=${value}`} `).join('');
     this.say({ stream: `Step ${place} : ${name} ${options}${text}\n` });
   }
 
-  *#all(instructions: readonly Instruction[]): Steps {
+  *#runInstructions(instructions: readonly Instruction[]): Steps {
     let needed: ReadonlySet<number> | undefined;
     for (const [index, instruction] of instructions.entries()) {
       const { name, text, flags } = instruction;
       if (name === 'FROM' && this.request.neededOnly) needed ??= neededStages(instructions, this.#global);
       const number = this.#stages.length - (name === 'FROM' ? 0 : 1);
       if (needed && !needed.has(number)) {
-        if (name === 'FROM') this.#stages.push(leftOut());
+        if (name === 'FROM') this.#stages.push(skippedStage());
         continue;
       }
-      this.#announce(`${index + 1}/${instructions.length}`, name, flags, text);
+      this.#printStep(`${index + 1}/${instructions.length}`, name, flags, text);
       if (name === 'FROM') yield* this.#from(instruction);
       else if (this.#stages.length === 0) this.#declare(instruction, this.#global);
       else yield* this.#step(instruction, this.#stages.at(-1)!);
@@ -199,27 +200,27 @@ export class Build {
     if (labels.length > 0) {
       stage.image = { ...stage.image, labels: { ...stage.image.labels, ...this.request.labels } };
       const setting = `LABEL ${labels.map(([name, value]) => `${name}=${value}`).join(' ')}`;
-      this.#keep(stage, this.request.neededOnly ? setting : `${shellOf(stage).join(' ')} #(nop)  ${setting}`);
+      this.#commitStep(stage, this.request.neededOnly ? setting : `${shellOf(stage).join(' ')} #(nop)  ${setting}`);
     }
-    keepId(stage, this.#purpose, this.daemon.sim);
+    useRecordedId(stage, this.#purpose, this.daemon.sim);
     const { images, sim } = this.daemon;
     const made = withMain(withCompleteness(stage), stage.base);
     const { buildKey: _, ...definition } = made;
     const name = this.request.names[0] ?? '';
     const buildKey = this.#keyOf(instructions);
     const whole = { ...definition, ...(buildKey && { buildKey }), name, created: timestamp(sim.now) };
-    const same = images.list().findLast((one) => one.id === stage.id || one.definition.renews === stage.id);
+    const same = images.list().findLast((image) => image.id === stage.id || image.definition.renews === stage.id);
     const [last, ...steps] = whole.steps ?? [];
     // A Dockerfile with only FROM produces its base image.
     if (!same || !this.request.noCache || !last || last.instructions || instructions.at(-1)!.name === 'FROM') {
-      this.#named(same ?? images.add(whole, [], stage.id));
+      this.#tagImage(same ?? images.add(whole, [], stage.id));
       return;
     }
     const id = identity('build', `${stage.id}\n${sim.now}`);
-    this.#named(images.add({ ...whole, renews: stage.id, steps: [{ ...last, id }, ...steps] }, [], id));
+    this.#tagImage(images.add({ ...whole, renews: stage.id, steps: [{ ...last, id }, ...steps] }, [], id));
   }
 
-  #named(image: LocalImage): void {
+  #tagImage(image: LocalImage): void {
     const { images } = this.daemon;
     this.say({ aux: { ID: image.id } });
     this.say({ stream: `Successfully built ${short(image.id)}\n` });
@@ -230,11 +231,11 @@ export class Build {
   }
 
   *#from(instruction: Instruction): Steps {
-    const [reference = '', as, name = ''] = wordOf(instruction.text, this.#global).split(/\s+/);
+    const [reference = '', as, name = ''] = expandWord(instruction.text, this.#global).split(/\s+/);
     if ((as !== undefined && as.toUpperCase() !== 'AS') || (as !== undefined && name === ''))
       throw parseError(instruction.line, 'FROM requires either one or three arguments');
     if (reference === '')
-      throw refusal(instruction, `the name of the image is empty: give the argument a value with --build-arg`);
+      throw instructionError(instruction, `the name of the image is empty: give the argument a value with --build-arg`);
     const before = this.#stages.find((stage) => stage.name !== '' && stage.name === reference.toLowerCase());
     const image = before || reference === 'scratch' ? undefined : yield* this.#image(reference, this.request.pull);
     const base = before ? withMain(before.image, before.base) : image ? asBase(image.definition, reference) : scratch;
@@ -246,7 +247,7 @@ export class Build {
       guessed: new Set(before?.guessed ?? (image && hasUnlistedFiles(image.definition) ? [reference] : [])),
       args: new Map(this.request.neededOnly ? before?.args : []),
       hasCommand: false,
-      hasGaps: before?.hasGaps ?? (image !== undefined && !isListed(image.definition)),
+      hasGaps: before?.hasGaps ?? (image !== undefined && !hasKnownFiles(image.definition)),
     };
     this.#stages.push(stage);
     if (reference !== 'scratch') this.say({ stream: ` ---> ${short(stage.id)}\n` });
@@ -285,9 +286,9 @@ export class Build {
    * Declares an ARG. Its value is the build argument, else its own default, else the value from before the first FROM.
    */
   #declare({ text }: Instruction, args: Map<string, string>, variables: ReadonlyMap<string, string> = args): void {
-    for (const word of writtenWords(text)) {
+    for (const word of splitWords(text)) {
       const [name = '', given] = word.split(/=(.*)/s);
-      const own = given === undefined ? undefined : wordOf(given, variables);
+      const own = given === undefined ? undefined : expandWord(given, variables);
       const asked =
         this.request.args[name] ??
         (args === this.#global ? undefined : platformArguments(this.daemon.architecture).get(name));
@@ -336,8 +337,8 @@ export class Build {
     const Cmd = [...shellOf(stage), ...(name === 'WORKDIR' ? [`#(nop) ${setting}`] : ['#(nop) ', setting])];
     const { container, removed } = this.#container(stage, { Cmd }, text);
     yield* removed();
-    this.#told(container);
-    this.#keep(stage, this.request.neededOnly ? setting : Cmd.join(' '));
+    this.#printRemoved(container);
+    this.#commitStep(stage, this.request.neededOnly ? setting : Cmd.join(' '));
   }
 
   #container(stage: Stage, config: ContainerConfig, step: string, hostConfig = {}) {
@@ -356,7 +357,7 @@ export class Build {
     return { container, removed };
   }
 
-  #told({ shortId }: Container): void {
+  #printRemoved({ shortId }: Container): void {
     const words = this.daemon.profile.oldWords ? 'Removing' : ' ---> Removed';
     this.say({ stream: `${words} intermediate container ${shortId}\n` });
   }
@@ -369,9 +370,9 @@ export class Build {
     try {
       stage.image = withChanges(stage.image, [line.replaceAll('\n', ' ')], this.daemon.profile);
     } catch (error) {
-      throw refusal(instruction, messageOf(error));
+      throw instructionError(instruction, messageOf(error));
     }
-    for (const [key, value] of name === 'ENV' ? pairs(text, new Map()) : [])
+    for (const [key, value] of name === 'ENV' ? parsePairs(text, new Map()) : [])
       if (stage.args.has(key)) stage.args.set(key, value);
     if (name === 'CMD') stage.hasCommand = true;
     if (name !== 'ENTRYPOINT' || stage.hasCommand) return;
@@ -391,7 +392,7 @@ export class Build {
   }
 
   /** Ends a step and adds it to the image's history. */
-  #keep(stage: Stage, createdBy: string, content = '', sizeBefore = stage.image.size): void {
+  #commitStep(stage: Stage, createdBy: string, content = '', sizeBefore = stage.image.size): void {
     stage.id = idAfter(stage, createdBy, content);
     if (this.#isCached(stage.id)) this.say({ stream: ' ---> Using cache\n' });
     else if (this.request.neededOnly) cachedSteps(this.daemon.images).add(stage.id);
@@ -406,15 +407,15 @@ export class Build {
   *#copy(instruction: Instruction, stage: Stage): Steps {
     const { name, text, flags, documents } = instruction;
     const variables = variablesIn(stage, this.request.neededOnly);
-    const option = new Map(flags.map(([flag, value]) => [flag, wordOf(value, variables)]));
+    const option = new Map(flags.map(([flag, value]) => [flag, expandWord(value, variables)]));
     const given = [...option.keys()].find((flag) => !copyFlags.has(flag));
-    if (given !== undefined) throw refusal(instruction, `the option --${given} can't be simulated`);
+    if (given !== undefined) throw instructionError(instruction, `the option --${given} can't be simulated`);
     if (flags.some(([flag, value]) => flag === 'from' && value.includes('$'))) {
       const advice = 'define a new stage with FROM using ARG from global scope as a workaround';
-      throw refusal(instruction, `variable expansion is not supported for --from, ${advice}`);
+      throw instructionError(instruction, `variable expansion is not supported for --from, ${advice}`);
     }
     const mode = option.get('chmod');
-    if (mode && !validMode.test(mode)) throw refusal(instruction, `invalid chmod parameter: '${mode}'`);
+    if (mode && !validMode.test(mode)) throw instructionError(instruction, `invalid chmod parameter: '${mode}'`);
     const words = jsonWords(text)!;
     if (words.length < 2)
       throw parseError(instruction.line, `${name} requires at least two arguments, but only one was provided`);
@@ -429,7 +430,7 @@ export class Build {
       const workingDir = stage.image.workingDir ?? '/';
       const own = new FileSystem();
       for (const document of documents)
-        own.write(`/${document.name}`, document.expands ? substituted(document.text, variables) : document.text);
+        own.write(`/${document.name}`, document.expands ? expandHeredoc(document.text, variables) : document.text);
       const isDocument = (word: string) => documents.length > 0 && word.startsWith('<<');
       const inDocuments = words
         .slice(0, -1)
@@ -453,12 +454,12 @@ export class Build {
           : sources.flatMap((word) => /^([^*?[]*[^*?[/])\/[^/]*[*?[][^/]*$/.exec(word)?.[1] ?? []);
         missing.push(...folders.filter((folder) => !place.exists(normalizePath(folder))));
         const ofProgram = { ...facts, mode: modeAfter(mode, 0o755) };
-        supply(missing, { instruction, files, target, workingDir, facts: ofProgram, source, stage });
+        addAssumedFiles(missing, { instruction, files, target, workingDir, facts: ofProgram, source, stage });
       }
-      if (!source) content = writtenText(files);
+      if (!source) content = fingerprintOfWrites(files);
     });
     if (source?.guessed.size) stage.hasGaps = true;
-    const brought = source ? broughtTools(source, words.slice(0, -1), stage.image) : [];
+    const brought = source ? copiedTools(source, words.slice(0, -1), stage.image) : [];
     if (brought.length > 0) stage.image = withWritten(stage.image, {}, brought);
     const hash = String(hashText(content));
     const options = [...option].map(([flag, value]) => `--${flag}=${value} `).join('');
@@ -467,7 +468,7 @@ export class Build {
     const isFolder = (source?.files ?? this.#context).isFolder(normalizePath(first));
     const kind = words.length > 2 || /[*?[]/.test(first) ? 'multi' : isFolder ? 'dir' : 'file';
     const copied = `${kind}:${identity('copied', hash).slice('sha256:'.length)}`;
-    this.#keep(
+    this.#commitStep(
       stage,
       this.request.neededOnly
         ? `${name} ${options}${words.join(' ')} # buildkit`
@@ -479,12 +480,12 @@ export class Build {
 
   *#source(name: string): Steps<Source> {
     const stage =
-      this.#stages.slice(0, -1).find((one) => one.name !== '' && one.name === name.toLowerCase()) ??
+      this.#stages.slice(0, -1).find((candidate) => candidate.name !== '' && candidate.name === name.toLowerCase()) ??
       (/^\d+$/.test(name) ? this.#stages.slice(0, -1)[Number(name)] : undefined);
     if (stage) return { files: filesOf(stage.image), image: stage.image, id: stage.id, guessed: stage.guessed };
     const { images } = this.daemon;
     // The simulated registry assumes an image for any name, which would hide a misspelt stage name.
-    const names = this.#stages.flatMap((one) => one.name || []);
+    const names = this.#stages.flatMap((earlier) => earlier.name || []);
     const isAlike = /^build[\w-]*$/.test(name) || closest(name, names, 1) !== undefined;
     if (isAlike && !images.find(name) && !images.registry.catalogue.has(name))
       throw new DaemonError(
@@ -501,7 +502,7 @@ export class Build {
   *#run(instruction: Instruction, stage: Stage): Steps {
     const { text, flags } = instruction;
     const unusual = flags.find(([flag]) => !['mount', 'network', 'security'].includes(flag));
-    if (unusual) throw refusal(instruction, `the option --${unusual[0]} can't be simulated`);
+    if (unusual) throw instructionError(instruction, `the option --${unusual[0]} can't be simulated`);
     const { containers } = this.daemon;
     const script = scriptOf(instruction);
     const line = script?.path ?? commandOf(instruction);
@@ -514,7 +515,7 @@ export class Build {
     for (const mount of mounts) content += yield* this.#mount(mount, instruction, withMounts);
     const secrets: string[] = [];
     if (this.request.secrets.length > 0)
-      this.#write(withMounts, (files) => secrets.push(...showSecrets(mounts, this.request.secrets, files)));
+      this.#write(withMounts, (files) => secrets.push(...writeSecrets(mounts, this.request.secrets, files)));
     const args = [...stage.args.keys()].map((name) => [name, variables.get(name)]);
     const argv = jsonWords(text) ?? [...shellOf(stage), line];
     const createdBy = runText(argv, stage, this.request.neededOnly);
@@ -558,7 +559,7 @@ export class Build {
     const { exitCode } = container;
     const before = stage.image.size;
     if (!failure && exitCode === 0) {
-      const written = outside(mounts, containers.filesOf(container).state(), stage.image.links);
+      const written = withoutMountChanges(mounts, containers.filesOf(container).state(), stage.image.links);
       stage.image = withWritten(stage.image, written, container.extraTools);
     }
     yield* removed();
@@ -572,8 +573,8 @@ export class Build {
         { exitCode },
       );
     }
-    this.#told(container);
-    this.#keep(stage, createdBy, content, before);
+    this.#printRemoved(container);
+    this.#commitStep(stage, createdBy, content, before);
   }
 
   /** Adds the files of a mount to a step's image. Returns a fingerprint of those files. */
@@ -587,8 +588,8 @@ export class Build {
     this.#write(stage, (to) => {
       const copy = { from: other?.files ?? this.#context, to, sources: [source], target, workingDir: '/', facts: {} };
       if (copyFiles(copy).length > 0 && !other?.guessed.size)
-        throw refusal(instruction, `"${normalizePath(source)}": not found`);
-      content = other?.id ?? String(hashText(writtenText(to)));
+        throw instructionError(instruction, `"${normalizePath(source)}": not found`);
+      content = other?.id ?? String(hashText(fingerprintOfWrites(to)));
     });
     return content;
   }

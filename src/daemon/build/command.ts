@@ -1,4 +1,4 @@
-import type { Document, Instruction } from './dockerfile';
+import type { Heredoc, Instruction } from './dockerfile';
 
 const isDocument = (text: string) => /^<<-?\s*["']?[\w.-]+["']?$/.test(text);
 
@@ -6,7 +6,7 @@ const isDocument = (text: string) => /^<<-?\s*["']?[\w.-]+["']?$/.test(text);
 export function scriptOf({
   text,
   documents: [script],
-}: Instruction): (Document & { readonly path: string }) | undefined {
+}: Instruction): (Heredoc & { readonly path: string }) | undefined {
   return script?.text.startsWith('#!') && isDocument(text)
     ? { ...script, path: `/dev/pipes/${script.name}` }
     : undefined;
@@ -20,5 +20,5 @@ export function commandOf({ text, documents }: Instruction): string {
   const [script] = documents;
   if (!script) return text;
   if (isDocument(text)) return script.text;
-  return `${text}\n${documents.map((one) => `${one.text}${one.name}\n`).join('')}`;
+  return `${text}\n${documents.map((heredoc) => `${heredoc.text}${heredoc.name}\n`).join('')}`;
 }

@@ -1,6 +1,6 @@
 import { assumedText } from '../../api';
 import { DaemonError } from '../../api/errors';
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import type { NearEntry } from '../../unix/archive/tar';
 import { readTar } from '../../unix/archive/tar';
 import type { FileFacts } from '../../unix/files/file-facts';
@@ -86,11 +86,11 @@ function matches(files: FileSystem, pattern: string): readonly string[] {
     const isPlain = !/[*?[\\]/.test(name);
     const test = isPlain ? undefined : patternOf(name);
     found = found.flatMap((folder) => {
-      const inside = (one: string) => `${folder === '/' ? '' : folder}/${one}`;
+      const inside = (member: string) => `${folder === '/' ? '' : folder}/${member}`;
       if (!test) return files.exists(inside(name)) ? [inside(name)] : [];
       return files
         .list(folder)
-        .filter((one) => test.test(one))
+        .filter((member) => test.test(member))
         .map(inside);
     });
   }
@@ -98,7 +98,7 @@ function matches(files: FileSystem, pattern: string): readonly string[] {
 }
 
 /** Returns the entries of a tar archive, which may be compressed, or undefined for other data. */
-export function extracted(bytes: Uint8Array): NearEntry[] | undefined {
+export function extractArchive(bytes: Uint8Array): NearEntry[] | undefined {
   try {
     const entries = readTar(isCompressed(bytes) ? decompressed(bytes) : bytes, { links: true });
     return entries.length > 0 ? entries : undefined;
@@ -151,7 +151,7 @@ export function copyFiles({ from, to, sources, target, workingDir, facts, mode, 
       for (const name of from.list(source)) copy(below(source, name), below(place, name));
       continue;
     }
-    const archive = extracts ? extracted(from.bytes(source) ?? new Uint8Array()) : undefined;
+    const archive = extracts ? extractArchive(from.bytes(source) ?? new Uint8Array()) : undefined;
     if (!archive) {
       makeFolders(to, intoFolder ? place : normalizePath('..', place), ofFolders);
       // A symbolic link that the instruction names is followed.
@@ -173,9 +173,9 @@ export function copyFiles({ from, to, sources, target, workingDir, facts, mode, 
 }
 
 /** Returns a fingerprint of the files that a step wrote. */
-export function writtenText(files: FileSystem): string {
+export function fingerprintOfWrites(files: FileSystem): string {
   const mark = (path: string) => ((files.stat(path)?.mode ?? 0) & 0o111 ? '*' : '');
   return [...files.written]
-    .map(([path, one]) => `${path}${mark(path)}\n${one instanceof FarBytes ? one.sum() : one}`)
+    .map(([path, content]) => `${path}${mark(path)}\n${content instanceof LazyBytes ? content.sum() : content}`)
     .join('\n');
 }

@@ -2,7 +2,7 @@ import type { Profile } from '../../api';
 import { formatDuration } from '../../formats/duration';
 import { goQuote } from '../../template/literals';
 import type { ImageDefinition } from '../images/definition';
-import { pairs, variablesOf } from '../images/words';
+import { parsePairs, variablesOf } from '../images/words';
 import { jsonWords } from './dockerfile';
 import type { Stage } from './stage';
 
@@ -24,7 +24,7 @@ export function settingText(
       return `ARG ${text.replace(/(["'])(.*?)\1/gs, '$2')}`;
     case 'ENV':
     case 'LABEL':
-      return [name, ...pairs(text, new Map()).map(([key, value]) => `${key}=${value}`)].join(' ');
+      return [name, ...parsePairs(text, new Map()).map(([key, value]) => `${key}=${value}`)].join(' ');
     case 'EXPOSE':
       return `EXPOSE ${text.split(/\s+/).sort().join(' ')}`;
     case 'SHELL':

@@ -1,8 +1,8 @@
 import { DaemonError } from '../../api/errors';
-import { pairs, wordOf } from '../images/words';
+import { expandWord, parsePairs } from '../images/words';
 
 /** An inline file in a Dockerfile, introduced by `<<EOF`. */
-export interface Document {
+export interface Heredoc {
   readonly name: string;
   readonly text: string;
   /** True if the delimiter is unquoted, so variables in the text are expanded. */
@@ -17,7 +17,7 @@ export interface Instruction {
   /** The flags in their written order. `--from=build` becomes `['from', 'build']`. */
   readonly flags: readonly (readonly [string, string])[];
   readonly text: string;
-  readonly documents: readonly Document[];
+  readonly documents: readonly Heredoc[];
 }
 
 const known = new Set(
@@ -40,7 +40,7 @@ export function parseError(line: number, why: string): DaemonError {
 }
 
 /** Parses one instruction of a Dockerfile. Throws 400 if it is invalid. */
-export function readInstruction(text: string, line: number, documents: readonly Document[] = []): Instruction {
+export function readInstruction(text: string, line: number, documents: readonly Heredoc[] = []): Instruction {
   const [, word = '', rest = ''] = /^\s*(\S+)\s*(.*?)\s*$/s.exec(text) ?? [];
   const name = word.toUpperCase();
   if (!known.has(name)) throw parseError(line, `unknown instruction: ${word}`);
@@ -75,7 +75,7 @@ export function readDockerfile(text: string): readonly Instruction[] {
       if (!/^\s*(#|$)/.test(lines[at]!)) whole += lines[at]!;
     }
     whole = whole.replace(continues, '');
-    const documents: Document[] = [];
+    const documents: Heredoc[] = [];
     if (withDocuments.has(/^\s*(\S*)/.exec(whole)![1]!.toUpperCase())) {
       for (const [, dash, quote, name] of whole.matchAll(documentStart)) {
         if (name === undefined) continue;
@@ -121,12 +121,12 @@ export function expandedText({ name, text, line }: Instruction, variables: Reado
   if (['ADD', 'COPY', 'VOLUME'].includes(name)) {
     // Paths are split at spaces even inside quotes.
     const paths = jsonWords(text) ?? text.replace(/(<<-?)\s+/g, '$1').split(/\s+/);
-    return JSON.stringify(paths.map((path) => wordOf(path, variables)));
+    return JSON.stringify(paths.map((path) => expandWord(path, variables)));
   }
-  if (['EXPOSE', 'STOPSIGNAL', 'USER', 'WORKDIR'].includes(name)) return wordOf(text, variables);
+  if (['EXPOSE', 'STOPSIGNAL', 'USER', 'WORKDIR'].includes(name)) return expandWord(text, variables);
   if (name !== 'ENV' && name !== 'LABEL') return text;
   try {
-    return pairs(text, variables)
+    return parsePairs(text, variables)
       .map((pair) => pair.map(quoted).join('='))
       .join(' ');
   } catch (error) {
@@ -138,7 +138,7 @@ export function expandedText({ name, text, line }: Instruction, variables: Reado
  * Returns the instructions up to the end of the target stage (a name or number), or all without a target. Throws 400
  * for an unknown stage.
  */
-export function upTo(target: string, all: readonly Instruction[], oldWords = false): readonly Instruction[] {
+export function upToTarget(target: string, all: readonly Instruction[], oldWords = false): readonly Instruction[] {
   if (target === '') return all;
   const starts = all.flatMap(({ name, text }, index) => (name === 'FROM' ? [{ index, text }] : []));
   const wanted = starts.findIndex(
@@ -165,7 +165,7 @@ export function neededStages(
   const stages: { readonly name: string; readonly needs: string[] }[] = [];
   for (const { name, text, flags } of instructions) {
     if (name === 'FROM') {
-      const [base = '', , own = ''] = wordOf(text, variables).toLowerCase().split(/\s+/);
+      const [base = '', , own = ''] = expandWord(text, variables).toLowerCase().split(/\s+/);
       stages.push({ name: own, needs: [base] });
     }
     for (const [flag, value] of flags) {
@@ -184,6 +184,6 @@ export function neededStages(
   return needed;
 }
 
-export function refusal({ line, name }: Instruction, why: string): DaemonError {
+export function instructionError({ line, name }: Instruction, why: string): DaemonError {
   return new DaemonError('invalid', `Dockerfile line ${line}: ${name}: ${why}`);
 }

@@ -1,8 +1,8 @@
 import { fullName, parseReference } from '../../formats/reference';
-import { wordOf } from '../images/words';
+import { expandWord } from '../images/words';
 import { platformArguments } from './arguments';
 import type { Instruction } from './dockerfile';
-import { neededStages, upTo } from './dockerfile';
+import { neededStages, upToTarget } from './dockerfile';
 
 /** Instructions that BuildKit runs; all others only change the image's configuration. */
 const runs = new Set(['ADD', 'COPY', 'FROM', 'RUN', 'WORKDIR']);
@@ -30,19 +30,19 @@ export function planOf(
   const variables = platformArguments('amd64');
   for (const { name, text } of instructions.slice(
     0,
-    instructions.findIndex((one) => one.name === 'FROM'),
+    instructions.findIndex((instruction) => instruction.name === 'FROM'),
   )) {
     const [key = '', value] = name === 'ARG' ? text.split(/=(.*)/s) : [];
-    if (key !== '') variables.set(key, args[key] ?? wordOf(value ?? `$${key}`, variables));
+    if (key !== '') variables.set(key, args[key] ?? expandWord(value ?? `$${key}`, variables));
   }
   const names = new Map<number, string>();
   const images = new Set<string>();
   const stages = instructions.flatMap(({ name }, index) => (name === 'FROM' ? [index] : []));
   const known = new Set<string>();
-  const needed = neededStages(upTo(target, instructions), variables);
+  const needed = neededStages(upToTarget(target, instructions), variables);
   let copies = false;
   for (const [number, from] of stages.entries()) {
-    const [base = '', , own] = wordOf(instructions[from]!.text, variables).split(/\s+/);
+    const [base = '', , own] = expandWord(instructions[from]!.text, variables).split(/\s+/);
     const label = own ?? (stages.length > 1 ? `stage-${number}` : '');
     const isImage = base !== 'scratch' && !known.has(base.toLowerCase());
     if (own) known.add(own.toLowerCase());

@@ -1,11 +1,11 @@
 import { DaemonError } from '../../api/errors';
-import { allOf } from '../../formats/far-bytes';
+import { allOf } from '../../formats/lazy-bytes';
 import { isAtOrBelow } from '../../formats/paths';
 import type { TarEntry } from '../../unix/archive/tar';
 import type { FileFacts } from '../../unix/files/file-facts';
 import type { FileSystem, StoredFiles } from '../../unix/files/file-system';
 import { normalizePath } from '../../unix/files/file-system';
-import { wordOf } from '../images/words';
+import { expandWord } from '../images/words';
 import type { Instruction } from './dockerfile';
 import { secretIn } from './secrets';
 
@@ -32,8 +32,8 @@ export function mountsOf({ flags }: Instruction, variables: ReadonlyMap<string, 
   return flags
     .filter(([flag]) => flag === 'mount')
     .map(([, value]) => {
-      const fields = wordOf(value, variables).split(',');
-      const field = (name: RegExp) => fields.find((one) => name.test(one))?.replace(name, '');
+      const fields = expandWord(value, variables).split(',');
+      const field = (name: RegExp) => fields.find((option) => name.test(option))?.replace(name, '');
       const [type = 'bind', target, source] = [/^type=/i, /^(?:target|dst|destination)=/i, /^(?:source|src)=/i].map(
         field,
       );
@@ -48,7 +48,7 @@ export function mountsOf({ flags }: Instruction, variables: ReadonlyMap<string, 
       const [id, env] = [source ?? field(/^id=/i) ?? lastName(target), field(/^env=/i)];
       const [uid = 0, gid = 0] = [/^uid=/i, /^gid=/i].map((name) => Number(field(name)) || 0);
       const facts = { uid, gid, mode: Number.parseInt(field(/^mode=/i) ?? '400', 8) & 0o7777 };
-      const isRequired = fields.some((one) => /^required(?:=(?:1|t|true))?$/i.test(one));
+      const isRequired = fields.some((option) => /^required(?:=(?:1|t|true))?$/i.test(option));
       return {
         ...mount,
         target: normalizePath(target ?? `/run/secrets/${lastName(id)}`, folder),
@@ -61,7 +61,7 @@ export function mountsOf({ flags }: Instruction, variables: ReadonlyMap<string, 
  * Writes the files of a step's secrets and returns their variables. Throws if a required secret is missing from
  * `given`.
  */
-export function showSecrets(mounts: readonly RunMount[], given: readonly TarEntry[], files: FileSystem): string[] {
+export function writeSecrets(mounts: readonly RunMount[], given: readonly TarEntry[], files: FileSystem): string[] {
   return mounts.flatMap(({ target, secret }) => {
     if (!secret) return [];
     const data = secretIn(given, secret.id);
@@ -78,7 +78,7 @@ export function showSecrets(mounts: readonly RunMount[], given: readonly TarEntr
  * Returns a step's changes without those inside its bind and tmpfs mounts. `before` holds the image's links before the
  * step.
  */
-export function outside(
+export function withoutMountChanges(
   mounts: readonly RunMount[],
   { files = {}, folders = [], links, facts = {} }: StoredFiles,
   before: StoredFiles['links'] = {},

@@ -12,11 +12,11 @@ export const longestSecret = 500 * 1_024;
 
 const nameOf = (id: string): string => `${folder}/id-${encodeURIComponent(id)}`;
 
-export const isOfSecrets = ({ name }: TarEntry): boolean => isAtOrBelow(name, folder);
+export const isSecretEntry = ({ name }: TarEntry): boolean => isAtOrBelow(name, folder);
 
 export function withSecrets(entries: readonly TarEntry[], secrets: ReadonlyMap<string, Uint8Array>): TarEntry[] {
   return [
-    ...entries.filter((entry) => !isOfSecrets(entry)),
+    ...entries.filter((entry) => !isSecretEntry(entry)),
     { name: folder, kind: 'folder', mode: 0o700, time: 0, data: new Uint8Array() },
     ...[...secrets].map(([id, data]) => ({ name: nameOf(id), kind: 'file', mode: 0o600, time: 0, data }) as const),
   ];

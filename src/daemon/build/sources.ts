@@ -3,7 +3,7 @@
 import { IgnoreList } from '../../formats/ignore-list';
 import type { TarEntry } from '../../unix/archive/tar';
 import { normalizePath } from '../../unix/files/file-system';
-import { pairs, wordOf, writtenWords } from '../images/words';
+import { expandWord, parsePairs, splitWords } from '../images/words';
 import type { Instruction } from './dockerfile';
 import { jsonWords, readInstruction } from './dockerfile';
 
@@ -29,18 +29,18 @@ export function contextSources(
   const sourcesOf = (instruction: Instruction): readonly string[] => {
     const { name, text, line } = instruction;
     const later = (trigger: string) => (/^from\b/i.test(trigger) ? [] : sourcesOf(readInstruction(trigger, line)));
-    if (name === 'FROM') return triggersOf(wordOf(text, variables).split(/\s/)[0]!).flatMap(later);
+    if (name === 'FROM') return triggersOf(expandWord(text, variables).split(/\s/)[0]!).flatMap(later);
     // An ONBUILD trigger runs if a later stage is based on this stage.
     if (name === 'ONBUILD')
-      return instructions.some((one) => one.name === 'FROM' && one.line > line) ? later(text) : [];
-    if (name === 'ENV') for (const pair of pairs(text, variables)) variables.set(...pair);
-    for (const word of name === 'ARG' ? writtenWords(text) : []) {
+      return instructions.some((other) => other.name === 'FROM' && other.line > line) ? later(text) : [];
+    if (name === 'ENV') for (const pair of parsePairs(text, variables)) variables.set(...pair);
+    for (const word of name === 'ARG' ? splitWords(text) : []) {
       const [key = '', own] = word.split(/=(.*)/s);
-      const value = args[key] ?? (own && wordOf(own, variables));
+      const value = args[key] ?? (own && expandWord(own, variables));
       if (typeof value === 'string') variables.set(key, value);
     }
     const open = (all: string, key: string) => (variables.has(key.replace(/[{}]/g, '')) ? all : '*');
-    return writtenSources(instruction).map((source) => wordOf(source.replace(/\$(\w+|\{\w+\})/g, open), variables));
+    return writtenSources(instruction).map((source) => expandWord(source.replace(/\$(\w+|\{\w+\})/g, open), variables));
   };
   return instructions.flatMap(sourcesOf);
 }
@@ -59,7 +59,7 @@ export function usedEntries<T extends TarEntry>(entries: readonly T[], sources: 
     const next: string[] = [];
     for (const entry of entries) {
       const path = `/${entry.name}`;
-      const rests = paths.flatMap((one) => (one.startsWith(`${path}/`) ? one.slice(path.length) : []));
+      const rests = paths.flatMap((wanted) => (wanted.startsWith(`${path}/`) ? wanted.slice(path.length) : []));
       if (list.ignores(entry.name)) rests.push('');
       if (rests.length > 0) used.add(entry);
       if (entry.kind === 'link') next.push(...rests.map((rest) => normalizePath(entry.target + rest, `${path}/..`)));

@@ -49,7 +49,7 @@ export interface Stage {
   hasGaps: boolean;
 }
 
-export const leftOut = (): Stage => ({
+export const skippedStage = (): Stage => ({
   name: '',
   image: scratch,
   base: scratch,
@@ -63,7 +63,7 @@ export const leftOut = (): Stage => ({
 const plainImages = /^(?:alpine|busybox|debian|eclipse-temurin|golang|node|openjdk|python|ubuntu)(?::|$)/;
 
 /** Returns true if the simulation knows an image's files, apart from those of its packages and libraries. */
-export const isListed = ({ anyTool, complete, name, servers }: ImageDefinition): boolean =>
+export const hasKnownFiles = ({ anyTool, complete, name, servers }: ImageDefinition): boolean =>
   servers ? complete === true : !anyTool && plainImages.test(name);
 
 /** Returns true if a stage's files are known: the only unsimulated programs that it ran were installers. */
@@ -109,7 +109,7 @@ export function ownerOf(owner: string | undefined, files: FileSystem): FileFacts
  * Gives the image its recorded ID during a replay, since later requests refer to it and a shared journal has different
  * files and arguments.
  */
-export function keepId(stage: Stage, purpose: string, sim: Simulation): void {
+export function useRecordedId(stage: Stage, purpose: string, sim: Simulation): void {
   const { given } = sim.random;
   const id = given.recorded(purpose) ?? '';
   const [last, ...steps] = stage.image.steps ?? [];

@@ -1,5 +1,5 @@
 import { toolName } from '../../unix';
-import { ofServers, usualPorts } from '../images/catalogue/programs';
+import { serverPorts, usualPorts } from '../images/catalogue/programs';
 import type { Behaviour } from '../images/definition';
 import type { Wire } from '../wire';
 import type { Container } from './container';
@@ -23,7 +23,7 @@ const numbersIn = (text: string): number[] => (text.match(/(?<![\d.])\d{2,5}(?![
  * Returns the ports that a container is configured to listen on. With `surely`, only unambiguous variables and flags
  * count.
  */
-export function toldPorts({ config, argv, definition }: Container, surely: boolean): number[] {
+export function configuredPorts({ config, argv, definition }: Container, surely: boolean): number[] {
   const own = `${toolName(definition.name)}_port`.toUpperCase();
   const isDescribed = !definition.unknown;
   const env = (config.Env ?? []).flatMap((pair) => {
@@ -43,7 +43,7 @@ export function toldPorts({ config, argv, definition }: Container, surely: boole
 }
 
 /** Returns the ports of a container that its own health check connects to. */
-function checkedPorts({ config }: Container): number[] {
+function healthCheckPorts({ config }: Container): number[] {
   const test = (config.Healthcheck?.Test ?? []).join(' ');
   const named = [...test.matchAll(/(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[?::1\]?)[:/ ]+(\d{2,5})\b/g)].map(
     ([, port]) => Number(port),
@@ -66,24 +66,28 @@ export function answersOn(
   isConfigured = false,
 ): boolean {
   if (behaviour.listens?.includes(port)) return true;
-  if (!behaviour.anyPort) return behaviour.listens !== undefined && toldPorts(container, true).includes(port);
+  if (!behaviour.anyPort) return behaviour.listens !== undefined && configuredPorts(container, true).includes(port);
   const { config, hostConfig, task } = container;
   const exposed = [...Object.keys(config.ExposedPorts ?? {}), ...Object.keys(hostConfig.PortBindings ?? {})];
-  if (exposed.some((one) => Number.parseInt(one, 10) === port)) return true;
+  if (exposed.some((exposedPort) => Number.parseInt(exposedPort, 10) === port)) return true;
   const published = [
-    ...(task?.service?.ingressPorts ?? []).map((one) => ({ inside: one.TargetPort, outside: one.PublishedPort })),
+    ...(task?.service?.ingressPorts ?? []).map((ingressPort) => ({
+      inside: ingressPort.TargetPort,
+      outside: ingressPort.PublishedPort,
+    })),
     ...(task?.ports ?? []).map(({ target, published: outside }) => ({ inside: target, outside })),
   ];
   for (const [inside, bindings] of Object.entries(hostConfig.PortBindings ?? {})) {
     for (const { HostPort } of bindings ?? [])
       published.push({ inside: Number.parseInt(inside, 10), outside: Number(HostPort) });
   }
-  if (published.some(({ inside }) => inside === port) || toldPorts(container, false).includes(port)) return true;
-  if (ofServers.get(toolName(container.argv[0] ?? '')) === port && toldPorts(container, true).length === 0) return true;
-  if (isConfigured && exposed.length + published.length + toldPorts(container, true).length === 0) return true;
+  if (published.some(({ inside }) => inside === port) || configuredPorts(container, false).includes(port)) return true;
+  if (serverPorts.get(toolName(container.argv[0] ?? '')) === port && configuredPorts(container, true).length === 0)
+    return true;
+  if (isConfigured && exposed.length + published.length + configuredPorts(container, true).length === 0) return true;
   if (task?.service && wire.namesPort(task.service.serviceID, port)) return true;
   if (Object.values(config.Labels ?? {}).some((value) => value === String(port))) return true;
-  if (!checkedPorts(container).includes(port)) return false;
+  if (!healthCheckPorts(container).includes(port)) return false;
   const isOutside = published.some(({ outside }) => outside === port);
-  return !isOutside && toldPorts(container, true).length === 0;
+  return !isOutside && configuredPorts(container, true).length === 0;
 }

@@ -1,6 +1,6 @@
 import type { Profile } from '../../api';
 import { DaemonError } from '../../api/errors';
-import type { FarBytes } from '../../formats/far-bytes';
+import type { LazyBytes } from '../../formats/lazy-bytes';
 import { mountAt } from '../../formats/paths';
 import type { Micros } from '../../sim';
 import { second } from '../../sim';
@@ -13,8 +13,8 @@ import { unpackError } from '../errors';
 import { programFiles } from '../images/image-archive';
 import { ownLayerOf } from './changes';
 import type { Container } from './container';
-import { nameFiles } from './made-files';
 import { groupID, userID } from './users';
+import { nameFiles } from './virtual-files';
 
 /** The content of the `X-Docker-Container-Path-Stat` header. */
 export interface PathStat {
@@ -32,7 +32,7 @@ const folderBit = 0x8000_0000;
 const linkBit = 0x0800_0000;
 const nothing = new Uint8Array();
 
-function missing(path: string, reference: string): DaemonError {
+function notFoundError(path: string, reference: string): DaemonError {
   return new DaemonError('not found', `Could not find the file ${path} in container ${reference}`);
 }
 
@@ -40,7 +40,7 @@ function missing(path: string, reference: string): DaemonError {
 const meansFolder = (path: string): boolean => /(?:^|\/)\.?$/.test(path);
 
 /** Resolves the links in a path, except in its last segment. */
-function placeOf(files: FileSystem, path: string): string {
+function resolveParent(files: FileSystem, path: string): string {
   const place = normalizePath(path);
   if (meansFolder(path)) return files.resolve(place);
   const folder = files.resolve(normalizePath('..', place));
@@ -61,9 +61,9 @@ export function filesForCopy(container: Container, files: FileSystem, path: stri
  * addressed as a folder.
  */
 export function statPath(container: Container, files: FileSystem, path: string, reference: string): PathStat {
-  const place = placeOf(files, path);
+  const place = resolveParent(files, path);
   const stat = files.stat(place, true);
-  if (!stat) throw missing(path, reference);
+  if (!stat) throw notFoundError(path, reference);
   const asked = normalizePath(path);
   const base = {
     name: /(?:^|\/)\.\/?$/.test(path) ? '.' : nameOf(asked),
@@ -87,13 +87,13 @@ export function readArchive(
   files: FileSystem,
   path: string,
   reference: string,
-): Uint8Array | FarBytes {
+): Uint8Array | LazyBytes {
   const { time, name } = statPath(container, files, path, reference);
-  const place = placeOf(files, path);
+  const place = resolveParent(files, path);
   // Names in the root folder begin with one slash, not two.
   const top = name === '/' ? '' : name;
   // The engine doesn't mount secrets and configs for `docker cp`, so it finds their empty mount points.
-  const given = new Set([...(container.task?.files?.keys() ?? [])].map((one) => files.resolve(one)));
+  const given = new Set([...(container.task?.files?.keys() ?? [])].map((filePath) => files.resolve(filePath)));
   const entries = [...entriesOf(files, place, top, Math.floor(time / second))];
   return farTar(
     entries.map((entry) =>
@@ -102,7 +102,7 @@ export function readArchive(
   );
 }
 
-export function exportArchive(container: Container, seen: FileSystem): Uint8Array | FarBytes {
+export function exportArchive(container: Container, seen: FileSystem): Uint8Array | LazyBytes {
   const files = ownLayerOf(container, seen);
   for (const path of ['/.dockerenv', ...nameFiles]) files.write(path, '');
   const time = Math.floor(container.created / second);
@@ -143,7 +143,7 @@ export function writeArchive(
   container: Container,
   files: FileSystem,
   path: string,
-  bytes: Uint8Array | FarBytes,
+  bytes: Uint8Array | LazyBytes,
   options: {
     readonly reference: string;
     readonly keepKinds: boolean;

@@ -22,17 +22,17 @@ function replaces(next: StartedServer, earlier: StartedServer): boolean {
  * the list.
  */
 export function addServer(container: Container, server: StartedServer): void {
-  const all = [...(container.shellServers ?? []).filter((one) => !replaces(server, one)), server];
+  const all = [...(container.shellServers ?? []).filter((earlier) => !replaces(server, earlier)), server];
   container.shellServers = all.sort((a, b) => Number(!a.isBehind) - Number(!b.isBehind));
 }
 
 export function endServer(container: Container, server: StartedServer, code = 0): void {
-  container.shellServers = container.shellServers?.filter((one) => one !== server);
+  container.shellServers = container.shellServers?.filter((other) => other !== server);
   server.end?.(code);
 }
 
 /** Delivers a signal to a server that a shell has started. Returns false if the signal has its default effect. */
-function hears(container: Container, server: StartedServer, process: Process, number: number): boolean {
+function handleSignal(container: Container, server: StartedServer, process: Process, number: number): boolean {
   const { onTerm } = server.behaviour;
   const guest = guestOf(server.behaviour);
   if (server.site?.hears?.(number) || (number === 1 && server.argv?.[0]?.endsWith('gunicorn'))) return true;
@@ -54,7 +54,7 @@ function hears(container: Container, server: StartedServer, process: Process, nu
  * Runs a server as a shell's child, with that child's variables, output and signals. When the server ends, its ports
  * close and the container keeps running.
  */
-export const asChild = (container: Container, server: StartedServer, program: Program): Program =>
+export const runAsChild = (container: Container, server: StartedServer, program: Program): Program =>
   function* (job) {
     let code: number | undefined;
     let wake: (() => void) | undefined;
@@ -67,7 +67,7 @@ export const asChild = (container: Container, server: StartedServer, program: Pr
       endServer(container, server);
       wake?.();
     });
-    job.signals.handler ??= (number) => running.hears(number) || hears(container, server, process, number);
+    job.signals.handler ??= (number) => running.hears(number) || handleSignal(container, server, process, number);
     server.end = (status) => running.end(status);
     if (code === undefined)
       yield (resume) => {
@@ -81,7 +81,7 @@ export const asChild = (container: Container, server: StartedServer, program: Pr
   };
 
 /** Notifies a container's servers that they end: gracefully if `isAsked`, otherwise abruptly. */
-export function endSite(container: Container, isAsked: boolean): void {
+export function endGuestServers(container: Container, isAsked: boolean): void {
   const { files, shellServers, definition } = container;
   for (const started of (files && (shellServers ?? [undefined])) ?? []) {
     const guest = guestOf((started ?? definition).behaviour);

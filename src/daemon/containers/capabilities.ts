@@ -12,7 +12,11 @@ const usual = new Set(
 );
 
 const named = (list: unknown) =>
-  new Set(((list as readonly string[] | null | undefined) ?? []).map((one) => one.toUpperCase().replace(/^CAP_/, '')));
+  new Set(
+    ((list as readonly string[] | null | undefined) ?? []).map((capability) =>
+      capability.toUpperCase().replace(/^CAP_/, ''),
+    ),
+  );
 
 export function hasCapability({ CapAdd, CapDrop, Privileged }: HostConfig, name: string): boolean {
   const [added, dropped] = [named(CapAdd), named(CapDrop)];
@@ -29,8 +33,8 @@ export function capabilityLines(config: HostConfig, isRoot: boolean): string {
   const bits = capabilities.reduce((sum, name, index) => sum + (hasCapability(config, name) ? 2 ** index : 0), 0);
   const hex = (value: number) => value.toString(16).padStart(16, '0');
   const own = hex(isRoot ? bits : 0);
-  const bound = ((SecurityOpt as readonly string[] | null | undefined) ?? []).some((one) =>
-    /^no-new-privileges(?:[=:]true)?$/.test(one),
+  const bound = ((SecurityOpt as readonly string[] | null | undefined) ?? []).some((option) =>
+    /^no-new-privileges(?:[=:]true)?$/.test(option),
   );
   return [
     `CapInh:\t${hex(0)}`,

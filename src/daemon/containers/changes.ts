@@ -2,7 +2,7 @@ import { FileSystem } from '../../unix/files/file-system';
 import { layersOf, resolvedIn } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
 import type { Container } from './container';
-import { isMemory, nameFiles } from './made-files';
+import { isServerStateFile, nameFiles } from './virtual-files';
 
 /**
  * Returns a container's writable layer: the files that it wrote, and the empty mount points that the runtime created.
@@ -10,7 +10,7 @@ import { isMemory, nameFiles } from './made-files';
 export function ownLayerOf({ definition, mounts, task, startedAt }: Container, files: FileSystem): FileSystem {
   const layer = new FileSystem(layersOf(definition));
   layer.restore(files.state());
-  for (const path of [...nameFiles, ...[...layer.written.keys()].filter(isMemory)]) layer.revert(path);
+  for (const path of [...nameFiles, ...[...layer.written.keys()].filter(isServerStateFile)]) layer.revert(path);
   const targets = [...mounts.map(({ target }) => target), ...(task?.files?.keys() ?? [])];
   const paths = startedAt > 0 ? targets.map((target) => resolvedIn(definition, target)) : [];
   for (const path of paths) {

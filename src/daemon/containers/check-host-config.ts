@@ -52,7 +52,10 @@ function checkNamespaces({ IpcMode, PidMode, UTSMode }: HostConfig): void {
 }
 
 /** Throws if a namespace mode or a link refers to a container that doesn't exist. */
-export function checkNeighbours(hostConfig: HostConfig, find: (reference: string) => Container | undefined): void {
+export function checkReferencedContainers(
+  hostConfig: HostConfig,
+  find: (reference: string) => Container | undefined,
+): void {
   for (const mode of [hostConfig.IpcMode, hostConfig.PidMode]) {
     const [kind, other = ''] = String(mode ?? '').split(/:(.*)/s);
     if (kind === 'container' && !find(other)) throw invalid(`No such container: ${other}`);

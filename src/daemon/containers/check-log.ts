@@ -31,7 +31,7 @@ const forms: readonly (readonly [mark: string, shown: (time: Micros) => string])
 ];
 
 /** Replaces the timestamps of `time` in a text with placeholders. */
-export const timeless = (text: string, time: Micros): string =>
+export const withTimePlaceholders = (text: string, time: Micros): string =>
   forms.reduce((rest, [mark, shown]) => rest.replaceAll(shown(time), mark), text);
 
 const chunksAt = (writes: CheckWrites, time: Micros): Chunk[] =>
@@ -54,8 +54,8 @@ export class CheckLog {
   #timer: { cancel(): void } | undefined;
 
   add(time: Micros, writes: CheckWrites): void {
-    this.#keep({ time, period: 0, count: 1, writes });
-    this.#tell(writes, time);
+    this.#append({ time, period: 0, count: 1, writes });
+    this.#notify(writes, time);
   }
 
   /**
@@ -66,7 +66,7 @@ export class CheckLog {
     this.#growing = { row, clock };
     this.#schedule();
     return () => {
-      this.#keep(row());
+      this.#append(row());
       this.#growing = undefined;
       this.#schedule();
     };
@@ -95,7 +95,7 @@ export class CheckLog {
     };
   }
 
-  #keep(row: CheckRow): void {
+  #append(row: CheckRow): void {
     if (row.count === 0) return;
     const last = this.rows.at(-1);
     const period = last?.count === 1 ? row.time - last.time : (last?.period ?? 0);
@@ -109,7 +109,7 @@ export class CheckLog {
       : [...this.rows.slice(1 - keptRows), row];
   }
 
-  #tell(writes: CheckWrites, time: Micros): void {
+  #notify(writes: CheckWrites, time: Micros): void {
     for (const listener of this.#listeners) for (const chunk of chunksAt(writes, time)) listener(chunk);
   }
 
@@ -122,7 +122,7 @@ export class CheckLog {
     const { time, period, count, writes } = row();
     this.#timer = clock.after(time + count * period - clock.now, () => {
       this.#schedule();
-      this.#tell(writes, clock.now);
+      this.#notify(writes, clock.now);
     });
   }
 }

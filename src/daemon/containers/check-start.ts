@@ -1,13 +1,13 @@
 import type { HostConfig, Profile } from '../../api';
 import { DaemonError } from '../../api/errors';
-import { addressFault } from '../../formats/go-addresses';
+import { addressParseError } from '../../formats/go-addresses';
 import type { FileSystem } from '../../unix/files/file-system';
 import { isIpcMode } from './check-host-config';
 import { checkRuntime } from './check-runtime';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
+import { checkLogServer } from './log-forwarding';
 import { checkLogOptions } from './log-options';
-import { checkLogServer } from './sent-logs';
 import { hasEntry } from './users';
 import { imageFolder } from './views';
 
@@ -21,7 +21,9 @@ function checkDevices({ Devices, DeviceRequests }: HostConfig, { findsCardsByDes
   type Request = { readonly Driver?: string; readonly Capabilities?: readonly (readonly string[])[] | null };
   const [request] = (DeviceRequests as readonly Request[] | null | undefined) ?? [];
   if (!request) return;
-  const isCard = request.Capabilities?.some((all) => all.every((one) => one === 'gpu' || one === 'amd'));
+  const isCard = request.Capabilities?.some((all) =>
+    all.every((capability) => capability === 'gpu' || capability === 'amd'),
+  );
   if (findsCardsByDescription && isCard && !request.Driver)
     throw new DaemonError('system', 'failed to discover GPU vendor from CDI: no known GPU vendor found');
   const capabilities = (request.Capabilities ?? []).map((all) => `[${all.join(' ')}]`).join(' ');
@@ -60,7 +62,7 @@ export function checkStart(
   }
   // Engine 20.10 writes DNS servers to resolv.conf without validating them.
   for (const server of profile.checksNetworks ? (hostConfig.Dns ?? []) : []) {
-    const fault = addressFault(server);
+    const fault = addressParseError(server);
     if (fault !== undefined) throw new DaemonError('system', `bad nameserver address ${server}: ${fault}`);
   }
   checkRuntime(container, profile);

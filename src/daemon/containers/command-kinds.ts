@@ -8,13 +8,13 @@ import { serverHelper } from '../images/catalogue/programs';
 import type { Behaviour, ImageDefinition } from '../images/definition';
 import { applications, askGuests } from '../installed-guests';
 
-export const aboutItself = new Set(['--version', '--help', 'version']);
+export const infoArguments = new Set(['--version', '--help', 'version']);
 /** Returns true if a command runs one line of code or prints its version or help, and so exits instead of serving. */
-export function endsSoon([name = '', first = '', ...others]: readonly string[]): boolean {
+export function isShortLived([name = '', first = '', ...others]: readonly string[]): boolean {
   const [program, argv] = [toolName(name), [name, first, ...others]];
   const flags = askGuests(({ shortFlags }) => shortFlags && Object.hasOwn(shortFlags, program) && shortFlags[program]);
   if (flags && [first, ...others].some((word) => flags.test(word))) return true;
-  return applications()?.endsSoon(argv) || aboutItself.has(first) || asksVersion(argv);
+  return applications()?.endsSoon(argv) || infoArguments.has(first) || asksVersion(argv);
 }
 
 /** Returns a program that prints the image's `outputs` entry for a command line, such as `registry --version`. */
@@ -43,7 +43,7 @@ const jobs =
  */
 export function isJob([name = '', ...words]: readonly string[], definition: ImageDefinition): boolean {
   if (applications()?.installs([name, ...words])) return true;
-  if (definition.anyTool && jobs.test(name) && !isUsualProgram(name, definition)) return true;
+  if (definition.anyTool && jobs.test(name) && !isSimulatedProgram(name, definition)) return true;
   // Maven and Gradle take several goals: `mvn clean spring-boot:run`.
   if (
     /(?:mvn|gradle)w?$/.test(name) &&
@@ -55,26 +55,30 @@ export function isJob([name = '', ...words]: readonly string[], definition: Imag
 }
 
 /** The behaviour of a server's one-off subcommand, whose work isn't simulated. */
-export const chore: Behaviour = { onTerm: 0 };
-const chores =
+export const adminCommand: Behaviour = { onTerm: 0 };
+const adminSubcommands =
   /^(?:build|cert|crypto|db|(?:ex|im)port(?::.+)?|garbage-collect|generate|init|keygen|migrat(?:e|ions?)|register|sql|--run-once|--stop-after-init)$/;
 
 /**
  * Returns true if a catalogue server gets a one-off subcommand, as in `kong migrations bootstrap`, and so doesn't start
  * serving.
  */
-export function isChore(all: readonly string[], { behaviour, entrypoint, servers, unknown }: ImageDefinition): boolean {
+export function isAdminCommand(
+  all: readonly string[],
+  { behaviour, entrypoint, servers, unknown }: ImageDefinition,
+): boolean {
   if (unknown || servers || behaviour.runsFor !== undefined) return false;
   const argv = all.filter((word, at) => at === 0 || word !== entrypoint?.[at]);
   if (argv.slice(1).some((word) => /^(?:agent|run|serve|server|start)$/.test(word))) return false;
   // A word after a flag may be the flag's value.
   return argv.some(
-    (word, at) => chores.test(word) && (at < 2 || word.startsWith('--') || (at === 2 && !/^-/.test(argv[1]!))),
+    (word, at) =>
+      adminSubcommands.test(word) && (at < 2 || word.startsWith('--') || (at === 2 && !/^-/.test(argv[1]!))),
   );
 }
 
 /** Words that are an image's own subcommand at least as often as the Unix program of that name. */
-export const ownCommands = new Set([
+export const ambiguousCommands = new Set([
   'cron',
   'host',
   'install',
@@ -89,12 +93,12 @@ export const ownCommands = new Set([
 ]);
 
 /** Returns true if a command names a simulated program. `/whoami` and `/app/test` are the image's own programs. */
-export function isUsualProgram(command: string, { unknown, workingDir = '/' }: ImageDefinition): boolean {
+export function isSimulatedProgram(command: string, { unknown, workingDir = '/' }: ImageDefinition): boolean {
   if (!isSimulated(command) && (unknown || toolName(command) !== 'docker-compose')) return false;
   // The working directory of an unknown image isn't known.
   const folder = unknown ? '/unknown' : workingDir;
   if (command.includes('/')) return /^(?:\/usr(?:\/local)?)?\/s?bin\/[^/]+$/.test(normalizePath(command, folder));
-  return !unknown || !ownCommands.has(command);
+  return !unknown || !ambiguousCommands.has(command);
 }
 
 export const isHelperOf = ({ tools = [] }: ImageDefinition, command: string): boolean =>

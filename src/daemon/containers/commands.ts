@@ -11,13 +11,13 @@ import { wrappers } from '../../unix/programs/wrappers';
 import { yum } from '../../unix/programs/yum';
 import type { Command } from '../guest';
 import { installedServer } from '../images/catalogue/packages';
-import { asksOwnServer, daemonizes, ofDatabases, serverHelper } from '../images/catalogue/programs';
+import { daemonizes, databaseTools, serverCheckTools, serverHelper } from '../images/catalogue/programs';
 import { isBaseTool } from '../images/contents';
 import type { Behaviour } from '../images/definition';
 import { assumedServer } from '../images/made-image';
 import { applications, askGuests } from '../installed-guests';
-import { addServer, asChild } from './background-server';
-import { describedOutput, endsSoon, isJob } from './command-kinds';
+import { addServer, runAsChild } from './background-server';
+import { describedOutput, isJob, isShortLived } from './command-kinds';
 import type { Container } from './container';
 import { unwrapped } from './entry-scripts';
 import { environmentOf } from './environment';
@@ -60,14 +60,14 @@ export function commandProgram(command: Command, exec: boolean): Program | undef
     const isKnown = isSimulated(next) || definition.behaviour.runsFor !== undefined;
     if (isKnown || (next.startsWith('/') && container.files?.isWritten(next))) return wrappers.init;
   }
-  if (endsSoon(argv) || languages?.isFileServer(argv)) return askGuests((guest) => guest.shortCommand?.(command));
+  if (isShortLived(argv) || languages?.isFileServer(argv)) return askGuests((guest) => guest.shortCommand?.(command));
   const known = askGuests((guest) => guest.command?.(command)) ?? serviceCommand(command);
   if (known) return known;
   const before = launcherOf(argv);
   const isCommand = before && first && unwrapped(definition, container.argv)[0] === argv[0];
   if (before) return isCommand ? (process) => before(derive(process, { takesPlace: true })) : before;
   if (probe) {
-    const guess: Program = (process) => asksServer(container, process, probe);
+    const guess: Program = (process) => probeOwnServer(container, process, probe);
     return languages?.healthCheck(container, guess) ?? guess;
   }
   const ofLanguage = languages?.command(command, exec);
@@ -75,15 +75,15 @@ export function commandProgram(command: Command, exec: boolean): Program | undef
   if (languages?.isInterpreted(argv) || socatLine(argv)) return undefined;
   const own = builds ? undefined : (serverOf(definition, argv) ?? installedServer(name, container.extraTools));
   if (!own && !builds && isBaseTool(name, definition)) return undefined;
-  const goesOn = languages?.startsServer(command) || exec || isLast(command);
+  const goesOn = languages?.startsServer(command) || exec || isLastInScript(command);
   const isServer = !builds && goesOn && !isJob(argv, definition) && !serverHelper.test(name);
   return own || isServer ? startedByShell(command, own ?? assumedServer, exec) : languages?.job(command);
 }
 
 function inExec({ container, name }: Command): Program | undefined {
   if (/^(?:yum|(?:micro)?dnf)$/.test(name)) return yum;
-  if (asksOwnServer.test(name) && container.home!.trouble(container) !== undefined) return without('server');
-  return ofDatabases.test(name) ? without('work') : undefined;
+  if (serverCheckTools.test(name) && container.home!.trouble(container) !== undefined) return without('server');
+  return databaseTools.test(name) ? without('work') : undefined;
 }
 
 function startedByShell({ container, argv }: Command, behaviour: Behaviour, exec: boolean): Program {
@@ -107,25 +107,27 @@ function startedByShell({ container, argv }: Command, behaviour: Behaviour, exec
     const program = serverProgram(container, behaviour, server);
     // A foreground application handles signals itself, so it isn't wrapped as a child.
     const isChild = isInBackground || (!isFirst && !behaviour.anyPort && process.processes.get(process.pid)?.end);
-    return isChild ? asChild(container, server, program)(process) : program(process);
+    return isChild ? runAsChild(container, server, program)(process) : program(process);
   };
 }
 
 /**
  * Returns true if this is the last command of the container's script, or of the script that its entrypoint runs next.
  */
-function isLast({ container, process, argv }: Command): boolean {
+function isLastInScript({ container, process, argv }: Command): boolean {
   const { argv: words, definition, config, workingDir } = container;
   const read = (word: string) => {
     const path = normalizePath(word, workingDir || '/');
     return definition.servers || process.fs.isWritten(path) ? process.fs.read(path) : undefined;
   };
-  const supervised = process.env.has('SUPERVISOR_ENABLED') ? process.processes.list().map((one) => one.argv) : [];
+  const supervised = process.env.has('SUPERVISOR_ENABLED')
+    ? process.processes.list().map((running) => running.argv)
+    : [];
   return [words, config.Cmd ?? [], ...supervised].some((line) => endsIn(scriptOf(line, read) ?? '', argv, read));
 }
 
 /** Passes a health check whose program isn't simulated if the container's server answers. */
-export function asksServer(
+export function probeOwnServer(
   container: Container,
   { argv, stdout, stderr }: Process,
   notes: NonNullable<Command['probe']>,

@@ -4,15 +4,15 @@ import { layersOf, resolvedIn } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
 import type { Container, MountPoint } from './container';
 import type { ContainerContext } from './context';
-import { madeFiles } from './made-files';
 import { mountedFiles, writesOnMachine } from './mounts';
+import { virtualFiles } from './virtual-files';
 import { writeAtStart } from './written-at-start';
 
 /**
  * Resolves a mount's target in an image. A tmpfs without a mode inherits the mode of a folder that a build created
  * there.
  */
-function placed(point: MountPoint, image: ImageDefinition): MountPoint {
+function resolveMount(point: MountPoint, image: ImageDefinition): MountPoint {
   const target = resolvedIn(image, point.target);
   const isMade =
     point.type === 'tmpfs' && image.steps && (image.facts?.[target] ?? image.files?.[`${target}/`]) !== undefined;
@@ -24,7 +24,7 @@ export function filesOf(container: Container, context: ContainerContext): FileSy
   const now = () => context.sim.now;
   const { definition } = container;
   const mounts = mountedFiles(
-    container.mounts.map((point) => placed(point, definition)),
+    container.mounts.map((point) => resolveMount(point, definition)),
     context,
     () => new FileSystem({ now, born: context.sim.now }),
     (name) => {
@@ -45,7 +45,7 @@ export function filesOf(container: Container, context: ContainerContext): FileSy
   const readOnly = container.hostConfig.ReadonlyRootfs === true;
   const files = new FileSystem({
     ...layersOf(definition),
-    made: madeFiles(container, context),
+    made: virtualFiles(container, context),
     mounts,
     now,
     born: container.created,

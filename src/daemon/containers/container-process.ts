@@ -1,4 +1,4 @@
-import type { Architecture, EngineWay, Profile } from '../../api';
+import type { Architecture, EngineLookup, Profile } from '../../api';
 import { assumedText } from '../../api';
 import type { Sandbox } from '../../network/libnetwork';
 import type { Simulation } from '../../sim';
@@ -17,7 +17,7 @@ import { ofSystem, waitsForServer } from '../images/catalogue/programs';
 import { contentsOf, placeOf } from '../images/contents';
 import { applications } from '../installed-guests';
 import { hasCapability } from './capabilities';
-import { asksServer, commandProgram } from './commands';
+import { commandProgram, probeOwnServer } from './commands';
 import type { Container, Listener } from './container';
 import { environmentOf } from './environment';
 import { commandPid, firstProcesses } from './first-processes';
@@ -47,7 +47,7 @@ export interface ProcessHost {
   /** Returns the reason why a container's server can't answer now, or undefined if it can. */
   trouble(container: Container): string | undefined;
   /** Returns the `docker` command for a container that has the engine's socket or runs its own engine (`within`). */
-  dockerIn(container: Container, within: boolean, way?: EngineWay): Program;
+  dockerIn(container: Container, within: boolean, way?: EngineLookup): Program;
   readonly machineName: string;
   links(): readonly Link[];
   signalFirst(container: Container, number: number): void;
@@ -63,7 +63,7 @@ export interface ProbeNotes {
 }
 
 /** Package managers that the system assumed for unknown images doesn't have. */
-const ofOthers = new Set(['apt', 'apt-get', 'dpkg', 'dnf', 'microdnf', 'yum']);
+const otherPackageManagers = new Set(['apt', 'apt-get', 'dpkg', 'dnf', 'microdnf', 'yum']);
 export class ContainerProcess implements Process {
   private folder: string | undefined;
   private variables: Map<string, string> | undefined;
@@ -144,7 +144,7 @@ export class ContainerProcess implements Process {
       files,
       userID(files, name),
       groupID(files, name, group),
-      [...this.groups.map((one) => groupID(files, name, one)), ...(group ? [] : groupsOf(files, name))],
+      [...this.groups.map((extraGroup) => groupID(files, name, extraGroup)), ...(group ? [] : groupsOf(files, name))],
       unknownOwners(name, files, this.container.definition, this.container.builds?.origin),
     );
     return this.ownFiles;
@@ -201,9 +201,9 @@ export class ContainerProcess implements Process {
       if (pid > 1 && number === 9) container.running?.end(137);
       else host.signalFirst(container, number);
     };
-    const [first, ...others] = firstProcesses(container).map((one) => ({
-      ...one,
-      signal: signalOf(one.pid),
+    const [first, ...others] = firstProcesses(container).map((entry) => ({
+      ...entry,
+      signal: signalOf(entry.pid),
       vanish() {},
     }));
     const most = Math.min(ProcessTable.most, Math.max(0, Number(container.hostConfig.PidsLimit)) || ProcessTable.most);
@@ -256,10 +256,10 @@ export class ContainerProcess implements Process {
     if (!reaches && !within) return undefined;
     // A health check can't run real `docker` commands, so it only tests that the server is up.
     const probe = extra?.probe;
-    return probe ? (process) => asksServer(container, process, probe) : this.host.dockerIn(container, within);
+    return probe ? (process) => probeOwnServer(container, process, probe) : this.host.dockerIn(container, within);
   }
 
-  engineAt(way?: EngineWay): Program | undefined {
+  engineAt(way?: EngineLookup): Program | undefined {
     return this.extra?.probe ? undefined : this.host.dockerIn(this.container, false, way);
   }
 
@@ -307,7 +307,10 @@ export class ContainerProcess implements Process {
   hasTool(name: string): boolean {
     const { extraTools, definition } = this.container;
     const has =
-      extraTools?.has(name) || contentsOf(definition).tools.has(name) || this.isOfMachine || this.mayHave(name);
+      extraTools?.has(name) ||
+      contentsOf(definition).tools.has(name) ||
+      this.isOfMachine ||
+      this.isAssumedInstalled(name);
     if (!has && this.extra?.probe) this.extra.probe.failed = true;
     return has;
   }
@@ -316,7 +319,7 @@ export class ContainerProcess implements Process {
    * Returns true if a program is assumed to exist. An unknown image has all simulated programs and those that its
    * containers are configured to run.
    */
-  private mayHave(name: string): boolean {
+  private isAssumedInstalled(name: string): boolean {
     const { definition, extraTools, argv, builds } = this.container;
     const has = (mark: string) => extraTools?.has(mark) || contentsOf(definition).tools.has(mark);
     if (builds && has(unlisted)) return true;
@@ -324,14 +327,14 @@ export class ContainerProcess implements Process {
     // Unlisted packages may install network tools, but rarely curl or wget.
     if (ofSystem.test(name) && has(ofLibraries) && (/^(?:curl|wget)$/.test(name) || !has(unlisted))) return false;
     // An application's image, or an installer that ran, may have added the program.
-    const mayBeBrought = !isSimulated(name) && (definition.base !== 'alpine' || !ofOthers.has(name));
+    const mayBeBrought = !isSimulated(name) && (definition.base !== 'alpine' || !otherPackageManagers.has(name));
     if (builds && mayBeBrought && [...builds.guessed].some((source) => source !== ofPackages)) return true;
     // An unlisted package or archive may also have added the program, if the container's own command calls it.
     if (mayBeBrought && this.extra?.first && has(unlisted) && /^[\w.+-]+$/.test(name)) return true;
     if ((!definition.anyTool && !extraTools?.has('*')) || !/^[\w.+-]+$/.test(name)) return false;
     if (this.extra?.first || this.extra?.probe) return true;
     const told = [...argv, ...this.argv, ...(this.container.config.Healthcheck?.Test ?? [])].join(' ');
-    return (isSimulated(name) && !ofOthers.has(name)) || told.split(/[^\w.+-]+/).includes(name);
+    return (isSimulated(name) && !otherPackageManagers.has(name)) || told.split(/[^\w.+-]+/).includes(name);
   }
 
   /** Returns a program that fails a build which waits for a database, since no database starts during a build. */

@@ -262,7 +262,7 @@ export class Container {
    * Expands a one-character placeholder into the server's standard log lines, which differ between containers only in
    * their times.
    */
-  said(mark: string, time: Micros): readonly Chunk[] | undefined {
+  expandMark(mark: string, time: Micros): readonly Chunk[] | undefined {
     const part = serverLines[mark];
     return part && serverWrites(this, this.definition.behaviour[part], time);
   }
@@ -293,7 +293,7 @@ export class Container {
   }
 
   /** Records an opened server. The foreground server gets its state back from a stored swarm. */
-  openedSite(site: Server | undefined, started: StartedServer | undefined): void {
+  setServer(site: Server | undefined, started: StartedServer | undefined): void {
     (started ?? this).site = site;
     if (!site || site !== this.site || this.siteMemory === undefined) return;
     site.recall?.(this.siteMemory);
@@ -350,7 +350,7 @@ export class Container {
     return () => removals.delete(listener);
   }
 
-  tellExit(): void {
+  notifyExit(): void {
     const exits = this.#exits;
     this.#exits = undefined;
     if (!exits) return;
@@ -358,7 +358,7 @@ export class Container {
     for (const listener of [...exits]) if (exits.includes(listener)) listener(this.exitCode);
   }
 
-  tellRemoval(): void {
+  notifyRemoval(): void {
     const removals = this.#removals;
     this.#removals = undefined;
     for (const listener of removals ?? []) listener();

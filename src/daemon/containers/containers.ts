@@ -1,4 +1,4 @@
-import type { Architecture, EngineWay, HostConfig, Profile } from '../../api';
+import type { Architecture, EngineLookup, HostConfig, Profile } from '../../api';
 import { DaemonError } from '../../api/errors';
 import { mtuOf } from '../../network/controller/endpoint';
 import type { Micros, Random } from '../../sim';
@@ -10,7 +10,7 @@ import type { Link } from '../../unix/machine';
 import type { Echo } from '../../unix/process';
 import { bridgeName, machineLinks } from '../../unix/programs/machine-links';
 import { asDaemonError } from '../errors';
-import { endSite } from './background-server';
+import { endGuestServers } from './background-server';
 import type { Container } from './container';
 import { filesOf } from './container-files';
 import { ContainerTable } from './container-table';
@@ -22,14 +22,14 @@ import { watchHealth } from './health-checks';
 import { checkName } from './names';
 import { NodePorts } from './node-ports';
 import { restartLater, restarts, restartsWithEngine } from './restart-policy';
-import { deliver, exitWhenStopped, signalNumber, stopSignal } from './signals';
+import { deliverSignal, exitWhenStopped, signalNumber, stopSignal } from './signals';
 import type { StartHost } from './start';
-import { begin, networkingError, resume } from './start';
+import { networkingError, resumeContainer, startContainer } from './start';
 import type { StoredContainer } from './stored-container';
 import { outerPid } from './top';
 import { Traffic } from './traffic';
 import { updateContainer } from './update';
-import { emptyUnusedTmpfs, tellVolumes } from './volume-events';
+import { emitVolumeEvents, emptyUnusedTmpfs } from './volume-events';
 
 /** The next PID and the next automatically published ports. */
 export interface Counters {
@@ -47,7 +47,7 @@ const noAddresses: ReadonlyMap<string, string> = new Map();
 /** Manages the containers of one node from creation to removal (API-40 to API-42, ORCH-113 to ORCH-123). */
 export class Containers implements StartHost {
   /** Containers in the middle of `docker restart`, which must not be auto-removed. */
-  readonly #comingBack = new Set<Container>();
+  readonly #restarting = new Set<Container>();
   /** Containers that are being stopped, whose exit emits a `stop` event. */
   readonly #stopping = new Set<Container>();
   /** Containers that are starting, with the callbacks that wait for the start. */
@@ -82,7 +82,7 @@ export class Containers implements StartHost {
    * Returns the `docker` command for a container. It runs outside the simulation, which has no CLI. `within` is true if
    * the container runs its own engine.
    */
-  dockerIn(container: Container, within: boolean, way?: EngineWay): Program {
+  dockerIn(container: Container, within: boolean, way?: EngineLookup): Program {
     const { hostname, wire } = this.context;
     return wire.remoteCommands.program(container.id, within ? wire.engineWithin(container, hostname) : hostname, way);
   }
@@ -145,7 +145,7 @@ export class Containers implements StartHost {
     this.ports.nextUdp = nextUdpPort;
   }
 
-  /** Adds a stored container with its ports, sandbox and files. `resume` restarts its activity later. */
+  /** Adds a stored container with its ports, sandbox and files. `resumeContainer` restarts its activity later. */
   restore(stored: StoredContainer, container: Container): void {
     this.#table.add(container);
     container.home = this.#traffic;
@@ -164,9 +164,10 @@ export class Containers implements StartHost {
       if (!stored.Sandbox) container.sandbox = other?.sandbox;
     }
     const runs = container.status === 'running' || container.status === 'paused';
-    if (runs && container.heldExit === undefined && this.powered) resume(container, stored.Server, this.context, this);
+    if (runs && container.heldExit === undefined && this.powered)
+      resumeContainer(container, stored.Server, this.context, this);
     if (stored.Health) {
-      const tell = (one: Container, action: string) => this.emit(one, action);
+      const tell = (source: Container, action: string) => this.emit(source, action);
       watchHealth(container, this.context, this, tell, stored.Health);
       if (container.status !== 'running' || !this.powered) container.health?.stop();
     }
@@ -216,14 +217,14 @@ export class Containers implements StartHost {
       }
       this.context.withAttachments(container, (error, addresses) => {
         if (error) {
-          this.#failed(container);
+          this.#removeAfterFailedStart(container);
           done(networkingError(error, this.context.profile));
           return;
         }
         try {
           this.startNow(container, addresses);
         } catch (thrown) {
-          this.#failed(container);
+          this.#removeAfterFailedStart(container);
           done(asDaemonError(thrown));
           return;
         }
@@ -233,14 +234,14 @@ export class Containers implements StartHost {
   }
 
   /** Auto-removes a container that failed to start, since its client waits for the removal. */
-  #failed(container: Container): void {
+  #removeAfterFailedStart(container: Container): void {
     if (container.hostConfig.AutoRemove) this.#destroy(container, true);
   }
 
   /** Starts a container without delay. On failure it throws and leaves the container stopped. */
   startNow(container: Container, addresses: ReadonlyMap<string, string> = noAddresses): void {
     try {
-      begin(container, addresses, this.context, this);
+      startContainer(container, addresses, this.context, this);
     } catch (thrown) {
       const error = asDaemonError(thrown);
       container.error = error.message;
@@ -260,17 +261,17 @@ export class Containers implements StartHost {
     container.exitCode = exitCode;
     // Decide before notifying listeners: a listener may start the container at once, which isn't a restart by policy.
     const again = restarts(container);
-    this.#settle(container, exitCode);
+    this.#markExited(container, exitCode);
     if (again) {
       this.#restartLater(container);
       container.restartCount++;
       return;
     }
-    if (container.hostConfig.AutoRemove && !this.#comingBack.has(container)) this.#destroy(container, true);
+    if (container.hostConfig.AutoRemove && !this.#restarting.has(container)) this.#destroy(container, true);
   }
 
-  #settle(container: Container, exitCode: number): void {
-    endSite(container, exitCode === 0);
+  #markExited(container: Container, exitCode: number): void {
+    endGuestServers(container, exitCode === 0);
     container.running = undefined;
     container.status = 'exited';
     container.exitCode = exitCode;
@@ -282,7 +283,7 @@ export class Containers implements StartHost {
     if (!endIsToldLast) this.emit(container, 'die', { exitCode: String(exitCode) });
     this.ports.close(container);
     this.context.networking.close(container);
-    tellVolumes(container, 'unmount', this.context.events);
+    emitVolumeEvents(container, 'unmount', this.context.events);
     emptyUnusedTmpfs(container, (id) => this.#table.get(id));
     if (this.#stopping.delete(container)) this.emit(container, 'stop');
     if (endIsToldLast) {
@@ -292,7 +293,7 @@ export class Containers implements StartHost {
     this.context.detachAll(container);
     this.context.endExecs(container);
     if (container.task) this.context.taskExited(container);
-    container.tellExit();
+    container.notifyExit();
   }
 
   #restartLater(container: Container): void {
@@ -330,7 +331,7 @@ export class Containers implements StartHost {
     if (number === 9) container.stoppedByHand = true;
     this.#signal(container, number);
     if (container.status !== 'paused') return;
-    if (number === 9) this.#goOn(container);
+    if (number === 9) this.#continuePaused(container);
     else this.#resumeSoon(container);
   }
 
@@ -343,7 +344,7 @@ export class Containers implements StartHost {
 
   #signal(container: Container, number: number): void {
     this.emit(container, 'kill', { signal: String(number) });
-    deliver(container, number, this.context);
+    deliverSignal(container, number, this.context);
   }
 
   /**
@@ -374,10 +375,10 @@ export class Containers implements StartHost {
   }
 
   restart(container: Container, timeout: Micros | undefined, done: Done, signal?: number): void {
-    this.#comingBack.add(container);
+    this.#restarting.add(container);
     const again = () => {
       this.start(container, (error) => {
-        this.#comingBack.delete(container);
+        this.#restarting.delete(container);
         if (!error) this.emit(container, 'restart');
         done(error);
       });
@@ -407,10 +408,10 @@ export class Containers implements StartHost {
   unpause(container: Container): void {
     if (container.status !== 'paused') throw new DaemonError('system', `Container ${container.id} is not paused`);
     this.emit(container, 'unpause');
-    this.#goOn(container);
+    this.#continuePaused(container);
   }
 
-  #goOn(container: Container): void {
+  #continuePaused(container: Container): void {
     container.status = 'running';
     container.health?.resume();
     const held = container.heldExit;
@@ -488,7 +489,7 @@ export class Containers implements StartHost {
     this.context.unhealthy.delete(container.id);
     this.context.detachAll(container);
     this.emit(container, 'destroy');
-    container.tellRemoval();
+    container.notifyRemoval();
   }
 
   /**
@@ -500,7 +501,7 @@ export class Containers implements StartHost {
     this.#starting.clear();
     for (const container of this.#table.values()) {
       if (container.isUp) container.heldExit = asked ? exitWhenStopped(container) : 255;
-      endSite(container, asked || isOrderly);
+      endGuestServers(container, asked || isOrderly);
       container.running?.vanish();
       container.health?.stop();
       this.context.endExecs(container);
@@ -514,7 +515,7 @@ export class Containers implements StartHost {
       const { isUp } = container;
       if (isUp) {
         container.status = 'running';
-        this.#settle(container, container.heldExit ?? 255);
+        this.#markExited(container, container.heldExit ?? 255);
       }
       if (restartsWithEngine(container)) {
         container.stoppedByHand = false;
@@ -553,7 +554,7 @@ export class Containers implements StartHost {
 
   /** Signals the main process from inside its container, where it can't be killed or stopped. */
   signalFirst(container: Container, number: number): void {
-    if (number !== 9 && number !== 19) deliver(container, number, this.context);
+    if (number !== 9 && number !== 19) deliverSignal(container, number, this.context);
   }
 
   /**
@@ -561,10 +562,10 @@ export class Containers implements StartHost {
    * as usual.
    */
   signalFromMachine(container: Container, pid: number, number: number): void {
-    const other = container.processes?.list().find((one) => one.pid > 1 && outerPid(container, one.pid) === pid);
+    const other = container.processes?.list().find((entry) => entry.pid > 1 && outerPid(container, entry.pid) === pid);
     if (other) other.signal(number);
     // The shim forwards no signals, but killing it kills the container.
-    else if (pid >= container.pid || number === 9) deliver(container, number, this.context);
+    else if (pid >= container.pid || number === 9) deliverSignal(container, number, this.context);
   }
 
   takePid(): number {

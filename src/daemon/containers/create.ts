@@ -5,7 +5,7 @@ import { loggingOf } from '../engine-settings';
 import { contentsOf } from '../images/contents';
 import { describedBy } from '../images/label';
 import { checkConfig } from './check-config';
-import { checkHostConfig, checkNeighbours, completeHostConfig } from './check-host-config';
+import { checkHostConfig, checkReferencedContainers, completeHostConfig } from './check-host-config';
 import type { LogConfig } from './check-log-config';
 import { checkLogConfig } from './check-log-config';
 import { checkModes, checkSecurityOptions, checkStorageOptions } from './check-modes';
@@ -31,7 +31,7 @@ export interface CreateRequest {
 const noHostConfig: HostConfig = {};
 const noNetworks: Readonly<Record<string, EndpointSettings>> = {};
 
-export function keptConfiguration(
+export function normalizedConfiguration(
   request: Pick<CreateRequest, 'config' | 'hostConfig'>,
   context: Pick<ContainerContext, 'profile' | 'machineName'>,
 ): { readonly config: ContainerConfig; readonly hostConfig: HostConfig } {
@@ -49,7 +49,7 @@ export function keptConfiguration(
 /** Creates a container and its volumes. Throws for a missing image or command, a taken name, or invalid mounts. */
 export function makeContainer(request: CreateRequest, table: ContainerTable, context: ContainerContext): Container {
   const { oldWords } = context.profile;
-  const { config, hostConfig: kept } = keptConfiguration(request, context);
+  const { config, hostConfig: kept } = normalizedConfiguration(request, context);
   const LogConfig = loggingOf(kept.LogConfig as LogConfig | undefined, context.hostFiles);
   const hostConfig = LogConfig === kept.LogConfig ? kept : { ...kept, LogConfig };
   checkModes(request.config, hostConfig, oldWords);
@@ -80,7 +80,7 @@ export function makeContainer(request: CreateRequest, table: ContainerTable, con
     imageMounts: context.profile.imageMounts,
     oldWords: context.profile.oldWords,
   });
-  checkNeighbours(hostConfig, find);
+  checkReferencedContainers(hostConfig, find);
   const { given } = context.random;
   const id =
     request.task && given.matters

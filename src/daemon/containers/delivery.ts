@@ -1,8 +1,8 @@
 // Applies network failures to the requests and pings of all clients, after their route has been found.
-import type { Broken, Trouble } from '../../api';
+import type { ConnectionFailure, Trouble } from '../../api';
 import { hostOf } from '../../network/address';
-import type { Route, Stay, Tunnel } from '../../network/libnetwork';
-import { openEarlier } from '../../network/libnetwork';
+import type { BackendAffinity, Route, Tunnel } from '../../network/libnetwork';
+import { unknownBackend } from '../../network/libnetwork';
 import { noteTroubles } from '../../network/troubles';
 import type { Micros } from '../../sim';
 import type { HttpOutcome, HttpRequest } from '../../unix';
@@ -15,8 +15,8 @@ import type { ContainerContext } from './context';
 /** The sizes in bytes of the IP and TCP headers, and of the IP and ICMP headers. */
 const [tcpHeaders, pingHeaders] = [52, 28];
 
-export const stayOf = ({ kept, isSequel }: HttpRequest): Stay | undefined =>
-  kept?.backend ?? (isSequel || (kept !== undefined && kept.idle > 0 && openEarlier));
+export const stayOf = ({ kept, isSequel }: HttpRequest): BackendAffinity | undefined =>
+  kept?.backend ?? (isSequel || (kept !== undefined && kept.idle > 0 && unknownBackend));
 
 /** Returns the idle seconds after which a container's kernel sends a TCP keepalive probe. */
 export function keepAliveOf(container: Container | undefined): number {
@@ -38,7 +38,12 @@ export function deliver(
 ): HttpOutcome {
   if (!route) return answer(request);
   const { tunnel, service, containerAddress: backend, idleLimit = () => Number.POSITIVE_INFINITY } = route;
-  const fail = (trouble: Trouble, why: string, broken?: Broken, hops = route.hops.slice(0, -1)): HttpOutcome => {
+  const fail = (
+    trouble: Trouble,
+    why: string,
+    broken?: ConnectionFailure,
+    hops = route.hops.slice(0, -1),
+  ): HttpOutcome => {
     noteTroubles(() => trouble);
     return { kind: broken === 'reset' ? 'refused' : 'unreachable', broken, hops: [...hops, why] };
   };

@@ -3,8 +3,8 @@ import { toolName } from '../../unix';
 import { serverHelper } from '../images/catalogue/programs';
 import { contentsOf } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
-import { isForServer, wholeCommand, withoutInit } from '../images/made-image';
-import { ownCommands } from './command-kinds';
+import { isServerArgument, wholeCommand, withoutInit } from '../images/made-image';
+import { ambiguousCommands } from './command-kinds';
 
 /** Subcommands of `docker` that are also programs in its image. */
 const commandsAndTools = new Set(['cp', 'diff', 'kill', 'login', 'ps', 'rm', 'top', 'wait']);
@@ -17,11 +17,11 @@ const plainProgram =
  * Returns true if a command needs no server. A shell that runs other programs usually prepares the server and then
  * starts it.
  */
-function isPlain([name = '', flag, script = '']: readonly string[]): boolean {
+function needsNoServer([name = '', flag, script = '']: readonly string[]): boolean {
   if (name === 'java') return /^--?version$/.test(flag ?? '');
   if (!/^(?:ba)?sh$/.test(toolName(name))) return plainProgram.test(name) && !(toolName(name) === 'env' && flag);
-  const commands = script.split(/[;|\n]|&&/).map((one) => one.trim().split(/\s+/));
-  return flag === undefined || (flag === '-c' && commands.every((words) => words[0] === '' || isPlain(words)));
+  const commands = script.split(/[;|\n]|&&/).map((line) => line.trim().split(/\s+/));
+  return flag === undefined || (flag === '-c' && commands.every((words) => words[0] === '' || needsNoServer(words)));
 }
 
 /** Matches the commands with which scripts prepare files, and the keywords that end a block. */
@@ -31,22 +31,25 @@ const preparing = /^(?:\[\[?|cd|chmod|chown|cp|done|exit|fi|find|for|mkdir|mv|pr
  * Returns true for a server's helper tool, or for a script that calls such a tool and nothing that could start the
  * server.
  */
-function isHelping([name = '', ...words]: readonly string[]): boolean {
+function runsOnlyHelpers([name = '', ...words]: readonly string[]): boolean {
   if (!/^(?:ba)?sh$/.test(toolName(name))) return serverHelper.test(toolName(name));
   const script = /^-\w*c$/.test(words.at(-2) ?? '') ? words.at(-1)! : '';
   const names = script
     .replace(/\\.|"(?:\\.|[^"\\])*"|'[^']*'|(?<!\S)#[^\n]*|>&/gs, '_')
     .split(/[;|&\n]/)
     .map((line) => /^\s*(?:(?:!|\w+=\S*|do|elif|else|env|exec|if|then|until|while)(?:\s+|$))*(\S*)/.exec(line)![1]!);
-  const helps = (one: string) => serverHelper.test(toolName(one));
-  return names.some(helps) && names.every((one) => helps(one) || plainProgram.test(one) || preparing.test(one));
+  const helps = (program: string) => serverHelper.test(toolName(program));
+  return (
+    names.some(helps) &&
+    names.every((program) => helps(program) || plainProgram.test(program) || preparing.test(program))
+  );
 }
 
 /**
  * Returns the command that a catalogue image's entrypoint script runs instead of its server, as in `docker run jenkins
  * cat FILE`.
  */
-function behindScript(
+function commandAfterScript(
   { entrypoint = [], files, servers, unknown }: ImageDefinition,
   argv: readonly string[],
 ): readonly string[] | undefined {
@@ -56,8 +59,8 @@ function behindScript(
   const isScript = /entrypoint|jenkins\.sh$/.test(script);
   // A built image may have kept its base image's entrypoint.
   const isKept = !servers || (toolName(entrypoint[0] ?? '') in servers && files?.[script] === undefined);
-  if ((isScript || script === '--') && isKept && isHelping(rest)) return rest;
-  return isScript && !servers && isPlain(rest) ? rest : undefined;
+  if ((isScript || script === '--') && isKept && runsOnlyHelpers(rest)) return rest;
+  return isScript && !servers && needsNoServer(rest) ? rest : undefined;
 }
 
 /**
@@ -67,7 +70,7 @@ function behindScript(
 export function unwrapped(definition: ImageDefinition, argv: readonly string[]): readonly string[] {
   const [script = ''] = definition.entrypoint ?? [];
   if (!definition.entrypointRunsArguments || toolName(argv[0] ?? '') !== toolName(script))
-    return behindScript(definition, argv) ?? withoutInit(argv, definition);
+    return commandAfterScript(definition, argv) ?? withoutInit(argv, definition);
   const rest = argv.slice(definition.entrypoint!.length);
   const usual = wholeCommand(definition);
   // Without arguments, most entrypoint scripts have nothing to run and exit.
@@ -82,7 +85,7 @@ export function unwrapped(definition: ImageDefinition, argv: readonly string[]):
   const isOwn =
     subcommands &&
     !(typeof subcommands === 'string' && first.includes('/')) &&
-    (!isTool || ownCommands.has(first) || (typeof subcommands === 'string' && commandsAndTools.has(first)));
+    (!isTool || ambiguousCommands.has(first) || (typeof subcommands === 'string' && commandsAndTools.has(first)));
   // Consul's command begins with `agent`, which is one of its subcommands.
   const isOther =
     isOwn &&
@@ -90,5 +93,5 @@ export function unwrapped(definition: ImageDefinition, argv: readonly string[]):
     first !== usual[0] &&
     definition.tools?.includes(usual[0]!) === false;
   const program = typeof subcommands === 'string' ? [subcommands] : (isOther ? definition.tools! : usual).slice(0, 1);
-  return isForServer(first) || isOwn ? [...program, ...rest] : withoutInit(rest, definition);
+  return isServerArgument(first) || isOwn ? [...program, ...rest] : withoutInit(rest, definition);
 }

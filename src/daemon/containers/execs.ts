@@ -12,7 +12,7 @@ import { ContainerProcess } from './container-process';
 import type { Containers } from './containers';
 import { checkLinks } from './join-networks';
 import { programOf } from './main-process';
-import { keepSettings } from './server-process';
+import { loadSettingsBeforeExec } from './server-process';
 import { outerPid } from './top';
 import { checkUser } from './users';
 import { statusText } from './views';
@@ -87,7 +87,7 @@ export class Execs {
     this.#checkRuns(container, reference);
     if (this.profile.checksEarly) this.#checkUser(container, config.User ?? '');
     if (container.hostConfig.Links?.length) checkLinks(container, (name) => this.containers.find(name), this.profile);
-    keepSettings(container);
+    loadSettingsBeforeExec(container);
     const exec: Exec = {
       id: this.random.newHexId('exec'),
       container,

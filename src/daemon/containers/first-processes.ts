@@ -6,7 +6,7 @@ import type { Container } from './container';
 import { unwrapped } from './entry-scripts';
 import { mainOf, runsOwnEntrypoint } from './main-process';
 
-type Listed = Omit<ProcessEntry, 'signal' | 'vanish'>;
+type ListedProcess = Omit<ProcessEntry, 'signal' | 'vanish'>;
 
 /** Returns the PID of a container's command. With `--init`, the init process is PID 1. */
 export const commandPid = ({ hostConfig }: Container): number => (hostConfig.Init ? 7 : 1);
@@ -19,7 +19,7 @@ function serverUser(container: Container): string | undefined {
 }
 
 /** Returns the processes that a container starts with: its init, its command and a server's workers. */
-export function firstProcesses(container: Container): Listed[] {
+export function firstProcesses(container: Container): ListedProcess[] {
   const { definition, argv, startedAt: started } = container;
   // The image's entrypoint script has been replaced by the command that it runs.
   const main = mainOf(container);
@@ -43,7 +43,7 @@ export function firstProcesses(container: Container): Listed[] {
 }
 
 /** Returns a container's current processes, with their PIDs inside the container. */
-export const processesIn = (container: Container): readonly Listed[] =>
+export const processesIn = (container: Container): readonly ListedProcess[] =>
   container.processes?.list() ?? (container.isUp ? firstProcesses(container) : []);
 
 /**
@@ -51,7 +51,7 @@ export const processesIn = (container: Container): readonly Listed[] =>
  */
 export function showServer(container: Container, { processes, pid, env, user }: Process): void {
   if (pid !== commandPid(container)) return;
-  for (const one of firstProcesses(container))
-    if (one.pid === pid) processes.rename(pid, { argv: one.argv, env, user: user || one.user });
-    else if (one.parent === pid) processes.add({ ...one, pid: processes.takePid(), signal() {}, vanish() {} });
+  for (const entry of firstProcesses(container))
+    if (entry.pid === pid) processes.rename(pid, { argv: entry.argv, env, user: user || entry.user });
+    else if (entry.parent === pid) processes.add({ ...entry, pid: processes.takePid(), signal() {}, vanish() {} });
 }

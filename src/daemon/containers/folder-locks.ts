@@ -15,7 +15,7 @@ import { serverLog } from './server-log';
 const holders = new WeakMap<FileSystem, Map<string, { readonly container: Container; readonly since: Micros }>>();
 
 /** Takes a folder's lock. Returns false while another container holds it. */
-function take({ folder }: Lock, container: Container, { cwd }: Process): boolean {
+function takeLock({ folder }: Lock, container: Container, { cwd }: Process): boolean {
   const { files, path = '' } = container.files?.origin(normalizePath(folder, cwd)) ?? {};
   if (!files || files === container.files) return true;
   const locks = holders.get(files) ?? new Map();
@@ -32,7 +32,7 @@ function take({ folder }: Lock, container: Container, { cwd }: Process): boolean
 export function wasLockedOut(container: Container, lock: Lock | undefined, process: Process): boolean {
   const words = lock?.waiting?.split('[ERROR]')[1];
   container.isLockedOut = words !== undefined && container.written.at(-1)?.text.endsWith(`${words}\n`) === true;
-  if (lock && !container.isLockedOut) take(lock, container, process);
+  if (lock && !container.isLockedOut) takeLock(lock, container, process);
   return container.isLockedOut;
 }
 
@@ -45,7 +45,7 @@ export function* lockData(
   if (!lock) return undefined;
   const write = (lines: readonly string[]) =>
     process.stderr(serverLog(container, `${lines.join('\n')}\n`, process.sim.now));
-  for (let tries = 0; !take(lock, container, process); tries++) {
+  for (let tries = 0; !takeLock(lock, container, process); tries++) {
     container.isLockedOut = true;
     if (lock.waiting && (lock.repeats || tries === 0)) write([lock.waiting]);
     yield sleep(process.sim, second);

@@ -2,8 +2,8 @@ import type { Micros } from '../../sim';
 import type { Program } from '../../unix';
 import { noInput, Running } from '../../unix';
 import { connect } from '../../unix/programs/connection';
-import type { Recorded } from '../events/event-log';
-import { timeless } from './check-log';
+import type { LocalEvent } from '../events/event-log';
+import { withTimePlaceholders } from './check-log';
 import type { Container } from './container';
 import type { ProbeNotes, ProcessHost } from './container-process';
 import { ContainerProcess } from './container-process';
@@ -41,7 +41,8 @@ export function watchHealth(
     after: (delay, run) => context.after(delay, run),
     probe: (done) => {
       const events = probeEvents(container, plan.argv, sim.now, context);
-      const tell = ({ type, action, id, shared, own }: Recorded) => context.events.emit(type, action, id, shared, own);
+      const tell = ({ type, action, id, shared, own }: LocalEvent) =>
+        context.events.emit(type, action, id, shared, own);
       for (const event of events.begin) tell(event);
       return probe(container, plan.argv, context, host, (result) => {
         tell(events.end(result));
@@ -79,7 +80,7 @@ export function watchHealth(
 /** Returns the events of a health check at `time`, which are those of an ordinary exec (API-72). */
 function probeEvents(container: Container, argv: readonly string[], time: Micros, context: ContainerContext) {
   const execID = context.random.stream(`probe ${container.id} ${time}`).hexId();
-  const event = (action: string, own = {}): Recorded => {
+  const event = (action: string, own = {}): LocalEvent => {
     return { type: 'container', action, id: container.id, shared: container.attributes, own: { execID, ...own }, time };
   };
   return {
@@ -121,7 +122,7 @@ function probe(
   };
   const logged: Omit<Chunk, 'time'>[] = [];
   const log: ProbeNotes['log'] = (stream, line) => {
-    const text = timeless(line, context.sim.now);
+    const text = withTimePlaceholders(line, context.sim.now);
     logged.push(container.given.Tty ? { stream: 'stdout', text: text.replaceAll('\n', '\r\n') } : { stream, text });
   };
   const notes: ProbeNotes = { guessed: false, failed: false, log };

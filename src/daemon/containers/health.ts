@@ -32,7 +32,7 @@ export interface HealthHost {
 }
 
 /** A series of probes with the same result, for which no events are scheduled. */
-interface Sleep {
+interface IdleProbes {
   /** The time of the last probe in the log. */
   readonly since: Micros;
   readonly period: Micros;
@@ -47,7 +47,7 @@ export interface StoredHealth {
   readonly log: readonly HealthLog[];
   readonly began: Micros;
   readonly everHealthy: boolean;
-  readonly asleep?: Sleep;
+  readonly asleep?: IdleProbes;
   /** The time at which the next probe is due. */
   readonly next?: Micros;
 }
@@ -66,10 +66,10 @@ export interface HealthPlan {
   readonly settled: boolean;
 }
 
-const shown = 5;
+const maxLogEntries = 5;
 
 /** Commands whose result depends on nothing but the container's files and state. */
-const quiet = new Set([
+const localCommands = new Set([
   'exit',
   'true',
   'false',
@@ -87,14 +87,14 @@ const quiet = new Set([
   'wget',
 ]);
 
-function isQuiet({ statements }: ScriptNode): boolean {
+function isLocalScript({ statements }: ScriptNode): boolean {
   return statements.every(
     ({ pipelines, background }) =>
-      !background && pipelines.every(({ commands }) => commands.every((command) => isQuietCommand(command))),
+      !background && pipelines.every(({ commands }) => commands.every((command) => isLocalCommand(command))),
   );
 }
 
-function isQuietCommand(command: CommandNode): boolean {
+function isLocalCommand(command: CommandNode): boolean {
   if (command.type !== 'SimpleCommand' || command.assignments.length > 0) return false;
   for (const { operator, target } of command.redirections) {
     if (target.type === 'HereDoc') return false;
@@ -102,22 +102,22 @@ function isQuietCommand(command: CommandNode): boolean {
     if (operator !== '>&' && text !== '/dev/null') return false;
   }
   const words = [...(command.name ? [command.name] : []), ...command.args].map(literalText);
-  return !words.includes(undefined) && areQuiet(words as string[]);
+  return !words.includes(undefined) && isLocalArgv(words as string[]);
 }
 
-function areQuiet([name, ...rest]: readonly string[]): boolean {
-  if (name === undefined || !quiet.has(name)) return false;
+function isLocalArgv([name, ...rest]: readonly string[]): boolean {
+  if (name === undefined || !localCommands.has(name)) return false;
   if (name !== 'curl' && name !== 'wget') return true;
   return rest.some((word) => /^(https?:\/\/)?(localhost|127\.0\.0\.1)([:/]|$)/.test(word));
 }
 
 /** Returns true if a check's result depends only on the container's files and state. */
 function isSettled(argv: readonly string[], line: string | undefined): boolean {
-  if (line === undefined) return areQuiet(argv);
+  if (line === undefined) return isLocalArgv(argv);
   // This quick test rules out most command lines without parsing them.
   if (/[$`&(]|\bwhile\b/.test(line.replace(/&&|[12]?>&[12]/g, ''))) return false;
   try {
-    return isQuiet(parseShell(line));
+    return isLocalScript(parseShell(line));
   } catch (error) {
     if (!(error instanceof ShellSyntaxError)) throw error;
     return false;
@@ -180,7 +180,7 @@ export class HealthMonitor {
   #stopProbe: (() => void) | undefined;
   #everHealthy = false;
   /** Set while probes are skipped because their result can't change. */
-  #asleep: Sleep | undefined;
+  #asleep: IdleProbes | undefined;
   #endSleep: (() => void) | undefined;
   #stopped = false;
 
@@ -243,7 +243,7 @@ export class HealthMonitor {
     return { Status: this.status, FailingStreak: this.streak, Log: [...this.#log] };
   }
 
-  #sleep(sleep: Sleep): void {
+  #sleep(sleep: IdleProbes): void {
     this.#asleep = sleep;
     this.#endSleep = this.#host.repeats(sleep.began ?? sleep.since, sleep.period, sleep.result);
   }
@@ -321,7 +321,7 @@ export class HealthMonitor {
       ExitCode: exitCode,
       Output: output.slice(0, 4_096),
     });
-    if (this.#log.length > shown) this.#log = this.#log.slice(-shown);
+    if (this.#log.length > maxLogEntries) this.#log = this.#log.slice(-maxLogEntries);
   }
 
   #fillLog(): void {
@@ -329,7 +329,7 @@ export class HealthMonitor {
     if (!asleep) return;
     const count = Math.floor((this.#host.now - asleep.since) / asleep.period);
     if (count === 0) return;
-    for (let turn = Math.max(1, count - shown + 1); turn <= count; turn++) {
+    for (let turn = Math.max(1, count - maxLogEntries + 1); turn <= count; turn++) {
       const start = asleep.since + turn * asleep.period;
       this.#record(start, start + 20 * millisecond, asleep.result);
     }

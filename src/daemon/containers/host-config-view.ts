@@ -37,7 +37,7 @@ export function taskPorts({ task }: Container) {
   }));
   return {
     bindings: Object.fromEntries(
-      ports.map(({ key }) => [key, ports.filter((one) => one.key === key).map(({ binding }) => binding)]),
+      ports.map(({ key }) => [key, ports.filter((port) => port.key === key).map(({ binding }) => binding)]),
     ),
     exposed: Object.fromEntries(ports.map(({ key }) => [key, {}])),
   };

@@ -74,7 +74,10 @@ export function checkLinks(
   for (const link of container.hostConfig.Links ?? []) {
     const [name = '', alias = name] = link.split(':');
     const other = find(name);
-    if (other?.isUp && (profile.oldWords || other.sandbox?.endpoints.some((one) => one.networkName === 'bridge')))
+    if (
+      other?.isUp &&
+      (profile.oldWords || other.sandbox?.endpoints.some((endpoint) => endpoint.networkName === 'bridge'))
+    )
       continue;
     if (other?.isUp) throw new DaemonError('system', `container ${other.id} not attached to default bridge network`);
     const whose = `/${other?.name ?? name} AS /${container.name}/${alias}`;
@@ -95,7 +98,7 @@ function legacyLinks(
   for (const link of container.hostConfig.Links ?? []) {
     const [name = '', alias = name] = link.split(':');
     const other = find(name)!;
-    const endpoint = other.sandbox?.endpoints.find((one) => one.networkID === bridge);
+    const endpoint = other.sandbox?.endpoints.find((candidate) => candidate.networkID === bridge);
     if (!endpoint)
       throw new DaemonError('system', `Cannot link to /${other.name}, as it does not belong to the default network`);
     const address = hostOf(endpoint.address);

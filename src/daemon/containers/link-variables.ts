@@ -24,13 +24,13 @@ export function variablesOf(container: Container, alias: string, other: Containe
   const url = ({ port, protocol }: { port: string; protocol: string }) => `${protocol}://${address}:${port}`;
   const given: [string, string][] = [];
   if (ports[0]) given.push([`${prefix}_PORT`, url(ports[0])]);
-  for (const one of ports) {
-    const name = `${prefix}_PORT_${one.port}_${one.protocol.toUpperCase()}`;
+  for (const exposed of ports) {
+    const name = `${prefix}_PORT_${exposed.port}_${exposed.protocol.toUpperCase()}`;
     given.push(
-      [name, url(one)],
+      [name, url(exposed)],
       [`${name}_ADDR`, address],
-      [`${name}_PORT`, one.port],
-      [`${name}_PROTO`, one.protocol],
+      [`${name}_PORT`, exposed.port],
+      [`${name}_PROTO`, exposed.protocol],
     );
   }
   given.push([`${prefix}_NAME`, `/${container.name}/${alias}`]);

@@ -11,12 +11,12 @@ import type { Container, StartedServer } from './container';
 import { mainOf } from './main-process';
 import { hasUnknownSettings } from './unknown-files';
 
-export interface Around {
+export interface RequestEnvironment {
   readonly now: Micros;
   readonly wire: Wire;
 }
 
-interface Listening {
+interface ListeningServer {
   readonly behaviour: Behaviour;
   readonly site: Server | undefined;
   /** True if the server is unknown, so its answers are assumed. */
@@ -42,7 +42,7 @@ function siteOf(container: Container, name: string, started: StartedServer | und
   const process = container.serverProcess(started);
   if (!process || hasUnknownSettings(container)) return undefined;
   const owner = started ?? container;
-  if (!owner.site) container.openedSite(guestNamed(name)?.open(new GuestHost(container, process, started)), started);
+  if (!owner.site) container.setServer(guestNamed(name)?.open(new GuestHost(container, process, started)), started);
   return owner.site;
 }
 
@@ -50,11 +50,11 @@ export function serverOn(
   container: Container,
   port: number,
   { client, isConfigured }: Partial<HttpRequest>,
-  around: Around,
-): Listening | undefined {
+  around: RequestEnvironment,
+): ListeningServer | undefined {
   if (container.status !== 'running') return undefined;
   const { shellServers = [] } = container;
-  const listening = (behaviour: Behaviour, started: StartedServer | undefined): Listening | undefined => {
+  const listening = (behaviour: Behaviour, started: StartedServer | undefined): ListeningServer | undefined => {
     if (!isReady(container, behaviour, around.now)) return undefined;
     if (started?.isBehind && port !== 22 && helpers.test(toolName(started.argv?.[0] ?? ''))) return undefined;
     if (client !== undefined && !client.startsWith('127.') && guestOf(behaviour)?.isClosed?.(container.argv, port))
@@ -74,6 +74,6 @@ export function serverOn(
   };
   const main = mainOf(container);
   if (main.kind === 'server') return listening(main.behaviour, container.shellServer);
-  const all = shellServers.flatMap((one) => listening(one.behaviour, one) ?? []);
+  const all = shellServers.flatMap((server) => listening(server.behaviour, server) ?? []);
   return all.findLast(({ isSure }) => isSure) ?? all.at(-1);
 }

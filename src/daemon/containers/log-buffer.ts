@@ -32,15 +32,15 @@ export interface Chunk {
 }
 
 /** Expands a one-character placeholder in a log into the writes that it stands for. */
-export interface Sayings {
-  said(mark: string, time: Micros): readonly Chunk[] | undefined;
+export interface LogExpander {
+  expandMark(mark: string, time: Micros): readonly Chunk[] | undefined;
 }
 
 /** The number of writes that a container's log keeps. */
-const kept = 2_000;
+const maxChunks = 2_000;
 
 /** Writes within a millisecond are merged, up to this many characters. */
-const joined = 512;
+const maxJoinedLength = 512;
 
 /** A container's output with timestamps. Each write is stored whole, so its lines share one string and one time. */
 export class LogBuffer {
@@ -48,7 +48,7 @@ export class LogBuffer {
   #checks: CheckLog | undefined;
   #listeners: Set<(lines: readonly LogLine[]) => void> | undefined;
 
-  constructor(private readonly sayings?: Sayings) {}
+  constructor(private readonly expander?: LogExpander) {}
 
   write(time: Micros, stream: LogStream, text: string): void {
     if (text === '') return;
@@ -58,7 +58,7 @@ export class LogBuffer {
     if (!last) this.#chunks = [chunk];
     else if (continues(last, chunk)) this.#chunks[this.#chunks.length - 1] = { ...last, text: last.text + text };
     else this.#chunks.push(chunk);
-    if (this.#chunks.length > kept + kept / 4) this.#chunks = this.#chunks.slice(-kept);
+    if (this.#chunks.length > maxChunks + maxChunks / 4) this.#chunks = this.#chunks.slice(-maxChunks);
     if (!this.#listeners) return;
     const lines = this.#linesOf(chunk);
     for (const listener of [...this.#listeners]) listener(lines);
@@ -76,8 +76,8 @@ export class LogBuffer {
         else lines.push(line);
       }
     }
-    const checks = this.#checks?.read(query, Math.min(query.tail ?? kept, kept)).flatMap(linesOf);
-    return asked(checks ? lines.concat(checks).sort((a, b) => a.time - b.time) : lines, query);
+    const checks = this.#checks?.read(query, Math.min(query.tail ?? maxChunks, maxChunks)).flatMap(linesOf);
+    return filterLines(checks ? lines.concat(checks).sort((a, b) => a.time - b.time) : lines, query);
   }
 
   /** The log lines of health checks, stored apart so that they don't evict other lines. */
@@ -108,7 +108,7 @@ export class LogBuffer {
   }
 
   #linesOf(chunk: Chunk): LogLine[] {
-    const said = chunk.text.length === 1 ? this.sayings?.said(chunk.text, chunk.time) : undefined;
+    const said = chunk.text.length === 1 ? this.expander?.expandMark(chunk.text, chunk.time) : undefined;
     return said?.flatMap(linesOf) ?? linesOf(chunk);
   }
 
@@ -131,11 +131,11 @@ export class LogBuffer {
  * merged.
  */
 function continues(last: Chunk, { time, stream, text }: Chunk): boolean {
-  const isShort = last.text.length > 1 && text.length > 1 && last.text.length + text.length <= joined;
+  const isShort = last.text.length > 1 && text.length > 1 && last.text.length + text.length <= maxJoinedLength;
   return isShort && time - last.time < millisecond && last.stream === stream;
 }
 
-export function asked(lines: readonly LogLine[], query: LogQuery): LogLine[] {
+export function filterLines(lines: readonly LogLine[], query: LogQuery): LogLine[] {
   const wanted = lines.filter((line) => wants(query, line));
   const { tail = wanted.length, until = Infinity } = query;
   // The tail counts from the end of the log, not from `until`.

@@ -5,7 +5,7 @@ import type { Container } from './container';
 import type { Containers } from './containers';
 import { logDriverOf } from './host-config-view';
 import type { LogLine, LogQuery } from './log-buffer';
-import { asked } from './log-buffer';
+import { filterLines } from './log-buffer';
 import { logOptionsOf } from './log-options';
 
 /** The folder in which the engine keeps a subfolder for each container. */
@@ -42,7 +42,7 @@ function rotated(container: Container): LogLine[][] | undefined {
 
 export function readLog(container: Container, query: LogQuery): LogLine[] {
   const files = rotated(container);
-  return files ? asked(files.flat(), query) : container.logs.read(query);
+  return files ? filterLines(files.flat(), query) : container.logs.read(query);
 }
 
 function jsonLog(container: Container): string {
@@ -83,7 +83,9 @@ export function logFiles(containers: Containers, wants: boolean): Record<string,
 
 /** Empties the log whose file a user overwrote or removed. Returns false if the path isn't a log file. */
 export function emptyLog(containers: Containers, path: string): boolean {
-  const container = path.endsWith('-json.log') ? containers.list().find((one) => logPathOf(one) === path) : undefined;
+  const container = path.endsWith('-json.log')
+    ? containers.list().find((candidate) => logPathOf(candidate) === path)
+    : undefined;
   if (!container) return false;
   // Waking the monitor ends the current series of repeated health checks.
   container.health?.wake();

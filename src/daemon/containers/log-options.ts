@@ -91,7 +91,7 @@ function choose(all: Labels, names = '', pattern = ''): Labels {
 }
 
 export function attributesText(attributes: Labels): string {
-  const pairs = Object.entries(attributes).sort(([one], [other]) => (one < other ? -1 : 1));
+  const pairs = Object.entries(attributes).sort(([name], [other]) => (name < other ? -1 : 1));
   return `${pairs.map((pair) => pair.map(escaped).join('=')).join(',')} `;
 }
 

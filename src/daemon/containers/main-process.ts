@@ -11,21 +11,21 @@ import { socatLine } from '../../unix/programs/socat';
 import { asksVersion } from '../../unix/programs/versions';
 import { onPath } from '../../unix/search-path';
 import { kernelRefusal } from '../../unix/table';
-import { client, formerNames, prompts, secondNames } from '../images/catalogue/programs';
+import { clientTools, formerNames, prompts, serverAliases } from '../images/catalogue/programs';
 import { contentsOf, resolvedIn } from '../images/contents';
 import type { Behaviour, ImageDefinition } from '../images/definition';
 import { assumedServer } from '../images/made-image';
 import { programFile } from '../images/system-files';
 import { applications, askGuests } from '../installed-guests';
 import {
-  aboutItself,
-  chore,
+  adminCommand,
   describedOutput,
-  endsSoon,
-  isChore,
+  infoArguments,
+  isAdminCommand,
   isHelperOf,
   isJob,
-  isUsualProgram,
+  isShortLived,
+  isSimulatedProgram,
 } from './command-kinds';
 import { usualArgv } from './configuration';
 import type { Container } from './container';
@@ -33,20 +33,20 @@ import { unwrapped } from './entry-scripts';
 import { hasUnlistedFiles, lacksFile } from './unknown-files';
 
 /** A container's main process: the image's own server, or a program. */
-export type Main =
+export type MainProcess =
   | { readonly kind: 'server'; readonly behaviour: Behaviour }
   | { readonly kind: 'program'; readonly argv: readonly string[] };
 
-const nothing: Behaviour = { onTerm: 0, runsFor: 0, exitCode: 0 };
-const job: Behaviour = { ...nothing, runsFor: second };
+const exitsAtOnce: Behaviour = { onTerm: 0, runsFor: 0, exitCode: 0 };
+const job: Behaviour = { ...exitsAtOnce, runsFor: second };
 
-const openPrompt: Main = { kind: 'server', behaviour: { onTerm: 'ignored' } };
+const openPrompt: MainProcess = { kind: 'server', behaviour: { onTerm: 'ignored' } };
 
 /** Caches the main process by command line. Each array belongs to one image and is shared by a service's tasks. */
-const mains = new WeakMap<readonly string[], Main>();
+const mains = new WeakMap<readonly string[], MainProcess>();
 
 /** Decides what a container runs: the image's server for its default command, otherwise the named program. */
-export function mainOf(container: Container): Main {
+export function mainOf(container: Container): MainProcess {
   const { definition, argv } = container;
   if (container.builds) return { kind: 'program', argv };
   const { AttachStdin, OpenStdin } = container.given;
@@ -60,14 +60,14 @@ export function mainOf(container: Container): Main {
   if (argv !== usualArgv(definition) && runsUnknownFile(container)) return unknownFile;
   let main = mains.get(argv);
   if (!main) {
-    main = decide(definition, argv);
+    main = classifyMain(definition, argv);
     mains.set(argv, main);
   }
   return main;
 }
 
 /** Decides what a starting container runs. Opens its file system if a mount may supply a file that the image lacks. */
-export function firstMain(container: Container, openFiles: () => unknown): Main {
+export function mainAtStart(container: Container, openFiles: () => unknown): MainProcess {
   const main = mainOf(container);
   if (main !== unknownFile || container.mounts.length === 0) return main;
   openFiles();
@@ -78,7 +78,7 @@ const usualFolders = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bi
 
 const isSystemFolder = /^\/(?:bin|dev|etc|home|lib|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var)\/?$/;
 
-const unknownFile: Main = { kind: 'server', behaviour: assumedServer };
+const unknownFile: MainProcess = { kind: 'server', behaviour: assumedServer };
 
 /** Returns true if a mount or config replaces the container's first program with a user's script. */
 function runsGivenScript({ argv: [name = ''], mounts, task }: Container): boolean {
@@ -118,7 +118,7 @@ function isOwnScript(command: string, image: ImageDefinition): boolean {
   const paths = command.includes('/')
     ? [normalizePath(command, workingDir)]
     : [...usualFolders, ...(/\.sh$/.test(command) ? [workingDir] : [])].map((folder) => normalizePath(command, folder));
-  const content = paths.map((path) => files[resolvedIn(image, path)]).find((one) => one !== undefined);
+  const content = paths.map((path) => files[resolvedIn(image, path)]).find((file) => file !== undefined);
   return typeof content === 'string' && /^(?:#!.*\b(?:ba|da|a)?sh\b|(?!#!|\x7fELF|#assumed))/.test(content);
 }
 
@@ -126,17 +126,17 @@ function isOwnScript(command: string, image: ImageDefinition): boolean {
  * Returns true if a word names the image's own program, or its script after `tini --`, which usually runs that program.
  */
 function isOwnProgram(name: string, usual: string, { entrypoint = [], servers }: ImageDefinition): boolean {
-  if (toolName(name) === toolName(usual) || secondNames.get(usual) === name) return true;
+  if (toolName(name) === toolName(usual) || serverAliases.get(usual) === name) return true;
   if (formerNames.get(usual) === toolName(name)) return true;
   if (/^dockerd(?:-entrypoint\.sh)?$/.test(toolName(name)) && entrypoint[0] === 'dockerd-entrypoint.sh') return true;
   return !servers && entrypoint.length > 1 && name.startsWith('/') && name === entrypoint.at(-1);
 }
 
-function decide(definition: ImageDefinition, argv: readonly string[]): Main {
+function classifyMain(definition: ImageDefinition, argv: readonly string[]): MainProcess {
   const usual = unwrapped(definition, usualArgv(definition));
   const wanted = unwrapped(definition, argv);
   const name = wanted[0] ?? '';
-  if (wanted.length === 0 && usual.length > 0) return { kind: 'server', behaviour: nothing };
+  if (wanted.length === 0 && usual.length > 0) return { kind: 'server', behaviour: exitsAtOnce };
   if (definition.scripted && argv === usualArgv(definition)) return { kind: 'server', behaviour: definition.behaviour };
   // Tiny images have `true` or `false` in the root folder.
   const result = /^\/(true|false)$/.exec(name)?.[1];
@@ -144,7 +144,7 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
   const inline = applications()?.inlineServer(wanted);
   if (inline) return { kind: 'server', behaviour: inline };
   if (
-    endsSoon(wanted) ||
+    isShortLived(wanted) ||
     describedOutput(definition, wanted) ||
     askGuests((guest) => guest.isProgram?.(wanted, definition)) ||
     socatLine(wanted) ||
@@ -166,19 +166,21 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
   if (definition.unknown) {
     const argv = [toolName(definition.name.replace(/:.*$/, '')), ...wanted];
     const isTool =
-      /^(?:curl|jq|openssl|stress(?:-ng)?)$/.test(argv[0]!) && name !== usual[0] && !isUsualProgram(name, definition);
+      /^(?:curl|jq|openssl|stress(?:-ng)?)$/.test(argv[0]!) &&
+      name !== usual[0] &&
+      !isSimulatedProgram(name, definition);
     // An image may be named after the tool that it contains, as in `benhall/dig dig web`.
     if (name === argv[0] && /^(?:curl|dig|drill|jq|nc|nslookup|ping)$/.test(name))
       return { kind: 'program', argv: wanted };
     if (isTool || socatLine(argv) || (wanted.length === 1 && asksVersion(argv))) return { kind: 'program', argv };
-    if (wanted.length === 1 && aboutItself.has(name)) return { kind: 'server', behaviour: nothing };
+    if (wanted.length === 1 && infoArguments.has(name)) return { kind: 'server', behaviour: exitsAtOnce };
   }
   // Flags alone go to the image's own program, which an unknown image is assumed to have as its entrypoint.
   const isOwn = isOwnProgram(name, usual[0] ?? '', definition) || (definition.unknown === true && name.startsWith('-'));
-  if ((isOwn || (definition.anyTool && !isUsualProgram(name, definition))) && isChore(wanted, definition))
-    return { kind: 'server', behaviour: chore };
+  if ((isOwn || (definition.anyTool && !isSimulatedProgram(name, definition))) && isAdminCommand(wanted, definition))
+    return { kind: 'server', behaviour: adminCommand };
   const isServer = definition.servers?.[toolName(usual[0] ?? '')]?.site !== undefined;
-  if (isOwn && (definition.unknown || isServer || !isUsualProgram(usual[0] ?? '', definition))) {
+  if (isOwn && (definition.unknown || isServer || !isSimulatedProgram(usual[0] ?? '', definition))) {
     const exactly = wanted.length === usual.length && wanted.every((word, index) => word === usual[index]);
     // A tool as the entrypoint exits regardless of its arguments, but a shell or interpreter with arguments keeps
     // working.
@@ -186,7 +188,7 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
     const ends = exactly || isTool || definition.behaviour.runsFor === undefined;
     return { kind: 'server', behaviour: ends ? definition.behaviour : assumedServer };
   }
-  if (isUsualProgram(name, definition)) return { kind: 'program', argv: wanted };
+  if (isSimulatedProgram(name, definition)) return { kind: 'program', argv: wanted };
   // An unknown tool is assumed to run until it is stopped, as most main processes do.
   if (definition.anyTool && !/\s/.test(name)) {
     const ends = definition.behaviour.runsFor !== undefined;
@@ -196,7 +198,11 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
   // systemd treats the stop signal as a request to re-execute itself.
   if (/^(?:init|systemd)$/.test(toolName(name)) && tools.has('systemd') && tools.has('init'))
     return { kind: 'server', behaviour: { onTerm: 'ignored' } };
-  if (tools.has(toolName(name)) && (files.get(name) ?? programFile) === programFile && !client.test(toolName(name)))
+  if (
+    tools.has(toolName(name)) &&
+    (files.get(name) ?? programFile) === programFile &&
+    !clientTools.test(toolName(name))
+  )
     return { kind: 'server', behaviour: assumedServer };
   return { kind: 'program', argv: wanted };
 }
@@ -214,20 +220,20 @@ export function serverOf(definition: ImageDefinition, argv: readonly string[]): 
   if (inline) return inline;
   if (applications()?.installs(argv)) return undefined;
   const made = definition.servers?.[toolName(argv[0] ?? '')];
-  if (made) return endsSoon(argv) ? undefined : made;
+  if (made) return isShortLived(argv) ? undefined : made;
   const usual = unwrapped(definition, usualArgv(definition))[0] ?? '';
   const [name] = unwrapped(definition, argv);
-  if (name === undefined) return usual === '' ? undefined : nothing;
-  const isOwn = isOwnProgram(name, usual, definition) && !isUsualProgram(usual, definition);
+  if (name === undefined) return usual === '' ? undefined : exitsAtOnce;
+  const isOwn = isOwnProgram(name, usual, definition) && !isSimulatedProgram(usual, definition);
   // The image's default command is a prompt that exits at once, which doesn't apply when it is given a program.
   if (argv.length > 1 && prompts.test(toolName(name)) && definition.behaviour.runsFor !== undefined) return undefined;
-  if (!isOwn || endsSoon(argv) || (definition.behaviour.runsFor !== undefined && isJob(argv, definition)))
+  if (!isOwn || isShortLived(argv) || (definition.behaviour.runsFor !== undefined && isJob(argv, definition)))
     return undefined;
-  return isChore(argv, definition) ? chore : definition.behaviour;
+  return isAdminCommand(argv, definition) ? adminCommand : definition.behaviour;
 }
 
 /** Wraps a restored program so that it starts over with the next event. */
-export function againProgram(program: Program): Program {
+export function restartedProgram(program: Program): Program {
   return (process) => startAgain(program, process);
 }
 

@@ -1,5 +1,5 @@
 import type { ContainerConfig, HostConfig, Mount, Profile } from '../../api';
-import { mountedFolder, saysReadOnly } from '../../api';
+import { hasReadOnlyOption, mountedFolder } from '../../api';
 import { DaemonError, invalid, messageOf } from '../../api/errors';
 import { isInReadOnlyShare, mountTable, readShares } from '../../formats/mount-table';
 import { isAtOrBelow, mountAround } from '../../formats/paths';
@@ -8,7 +8,7 @@ import type { FileSystem, MountedFiles } from '../../unix/files/file-system';
 import { normalizePath } from '../../unix/files/file-system';
 import type { ImageDefinition } from '../images/definition';
 import { fillVolume, hasFolder } from '../volumes/fill-volume';
-import type { Disks, Place } from '../volumes/volume-place';
+import type { DiskFolder, Disks } from '../volumes/volume-place';
 import { checkBound, placeOf, whileMounting } from '../volumes/volume-place';
 import type { VolumeRequest, VolumeStore } from '../volumes/volume-store';
 import { isMode, mountProblem, readBind } from './check-mounts';
@@ -31,7 +31,7 @@ export interface MountHost {
 }
 
 /** A validated mount whose volume hasn't been created yet. */
-interface Planned extends Mount {
+interface PlannedMount extends Mount {
   /** The mode of a `Binds` entry: the text after its target. */
   readonly mode?: string;
 }
@@ -69,12 +69,12 @@ export function planMounts(
     const target = normalizePath(given);
     add(() => ({ ...pointOf({ Type: 'volume', Target: target }, host, definition), words }), target);
   }
-  if (points.length > 1) makeInnerPlaces(points, host);
+  if (points.length > 1) createInnerMountPoints(points, host);
   return points;
 }
 
 /** Creates the empty folder or file in a volume at which another mount is nested. */
-function makeInnerPlaces(points: readonly MountPoint[], { files: hostFiles, wire }: MountHost): void {
+function createInnerMountPoints(points: readonly MountPoint[], { files: hostFiles, wire }: MountHost): void {
   for (const { type, target, source: from } of points) {
     const outer = mountAround(points, target);
     if (!outer?.volume || outer.readOnly || mountedFolder(outer.volume.options)) continue;
@@ -104,7 +104,7 @@ function readMounts(
   hostConfig: HostConfig,
   tmpfs: readonly string[],
   { files, volumes, image, imageMounts }: MountHost,
-): readonly Planned[] {
+): readonly PlannedMount[] {
   const seen = new Set<string>();
   const once = (target: string) => {
     const place = normalizePath(target);
@@ -112,8 +112,8 @@ function readMounts(
     seen.add(place);
   };
   const driver = String(hostConfig.VolumeDriver ?? '');
-  const planned: Planned[] = [];
-  const plan = (mount: Planned) => {
+  const planned: PlannedMount[] = [];
+  const plan = (mount: PlannedMount) => {
     once(mount.Target ?? '');
     if (mount.Type === 'volume') volumes.check(volumeOf(mount));
     planned.push(mount);
@@ -172,7 +172,7 @@ function volumeOf(mount: Mount): VolumeRequest {
 }
 
 function pointOf(
-  mount: Planned,
+  mount: PlannedMount,
   { volumes, files, assumed, wire, oldWords }: MountHost,
   definition: ImageDefinition,
 ): MountPoint {
@@ -192,7 +192,7 @@ function pointOf(
     const isMade = !files.exists(source);
     if (isMade) files.makeFolder(source);
     const isShared = readShares(files.read(mountTable)).some(
-      (one) => !one.isGluster && isAtOrBelow(source, one.target),
+      (share) => !share.isGluster && isAtOrBelow(source, share.target),
     );
     const propagation = mount.BindOptions?.Propagation;
     return {
@@ -212,7 +212,7 @@ function pointOf(
   const { Subpath: part, NoCopy: staysEmpty = false } = mount.VolumeOptions ?? {};
   if (!staysEmpty && hasFolder(definition, target))
     checkBound(volume, files, oldWords ? '' : `failed to populate volume: ${whileMounting(volume.name)}`);
-  if (!staysEmpty && !saysReadOnly(volume.options.o))
+  if (!staysEmpty && !hasReadOnlyOption(volume.options.o))
     fillVolume(placeOf(volume, { hostFiles: files, wire }), target, definition);
   return {
     type: 'volume',
@@ -226,7 +226,7 @@ function pointOf(
   };
 }
 
-function shown(files: FileSystem, { mode = 0o1777, owner }: MountPoint): FileSystem {
+function withRootMode(files: FileSystem, { mode = 0o1777, owner }: MountPoint): FileSystem {
   files.change('/', { mode, ...owner });
   return files;
 }
@@ -234,7 +234,7 @@ function shown(files: FileSystem, { mode = 0o1777, owner }: MountPoint): FileSys
 /** Applies the mode and owner in the options of a `type=tmpfs` volume, as mounting it does. */
 export function mountTmpfsVolume({ volume, target }: MountPoint): void {
   if (volume?.options.type !== 'tmpfs' || mountedFolder(volume.options)) return;
-  shown(volume.files, { owner: { uid: 0, gid: 0 }, ...tmpfsOf(volume.options.o ?? ''), target });
+  withRootMode(volume.files, { owner: { uid: 0, gid: 0 }, ...tmpfsOf(volume.options.o ?? ''), target });
 }
 
 /** Returns true if any mount lets its container write to a host folder. */
@@ -242,7 +242,7 @@ export const writesOnMachine = (points: readonly MountPoint[]): boolean =>
   points.some(({ type, volume, readOnly }) => !readOnly && (type === 'bind' || mountedFolder(volume?.options)));
 
 /** Returns the location of a bind's or volume's files, or undefined for other mounts. */
-export function placeOfMount({ type, source, volume }: MountPoint, disks: Disks): Place | undefined {
+export function placeOfMount({ type, source, volume }: MountPoint, disks: Disks): DiskFolder | undefined {
   if (type === 'bind') return { files: disks.hostFiles, source: source === '/' ? '' : source };
   return volume && placeOf(volume, disks);
 }
@@ -253,9 +253,9 @@ export function mountedFiles(
   tmpfs: () => FileSystem,
   image: (name: string) => FileSystem,
 ): MountedFiles[] {
-  const place = (point: MountPoint): Place =>
+  const place = (point: MountPoint): DiskFolder =>
     placeOfMount(point, disks) ?? {
-      files: point.type === 'image' ? image(point.source) : shown(tmpfs(), point),
+      files: point.type === 'image' ? image(point.source) : withRootMode(tmpfs(), point),
       source: '',
     };
   return points
@@ -263,7 +263,7 @@ export function mountedFiles(
       const { type, target, volume, part = '' } = point;
       const readOnly =
         point.readOnly ||
-        saysReadOnly(volume?.options.o) ||
+        hasReadOnlyOption(volume?.options.o) ||
         (type === 'bind' && isInReadOnlyShare(point.source, disks.hostFiles.read(mountTable)));
       if (!volume || mountedFolder(volume.options)) {
         const { files, source } = place(point);

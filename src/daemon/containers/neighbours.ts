@@ -14,7 +14,7 @@ export interface Neighbours {
   /** Returns the managers' store, or undefined if no manager can be asked. */
   swarm(asked: 'here' | 'a manager'): Store | undefined;
   containers(): readonly Labelled[];
-  settings(): readonly Configured[];
+  settings(): readonly ContainerSettings[];
   /** Returns the resource usage until `at` of the node's running containers that had started by then. */
   usage(at: Micros): readonly Usage[];
   addressesOf(name: string): readonly string[];
@@ -29,7 +29,7 @@ export interface Labelled {
   readonly isUnwell?: boolean;
 }
 
-interface Configured extends Labelled {
+interface ContainerSettings extends Labelled {
   readonly env: readonly string[];
   readonly ports: readonly number[];
   readonly endpoints: readonly SandboxEndpoint[];
@@ -79,10 +79,10 @@ export function neighboursOf(context: ContainerContext, running: () => readonly 
         ports: Object.keys(config.ExposedPorts ?? {}).map((port) => Number.parseInt(port, 10)),
         endpoints: sandbox?.endpoints ?? [],
       })),
-    usage: (at) => running().flatMap((one) => (one.startedAt <= at ? usageOf(one, at, context) : [])),
+    usage: (at) => running().flatMap((container) => (container.startedAt <= at ? usageOf(container, at, context) : [])),
     addressesOf: (name) =>
       running()
-        .filter((one) => one.name === name)
+        .filter((container) => container.name === name)
         .flatMap(({ sandbox }) => sandbox?.endpoints.map(({ address }) => hostOf(address)).filter(Boolean) ?? []),
   };
 }

@@ -2,19 +2,19 @@ import type { EndpointSettings, HostConfig, Profile } from '../../api';
 import { DaemonError } from '../../api/errors';
 import { hostOf } from '../../network/address';
 import type {
-  Connected,
   EndpointOptions,
   LocalNetwork,
   NetworkController,
+  NewEndpoint,
   Sandbox,
   SandboxEndpoint,
   StoredSandbox,
 } from '../../network/libnetwork';
-import { usualDns } from '../engine-settings';
+import { defaultDns } from '../engine-settings';
 import type { EventLog } from '../events/event-log';
 import type { Wire, WireNode } from '../wire';
 import type { ChosenEndpoint, Container, LastRun } from './container';
-import { endpointFaults } from './endpoint-faults';
+import { endpointErrors } from './endpoint-errors';
 
 export type ExtraHost = { readonly ip: string; readonly names: readonly string[] };
 
@@ -53,15 +53,15 @@ function linksOf(links: readonly string[] | null | undefined): Readonly<Record<s
 }
 
 /** Returns the engine's error for connecting to or disconnecting from the host network. */
-export function hostNetwork({ oldWords }: Pick<Profile, 'oldWords'>, leaves = false): string {
+export function hostNetworkError({ oldWords }: Pick<Profile, 'oldWords'>, leaves = false): string {
   if (oldWords) return 'container cannot be disconnected from host network or connected to host network';
   return leaves
     ? 'cannot disconnect container from host network - container was created in host network mode'
     : 'cannot connect container to host network - container must be created in host network mode';
 }
-export const sharesNetwork =
+export const sharedNetworkError =
   'container sharing network namespace with another container or host cannot be connected to any other network';
-export const noNetwork =
+export const noneNetworkError =
   'container cannot be connected to multiple networks with one of the networks in private (none) mode';
 
 const predefined = new Set(['bridge', 'host', 'none', 'null', 'nat']);
@@ -84,7 +84,7 @@ export class Networking {
   /** Throws the engine's errors for endpoint settings that the network doesn't allow. */
   check(network: LocalNetwork, settings: EndpointSettings): void {
     if (this.profile.checksNetworks) {
-      const faults = endpointFaults(network.name, network, settings, this.profile);
+      const faults = endpointErrors(network.name, network, settings, this.profile);
       if (faults) throw new DaemonError('invalid', faults);
       return;
     }
@@ -135,7 +135,7 @@ export class Networking {
 
   createSandbox(container: Container, extraHosts: readonly ExtraHost[]): Sandbox {
     const { given: config, hostConfig } = container;
-    const dns = hostConfig.Dns?.length ? hostConfig.Dns : usualDns(this.node.disk?.files);
+    const dns = hostConfig.Dns?.length ? hostConfig.Dns : defaultDns(this.node.disk?.files);
     return this.networks.createSandbox({
       containerID: container.id,
       containerName: container.name,
@@ -150,7 +150,7 @@ export class Networking {
   }
 
   /** Sets a container's requested settings on a network. Undefined removes the network. */
-  choose(container: Container, name: string, settings: ChosenEndpoint | undefined): void {
+  setEndpointSettings(container: Container, name: string, settings: ChosenEndpoint | undefined): void {
     const { [name]: _before, ...rest } = Object.fromEntries(wantedNetworks(container));
     container.networks = settings ? { ...rest, [name]: settings } : rest;
     container.networksChosen = true;
@@ -165,15 +165,15 @@ export class Networking {
 
   connect(container: Container, sandbox: Sandbox, options: EndpointOptions): void {
     const endpoint = sandbox.connect(options);
-    this.#told(container, endpoint, 'connect');
+    this.#emitEvent(container, endpoint, 'connect');
     if (endpoint.address !== '') this.wire.attach(endpoint.networkID, endpoint.address, container, this.node);
   }
 
   disconnect(container: Container, networkID: string): void {
-    const endpoint = container.sandbox?.endpoints.find((one) => one.networkID === networkID);
+    const endpoint = container.sandbox?.endpoints.find((candidate) => candidate.networkID === networkID);
     if (!container.sandbox || !endpoint) return;
     container.sandbox.disconnect(networkID);
-    this.#left(container, endpoint);
+    this.#afterLeave(container, endpoint);
   }
 
   /** Disconnects a container from all networks (DISC-62). */
@@ -187,28 +187,28 @@ export class Networking {
     }
     const endpoints = [...sandbox.endpoints];
     const resolvConf = container.task ? undefined : sandbox.resolvConf();
-    if (!container.task) this.#remember(container, endpoints);
+    if (!container.task) this.#rememberNetworkIds(container, endpoints);
     container.lastRun = lastRunOf(container, sandbox.id, endpoints);
     sandbox.close();
     if (resolvConf !== undefined) container.filesLeft = { hosts: sandbox.hosts(), resolvConf };
-    for (const endpoint of endpoints) this.#left(container, endpoint);
+    for (const endpoint of endpoints) this.#afterLeave(container, endpoint);
   }
 
   /** Records the IDs of a container's networks for its next start. */
-  #remember(container: Container, endpoints: readonly SandboxEndpoint[]): void {
+  #rememberNetworkIds(container: Container, endpoints: readonly SandboxEndpoint[]): void {
     for (const [name, settings] of wantedNetworks(container)) {
       const was = endpoints.find(({ networkName, networkID }) => networkName === name || networkID === name);
       if (was && !predefined.has(was.networkName) && settings.NetworkID !== was.networkID)
-        this.choose(container, name, { ...settings, NetworkID: was.networkID });
+        this.setEndpointSettings(container, name, { ...settings, NetworkID: was.networkID });
     }
   }
 
-  #left(container: Container, endpoint: SandboxEndpoint): void {
+  #afterLeave(container: Container, endpoint: SandboxEndpoint): void {
     if (endpoint.address !== '') this.wire.detach(endpoint.networkID, endpoint.address, container);
-    this.#told(container, endpoint, 'disconnect');
+    this.#emitEvent(container, endpoint, 'disconnect');
   }
 
-  #told(container: Container, endpoint: Connected, action: 'connect' | 'disconnect'): void {
+  #emitEvent(container: Container, endpoint: NewEndpoint, action: 'connect' | 'disconnect'): void {
     const type = this.networks.find(endpoint.networkID)?.driver ?? 'overlay';
     if (endpoint.networkName === 'docker_gwbridge') return;
     this.events.emit('network', action, endpoint.networkID, {

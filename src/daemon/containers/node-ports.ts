@@ -4,7 +4,7 @@ import type { Random } from '../../sim';
 import type { Container, PublishedPort } from './container';
 import type { ContainerContext } from './context';
 
-interface Wanted {
+interface RequestedPort {
   readonly protocol: 'tcp' | 'udp' | 'sctp';
   readonly target: number;
   /** The host port, or 0 for any free port. */
@@ -44,13 +44,14 @@ export class NodePorts {
     const wanted = wantedPorts(container);
     if (!wanted) return;
     const ports: PublishedPort[] = [];
-    for (const one of wanted) {
-      const { protocol, target, published, hostIP } = one;
-      const port = one.until ? this.#ofRange(one) : published || this.#ephemeral(protocol);
-      const taken = port === undefined ? undefined : this.#holder(protocol, port, hostIP);
+    for (const requested of wanted) {
+      const { protocol, target, published, hostIP } = requested;
+      const port = requested.until ? this.#nextInRange(requested) : published || this.#ephemeral(protocol);
+      const taken = port === undefined ? undefined : this.#conflictingAddress(protocol, port, hostIP);
       if (port === undefined || taken !== undefined) {
-        const why = port === undefined ? 'all ports are allocated' : this.#clash(taken!, protocol, port, hostIP);
-        throw new DaemonError('system', `${unconnected(container.name, this.random.hexId())}: ${why}`);
+        const why =
+          port === undefined ? 'all ports are allocated' : this.#conflictMessage(taken!, protocol, port, hostIP);
+        throw new DaemonError('system', `${connectivityError(container.name, this.random.hexId())}: ${why}`);
       }
       this.#own(`${protocol}/${port}`, container);
       ports.push({ protocol, target, published: port, hostIP });
@@ -68,29 +69,30 @@ export class NodePorts {
   }
 
   /** Returns the address on which a port is taken, if that conflicts with binding it on `hostIP`. */
-  #holder(protocol: Wanted['protocol'], port: number, hostIP: string): string | undefined {
+  #conflictingAddress(protocol: RequestedPort['protocol'], port: number, hostIP: string): string | undefined {
     return (this.#owners.get(`${protocol}/${port}`) ?? [])
-      .flatMap(({ ports = [] }) => ports.filter((one) => one.protocol === protocol && one.published === port))
-      .find((one) => one.hostIP === hostIP || isAny(one.hostIP) || isAny(hostIP))?.hostIP;
+      .flatMap(({ ports = [] }) => ports.filter((held) => held.protocol === protocol && held.published === port))
+      .find((held) => held.hostIP === hostIP || isAny(held.hostIP) || isAny(hostIP))?.hostIP;
   }
 
   /**
    * Returns the error for a taken port. Older engines track ports by address, and notice other conflicts only when they
    * listen.
    */
-  #clash(holder: string, protocol: Wanted['protocol'], port: number, hostIP: string): string {
+  #conflictMessage(holder: string, protocol: RequestedPort['protocol'], port: number, hostIP: string): string {
     if (this.context.profile.checksNetworks || holder === hostIP)
       return `Bind for ${holder}:${port} failed: port is already allocated`;
-    return `${noProxy(protocol, hostIP, port)}address already in use`;
+    return `${userlandProxyError(protocol, hostIP, port)}address already in use`;
   }
 
   /** Returns the next free port of a range after the last assigned one, or undefined if all are taken. */
-  #ofRange({ protocol, published, until = published, hostIP }: Wanted): number | undefined {
+  #nextInRange({ protocol, published, until = published, hostIP }: RequestedPort): number | undefined {
     const key = `${protocol}/${published}-${until}`;
     let port = this.#lastOf.get(key) ?? until;
     for (let tried = published; tried <= until; tried++) {
       port = port >= until ? published : port + 1;
-      if (this.context.ingressPort(protocol, port) || this.#holder(protocol, port, hostIP) !== undefined) continue;
+      if (this.context.ingressPort(protocol, port) || this.#conflictingAddress(protocol, port, hostIP) !== undefined)
+        continue;
       this.#lastOf.set(key, port);
       return port;
     }
@@ -109,7 +111,7 @@ export class NodePorts {
   close(container: Container): void {
     for (const { protocol, published } of container.ports ?? []) {
       const key = `${protocol}/${published}`;
-      const others = (this.#owners.get(key) ?? []).filter((one) => one !== container);
+      const others = (this.#owners.get(key) ?? []).filter((owner) => owner !== container);
       if (others.length > 0) this.#owners.set(key, others);
       else this.#owners.delete(key);
     }
@@ -124,9 +126,9 @@ export class NodePorts {
     port: number,
   ): { readonly container: Container; readonly target: number; readonly isLocal: boolean } | undefined {
     const [container] = this.#owners.get(`${protocol}/${port}`) ?? [];
-    const found = container?.ports?.find((one) => one.protocol === protocol && one.published === port);
+    const found = container?.ports?.find((entry) => entry.protocol === protocol && entry.published === port);
     if (!container || !found) return undefined;
-    const isLocal = container.ports!.every((one) => one.published !== port || /^(?:127\.|::1$)/.test(one.hostIP));
+    const isLocal = container.ports!.every((entry) => entry.published !== port || /^(?:127\.|::1$)/.test(entry.hostIP));
     return { container, target: found.target, isLocal };
   }
 }
@@ -148,12 +150,12 @@ export function checkAddresses(
   const { hostIP, published, protocol, target } = wrong;
   const why = profile.checksNetworks
     ? `failed to bind host port for ${hostIP}:${published}:${hostOf(endpoint.address)}:${target}/${protocol}: `
-    : noProxy(protocol, hostIP, published);
+    : userlandProxyError(protocol, hostIP, published);
   const cause = ownsAddress(hostIP) ? 'address already in use' : 'cannot assign requested address';
-  throw new DaemonError('system', `${unconnected(name, endpoint.id)}: ${why}${cause}`);
+  throw new DaemonError('system', `${connectivityError(name, endpoint.id)}: ${why}${cause}`);
 }
 
-function noProxy(protocol: string, address: string, port: number): string {
+function userlandProxyError(protocol: string, address: string, port: number): string {
   return `Error starting userland proxy: listen ${protocol}4 ${address}:${port}: bind: `;
 }
 
@@ -161,16 +163,16 @@ function isAny(address: string): boolean {
   return address === '0.0.0.0' || address === '::';
 }
 
-function unconnected(name: string, endpoint: string): string {
+function connectivityError(name: string, endpoint: string): string {
   return `driver failed programming external connectivity on endpoint ${name} (${endpoint})`;
 }
 
-function wantedPorts(container: Container): readonly Wanted[] | undefined {
+function wantedPorts(container: Container): readonly RequestedPort[] | undefined {
   const { task, hostConfig } = container;
   if (!task?.ports?.length && !hostConfig.PortBindings && hostConfig.PublishAllPorts !== true) return undefined;
-  const wanted: Wanted[] = (task?.ports ?? []).map((port) => ({ ...port, hostIP: '0.0.0.0' }));
+  const wanted: RequestedPort[] = (task?.ports ?? []).map((port) => ({ ...port, hostIP: '0.0.0.0' }));
   for (const [key, bindings] of Object.entries(hostConfig.PortBindings ?? {})) {
-    const [target = '', protocol = 'tcp'] = key.split('/') as [string?, Wanted['protocol']?];
+    const [target = '', protocol = 'tcp'] = key.split('/') as [string?, RequestedPort['protocol']?];
     for (const binding of bindings ?? []) {
       const [first = 0, last = first] = (binding.HostPort || '0').split('-').map(Number);
       wanted.push({
@@ -184,8 +186,8 @@ function wantedPorts(container: Container): readonly Wanted[] | undefined {
   }
   if (hostConfig.PublishAllPorts === true) {
     for (const key of Object.keys(container.config.ExposedPorts ?? {})) {
-      const [target = '', protocol = 'tcp'] = key.split('/') as [string?, Wanted['protocol']?];
-      if (!wanted.some((one) => one.target === Number(target) && one.protocol === protocol)) {
+      const [target = '', protocol = 'tcp'] = key.split('/') as [string?, RequestedPort['protocol']?];
+      if (!wanted.some((port) => port.target === Number(target) && port.protocol === protocol)) {
         wanted.push({ protocol, target: Number(target), published: 0, hostIP: '0.0.0.0' });
       }
     }

@@ -20,7 +20,7 @@ export function quotaOf({ hostConfig: { NanoCpus, CpuQuota, CpuPeriod } }: Conta
  * Returns the most CPU that one container gets. `counts` maps each demand to its number of containers; small demands
  * leave the rest to the others.
  */
-function fairShare(counts: ReadonlyMap<number, number>, cpus: number): number {
+function fairCpuShare(counts: ReadonlyMap<number, number>, cpus: number): number {
   let left = cpus;
   let waiting = [...counts.values()].reduce((all, count) => all + count, 0);
   for (const [wish, count] of [...counts].sort(([a], [b]) => a - b)) {
@@ -50,7 +50,7 @@ export function processorUse(container: Container, at: Micros, cpus: number): { 
     if (before !== undefined) counts.set(before, counts.get(before)! - 1);
     counts.set(wish, (counts.get(wish) ?? 0) + 1);
     wishes.set(owner, wish);
-    use.cpus = Math.min(wishes.get(container) ?? 0, fairShare(counts, cpus));
+    use.cpus = Math.min(wishes.get(container) ?? 0, fairCpuShare(counts, cpus));
     use.time += use.cpus * ((starts[index + 1]?.started ?? at) - started);
   }
   return use;

@@ -19,26 +19,26 @@ function settingsOf(argv: readonly string[]): readonly string[] {
 
 const nameOf = (setting: string): string => setting.replace(/[= ].*/s, '');
 /** Normalises a setting's name, since programs accept any case and both `_` and `-`. */
-const plain = (name: string): string => name.toLowerCase().replaceAll('_', '-');
+const normalizeName = (name: string): string => name.toLowerCase().replaceAll('_', '-');
 
 /** Returns true if a setting's name is in `names`, or nested under a name in it. */
 function isAmong(name: string, names: readonly string[]): boolean {
-  return names.some((one) => {
-    if (one.endsWith('=')) return `${name}=` === one;
-    return name === one || (name.startsWith(one) && /^[.[]/.test(name.slice(one.length)));
+  return names.some((listed) => {
+    if (listed.endsWith('=')) return `${name}=` === listed;
+    return name === listed || (name.startsWith(listed) && /^[.[]/.test(name.slice(listed.length)));
   });
 }
 
 function isRefused(setting: string, { any, except, misspelt = [] }: Refusal): boolean {
-  const name = plain(nameOf(setting));
-  if (any) return isAmong(name, any.map(plain));
-  if (except) return !isAmong(name, except.map(plain));
-  const known = misspelt.map(plain);
+  const name = normalizeName(nameOf(setting));
+  if (any) return isAmong(name, any.map(normalizeName));
+  if (except) return !isAmong(name, except.map(normalizeName));
+  const known = misspelt.map(normalizeName);
   return !isAmong(name, known) && closest(name, known) !== undefined;
 }
 
 /** Returns the first file named by these settings that certainly doesn't exist. A volume might contain any file. */
-function absentFile(names: readonly string[], process: Settled): string | undefined {
+function absentFile(names: readonly string[], process: ProcessSettings): string | undefined {
   // Only `argv` is read here: accessing a process's files creates them, and most command lines name no file.
   const { argv } = process;
   const mayHave = (path: string) =>
@@ -51,24 +51,24 @@ function absentFile(names: readonly string[], process: Settled): string | undefi
       const [name = '', value = argv[index + 1] ?? ''] = word.replace(/^--?/, '').split(/=(.*)/s);
       // Redis's entrypoint script treats a lone config file as an argument of the server.
       const isBare = names.includes('redis-server') && name === 'docker-entrypoint.sh' && value.endsWith('.conf');
-      return names.includes(plain(name)) || isBare ? [value] : [];
+      return names.includes(normalizeName(name)) || isBare ? [value] : [];
     })
     .concat(ofVariables)
     .find((path) => path.startsWith('/') && !process.fs.exists(path) && !mayHave(path));
 }
 
 /** Returns the first folder that has a mount although the image's settings forbid one there. */
-function wrongMount({ mounts = [], unless }: Refusal, { env = [] }: ImageDefinition, process: Settled) {
+function wrongMount({ mounts = [], unless }: Refusal, { env = [] }: ImageDefinition, process: ProcessSettings) {
   const isChanged = unless !== undefined && !env.includes(`${unless}=${process.env.get(unless)}`);
   return isChanged ? undefined : mounts.find((path) => process.machine?.mounts.some(({ target }) => target === path));
 }
 
-type Settled = Pick<Process, 'argv' | 'env' | 'fs' | 'machine'>;
+type ProcessSettings = Pick<Process, 'argv' | 'env' | 'fs' | 'machine'>;
 
 /** Returns the log and exit code of a program that rejects one of its settings, or undefined if it accepts all. */
 export function refusedSetting(
   definition: ImageDefinition,
-  process: Settled,
+  process: ProcessSettings,
   isNew: boolean,
 ): Pick<Refusal, 'log' | 'exitCode'> | undefined {
   const { refuses = [] } = definition;
@@ -82,10 +82,15 @@ export function refusedSetting(
     const old = process.argv.find((word) => /^-\w/.test(word) && isAmong(nameOf(word.slice(1)), oneDash))?.slice(1);
     const file = files && !process.env.get(unless) ? absentFile(files, process) : undefined;
     const setting = variables
-      ? variables.find((one) =>
-          one.includes('=') ? one === `${nameOf(one)}=${process.env.get(nameOf(one))}` : process.env.get(one),
+      ? variables.find((variable) =>
+          variable.includes('=')
+            ? variable === `${nameOf(variable)}=${process.env.get(nameOf(variable))}`
+            : process.env.get(variable),
         )
-      : (old ?? file ?? wrongMount(refusal, definition, process) ?? settings.find((one) => isRefused(one, refusal)));
+      : (old ??
+        file ??
+        wrongMount(refusal, definition, process) ??
+        settings.find((candidate) => isRefused(candidate, refusal)));
     if (setting === undefined) continue;
     const name = nameOf(setting);
     const words: Readonly<Record<string, string | undefined>> = {
@@ -124,7 +129,7 @@ export function refusedFolder(
     const own = Object.keys(behaviour.writes ?? {});
     const isEmpty = fs
       .list(path)
-      .every((one) => one.startsWith('.') || own.some((file) => isAtOrBelow(file, `${path}/${one}`)));
+      .every((entry) => entry.startsWith('.') || own.some((file) => isAtOrBelow(file, `${path}/${entry}`)));
     if (isEmpty && fs.denies?.(fs.exists(path) ? path : mount.target, 2))
       return { log: log.replaceAll('{{file}}', given), exitCode };
   }

@@ -30,8 +30,8 @@ export function missingVariable(
   // A database that already has data needs no initial password.
   if (!isNew) return undefined;
   return required.find(({ any }) => {
-    return !any.some((one) => {
-      const [name = '', value] = one.split('=');
+    return !any.some((variable) => {
+      const [name = '', value] = variable.split('=');
       // pgAdmin reads its password from a file, but not its user's email address.
       const isPlain = name.endsWith('_EMAIL');
       // The environment is read only here: accessing it creates it, and most images require no variables.

@@ -27,7 +27,7 @@ function restartDelay(container: Container): Micros {
 }
 
 /** The time that a starting engine waits for its managers to attach containers to swarm networks. */
-const untilAttached = 20 * second;
+const attachTimeout = 20 * second;
 
 /** Restarts a container after its delay. It stays exited if `start` throws or the managers don't attach it. */
 export function restartLater(
@@ -36,7 +36,7 @@ export function restartLater(
   start: (addresses: ReadonlyMap<string, string>) => void,
 ): void {
   const { sim } = context;
-  const last = sim.now + untilAttached;
+  const last = sim.now + attachTimeout;
   const attempt = (): void => {
     if (container.status !== 'restarting') return;
     context.withAttachments(container, (error, addresses) => {

@@ -40,7 +40,7 @@ export function serverLog(
     if (what === 'hostname') return hostname;
     return what === 'time'
       ? formattedTime(time, word)
-      : (definition.env?.find((one) => one.startsWith(`${word}=`))?.slice(word.length + 1) ?? '');
+      : (definition.env?.find((pair) => pair.startsWith(`${word}=`))?.slice(word.length + 1) ?? '');
   });
 }
 
@@ -90,7 +90,7 @@ export function say(
 }
 
 /** Logs that a server is ready. A cluster member first waits for a majority, polling less and less often. */
-export function* sayReady(container: Container, behaviour: Behaviour, process: Process, started?: StartedServer) {
+export function* logReady(container: Container, behaviour: Behaviour, process: Process, started?: StartedServer) {
   while (guestOf(behaviour)?.awaitsPeers?.(new GuestHost(container, process, started)))
     yield sleep(process.sim, Math.max(second, Math.round((process.sim.now - container.startedAt) / 20)));
   say(container, behaviour, 'readyLogs', process);
@@ -101,13 +101,13 @@ export const awaitsMajority = ({ logs, startedAt }: Container, { site }: Behavio
   guestNamed(site)?.awaitsPeers !== undefined && !logs.chunks.some(({ time }) => time >= startedAt);
 
 /** Returns true if a server waits for other servers while it starts. */
-export const awaitsOthers = ({ logs }: Behaviour): boolean => logs?.includes('{{await') ?? false;
+export const awaitsDependencies = ({ logs }: Behaviour): boolean => logs?.includes('{{await') ?? false;
 
 /**
  * Writes a server's first lines and waits for the servers that it needs. A restored server (`goesOn`) continues only if
  * its last line shows that it was waiting.
  */
-export function* sayAndWait(
+export function* logAndAwaitDependencies(
   container: Container,
   { logs = '' }: Behaviour,
   process: Process,

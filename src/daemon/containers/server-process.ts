@@ -11,14 +11,14 @@ import { GuestHost } from '../guest';
 import type { Behaviour } from '../images/definition';
 import { applications, guestNamed, guestOf } from '../installed-guests';
 import { hasCapability } from './capabilities';
-import { chore } from './command-kinds';
+import { adminCommand } from './command-kinds';
 import type { Container, StartedServer } from './container';
 import { lockData, wasLockedOut } from './folder-locks';
 import { isOneOfMany, mainOf, runsOwnEntrypoint } from './main-process';
 import { writesOnMachine } from './mounts';
 import { refusedFolder, refusedSetting, unknownServer } from './refused-settings';
 import { missingVariable } from './required-variables';
-import { awaitsMajority, awaitsOthers, say, sayAndWait, sayReady } from './server-log';
+import { awaitsDependencies, awaitsMajority, logAndAwaitDependencies, logReady, say } from './server-log';
 import { portRefusal } from './taken-ports';
 
 export function serverProgram(container: Container, behaviour: Behaviour, started?: StartedServer): Program {
@@ -30,10 +30,10 @@ export function serverProgram(container: Container, behaviour: Behaviour, starte
  * HTTP server.
  */
 export function resumedServer(container: Container, behaviour: Behaviour, known: unknown): Program {
-  return (process) => serveOn(container, behaviour, known, process);
+  return (process) => resumeServing(container, behaviour, known, process);
 }
 
-function* serveOn(
+function* resumeServing(
   container: Container,
   behaviour: Behaviour,
   known: unknown,
@@ -47,22 +47,22 @@ function* serveOn(
     return yield* serve(container, behaviour, process);
   }
   noteStandIn(container, behaviour, process);
-  if (awaitsOthers(behaviour)) yield* sayAndWait(container, behaviour, process, true);
+  if (awaitsDependencies(behaviour)) yield* logAndAwaitDependencies(container, behaviour, process, true);
   const ready = container.startedAt + ((server ?? readyLogs) ? readyAfter : 0);
   if (server && known !== undefined) openServer(container, server, process, known);
   else if (server || ready > sim.now || awaitsMajority(container, behaviour)) {
     yield sleep(sim, Math.max(0, ready - sim.now));
     openServer(container, server, process);
-    yield* sayReady(container, behaviour, process, container.shellServer);
+    yield* logReady(container, behaviour, process, container.shellServer);
   }
   yield* container.server?.work?.() ?? [];
-  if (behaviour.site) yield* workOf(container, behaviour.site, process);
+  if (behaviour.site) yield* runBackgroundWork(container, behaviour.site, process);
   const status = yield* applicationIn(container, behaviour)?.run(
     new GuestHost(container, process, container.shellServer),
     false,
   ) ?? [];
   if (status !== undefined) return status;
-  if (isUnknownJob(container, behaviour)) return yield* takenAsDone(process);
+  if (isUnknownJob(container, behaviour)) return yield* assumeFinished(process);
   if (runsFor === undefined) yield forever;
   else yield sleep(sim, Math.max(0, ready + runsFor - sim.now));
   return exitCode;
@@ -70,14 +70,14 @@ function* serveOn(
 
 /** Returns true if a program is expected to exit and its work isn't simulated. */
 const isUnknownJob = ({ task, site }: Container, behaviour: Behaviour): boolean =>
-  behaviour === chore ||
+  behaviour === adminCommand ||
   (task?.isOneOff === true &&
     behaviour.anyPort === true &&
     behaviour.runsFor === undefined &&
     !behaviour.site &&
     !site);
 
-function* takenAsDone({ sim, stderr }: Process): Generator<Wait, number, void> {
+function* assumeFinished({ sim, stderr }: Process): Generator<Wait, number, void> {
   yield sleep(sim, 5 * second);
   stderr("# The simulation doesn't run this program, and takes it as done\n");
   return 0;
@@ -91,7 +91,7 @@ export const applicationIn = (container: Container, { anyPort, site }: Behaviour
  * Makes a running server read its files before a command changes them. Servers don't read them at start, since most
  * never get a request.
  */
-export function keepSettings(container: Container): void {
+export function loadSettingsBeforeExec(container: Container): void {
   const main = mainOf(container);
   const process = container.serverProcess();
   if (main.kind === 'server' && process && !container.site)
@@ -102,11 +102,11 @@ function openServer(container: Container, name: string | undefined, process: Pro
   if (name) container.server = guestNamed(name)?.open(new GuestHost(container, process), known);
 }
 
-function* workOf(container: Container, name: string, process: Process, started?: StartedServer): Run<void> {
+function* runBackgroundWork(container: Container, name: string, process: Process, started?: StartedServer): Run<void> {
   const guest = guestNamed(name);
   const site = guest?.works?.(process) && guest.open(new GuestHost(container, process));
   if (!site) return;
-  container.openedSite(site, started);
+  container.setServer(site, started);
   yield* site.work!();
 }
 
@@ -162,7 +162,7 @@ function* startUp(host: GuestHost, behaviour: Behaviour): Run<number | undefined
   guest?.begin?.(host, start);
   const lockedOut = guest?.lock && (yield* lockData(container, guest.lock(process), process));
   if (lockedOut) return lockedOut;
-  if (awaitsOthers(behaviour)) yield* sayAndWait(container, behaviour, process);
+  if (awaitsDependencies(behaviour)) yield* logAndAwaitDependencies(container, behaviour, process);
   else say(container, behaviour, 'logs', process);
   const limit = container.hostConfig.Memory ?? 0;
   if (behaviour.memory !== undefined && limit > 0 && limit < behaviour.memory) {
@@ -178,7 +178,7 @@ function* startUp(host: GuestHost, behaviour: Behaviour): Run<number | undefined
     const status = yield* guest.initialize(host, start);
     if (status !== 0) return status;
   } else if (start.isNew) say(container, behaviour, 'firstLogs', process);
-  yield* sayReady(container, behaviour, process, host.started);
+  yield* logReady(container, behaviour, process, host.started);
   return undefined;
 }
 
@@ -193,8 +193,8 @@ function* serve(container: Container, behaviour: Behaviour, process: Process, st
     (yield* applicationIn(container, behaviour)?.run(new GuestHost(container, process, started), true) ?? []);
   if (status !== undefined) return status;
   if (behaviour.server) yield* container.server?.work?.() ?? [];
-  if (behaviour.site) yield* workOf(container, behaviour.site, process, started);
-  if (isUnknownJob(container, behaviour)) return yield* takenAsDone(process);
+  if (behaviour.site) yield* runBackgroundWork(container, behaviour.site, process, started);
+  if (isUnknownJob(container, behaviour)) return yield* assumeFinished(process);
   if (behaviour.runsFor === undefined) yield forever;
   else yield sleep(process.sim, behaviour.runsFor);
   return behaviour.exitCode ?? 0;

@@ -25,13 +25,13 @@ export function stopSignal(container: Container): number {
 }
 
 /** Signals that don't end a process by default: CHLD to URG, and WINCH. */
-const harmless = new Set([17, 18, 19, 20, 21, 22, 23, 28]);
+const nonFatalSignals = new Set([17, 18, 19, 20, 21, 22, 23, 28]);
 
 /**
  * Reloads a server's configuration if the signal asks for that. With an invalid configuration the server keeps its old
  * one.
  */
-function reloads(container: Container, { site }: Behaviour, number: number): boolean {
+function handleReloadSignal(container: Container, { site }: Behaviour, number: number): boolean {
   if (site && container.site?.hears) return container.site.hears(number);
   const process = container.serverProcess();
   const reload = guestNamed(site)?.reload;
@@ -46,7 +46,7 @@ function reloads(container: Container, { site }: Behaviour, number: number): boo
 }
 
 /** Delivers a signal to a container's main process (API-42). */
-export function deliver(container: Container, number: number, context: ContainerContext): void {
+export function deliverSignal(container: Container, number: number, context: ContainerContext): void {
   const { running } = container;
   if (!running) return;
   if (number === 9) {
@@ -59,7 +59,7 @@ export function deliver(container: Container, number: number, context: Container
   const behaviour = main.kind === 'server' ? main.behaviour : shellServer?.exec ? shellServer.behaviour : undefined;
   if (behaviour) {
     if (running.hears(number) || applicationIn(container, behaviour)?.hears(container, number)) return;
-    if (reloads(container, behaviour, number)) return;
+    if (handleReloadSignal(container, behaviour, number)) return;
     const { onTerm, termDelay = 0 } = behaviour;
     if (onTerm !== 'ignored') {
       if (!heard.includes(number)) return;
@@ -69,7 +69,7 @@ export function deliver(container: Container, number: number, context: Container
     }
   } else if (running.hears(number)) return;
   // PID 1 ignores signals for which it has no handler, but an init process receives and forwards them.
-  if (container.hostConfig.Init && !harmless.has(number)) running.end(128 + number);
+  if (container.hostConfig.Init && !nonFatalSignals.has(number)) running.end(128 + number);
 }
 
 /** Returns the exit code of a stopped container: its server's own code, or else that of a process ended by a signal. */

@@ -16,15 +16,15 @@ import { ContainerProcess } from './container-process';
 import type { ContainerContext } from './context';
 import { watchHealth } from './health-checks';
 import { checkLinks, joinNetworks } from './join-networks';
-import { againProgram, firstMain, programOf } from './main-process';
+import { sendLogs } from './log-forwarding';
+import { mainAtStart, programOf, restartedProgram } from './main-process';
 import { mountTmpfsVolume, placeOfMount } from './mounts';
 import type { NodePorts } from './node-ports';
 import { checkAddresses } from './node-ports';
-import { sendLogs } from './sent-logs';
 import { resumedServer, serverProgram } from './server-process';
-import { deliver } from './signals';
+import { deliverSignal } from './signals';
 import { checkUser } from './users';
-import { tellVolumes } from './volume-events';
+import { emitVolumeEvents } from './volume-events';
 import { withoutProgram } from './wrapped-failure';
 import { writeAtStart } from './written-at-start';
 
@@ -43,10 +43,10 @@ const isWrapped = ({ hostConfig, argv }: Container, process: ContainerProcess): 
   Boolean(hostConfig.Init) || process.argv[0] !== argv[0];
 
 /** Host folders in which real machines have more files than simulated ones. */
-const ofSystem = /^\/(?:dev|etc|lib|proc|run|sys|usr|var\/run)\//;
+const systemFolders = /^\/(?:dev|etc|lib|proc|run|sys|usr|var\/run)\//;
 
 /** Returns a task's secrets and configs as bind mounts. */
-function givenFiles({ id, task }: Container): MountPoint[] {
+function taskFileMounts({ id, task }: Container): MountPoint[] {
   return [...(task?.files ?? [])].map(([target, file]) => ({
     type: 'bind',
     source: `/var/lib/docker/containers/${id}/mounts/secrets/${file.id ?? ''}`,
@@ -59,12 +59,12 @@ function givenFiles({ id, task }: Container): MountPoint[] {
 function checkMountPoints(container: Container, context: ContainerContext): void {
   const { id, mounts } = container;
   const isKnown = ({ type, source, assumed }: MountPoint) =>
-    type !== 'bind' || !(assumed || ofSystem.test(`${source}/`));
+    type !== 'bind' || !(assumed || systemFolders.test(`${source}/`));
   const outers = mounts.filter(
     (mount) => mount.readOnly && mount.type !== 'image' && mount.source !== '/' && isKnown(mount),
   );
   if (outers.length === 0) return;
-  for (const { type, source, target, volume } of [...mounts, ...givenFiles(container)]) {
+  for (const { type, source, target, volume } of [...mounts, ...taskFileMounts(container)]) {
     const outer = mountAround(mounts, target);
     if (!outer || !outers.includes(outer)) continue;
     const place = placeOfMount(outer, context);
@@ -89,10 +89,12 @@ function checkMountPoints(container: Container, context: ContainerContext): void
  * Throws if a folder is mounted over an image's file, or a file over a folder. `-v` creates a folder for a missing
  * file.
  */
-function checkKinds(container: Container, { hostFiles, profile }: ContainerContext): void {
+function checkMountKinds(container: Container, { hostFiles, profile }: ContainerContext): void {
   const { mounts, definition } = container;
-  const binds = mounts.filter(({ type, source, assumed }) => type === 'bind' && !assumed && !ofSystem.test(source));
-  for (const { source, target, makesSource } of [...binds, ...givenFiles(container)]) {
+  const binds = mounts.filter(
+    ({ type, source, assumed }) => type === 'bind' && !assumed && !systemFolders.test(source),
+  );
+  for (const { source, target, makesSource } of [...binds, ...taskFileMounts(container)]) {
     const isWrong = hostFiles.isFolder(source)
       ? makesSource && contentsOf(definition).files.has(target)
       : new FileSystem(layersOf(definition)).isFolder(target) &&
@@ -142,7 +144,7 @@ export function networkingError(thrown: unknown, { checksNetworks }: Profile): D
  * Starts a stopped container: ports, networks, process and health checks. On failure it throws, and the caller must
  * close its ports and networks.
  */
-export function begin(
+export function startContainer(
   container: Container,
   addresses: ReadonlyMap<string, string>,
   context: ContainerContext,
@@ -160,7 +162,7 @@ export function begin(
     }
   }
   if (container.task?.unreadable !== undefined) throw new DaemonError('system', container.task.unreadable);
-  const main = firstMain(container, () => host.filesOf(container));
+  const main = mainAtStart(container, () => host.filesOf(container));
   container.oomKilled = false;
   container.exitCode = 0;
   container.error = '';
@@ -181,23 +183,23 @@ export function begin(
     container.exitCode = program.exitCode;
     throw new DaemonError('invalid', runtimeError(program.error, context.profile));
   }
-  checkKinds(container, context);
+  checkMountKinds(container, context);
   checkMountPoints(container, context);
   checkUser(container.user, container, () => host.filesOf(container));
   checkStart(container, () => host.filesOf(container), context);
   checkLinks(container, (reference) => host.find(reference), context.profile);
   const { endIsToldLast } = context.profile;
-  if (endIsToldLast) tellVolumes(container, 'mount', context.events);
+  if (endIsToldLast) emitVolumeEvents(container, 'mount', context.events);
   try {
     host.ports.open(container);
     joinNetworks(container, addresses, context, (reference) => host.find(reference));
     if (container.ports) host.ports.followNetworks(container);
     checkAddresses(container, context);
   } catch (error) {
-    if (endIsToldLast) tellVolumes(container, 'unmount', context.events);
+    if (endIsToldLast) emitVolumeEvents(container, 'unmount', context.events);
     throw networkingError(error, context.profile);
   }
-  if (!endIsToldLast) tellVolumes(container, 'mount', context.events);
+  if (!endIsToldLast) emitVolumeEvents(container, 'mount', context.events);
   container.status = 'running';
   container.pid = host.takePid();
   container.startedAt = context.sim.now;
@@ -206,7 +208,7 @@ export function begin(
   if (isSeen && !container.hostConfig.ReadonlyRootfs) writeAtStart(container, () => host.filesOf(container));
   prepareMounts(container, host);
   host.emit(container, 'start');
-  watchHealth(container, context, host, (one, action) => host.emit(one, action));
+  watchHealth(container, context, host, (source, action) => host.emit(source, action));
   container.running = process.start(program, (exitCode) => {
     context.after(millisecond, () => host.ended(container, exitCode));
   });
@@ -216,8 +218,13 @@ export function begin(
  * Resumes the main process of a container that was stored while running. A server continues; any other program starts
  * over, since its state can't be stored.
  */
-export function resume(container: Container, known: unknown, context: ContainerContext, host: StartHost): void {
-  const main = firstMain(container, () => host.filesOf(container));
+export function resumeContainer(
+  container: Container,
+  known: unknown,
+  context: ContainerContext,
+  host: StartHost,
+): void {
+  const main = mainAtStart(container, () => host.filesOf(container));
   const process = firstProcess(container, main.kind === 'program' ? main.argv : container.argv, context, host);
   const { shellServer } = container;
   const behaviour = main.kind === 'server' ? main.behaviour : shellServer?.exec ? shellServer.behaviour : undefined;
@@ -233,7 +240,7 @@ export function resume(container: Container, known: unknown, context: ContainerC
   };
   // The program may have been deleted since the container started.
   if (typeof program !== 'function') exit(program.exitCode);
-  else container.running = process.start(behaviour ? program : againProgram(program), exit);
+  else container.running = process.start(behaviour ? program : restartedProgram(program), exit);
 }
 
 function firstProcess(
@@ -256,8 +263,8 @@ function firstProcess(
   const terminal = new Terminal(input, stdout, true);
   terminal.onSignal = (number) => {
     const front = container.running?.front ?? [];
-    deliver(container, number, context);
-    for (const one of front) one.typed(number);
+    deliverSignal(container, number, context);
+    for (const foreground of front) foreground.typed(number);
   };
   const [rows = 0, columns = 0] = (container.hostConfig.ConsoleSize ?? []) as readonly number[];
   terminal.resize(rows, columns);

@@ -202,7 +202,7 @@ function networks(container: Container, now: Micros): Record<string, unknown> {
   if (interfaces.length === 0) return {};
   const minutes = Math.floor((now - container.startedAt) / (60 * second));
   const packets = 7 + Math.min(minutes, 60);
-  const one = {
+  const counters = {
     rx_bytes: packets * 92,
     rx_packets: packets,
     rx_errors: 0,
@@ -212,5 +212,5 @@ function networks(container: Container, now: Micros): Record<string, unknown> {
     tx_errors: 0,
     tx_dropped: 0,
   };
-  return { networks: Object.fromEntries(interfaces.map((_, index) => [`eth${index}`, one])) };
+  return { networks: Object.fromEntries(interfaces.map((_, index) => [`eth${index}`, counters])) };
 }

@@ -170,7 +170,7 @@ export function restoredContainer(
   container.architecture = stored.Architecture;
   container.heldExit = stored.HeldExit;
   if (stored.ShellServer)
-    container.shellServers = [...(stored.EarlierServers ?? []), stored.ShellServer].map((one) => ({ ...one }));
+    container.shellServers = [...(stored.EarlierServers ?? []), stored.ShellServer].map((server) => ({ ...server }));
   if (stored.SiteMemory !== undefined)
     container.siteMemory = listOf(stored.SiteMemory)
       .map(listOf)

@@ -1,7 +1,7 @@
 // Detects port conflicts between servers that share a network namespace, such as the host's.
 import type { Behaviour } from '../images/definition';
 import { guestOf } from '../installed-guests';
-import { toldPorts } from './answered-ports';
+import { configuredPorts } from './answered-ports';
 import type { Container } from './container';
 
 /** A task with a swarm address can't be on the host network. Testing that first avoids building its endpoint list. */
@@ -18,7 +18,7 @@ function usualPorts(container: Container): readonly number[] {
   const isPlain =
     argv.join(' ') === [...(definition.entrypoint ?? []), ...(definition.command ?? [])].join(' ') &&
     !(definition.steps || task?.files || mounts.some(({ type }) => type === 'bind')) &&
-    toldPorts(container, false).length === 0;
+    configuredPorts(container, false).length === 0;
   return (isPlain && definition.behaviour.listens) || [];
 }
 
@@ -33,7 +33,7 @@ function takenPort(container: Container, { listens = [] }: Behaviour): number | 
   for (const [at, other] of all.entries()) {
     const isEarlier = (other.startedAt - container.startedAt || at - all.indexOf(container)) < 0;
     if (!isEarlier || !(isHost ? isOnHost(other) : other.sandbox === container.sandbox)) continue;
-    if (settingsOf(other) === settingsOf(container)) return toldPorts(container, true)[0] ?? listens[0];
+    if (settingsOf(other) === settingsOf(container)) return configuredPorts(container, true)[0] ?? listens[0];
     const both = usualPorts(container).find((port) => usualPorts(other).includes(port));
     if (both !== undefined) return both;
   }

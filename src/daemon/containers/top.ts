@@ -74,24 +74,24 @@ const formats: Readonly<Record<string, string>> = {
 };
 
 /** The option letters of `ps`, with and without a value, in System V and BSD style. */
-const alone = 'AacdeFfHjLlMmPTVwyZ';
-const valued = 'CGgkNnOopqstuU';
-const valuedBsd = 'kNnOopqtU';
-const aloneBsd = '0123456789acefghjLlMmrSsTuVvwXxZ';
+const flagOptions = 'AacdeFfHjLlMmPTVwyZ';
+const valueOptions = 'CGgkNnOopqstuU';
+const bsdValueOptions = 'kNnOopqtU';
+const bsdFlagOptions = '0123456789acefghjLlMmrSsTuVvwXxZ';
 
 /** Converts a PID in a container to the host's PID. PID 0 maps to the shim that started the container. */
 export function outerPid(container: Container, pid: number): number {
-  return pid === 0 ? starterOf(container) : container.pid + pid - 1;
+  return pid === 0 ? shimPid(container) : container.pid + pid - 1;
 }
 
 /** Returns the host PID of the shim that started a container. */
-function starterOf({ pid }: Container): number {
+function shimPid({ pid }: Container): number {
   return Math.max(1, pid - 22);
 }
 
 export function shimOf(container: Container): Line {
   const line = `/usr/bin/containerd-shim-runc-v2 -namespace moby -id ${container.id} -address /run/containerd/containerd.sock`;
-  return { pid: starterOf(container), parent: 1, user: 'root', started: container.startedAt, argv: line.split(' ') };
+  return { pid: shimPid(container), parent: 1, user: 'root', started: container.startedAt, argv: line.split(' ') };
 }
 
 /** Returns a container's processes with their host PIDs. */
@@ -137,11 +137,12 @@ function columnsFor(words: readonly string[]): readonly Column[] {
     const letters = isBsd ? word : word.slice(1);
     if (isBsd) format = formats.bsd!;
     for (const [at, letter] of [...letters].entries()) {
-      if (!isBsd && !(alone + valued).includes(letter)) throw new TopError('error: unsupported SysV option');
-      if (isBsd && !(aloneBsd + valuedBsd).includes(letter))
+      if (!isBsd && !(flagOptions + valueOptions).includes(letter))
+        throw new TopError('error: unsupported SysV option');
+      if (isBsd && !(bsdFlagOptions + bsdValueOptions).includes(letter))
         throw new TopError('error: unsupported option (BSD syntax)');
       format = formats[isBsd ? letter : `-${letter}`] ?? format;
-      if (!(isBsd ? valuedBsd : valued).includes(letter)) continue;
+      if (!(isBsd ? bsdValueOptions : valueOptions).includes(letter)) continue;
       // The option's value is the rest of the word, or else the next word.
       const value = letters.slice(at + 1) || (words[++index] ?? '');
       if (letter === 'o') chosen.push(...columnsOf(value));
@@ -153,8 +154,8 @@ function columnsFor(words: readonly string[]): readonly Column[] {
 
 /** Parses a list of columns with optional headings, such as `pid,cmd=WHAT`. Throws 500. */
 function columnsOf(text: string): Column[] {
-  return text.split(',').map((one) => {
-    const [name = '', heading] = one.split('=');
+  return text.split(',').map((field) => {
+    const [name = '', heading] = field.split('=');
     const column = columns[name.toLowerCase()];
     if (!column) throw new TopError(`error: unknown user-defined format specifier "${name}"`);
     return { title: heading ?? column[0], value: column[1] };

@@ -2,7 +2,7 @@ import type { Trouble } from '../../api';
 import { assumedText } from '../../api';
 import { hostOf } from '../../network/address';
 import { overlaps } from '../../network/ipam';
-import type { Route, Stay } from '../../network/libnetwork';
+import type { BackendAffinity, Route } from '../../network/libnetwork';
 import { noteTroubles } from '../../network/troubles';
 import type { Random } from '../../sim';
 import type { HttpOutcome, HttpRequest } from '../../unix';
@@ -17,12 +17,12 @@ import type { Server } from '../guest';
 import { hasTls } from '../guest';
 import { contentsOf } from '../images/contents';
 import { guestNamed } from '../installed-guests';
-import type { Crossing } from '../tunnels';
+import type { OverlayPath } from '../tunnels';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
 import { absent, absentFrom, deliver, dropsPing, keepAliveOf, stayOf } from './delivery';
 import { describedAnswer, foreignAnswer } from './described-answer';
-import type { Around } from './listening';
+import type { RequestEnvironment } from './listening';
 import { isReady, serverOn } from './listening';
 import { isOneOfMany, mainOf } from './main-process';
 import type { Neighbours } from './neighbours';
@@ -60,7 +60,7 @@ function metricsOf(text: string, { path }: HttpRequest, hostname: string): HttpO
 }
 
 /** The limit on nested requests. It stops a server that proxies to itself, but allows a chain of proxies. */
-const deepest = 8;
+const maxProxyDepth = 8;
 const installsDocker = '#!/bin/sh\n{ apt-get update && apt-get install -y docker-ce; } >/dev/null 2>&1 || true\n';
 
 const ownTtl = 64;
@@ -73,11 +73,11 @@ const isPublic = (address: string): boolean =>
 const isOwnAddress = ({ sandbox }: Container, host: string): boolean =>
   /^(?:127\.|0\.0\.0\.0$)/.test(host) ||
   host === 'localhost' ||
-  (sandbox?.endpoints.some((one) => hostOf(one.address) === host) ?? false);
+  (sandbox?.endpoints.some((endpoint) => hostOf(endpoint.address) === host) ?? false);
 
 /** Returns the container's endpoint whose subnet contains an address. */
-const nearOf = ({ sandbox }: Container, address: string) =>
-  sandbox?.endpoints.find((one) => one.address !== '' && overlaps(one.address, `${address}/32`));
+const endpointFor = ({ sandbox }: Container, address: string) =>
+  sandbox?.endpoints.find((endpoint) => endpoint.address !== '' && overlaps(endpoint.address, `${address}/32`));
 
 function holderOf(container: Container, node: string): Holder {
   const { id, pid } = container;
@@ -111,7 +111,7 @@ export class Traffic {
     this.neighbours = neighboursOf(context, this.running);
   }
 
-  get #around(): Around {
+  get #environment(): RequestEnvironment {
     return { now: this.context.sim.now, wire: this.context.wire };
   }
 
@@ -132,7 +132,7 @@ export class Traffic {
       const machine = answer.kind === 'refused' && onHost && this.context.wire.addressOf(this.context.hostname);
       return machine ? this.toNode(machine, port, request, this.context.hostname) : answer;
     }
-    const found = this.#behind(container, host, stayOf(request));
+    const found = this.#findTarget(container, host, stayOf(request));
     if (found) {
       const { container: target, hops, isBalanced, route } = found;
       const sent = { ...request, client: this.#sourceOf(container, host, isBalanced) };
@@ -143,13 +143,13 @@ export class Traffic {
     }
     // Captures still see the attempt, since the address may be on an unreachable node.
     this.#tunnelled(this.#crossing(container, host), { port, request }, () => absent(host));
-    const near = nearOf(container, host);
+    const near = endpointFor(container, host);
     if (!near && container.sandbox && !onHost && !container.sandbox.defaultRoute)
       return { kind: 'unreachable', cause: 'unrouted', hops: [`no route: ${container.name} has no gateway`] };
     if (near && this.#isOfOverlay(near.networkID, host))
       return { kind: 'refused', hops: [`${host}: connection refused`] };
     if (near && this.#isFree(near.networkID, host)) {
-      noteTroubles(() => this.#hiding(near.networkID, host, request));
+      noteTroubles(() => this.#explainHiddenAddress(near.networkID, host, request));
       return absentFrom(container, host, this.context);
     }
     const { hostname, wire } = this.context;
@@ -174,7 +174,7 @@ export class Traffic {
       return { kind: 'unreachable', hops, ...(route?.isAbsent && { cause: 'absent' }) };
     const keepAlive = () =>
       Math.min(
-        serverOn(target, port, request, this.#around)?.site?.keepAlive ?? keepAliveOf(target),
+        serverOn(target, port, request, this.#environment)?.site?.keepAlive ?? keepAliveOf(target),
         keepAliveOf(sender),
       );
     return deliver(route, request, keepAlive, (arrived) => this.answer(target, port, arrived, hops));
@@ -184,9 +184,13 @@ export class Traffic {
    * Explains an unused address in an overlay's subnet, unless a proxy sent the request: a proxy usually has an ended
    * task's address.
    */
-  #hiding(networkID: string, address: string, { isConfigured, client }: HttpRequest): Trouble | undefined {
+  #explainHiddenAddress(
+    networkID: string,
+    address: string,
+    { isConfigured, client }: HttpRequest,
+  ): Trouble | undefined {
     const { name: network, driver, subnets } = this.context.networks.find(networkID)!;
-    const { subnet } = subnets.find((one) => overlaps(one.subnet, `${address}/32`))!;
+    const { subnet } = subnets.find((candidate) => overlaps(candidate.subnet, `${address}/32`))!;
     const mayBeOutside = (!isConfigured && !client) || this.context.wire.node(address) !== undefined;
     return driver === 'overlay' && mayBeOutside
       ? { kind: 'subnet-hides-address', network, subnet, address }
@@ -306,16 +310,16 @@ export class Traffic {
    * Describes a container's path to an address, which a load balancer may forward to `peer`. Returns undefined while no
    * node captures packets.
    */
-  #crossing(container: Container, address: string, peer = address): Crossing | undefined {
+  #crossing(container: Container, address: string, peer = address): OverlayPath | undefined {
     const { wire, hostname: sender } = this.context;
-    const near = wire.tunnels.isTapped ? nearOf(container, address) : undefined;
+    const near = wire.tunnels.isTapped ? endpointFor(container, address) : undefined;
     return (
       near && { networkID: near.networkID, sender, own: this.#sourceOf(container, address, peer !== address)!, peer }
     );
   }
 
   /** Makes a connection and reports it to the packet captures on its path. */
-  #tunnelled(way: Crossing | undefined, connection: Connection, connect: () => HttpOutcome): HttpOutcome {
+  #tunnelled(way: OverlayPath | undefined, connection: Connection, connect: () => HttpOutcome): HttpOutcome {
     if (!way) return connect();
     const { tunnels } = this.context.wire;
     tunnels.carry({ ...way, kind: 'request', connection });
@@ -329,7 +333,7 @@ export class Traffic {
    * balancer (DISC-70).
    */
   #sourceOf(container: Container, address: string, isBalanced = false): string | undefined {
-    const near = nearOf(container, address);
+    const near = endpointFor(container, address);
     if (!near) return undefined;
     return (isBalanced && this.context.networks.balancerOn(near.networkID)) || hostOf(near.address);
   }
@@ -352,30 +356,30 @@ export class Traffic {
     const { endpoints, gatewayEndpoint: gateway } = sandbox;
     const onHost = endpoints.some(({ networkName }) => networkName === 'host');
     const interfaces = gateway ? [...endpoints, gateway] : endpoints;
-    const near = interfaces.find((one) => one.address !== '' && overlaps(one.address, `${address}/32`));
+    const near = interfaces.find((endpoint) => endpoint.address !== '' && overlaps(endpoint.address, `${address}/32`));
     if (!near && !onHost && !sandbox.defaultRoute) return 'no route';
     if (near && (hostOf(near.address) === address || this.#isGateway(near.networkID, address))) return ownTtl;
     // The node's own load balancer answers a ping to a virtual IP, regardless of the tasks (DISC-111).
     if (near && this.context.networks.isVirtualIP(near.networkID, address)) return ownTtl;
-    const { container: target, isPaused, route } = this.#behind(container, address) ?? {};
+    const { container: target, isPaused, route } = this.#findTarget(container, address) ?? {};
     // The kernel answers pings for a paused container.
     if (isPaused) return ownTtl;
     if (target) {
-      if (this.#loses(container, address) || dropsPing(route?.tunnel, ping?.size)) return 'silence';
+      if (this.#isPacketLost(container, address) || dropsPing(route?.tunnel, ping?.size)) return 'silence';
       if (ping && near)
         tell(target.sandbox, { kind: 'ping', peer: hostOf(near.address), isIncoming: true, ping, isAnswered: true });
       return ownTtl;
     }
     if (near) return this.#isOfOverlay(near.networkID, address) ? ownTtl : 'silence';
     if (onHost && this.#onBridge(address)) return ownTtl;
-    return this.#beyond(address, onHost);
+    return this.#echoOutside(address, onHost);
   }
 
   /**
    * Answers a ping outside the container's networks: from any address of this machine, other machines, their router or
    * the internet.
    */
-  #beyond(address: string, onHost: boolean): Echo {
+  #echoOutside(address: string, onHost: boolean): Echo {
     const { wire, hostname } = this.context;
     const node = wire.node(address);
     if (node?.hostname === hostname) return ownTtl;
@@ -397,8 +401,8 @@ export class Traffic {
   }
 
   /** Decides at random whether a packet to an address, or its reply, is lost. */
-  #loses(container: Container, address: string): boolean {
-    const networks = container.sandbox?.endpoints.map((one) => one.networkID) ?? [];
+  #isPacketLost(container: Container, address: string): boolean {
+    const networks = container.sandbox?.endpoints.map((endpoint) => endpoint.networkID) ?? [];
     const lost = this.context.wire.lostTo(networks, address, this.context.hostname);
     // A random number is drawn only if there is packet loss, so that clusters without this fault replay unchanged.
     return lost > 0 && this.#random.fraction() < 1 - (1 - lost) ** 2;
@@ -408,10 +412,10 @@ export class Traffic {
    * Finds the container with an address on one of the sender's networks. `container` is undefined if packets are lost
    * on the way.
    */
-  #behind(
+  #findTarget(
     container: Container,
     address: string,
-    stays?: Stay,
+    stays?: BackendAffinity,
   ):
     | {
         readonly container: Container | undefined;
@@ -429,7 +433,7 @@ export class Traffic {
     if (route && !route.reached)
       return { container: undefined, hops: route.hops, address: route.containerAddress, route };
     const found = this.context.wire.find(
-      sandbox.endpoints.map((one) => one.networkID),
+      sandbox.endpoints.map((endpoint) => endpoint.networkID),
       route?.containerAddress ?? address,
       this.context.hostname,
     );
@@ -474,16 +478,16 @@ export class Traffic {
 
   onMachine(port: number): Container | undefined {
     return this.running().find(
-      (one) =>
-        one.sandbox?.endpoints.some(({ networkName }) => networkName === 'host') &&
-        (one.listeners?.has(port) || serverOn(one, port, {}, this.#around) !== undefined),
+      (container) =>
+        container.sandbox?.endpoints.some(({ networkName }) => networkName === 'host') &&
+        (container.listeners?.has(port) || serverOn(container, port, {}, this.#environment) !== undefined),
     );
   }
 
   #ownAnswer(container: Container, port: number, request: HttpRequest, hops: readonly string[]): HttpOutcome {
     const way = [...hops, `${container.name} port ${port}`];
     const listener = container.status === 'running' ? container.listeners?.get(port) : undefined;
-    const server = listener ? undefined : serverOn(container, port, request, this.#around);
+    const server = listener ? undefined : serverOn(container, port, request, this.#environment);
     const refused = { kind: 'refused', hops: [...way, 'connection refused'] } as const;
     if (!server && !listener) return refused;
     if (request.client !== undefined && listener?.isOpenTo?.(request.client) === false) return refused;
@@ -509,7 +513,7 @@ export class Traffic {
       return { kind: 'answer', status: 200, headers: {}, body: `${this.context.sim.now - container.startedAt}`, hops };
     const raw = assumed ? undefined : foreignAnswer(behaviour, port, request);
     if (raw !== undefined) return { kind: 'answer', status: 200, headers: {}, body: '', raw, hops: way };
-    const missing = this.unmet(container);
+    const missing = this.unmetDependency(container);
     if (missing !== undefined)
       return { kind: 'answer', status: 503, headers: {}, body: `${missing} does not answer\n`, hops: way, secure };
     const described = (): HttpOutcome => ({
@@ -540,34 +544,37 @@ export class Traffic {
     const main = mainOf(container);
     const behaviour = main.kind === 'server' ? main.behaviour : container.shellServer?.behaviour;
     if (container.status !== 'running' || !isReady(container, behaviour, this.context.sim.now)) return 'not ready yet';
-    const missing = this.unmet(container);
+    const missing = this.unmetDependency(container);
     return missing && `${missing} does not answer`;
   }
 
   /** Returns the first host that a container's image needs and that doesn't answer. */
-  unmet(container: Container): string | undefined {
-    if (this.#depth >= deepest) return undefined;
+  unmetDependency(container: Container): string | undefined {
+    if (this.#depth >= maxProxyDepth) return undefined;
     this.#depth++;
     try {
       return mainOf(container).kind === 'server'
-        ? container.definition.behaviour.needs?.find((need) => !this.#meets(container, need))
+        ? container.definition.behaviour.needs?.find((need) => !this.#isDependencyMet(container, need))
         : undefined;
     } finally {
       this.#depth--;
     }
   }
 
-  #meets(container: Container, need: string): boolean {
+  #isDependencyMet(container: Container, need: string): boolean {
     const [host = '', port] = need.split(':');
     const addresses = /^[\d.]+$/.test(host)
       ? [host]
       : (container.sandbox?.resolve(host, 'A').reply.answers.map(({ data }) => data) ?? []);
     return addresses.some((address) => {
-      const found = this.#behind(container, address)?.container;
+      const found = this.#findTarget(container, address)?.container;
       if (found?.status !== 'running' || found.health?.status === 'unhealthy') return false;
       const main = mainOf(found);
       const asked = port ? [Number(port)] : main.kind === 'server' ? main.behaviour.listens : undefined;
-      return !asked?.length || asked.some((one) => this.answer(found, one, httpRequest('/'), []).kind === 'answer');
+      return (
+        !asked?.length ||
+        asked.some((neededPort) => this.answer(found, neededPort, httpRequest('/'), []).kind === 'answer')
+      );
     });
   }
 
@@ -578,7 +585,7 @@ export class Traffic {
     way: readonly string[],
     secure: boolean,
   ): HttpOutcome | undefined {
-    if (!server || this.#depth >= deepest) return undefined;
+    if (!server || this.#depth >= maxProxyDepth) return undefined;
     this.#depth++;
     try {
       const {

@@ -8,9 +8,9 @@ import { hasUnlistedFiles } from './unknown-files';
 import { hasEntry } from './users';
 
 /** Matches the folders of the kernel, root and the package manager. */
-const ofRoot = /^\/(?:dev|proc|root|sys)(?:\/|$)|\/(?:apk|apt|dpkg)(?:\/|$)/;
+const rootOwnedPaths = /^\/(?:dev|proc|root|sys)(?:\/|$)|\/(?:apk|apt|dpkg)(?:\/|$)/;
 /** Matches the folders that builds create for their own projects. */
-const ofProjects = /^\/(?:app|code|src|usr\/src)(?:\/|$)/;
+const projectFolders = /^\/(?:app|code|src|usr\/src)(?:\/|$)/;
 
 /**
  * Returns a test for the paths that a build step's user may own. `origin` is the registry image on which `image` is
@@ -32,7 +32,7 @@ export function unknownOwners(
   return (path) =>
     path !== '/' &&
     image.facts?.[path]?.uid === undefined &&
-    !ofRoot.test(path) &&
-    (origin.unknown === true || !ofProjects.test(path)) &&
-    !paths.some((one) => isAtOrBelow(one, path));
+    !rootOwnedPaths.test(path) &&
+    (origin.unknown === true || !projectFolders.test(path)) &&
+    !paths.some((systemPath) => isAtOrBelow(systemPath, path));
 }

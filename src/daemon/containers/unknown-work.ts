@@ -24,14 +24,14 @@ export function doesUnknownWork(container: Container): boolean {
 /**
  * Returns true if a running container will probably exit by itself: it is a job's, or its script only sleeps briefly.
  */
-export function isPassing(container: Container): boolean {
+export function isAboutToExit(container: Container): boolean {
   const { argv, processes, running, task } = container;
   if (!running || (processes && loopsForever.has(processes))) return false;
   const pauses = ([name, time = '']: readonly string[]) =>
     name === 'sleep' && (duration(time) ?? Number.POSITIVE_INFINITY) < 10 * minute;
   // A final `sleep` is meant to keep the container alive for further commands.
   const stays = /\bsleep [\d.]+[smh]?[\s;]*$/.test(argv.join(' '));
-  const commands = processes?.list().map((one) => one.argv) ?? [argv];
+  const commands = processes?.list().map((process) => process.argv) ?? [argv];
   return task?.isOneOff ?? (!stays && commands.some(pauses) && !serverOf(container));
 }
 

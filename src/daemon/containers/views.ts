@@ -66,7 +66,7 @@ function networksOf(container: Container, { showsMore }: Profile, inList: boolea
       container.attached?.has(endpoint.networkID) ||
       (container.task &&
         address !== '' &&
-        container.task.endpoints.some((one) => one.networkID === endpoint.networkID && one.address));
+        container.task.endpoints.some((planned) => planned.networkID === endpoint.networkID && planned.address));
     networks[endpoint.networkName] = {
       IPAMConfig: fixed
         ? { IPv4Address: address }
@@ -97,7 +97,7 @@ function networksOf(container: Container, { showsMore }: Profile, inList: boolea
     : given;
   for (const [wanted, settings] of shown) {
     const name = wanted === 'default' ? 'bridge' : wanted;
-    const before = last.find((one) => one.name === name || one.id === name);
+    const before = last.find((network) => network.name === name || network.id === name);
     const known = before && before.aliases.length > 0 ? before.aliases : null;
     networks[name] = {
       IPAMConfig: settings.IPAMConfig ?? null,
@@ -136,7 +136,7 @@ function portsOf(container: Container): PortSummary[] {
   }
   for (const key of Object.keys(container.config.ExposedPorts ?? {})) {
     const [port = '', protocol = 'tcp'] = key.split('/');
-    if (ports.some((one) => one.PrivatePort === Number(port) && one.Type === protocol)) continue;
+    if (ports.some((listed) => listed.PrivatePort === Number(port) && listed.Type === protocol)) continue;
     // The engine shows a port range as port 0.
     ports.push({ PrivatePort: Number(port) || 0, Type: protocol });
   }
@@ -315,7 +315,7 @@ const emptySettings = {
 };
 
 /** Returns the default bridge's settings in the top-level fields where old clients expect them. */
-function ofBridge(bridge: EndpointSettings | undefined) {
+function legacyBridgeSettings(bridge: EndpointSettings | undefined) {
   return {
     EndpointID: bridge?.EndpointID ?? '',
     Gateway: bridge?.Gateway ?? '',
@@ -413,7 +413,7 @@ export function containerInspect(
       SandboxKey:
         sandboxID && `/var/run/docker/netns/${networkMode(hostConfig) === 'host' ? 'default' : sandboxID.slice(0, 12)}`,
       Ports: portMap(container),
-      ...(options.isPlain || (leanAnswers && !networks.bridge) ? {} : ofBridge(networks.bridge)),
+      ...(options.isPlain || (leanAnswers && !networks.bridge) ? {} : legacyBridgeSettings(networks.bridge)),
       Networks: networks,
     },
     ...(options.manifest && { ImageManifestDescriptor: imageManifest(container, options.manifest) }),

@@ -3,7 +3,7 @@ import type { EventLog } from '../events/event-log';
 import type { Container } from './container';
 
 /** Emits the mount or unmount events of a container's volumes (API-72). Bind mounts have no events. */
-export function tellVolumes(
+export function emitVolumeEvents(
   container: Container,
   action: 'mount' | 'unmount',
   events: Pick<EventLog, 'emit' | 'emitQuestion'>,

@@ -1,6 +1,6 @@
 import type { Profile } from '../../api';
 import type { FileSystem } from '../../unix/files/file-system';
-import { keptSizes } from '../images/layers';
+import { containerdSizes } from '../images/layers';
 import { askGuests } from '../installed-guests';
 import type { Container } from './container';
 import { mainOf } from './main-process';
@@ -25,7 +25,7 @@ export function writeAtStart(container: Container, filesOf: () => FileSystem): v
 const block = 4_096;
 
 /** The size of the mount points that containerd creates below a container's writable layer. */
-const prepared = 5 * block;
+const initLayerSize = 5 * block;
 
 /**
  * Returns the size of a container's writable layer in bytes. Containerd counts whole blocks, including those of
@@ -45,6 +45,6 @@ export function writtenBytes(container: Container, { containerdStore }: Pick<Pro
 /** Returns the size in bytes of a container's whole file system and of its writable layer. */
 export function containerSizes(container: Container, profile: Pick<Profile, 'containerdStore'>) {
   const own = writtenBytes(container, profile);
-  const { unpacked } = keptSizes(container.image);
-  return { own, whole: (profile.containerdStore ? unpacked + prepared : container.definition.size) + own };
+  const { unpacked } = containerdSizes(container.image);
+  return { own, whole: (profile.containerdStore ? unpacked + initLayerSize : container.definition.size) + own };
 }

@@ -6,10 +6,10 @@ import { second } from '../../sim';
 export type LocalEventType = 'container' | 'network' | 'image' | 'volume' | 'plugin' | 'daemon';
 
 /** The number of events kept for replay (API-73). */
-const kept = 256;
+const maxEvents = 256;
 
 /** A stored event. `shared` holds the attributes common to all events of its actor, and `own` those of this event. */
-export interface Recorded {
+export interface LocalEvent {
   readonly type: LocalEventType;
   readonly action: string;
   readonly id: string;
@@ -18,7 +18,7 @@ export interface Recorded {
   readonly time: Micros;
 }
 
-function message({ type, action, id, shared, own, time }: Recorded): EventMessage {
+function message({ type, action, id, shared, own, time }: LocalEvent): EventMessage {
   const attributes: Record<string, string> = own === undefined ? { ...shared } : { ...shared, ...own };
   const sorted = inKeyOrder(Object.entries(attributes));
   const from = shared.image;
@@ -35,12 +35,12 @@ function message({ type, action, id, shared, own, time }: Recorded): EventMessag
 }
 
 /** Events that repeat at a fixed interval, such as those of health checks. */
-export interface Repeating {
+export interface RepeatingEvents {
   /** The start of the interval before the first repetition. */
   readonly since: Micros;
   readonly period: Micros;
   /** Returns the events of one repetition. */
-  events(time: Micros): readonly Recorded[];
+  events(time: Micros): readonly LocalEvent[];
 }
 
 /**
@@ -50,17 +50,17 @@ export interface Repeating {
  */
 export class EventLog {
   readonly #sim: Simulation;
-  #ring: Recorded[] = [];
+  #ring: LocalEvent[] = [];
   #first = 0;
-  #questions: Recorded[] = [];
+  #queryEvents: LocalEvent[] = [];
   readonly #listeners = new Set<(event: EventMessage) => void>();
-  readonly #repeating = new Set<Repeating>();
+  readonly #repeating = new Set<RepeatingEvents>();
   /**
    * The number of listeners that get repeating events on time, the time up to which those were delivered, and the timer
    * for the next.
    */
-  #onlookers = 0;
-  #told: Micros = 0;
+  #followers = 0;
+  #deliveredUntil: Micros = 0;
   #timer: Timer | undefined;
 
   constructor(sim: Simulation) {
@@ -69,13 +69,13 @@ export class EventLog {
 
   /** Emits an event. `shared` is kept by reference and must not change afterwards. */
   emit(type: LocalEventType, action: string, id: string, shared: Labels, own?: Labels): void {
-    const recorded: Recorded = { type, action, id, shared, own, time: this.#sim.now };
-    if (this.#ring.length < kept) this.#ring.push(recorded);
+    const recorded: LocalEvent = { type, action, id, shared, own, time: this.#sim.now };
+    if (this.#ring.length < maxEvents) this.#ring.push(recorded);
     else {
       this.#ring[this.#first] = recorded;
-      this.#first = (this.#first + 1) % kept;
+      this.#first = (this.#first + 1) % maxEvents;
     }
-    this.#tell([recorded]);
+    this.#notify([recorded]);
   }
 
   /** Emits a `prune` event with the number of bytes reclaimed. */
@@ -85,45 +85,45 @@ export class EventLog {
 
   /** Emits an event that a client's read-only request caused. */
   emitQuestion(type: LocalEventType, action: string, id: string, shared: Labels, own?: Labels): void {
-    const recorded: Recorded = { type, action, id, shared, own, time: this.#sim.now };
-    this.#questions = [...this.#questions.slice(1 - kept), recorded];
-    this.#tell([recorded]);
+    const recorded: LocalEvent = { type, action, id, shared, own, time: this.#sim.now };
+    this.#queryEvents = [...this.#queryEvents.slice(1 - maxEvents), recorded];
+    this.#notify([recorded]);
   }
 
   /** Starts a series of repeating events. Returns a function that stops it. */
-  repeat(events: Repeating): () => void {
+  repeat(events: RepeatingEvents): () => void {
     this.#repeating.add(events);
     this.#schedule();
     return () => {
       if (!this.#repeating.delete(events)) return;
       const { now } = this.#sim;
-      const past = happened(events, 0, now);
+      const past = eventsBetween(events, 0, now);
       if (past.length === 0) return;
       this.restore(inOrder([...this.kept, ...past]));
-      if (this.#onlookers > 0) this.#tell(past.filter(({ time }) => time > this.#told));
+      if (this.#followers > 0) this.#notify(past.filter(({ time }) => time > this.#deliveredUntil));
     };
   }
 
-  #tell(events: readonly Recorded[]): void {
+  #notify(events: readonly LocalEvent[]): void {
     if (this.#listeners.size === 0) return;
     for (const event of events.map(message)) for (const listener of [...this.#listeners]) listener(event);
   }
 
   /** The stored events, oldest first. */
-  get kept(): readonly Recorded[] {
+  get kept(): readonly LocalEvent[] {
     return [...this.#ring.slice(this.#first), ...this.#ring.slice(0, this.#first)];
   }
 
-  restore(events: readonly Recorded[]): void {
-    this.#ring = events.slice(-kept);
+  restore(events: readonly LocalEvent[]): void {
+    this.#ring = events.slice(-maxEvents);
     this.#first = 0;
   }
 
   /** Returns the latest events in the API's format. */
   list(): EventMessage[] {
-    const repeated = [...this.#repeating].flatMap((events) => happened(events, 0, this.#sim.now));
-    return inOrder([...this.kept, ...this.#questions, ...repeated])
-      .slice(-kept)
+    const repeated = [...this.#repeating].flatMap((events) => eventsBetween(events, 0, this.#sim.now));
+    return inOrder([...this.kept, ...this.#queryEvents, ...repeated])
+      .slice(-maxEvents)
       .map(message);
   }
 
@@ -136,11 +136,11 @@ export class EventLog {
   /** Subscribes to all new events, including repeating ones. Returns a function that unsubscribes. */
   follow(listener: (event: EventMessage) => void): () => void {
     const stop = this.subscribe(listener);
-    if (this.#onlookers++ === 0) this.#told = this.#sim.now;
+    if (this.#followers++ === 0) this.#deliveredUntil = this.#sim.now;
     this.#schedule();
     return () => {
       stop();
-      this.#onlookers--;
+      this.#followers--;
       this.#schedule();
     };
   }
@@ -149,29 +149,29 @@ export class EventLog {
   #schedule(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
-    if (this.#onlookers === 0 || this.#repeating.size === 0) return;
+    if (this.#followers === 0 || this.#repeating.size === 0) return;
     const turns = [...this.#repeating].map(({ since, period }) => {
-      const passed = Math.max(0, Math.floor((this.#told - since) / period));
+      const passed = Math.max(0, Math.floor((this.#deliveredUntil - since) / period));
       return since + (passed + 1) * period;
     });
     this.#timer = this.#sim.at(Math.max(Math.min(...turns), this.#sim.now), () => {
-      const due = [...this.#repeating].flatMap((events) => happened(events, this.#told, this.#sim.now));
-      this.#told = this.#sim.now;
+      const due = [...this.#repeating].flatMap((events) => eventsBetween(events, this.#deliveredUntil, this.#sim.now));
+      this.#deliveredUntil = this.#sim.now;
       this.#schedule();
-      this.#tell(inOrder(due));
+      this.#notify(inOrder(due));
     });
   }
 }
 
-function inOrder(events: Recorded[]): Recorded[] {
+function inOrder(events: LocalEvent[]): LocalEvent[] {
   return events.sort((a, b) => a.time - b.time);
 }
 
 /** Returns the repeating events in the interval (`after`, `until`], at most as many as the log keeps. */
-function happened({ since, period, events }: Repeating, after: Micros, until: Micros): Recorded[] {
+function eventsBetween({ since, period, events }: RepeatingEvents, after: Micros, until: Micros): LocalEvent[] {
   const last = Math.floor((until - since) / period);
-  const first = Math.max(1, last - kept + 1, Math.floor((after - since) / period) + 1);
-  const result: Recorded[] = [];
+  const first = Math.max(1, last - maxEvents + 1, Math.floor((after - since) / period) + 1);
+  const result: LocalEvent[] = [];
   for (let turn = first; turn <= last; turn++) result.push(...events(since + turn * period));
-  return result.slice(-kept);
+  return result.slice(-maxEvents);
 }

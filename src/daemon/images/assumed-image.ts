@@ -2,7 +2,7 @@
 import type { ImageDefinition } from './definition';
 
 /** The defaults for fields that an image's description omits. */
-export const plain: ImageDefinition = {
+export const defaultImage: ImageDefinition = {
   name: '',
   base: 'alpine',
   size: 20_000_000,
@@ -57,7 +57,7 @@ function distroless(repository: string, tag: string): Partial<ImageDefinition> |
 export function assumedImage(repository: string, tag = ''): ImageDefinition {
   const short = repository.slice(repository.lastIndexOf('/') + 1);
   return {
-    ...plain,
+    ...defaultImage,
     name: repository,
     size: 42_000_000,
     behaviour: { onTerm: 0, termDelay: 20_000, readyAfter: 1_000_000, anyPort: true },

@@ -97,7 +97,7 @@ it('a word of a tag may stand behind a dot', () => {
 });
 
 it('a loaded image is not taken for a demo with the same command', () => {
-  expect(new Registry().like(undefined, ['node', 'app.js']).behaviour.http).toBeUndefined();
+  expect(new Registry().similarImage(undefined, ['node', 'app.js']).behaviour.http).toBeUndefined();
 });
 
 it("PostgreSQL has checksums from version 18 on, and Oracle's MySQL checks its own health", () => {

@@ -1,8 +1,8 @@
 import { withGuest } from '../installed-guests';
-import { assumedImage, namesDebian, plain, ubuntuIn } from './assumed-image';
+import { assumedImage, defaultImage, namesDebian, ubuntuIn } from './assumed-image';
 import demos from './catalogue/demos.json';
 import { entries } from './catalogue/entries';
-import { adapted, hasWord, meantTag, withBuildTools, withRuntime } from './catalogue/tags';
+import { adaptedToTag, hasWord, resolveTag, withBuildTools, withRuntime } from './catalogue/tags';
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 import { readDescription } from './description';
@@ -41,7 +41,7 @@ export function withPlatforms(image: ImageDefinition, name: string): ImageDefini
 }
 
 /** Adapts an image's version variables and answers to its tag: `nginx:1.25` has `NGINX_VERSION=1.25`. */
-function ofVersion(image: ImageDefinition, tag: string): ImageDefinition {
+function withVersion(image: ImageDefinition, tag: string): ImageDefinition {
   const given = versionIn(tag);
   const version = releaseOf(image, tag);
   if (version === undefined) return image;
@@ -76,7 +76,7 @@ const variantsOf = ({ variants }: Description, tag: string): readonly Descriptio
  * Returns the owners of an image's folders. Its user owns the working and data folders, a server's only account owns
  * the volumes, and other users own their homes.
  */
-function ownFolders({
+function folderOwners({
   user = '',
   accounts = {},
   workingDir,
@@ -123,7 +123,7 @@ function extended(image: ImageDefinition, { fields, behaviour }: Description): I
     behaviour: { ...image.behaviour, ...(behaviour.listens && { anyPort: false }), ...behaviour },
   };
   delete (result as { unknown?: boolean }).unknown;
-  const facts = ownFolders(result);
+  const facts = folderOwners(result);
   return facts ? { ...result, facts } : result;
 }
 
@@ -134,10 +134,10 @@ const shared = new WeakMap<ImageDefinition, ImageDefinition>();
 export class Catalogue {
   readonly #added = new Map<string, Description | ImageDefinition>();
   /** The entries being resolved. An entry that is `like` itself starts from the built-in one. */
-  readonly #open = new Set<Description | ImageDefinition>();
+  readonly #resolving = new Set<Description | ImageDefinition>();
 
   constructor(added: readonly (Description | ImageDefinition)[] = []) {
-    for (const one of added) this.#added.set(one.name, one);
+    for (const entry of added) this.#added.set(entry.name, entry);
   }
 
   get names(): readonly string[] {
@@ -151,13 +151,13 @@ export class Catalogue {
   /** Returns the described image of a name, or undefined if it is unknown. */
   find(repository: string, tag = 'latest'): ImageDefinition | undefined {
     const added = this.#added.get(`${repository}:${tag}`) ?? this.#added.get(repository);
-    if (!added || this.#open.has(added)) return this.#builtIn(repository, tag);
+    if (!added || this.#resolving.has(added)) return this.#builtIn(repository, tag);
     if (!('fields' in added)) return added;
-    this.#open.add(added);
+    this.#resolving.add(added);
     try {
       return this.describe(added, repository, tag, this.#builtIn(repository, tag));
     } finally {
-      this.#open.delete(added);
+      this.#resolving.delete(added);
     }
   }
 
@@ -188,11 +188,11 @@ export class Catalogue {
     const base =
       like === undefined
         ? isAnother
-          ? plain
+          ? defaultImage
           : (before ?? assumedImage(repository, tag))
         : // The tag is the image's own version, not its parent's.
           { ...parentAt(parentTag), env: parentAt(like.split(':')[1]).env ?? [] };
-    let image = adapted(extended(base, description), repository, tag);
+    let image = adaptedToTag(extended(base, description), repository, tag);
     for (const variant of variantsOf(description, tag)) image = extended(image, variant);
     // Only `-onbuild` tags have ONBUILD triggers (TALK-21).
     const { onBuild, refuses, ...rest } = image;
@@ -213,13 +213,13 @@ export class Catalogue {
     // Some authors publish several programs under one name. An entry with only variants describes only those tags.
     const isBare = !description.like && Object.keys({ ...description.fields, ...description.behaviour }).length === 0;
     if (isBare && variantsOf(description, given).length === 0) return undefined;
-    const tag = meantTag(repository, given, description.like);
+    const tag = resolveTag(repository, given, description.like);
     const described = withBuildTools(this.describe(description, repository, tag), tag);
     // Tags such as `v2` are the image's own versions, not those of the server on which it is based.
     const image =
       description.like?.includes(':') && /^v\d/.test(tag)
         ? described
-        : withRuntime(ofVersion(described, tag), described, tag);
+        : withRuntime(withVersion(described, tag), described, tag);
     const release = releaseFiles(image, tag);
     const whole = release ? { ...image, files: { ...release, ...image.files } } : image;
     const own = withGuest(withOwnSettings(whole, tag, extended));

@@ -2,7 +2,7 @@ import type { HealthConfig, Profile } from '../../api';
 import { DaemonError } from '../../api/errors';
 import { durationOf } from '../../formats/duration';
 import type { ImageDefinition } from './definition';
-import { pairs, variablesOf } from './words';
+import { parsePairs, variablesOf } from './words';
 
 type Change = (definition: ImageDefinition, text: string) => Partial<ImageDefinition>;
 
@@ -54,9 +54,11 @@ const changes: Readonly<Record<string, Change>> = {
   ENTRYPOINT: (_, text) => ({ entrypoint: words(text) }),
   ENV: ({ env = [] }, text) => {
     const before = variablesOf(env);
-    return { env: [...new Map([...before, ...pairs(text, before)])].map(([name, value]) => `${name}=${value}`) };
+    return { env: [...new Map([...before, ...parsePairs(text, before)])].map(([name, value]) => `${name}=${value}`) };
   },
-  LABEL: ({ labels, env }, text) => ({ labels: { ...labels, ...Object.fromEntries(pairs(text, variablesOf(env))) } }),
+  LABEL: ({ labels, env }, text) => ({
+    labels: { ...labels, ...Object.fromEntries(parsePairs(text, variablesOf(env))) },
+  }),
   EXPOSE: ({ exposedPorts = [] }, text) => ({
     exposedPorts: [...new Set([...exposedPorts, ...text.split(/\s+/).filter(Boolean).flatMap(portsOf)])],
   }),
@@ -77,7 +79,7 @@ export function withChanges(
   { oldWords }: Pick<Profile, 'oldWords'>,
 ): ImageDefinition {
   let changed = definition;
-  for (const line of lines.flatMap((one) => one.split('\n'))) {
+  for (const line of lines.flatMap((text) => text.split('\n'))) {
     const [, name = '', text = ''] = /^\s*(\S+)\s*(.*?)\s*$/s.exec(line) ?? [];
     if (name === '') continue;
     const change = changes[name.toUpperCase()];

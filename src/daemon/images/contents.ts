@@ -1,4 +1,4 @@
-import type { Content } from '../../formats/far-bytes';
+import type { Content } from '../../formats/lazy-bytes';
 import { daemons, folderOf, toolsOf } from '../../unix';
 import type { FileSystemLayers } from '../../unix/files/file-system';
 import { FileSystem } from '../../unix/files/file-system';
@@ -35,7 +35,7 @@ interface Contents {
 }
 
 /** Programs that the packages of all systems install at the same path. */
-const ofPackages = ['bash', 'curl', 'git', 'wget'];
+const packagedTools = ['bash', 'curl', 'git', 'wget'];
 
 /**
  * Yields the paths of an image's programs. Programs with an unknown path get no file, so they don't conflict with a
@@ -44,7 +44,7 @@ const ofPackages = ['bash', 'curl', 'git', 'wget'];
 function* programPaths(tools: ReadonlySet<string>, definition: ImageDefinition): Iterable<string> {
   const { base } = definition;
   if (base === 'scratch') return;
-  for (const name of [...toolsOf(base), ...ofPackages].filter((one) => tools.has(one))) {
+  for (const name of [...toolsOf(base), ...packagedTools].filter((tool) => tools.has(tool))) {
     yield `${folderOf(name, base)}/${name}`;
     if (base === 'debian') yield `/bin/${name}`;
   }

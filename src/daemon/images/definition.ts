@@ -1,5 +1,5 @@
 import type { Architecture, HealthConfig } from '../../api';
-import type { Content } from '../../formats/far-bytes';
+import type { Content } from '../../formats/lazy-bytes';
 import type { Micros } from '../../sim';
 import type { Userland } from '../../unix';
 import type { FileFacts } from '../../unix/files/file-facts';

@@ -93,36 +93,36 @@ const knownBehaviour = [
 ];
 
 /** Reads the fields of one mapping. Errors name the invalid field and its location. */
-class Reader {
+class FieldReader {
   constructor(
     private readonly fields: Fields,
     private readonly place: string,
     names: readonly string[],
   ) {
     for (const name of Object.keys(fields)) {
-      if (!names.includes(name)) throw this.wrong(name, `is not known here: use ${names.join(', ')}`);
+      if (!names.includes(name)) throw this.fieldError(name, `is not known here: use ${names.join(', ')}`);
     }
   }
 
-  wrong(name: string, why: string): CatalogueError {
+  fieldError(name: string, why: string): CatalogueError {
     return new CatalogueError(`${this.place}: ${name} ${why}`);
   }
 
   /** Reads an optional field with `read` and returns it under `key`, or returns an empty object if it is absent. */
-  given<Key extends string, T>(name: string, read: (name: string) => T, key: Key): { readonly [K in Key]?: T } {
+  optional<Key extends string, T>(name: string, read: (name: string) => T, key: Key): { readonly [K in Key]?: T } {
     const isGiven = this.fields[name] !== undefined && this.fields[name] !== null;
     return (isGiven ? { [key]: read.call(this, name) } : {}) as { readonly [K in Key]?: T };
   }
 
   text(name: string): string {
     const value = this.fields[name];
-    if (typeof value !== 'string') throw this.wrong(name, 'must be a string');
+    if (typeof value !== 'string') throw this.fieldError(name, 'must be a string');
     return value;
   }
 
   oneOf(name: string, words: readonly string[]): string {
     const value = this.text(name);
-    if (!words.includes(value)) throw this.wrong(name, `must be one of ${words.join(', ')}`);
+    if (!words.includes(value)) throw this.fieldError(name, `must be one of ${words.join(', ')}`);
     return value;
   }
 
@@ -131,7 +131,7 @@ class Reader {
     // Numeric fields also accept texts such as `1.0` and `0x10`.
     const value = typeof given === 'string' && given.trim() !== '' ? Number(given) : given;
     if (typeof value !== 'number' || !Number.isFinite(value) || value < 0)
-      throw this.wrong(name, 'must be a number, 0 or greater');
+      throw this.fieldError(name, 'must be a number, 0 or greater');
     return value;
   }
 
@@ -142,7 +142,7 @@ class Reader {
     try {
       return parseSize(value);
     } catch {
-      throw this.wrong(name, 'must be a size such as 200M');
+      throw this.fieldError(name, 'must be a size such as 200M');
     }
   }
 
@@ -152,7 +152,7 @@ class Reader {
     const seconds = typeof value === 'string' ? Number(value || Number.NaN) : value;
     if (typeof seconds === 'number' && seconds >= 0) return Math.round(seconds * second);
     const time = typeof value === 'string' ? durationOf(value) : undefined;
-    if (time === undefined || time < 0) throw this.wrong(name, 'must be a duration such as 20ms or 1.5s');
+    if (time === undefined || time < 0) throw this.fieldError(name, 'must be a duration such as 20ms or 1.5s');
     return fromNanoseconds(time);
   }
 
@@ -161,12 +161,12 @@ class Reader {
     const value = this.fields[name];
     if (typeof value === 'string') return value.split(/\s+/).filter(Boolean);
     if (typeof value === 'number') return [String(value)];
-    if (!Array.isArray(value)) throw this.wrong(name, 'must be a list');
-    return value.map((one) => this.written(name, one));
+    if (!Array.isArray(value)) throw this.fieldError(name, 'must be a list');
+    return value.map((item) => this.scalarText(name, item));
   }
 
-  written(name: string, value: unknown): string {
-    if (value === null || typeof value === 'object') throw this.wrong(name, 'must contain only strings');
+  scalarText(name: string, value: unknown): string {
+    if (value === null || typeof value === 'object') throw this.fieldError(name, 'must contain only strings');
     return String(value);
   }
 
@@ -178,32 +178,33 @@ class Reader {
   ports(name: string): readonly string[] {
     return this.words(name).map((port) => {
       const [, number = '', protocol = 'tcp'] = /^(\d+)(?:\/(tcp|udp|sctp))?$/.exec(port) ?? [];
-      if (Number(number) < 1 || Number(number) > 65_535) throw this.wrong(name, `must be port numbers, not "${port}"`);
+      if (Number(number) < 1 || Number(number) > 65_535)
+        throw this.fieldError(name, `must be port numbers, not "${port}"`);
       return `${number}/${protocol}`;
     });
   }
 
   map(name: string): Readonly<Record<string, string>> {
     return Object.fromEntries(
-      Object.entries(this.fieldsOf(name)).map(([key, one]) => [key, one === null ? '' : this.written(name, one)]),
+      Object.entries(this.fieldsOf(name)).map(([key, item]) => [key, item === null ? '' : this.scalarText(name, item)]),
     );
   }
 
   /** Reads `NAME=value` pairs from a list or a mapping. */
   pairs(name: string): readonly string[] {
     if (Array.isArray(this.fields[name])) return this.words(name);
-    return Object.entries(this.map(name)).map(([key, one]) => `${key}=${one}`);
+    return Object.entries(this.map(name)).map(([key, item]) => `${key}=${item}`);
   }
 
   fieldsOf(name: string): Fields {
     const value = this.fields[name];
-    if (!isRecord(value)) throw this.wrong(name, 'must be a mapping');
+    if (!isRecord(value)) throw this.fieldError(name, 'must be a mapping');
     return value;
   }
 
   flag(name: string): boolean {
     const value = this.fields[name];
-    if (typeof value !== 'boolean') throw this.wrong(name, 'must be true or false');
+    if (typeof value !== 'boolean') throw this.fieldError(name, 'must be true or false');
     return value;
   }
 
@@ -211,14 +212,15 @@ class Reader {
   platforms(name: string): readonly Architecture[] {
     return this.words(name).map((text) => {
       const found = architectureOf(text.replace(/^linux\//, '').replace(/\/.*/, ''));
-      if (!found) throw this.wrong(name, `must contain only ${allArchitectures.join(', ')}`);
+      if (!found) throw this.fieldError(name, `must contain only ${allArchitectures.join(', ')}`);
       return found;
     });
   }
 
   onTerm(name: string): number | 'ignored' {
     const value = this.fields[name];
-    if (value !== 'ignored' && typeof value !== 'number') throw this.wrong(name, "must be an exit code or 'ignored'");
+    if (value !== 'ignored' && typeof value !== 'number')
+      throw this.fieldError(name, "must be an exit code or 'ignored'");
     return value;
   }
 
@@ -227,14 +229,14 @@ class Reader {
     const value = this.fields[name];
     return (Array.isArray(value) ? value : [value]).map((item) => {
       if (!isRecord(item)) return { any: [String(item)], log: `${item} is not set\n`, exitCode: 1 };
-      const read = new Reader(item, `${this.place}: ${name}`, ['any', 'log', 'exitCode']);
+      const read = new FieldReader(item, `${this.place}: ${name}`, ['any', 'log', 'exitCode']);
       const any = read.words('any');
       return {
         any,
         log: `${any[0]} is not set\n`,
         exitCode: 1,
-        ...read.given('log', read.text, 'log'),
-        ...read.given('exitCode', read.number, 'exitCode'),
+        ...read.optional('log', read.text, 'log'),
+        ...read.optional('exitCode', read.number, 'exitCode'),
       };
     });
   }
@@ -244,7 +246,7 @@ class Reader {
     const value = this.fields[name];
     return (Array.isArray(value) ? value : [value]).map((item) => {
       const place = `${this.place}: ${name}`;
-      const read = new Reader(isRecord(item) ? item : {}, place, [
+      const read = new FieldReader(isRecord(item) ? item : {}, place, [
         'variables',
         'any',
         'except',
@@ -262,67 +264,67 @@ class Reader {
       return {
         log: 'unknown option {{setting}}\n',
         exitCode: 1,
-        ...read.given('variables', read.words, 'variables'),
-        ...read.given('any', read.words, 'any'),
-        ...read.given('except', read.words, 'except'),
-        ...read.given('files', read.words, 'files'),
-        ...read.given('hosts', read.words, 'hosts'),
-        ...read.given('mounts', read.words, 'mounts'),
-        ...read.given('folder', read.text, 'folder'),
-        ...read.given('unless', read.text, 'unless'),
-        ...read.given('misspelt', read.words, 'misspelt'),
-        ...read.given('oneDash', read.words, 'oneDash'),
-        ...read.given('from', read.text, 'from'),
-        ...read.given('log', read.text, 'log'),
-        ...read.given('exitCode', read.number, 'exitCode'),
+        ...read.optional('variables', read.words, 'variables'),
+        ...read.optional('any', read.words, 'any'),
+        ...read.optional('except', read.words, 'except'),
+        ...read.optional('files', read.words, 'files'),
+        ...read.optional('hosts', read.words, 'hosts'),
+        ...read.optional('mounts', read.words, 'mounts'),
+        ...read.optional('folder', read.text, 'folder'),
+        ...read.optional('unless', read.text, 'unless'),
+        ...read.optional('misspelt', read.words, 'misspelt'),
+        ...read.optional('oneDash', read.words, 'oneDash'),
+        ...read.optional('from', read.text, 'from'),
+        ...read.optional('log', read.text, 'log'),
+        ...read.optional('exitCode', read.number, 'exitCode'),
       };
     });
   }
 
   health(name: string) {
     const place = `${this.place}: ${name}`;
-    const read = new Reader(this.fieldsOf(name), place, ['test', 'interval', 'timeout', 'retries', 'startPeriod']);
+    const read = new FieldReader(this.fieldsOf(name), place, ['test', 'interval', 'timeout', 'retries', 'startPeriod']);
     const nanoseconds = (field: string) => read.duration(field) * 1_000;
     const test = read.texts('test');
     return {
       Test: test.length === 1 && !/^(NONE|CMD(-SHELL)?)$/.test(test[0]!) ? ['CMD-SHELL', test[0]!] : test,
-      ...read.given('interval', nanoseconds, 'Interval'),
-      ...read.given('timeout', nanoseconds, 'Timeout'),
-      ...read.given('startPeriod', nanoseconds, 'StartPeriod'),
-      ...read.given('retries', read.number, 'Retries'),
+      ...read.optional('interval', nanoseconds, 'Interval'),
+      ...read.optional('timeout', nanoseconds, 'Timeout'),
+      ...read.optional('startPeriod', nanoseconds, 'StartPeriod'),
+      ...read.optional('retries', read.number, 'Retries'),
     };
   }
 }
 
 function behaviourOf(fields: Fields, place: string): Partial<Behaviour> {
-  const read = new Reader(fields, place, knownBehaviour);
+  const read = new FieldReader(fields, place, knownBehaviour);
   return {
-    ...read.given('onTerm', read.onTerm, 'onTerm'),
+    ...read.optional('onTerm', read.onTerm, 'onTerm'),
     // `runsFor: null` lets a variant run forever although the image normally exits.
-    ...(fields.runsFor === null ? { runsFor: undefined } : read.given('runsFor', read.duration, 'runsFor')),
-    ...read.given('exitCode', read.number, 'exitCode'),
-    ...read.given('termDelay', read.duration, 'termDelay'),
-    ...read.given('readyAfter', read.duration, 'readyAfter'),
-    ...read.given('logs', read.text, 'logs'),
-    ...read.given('firstLogs', read.text, 'firstLogs'),
-    ...read.given('readyLogs', read.text, 'readyLogs'),
-    ...read.given('stopLogs', read.text, 'stopLogs'),
-    ...read.given('requestLogs', read.text, 'requestLogs'),
-    ...read.given('writes', read.map, 'writes'),
-    ...read.given('writesOnce', read.flag, 'writesOnce'),
-    ...read.given('listens', (name) => read.words(name).map(Number), 'listens'),
-    ...read.given('anyPort', read.flag, 'anyPort'),
-    ...read.given('memory', read.bytes, 'memory'),
-    ...read.given('http', read.map, 'http'),
-    ...read.given('site', (name) => read.oneOf(name, serverNames.site), 'site'),
-    ...read.given('server', (name) => read.oneOf(name, serverNames.server), 'server'),
+    ...(fields.runsFor === null ? { runsFor: undefined } : read.optional('runsFor', read.duration, 'runsFor')),
+    ...read.optional('exitCode', read.number, 'exitCode'),
+    ...read.optional('termDelay', read.duration, 'termDelay'),
+    ...read.optional('readyAfter', read.duration, 'readyAfter'),
+    ...read.optional('logs', read.text, 'logs'),
+    ...read.optional('firstLogs', read.text, 'firstLogs'),
+    ...read.optional('readyLogs', read.text, 'readyLogs'),
+    ...read.optional('stopLogs', read.text, 'stopLogs'),
+    ...read.optional('requestLogs', read.text, 'requestLogs'),
+    ...read.optional('writes', read.map, 'writes'),
+    ...read.optional('writesOnce', read.flag, 'writesOnce'),
+    ...read.optional('listens', (name) => read.words(name).map(Number), 'listens'),
+    ...read.optional('anyPort', read.flag, 'anyPort'),
+    ...read.optional('memory', read.bytes, 'memory'),
+    ...read.optional('http', read.map, 'http'),
+    ...read.optional('site', (name) => read.oneOf(name, serverNames.site), 'site'),
+    ...read.optional('server', (name) => read.oneOf(name, serverNames.server), 'server'),
   };
 }
 
 /** Returns an image's HTTP responses by path, with a page that has its title for all other paths. */
-function pagesOf(read: Reader): Pick<Behaviour, 'http'> {
-  const { http } = read.given('answers', read.map, 'http');
-  const { title } = read.given('title', read.text, 'title');
+function pagesOf(read: FieldReader): Pick<Behaviour, 'http'> {
+  const { http } = read.optional('answers', read.map, 'http');
+  const { title } = read.optional('title', read.text, 'title');
   if (title === undefined) return http ? { http } : {};
   const head = `<head>\n<meta charset="utf-8">\n<title>${title}</title>\n</head>`;
   const page = `<!DOCTYPE html>\n<html lang="en">\n${head}\n<body>\nThe simulation knows only the title of this page.\n</body>\n</html>\n`;
@@ -335,58 +337,58 @@ function pagesOf(read: Reader): Pick<Behaviour, 'http'> {
 /** Parses an image's description. Throws a CatalogueError that names the invalid field. */
 export function readDescription(value: unknown, place: string, named?: string): Description {
   if (!isRecord(value)) throw new CatalogueError(`${place}: must be a mapping`);
-  const read = new Reader(value, place, named === undefined ? known : known.filter((key) => key !== 'name'));
+  const read = new FieldReader(value, place, named === undefined ? known : known.filter((key) => key !== 'name'));
   const name = named ?? read.text('name');
-  const { ports } = read.given('ports', read.ports, 'ports');
-  const variants = read.given('variants', read.fieldsOf, 'variants').variants ?? {};
+  const { ports } = read.optional('ports', read.ports, 'ports');
+  const variants = read.optional('variants', read.fieldsOf, 'variants').variants ?? {};
   const listens = ports?.filter((port) => port.endsWith('/tcp')).map((port) => Number.parseInt(port, 10));
   return {
     name,
-    ...read.given('like', read.text, 'like'),
+    ...read.optional('like', read.text, 'like'),
     fields: {
       ...(ports && { exposedPorts: ports }),
-      ...read.given('otherPorts', (field) => read.words(field).map(Number), 'otherPorts'),
-      ...read.given('tags', read.words, 'tags'),
-      ...read.given('entrypoint', read.words, 'entrypoint'),
-      ...read.given('entrypointRunsArguments', read.flag, 'entrypointRunsArguments'),
-      ...read.given('subcommands', (field) => (value[field] === true ? true : read.text(field)), 'subcommands'),
-      ...read.given('command', read.words, 'command'),
-      ...read.given('scripted', read.flag, 'scripted'),
-      ...read.given('environment', read.pairs, 'env'),
-      ...read.given('releases', read.words, 'releases'),
-      ...read.given('workingDir', read.text, 'workingDir'),
-      ...read.given('user', (field) => read.written(field, value[field]), 'user'),
-      ...read.given('accounts', read.map, 'accounts'),
-      ...read.given('userFolders', read.words, 'userFolders'),
-      ...read.given('stopSignal', read.text, 'stopSignal'),
-      ...read.given('volumes', read.words, 'volumes'),
-      ...read.given('labels', read.map, 'labels'),
-      ...read.given('onBuild', read.texts, 'onBuild'),
-      ...read.given('files', read.map, 'files'),
-      ...read.given('links', read.map, 'links'),
-      ...read.given('tools', read.words, 'tools'),
-      ...read.given('outputs', read.map, 'outputs'),
-      ...read.given('base', (field) => read.oneOf(field, bases) as ImageDefinition['base'], 'base'),
-      ...read.given('platforms', read.platforms, 'platforms'),
-      ...read.given('size', read.bytes, 'size'),
-      ...read.given('created', (field) => read.written(field, value[field]), 'created'),
-      ...read.given('healthcheck', read.health, 'healthcheck'),
-      ...read.given('required', read.requirements, 'required'),
-      ...read.given('refuses', read.refusals, 'refuses'),
-      ...read.given('checks', read.texts, 'checks'),
+      ...read.optional('otherPorts', (field) => read.words(field).map(Number), 'otherPorts'),
+      ...read.optional('tags', read.words, 'tags'),
+      ...read.optional('entrypoint', read.words, 'entrypoint'),
+      ...read.optional('entrypointRunsArguments', read.flag, 'entrypointRunsArguments'),
+      ...read.optional('subcommands', (field) => (value[field] === true ? true : read.text(field)), 'subcommands'),
+      ...read.optional('command', read.words, 'command'),
+      ...read.optional('scripted', read.flag, 'scripted'),
+      ...read.optional('environment', read.pairs, 'env'),
+      ...read.optional('releases', read.words, 'releases'),
+      ...read.optional('workingDir', read.text, 'workingDir'),
+      ...read.optional('user', (field) => read.scalarText(field, value[field]), 'user'),
+      ...read.optional('accounts', read.map, 'accounts'),
+      ...read.optional('userFolders', read.words, 'userFolders'),
+      ...read.optional('stopSignal', read.text, 'stopSignal'),
+      ...read.optional('volumes', read.words, 'volumes'),
+      ...read.optional('labels', read.map, 'labels'),
+      ...read.optional('onBuild', read.texts, 'onBuild'),
+      ...read.optional('files', read.map, 'files'),
+      ...read.optional('links', read.map, 'links'),
+      ...read.optional('tools', read.words, 'tools'),
+      ...read.optional('outputs', read.map, 'outputs'),
+      ...read.optional('base', (field) => read.oneOf(field, bases) as ImageDefinition['base'], 'base'),
+      ...read.optional('platforms', read.platforms, 'platforms'),
+      ...read.optional('size', read.bytes, 'size'),
+      ...read.optional('created', (field) => read.scalarText(field, value[field]), 'created'),
+      ...read.optional('healthcheck', read.health, 'healthcheck'),
+      ...read.optional('required', read.requirements, 'required'),
+      ...read.optional('refuses', read.refusals, 'refuses'),
+      ...read.optional('checks', read.texts, 'checks'),
     },
     behaviour: {
       ...(listens && { listens }),
       ...pagesOf(read),
-      ...read.given('headers', read.map, 'headers'),
-      ...read.given('startTime', read.duration, 'readyAfter'),
-      ...read.given('logs', read.text, 'logs'),
-      ...read.given('memory', read.bytes, 'memory'),
-      ...read.given('needs', read.words, 'needs'),
+      ...read.optional('headers', read.map, 'headers'),
+      ...read.optional('startTime', read.duration, 'readyAfter'),
+      ...read.optional('logs', read.text, 'logs'),
+      ...read.optional('memory', read.bytes, 'memory'),
+      ...read.optional('needs', read.words, 'needs'),
       ...(value.behaviour ? behaviourOf(read.fieldsOf('behaviour'), `${place}: behaviour`) : {}),
     },
     variants: Object.fromEntries(
-      Object.entries(variants).map(([word, one]) => [word, readDescription(one, `${place}: ${word}`, name)]),
+      Object.entries(variants).map(([word, variant]) => [word, readDescription(variant, `${place}: ${word}`, name)]),
     ),
   };
 }

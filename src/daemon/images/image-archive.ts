@@ -1,7 +1,7 @@
 import type { Architecture, Profile } from '../../api';
-import type { Content, FarBytes } from '../../formats/far-bytes';
-import { longestText } from '../../formats/far-bytes';
-import { asText, bytesOf, keptOf } from '../../formats/octets';
+import type { Content, LazyBytes } from '../../formats/lazy-bytes';
+import { longestText } from '../../formats/lazy-bytes';
+import { asText, bytesOf, toStoredContent } from '../../formats/octets';
 import { fullName } from '../../formats/reference';
 import { second } from '../../sim';
 import type { TarEntry } from '../../unix/archive/tar';
@@ -12,7 +12,7 @@ import { contentsOf, placeOf } from './contents';
 import type { BuildStep, ImageDefinition } from './definition';
 import { readConfiguration, texts, withConfiguration, writeConfiguration } from './image-configuration';
 import type { LocalImage } from './image-store';
-import { layersOf, manifestOf, ofIndex, ofManifest, turned } from './layers';
+import { derivedDigest, indexMediaType, layersOf, manifestMediaType, manifestOf } from './layers';
 import { asBase, withMain, withWritten } from './made-image';
 
 export interface LoadedImage {
@@ -22,7 +22,7 @@ export interface LoadedImage {
 }
 
 const inBinaries = /^(?:usr\/)?(?:local\/)?s?bin\/([^/]+)$/;
-const ofSystem = /^(?:\.?|s?bin|lib(?:64)?|(?:dev|proc|sys)(?:\/.*)?)$/;
+const systemPaths = /^(?:\.?|s?bin|lib(?:64)?|(?:dev|proc|sys)(?:\/.*)?)$/;
 const json = (value: unknown) => bytesOf(JSON.stringify(value));
 const line = (value: unknown) => bytesOf(`${JSON.stringify(value)}\n`);
 
@@ -38,7 +38,7 @@ function folder(name: string): TarEntry {
   return { name, kind: 'folder', mode: 0o755, time: 0, data: new Uint8Array() };
 }
 
-function file(name: string, data: Uint8Array | FarBytes, mode = 0o644): TarEntry {
+function file(name: string, data: Uint8Array | LazyBytes, mode = 0o644): TarEntry {
   return { name, kind: 'file', mode, time: 0, data };
 }
 
@@ -51,7 +51,7 @@ export function programFiles(definition: ImageDefinition): TarEntry[] {
     .map((path) => file(path.slice(1), new Uint8Array(), 0o755));
 }
 
-function layerOf(definition: ImageDefinition): Uint8Array | FarBytes {
+function layerOf(definition: ImageDefinition): Uint8Array | LazyBytes {
   const { facts = {}, links = {} } = definition;
   const { files } = contentsOf(definition);
   const all = new FileSystem({ base: files });
@@ -75,7 +75,7 @@ function layerOf(definition: ImageDefinition): Uint8Array | FarBytes {
   ]);
 }
 
-interface Saved {
+interface ImageToSave {
   readonly image: LocalImage;
   readonly tags: readonly string[];
 }
@@ -123,21 +123,21 @@ function configurationOf(
 
 /** Packs images into one archive in the format of `docker save`. */
 export function saveImages(
-  images: readonly Saved[],
+  images: readonly ImageToSave[],
   profile: Profile,
   architecture: Architecture,
-): Uint8Array | FarBytes {
-  return farTar((profile.savesBlobs ? blobsOf : foldersOf)(images, architecture, profile.containerdStore));
+): Uint8Array | LazyBytes {
+  return farTar((profile.savesBlobs ? ociLayout : legacyLayout)(images, architecture, profile.containerdStore));
 }
 
 /** Returns the entries of the legacy archive layout, with a folder for each layer. */
-function foldersOf(images: readonly Saved[], architecture: Architecture): TarEntry[] {
+function legacyLayout(images: readonly ImageToSave[], architecture: Architecture): TarEntry[] {
   const entries = new Map<string, TarEntry>();
   const add = (entry: TarEntry) => entries.set(entry.name, entry);
   const repositories: Repositories = {};
   const manifest = images.map(({ image, tags }) => {
     const layers = layersOf(image).map(({ digest }) => digest);
-    const folders = layers.map((digest) => turned(digest, 9).slice(7));
+    const folders = layers.map((digest) => derivedDigest(digest, 9).slice(7));
     for (const [index, id] of folders.entries()) {
       add(folder(id));
       add(file(`${id}/VERSION`, bytesOf('1.0')));
@@ -154,7 +154,7 @@ function foldersOf(images: readonly Saved[], architecture: Architecture): TarEnt
     return { Config: configuration, RepoTags: tags.length > 0 ? tags : null, Layers };
   });
   return [
-    ...[...entries.values()].sort((one, other) => (one.name < other.name ? -1 : 1)),
+    ...[...entries.values()].sort((entry, other) => (entry.name < other.name ? -1 : 1)),
     file('manifest.json', line(manifest)),
     ...(Object.keys(repositories).length > 0 ? [file('repositories', line(repositories))] : []),
   ];
@@ -162,40 +162,45 @@ function foldersOf(images: readonly Saved[], architecture: Architecture): TarEnt
 
 const digestForm = /^sha256:[0-9a-f]{64}$/;
 const place = (digest: string) => `blobs/${digest.replace(':', '/')}`;
-const ofConfiguration = 'application/vnd.oci.image.config.v1+json';
-const ofLayer = 'application/vnd.oci.image.layer.v1.tar';
+const configMediaType = 'application/vnd.oci.image.config.v1+json';
+const layerMediaType = 'application/vnd.oci.image.layer.v1.tar';
 
 /** Returns the entries of the OCI archive layout, plus the files that older engines expect. */
-function blobsOf(images: readonly Saved[], architecture: Architecture, containerdStore: boolean): TarEntry[] {
-  const blobs = new Map<string, Uint8Array | FarBytes>();
+function ociLayout(images: readonly ImageToSave[], architecture: Architecture, containerdStore: boolean): TarEntry[] {
+  const blobs = new Map<string, Uint8Array | LazyBytes>();
   const index: object[] = [];
   const repositories: Repositories = {};
   const manifest = images.map(({ image, tags }) => {
     const unpacked = layersOf(image).map(({ digest }) => digest);
     // Containerd keeps layers compressed, so their digests differ.
-    const layers = containerdStore ? unpacked.map((digest) => turned(digest, 5)) : unpacked;
+    const layers = containerdStore ? unpacked.map((digest) => derivedDigest(digest, 5)) : unpacked;
     // All files that the simulation knows go into the last layer.
     for (const [index, layer] of layers.entries()) {
       blobs.set(layer, writeTar([]));
       // Each layer also gets a legacy configuration.
-      const old = (digest: string) => turned(digest, 9);
+      const old = (digest: string) => derivedDigest(digest, 9);
       const parent = index > 0 ? { parent: old(layers[index - 1]!).slice(7) } : {};
       if (!containerdStore) blobs.set(old(layer), json({ id: old(layer).slice(7), ...parent, os: 'linux' }));
     }
     blobs.set(layers.at(-1)!, layerOf(image.definition));
     const sized = (mediaType: string, digest: string) => ({ mediaType, digest, size: blobs.get(digest)!.length });
-    const own = containerdStore ? manifestOf(image, architecture).digest : turned(image.id, 5);
-    const configuration = containerdStore ? turned(image.id, 5) : image.id;
+    const own = containerdStore ? manifestOf(image, architecture).digest : derivedDigest(image.id, 5);
+    const configuration = containerdStore ? derivedDigest(image.id, 5) : image.id;
     blobs.set(configuration, configurationOf(image, unpacked, architecture));
-    const config = sized(ofConfiguration, configuration);
+    const config = sized(configMediaType, configuration);
     blobs.set(
       own,
-      json({ schemaVersion: 2, mediaType: ofManifest, config, layers: layers.map((one) => sized(ofLayer, one)) }),
+      json({
+        schemaVersion: 2,
+        mediaType: manifestMediaType,
+        config,
+        layers: layers.map((layer) => sized(layerMediaType, layer)),
+      }),
     );
-    let top = sized(ofManifest, own);
+    let top = sized(manifestMediaType, own);
     if (containerdStore && own !== image.id) {
-      blobs.set(image.id, json({ schemaVersion: 2, mediaType: ofIndex, manifests: [top] }));
-      top = sized(ofIndex, image.id);
+      blobs.set(image.id, json({ schemaVersion: 2, mediaType: indexMediaType, manifests: [top] }));
+      top = sized(indexMediaType, image.id);
     }
     const names = tags.map(nameAndTag);
     for (const [repository, tag] of names) {
@@ -211,14 +216,18 @@ function blobsOf(images: readonly Saved[], architecture: Architecture, container
       Config: place(configuration),
       RepoTags: tags.length > 0 ? tags : null,
       Layers: layers.map(place),
-      ...(!containerdStore && { LayerSources: Object.fromEntries(layers.map((one) => [one, sized(ofLayer, one)])) }),
+      ...(!containerdStore && {
+        LayerSources: Object.fromEntries(layers.map((layer) => [layer, sized(layerMediaType, layer)])),
+      }),
     };
   });
   return [
     folder('blobs'),
     folder('blobs/sha256'),
-    ...[...blobs].sort(([one], [other]) => (one < other ? -1 : 1)).map(([digest, data]) => file(place(digest), data)),
-    file('index.json', json({ schemaVersion: 2, mediaType: ofIndex, manifests: index })),
+    ...[...blobs]
+      .sort(([digest], [other]) => (digest < other ? -1 : 1))
+      .map(([digest, data]) => file(place(digest), data)),
+    file('index.json', json({ schemaVersion: 2, mediaType: indexMediaType, manifests: index })),
     file('manifest.json', line(manifest)),
     file('oci-layout', json({ imageLayoutVersion: '1.0.0' })),
     ...(containerdStore ? [] : [file('repositories', line(repositories))]),
@@ -238,10 +247,10 @@ export function withFiles(definition: ImageDefinition, entries: readonly TarEntr
     if (program !== undefined) tools.add(program);
     // Binaries can't run in the simulation, so only their names are kept, and it chooses their paths itself.
     const isScript = kind === 'file' && data.length < longestText && asText(data).startsWith('#!');
-    if (program === undefined ? ofSystem.test(name) : !isScript) continue;
+    if (program === undefined ? systemPaths.test(name) : !isScript) continue;
     if (kind === 'link') links[path] = target;
     else {
-      files[kind === 'folder' ? `${path}/` : path] = kind === 'folder' ? '' : keptOf(data);
+      files[kind === 'folder' ? `${path}/` : path] = kind === 'folder' ? '' : toStoredContent(data);
       facts[path] = { mode, uid, gid, ...(time > 0 && { modified: time * second }) };
     }
   }
@@ -250,13 +259,13 @@ export function withFiles(definition: ImageDefinition, entries: readonly TarEntr
 }
 
 /** The maximum nesting depth of an archive's indexes. */
-const deepest = 4;
+const maxIndexDepth = 4;
 
 /**
  * Returns the ID that containerd's store gives to the image with this configuration: the digest of its manifest or
  * enclosing index.
  */
-function topOf(
+function topDigest(
   configuration: string,
   read: (name: string) => unknown,
   from = 'index.json',
@@ -264,10 +273,12 @@ function topOf(
 ): string | undefined {
   const { manifests, config } = (read(from) ?? {}) as { manifests?: unknown; config?: { digest?: unknown } };
   if (config?.digest === configuration) return from;
-  if (!Array.isArray(manifests) || depth === deepest) return undefined;
+  if (!Array.isArray(manifests) || depth === maxIndexDepth) return undefined;
   return manifests
-    .map((one: { digest?: unknown } | null) => String(one?.digest))
-    .find((digest) => digestForm.test(digest) && topOf(configuration, read, place(digest), depth + 1) !== undefined);
+    .map((manifest: { digest?: unknown } | null) => String(manifest?.digest))
+    .find(
+      (digest) => digestForm.test(digest) && topDigest(configuration, read, place(digest), depth + 1) !== undefined,
+    );
 }
 
 /**
@@ -275,7 +286,7 @@ function topOf(
  * invalid archive.
  */
 export function loadImages(
-  bytes: Uint8Array | FarBytes,
+  bytes: Uint8Array | LazyBytes,
   likeness: (name: string | undefined, command: readonly string[]) => ImageDefinition,
   containerdStore: boolean,
 ): LoadedImage[] {
@@ -322,7 +333,7 @@ export function loadImages(
     const hex = /([0-9a-f]{64})/.exec(name)?.[1];
     if (!hex) throw new Error(`invalid image ID ${name}`);
     const blob = (path: string) => (entries.has(path) ? read(path) : undefined);
-    const id = (containerdStore && topOf(`sha256:${hex}`, blob)) || `sha256:${hex}`;
+    const id = (containerdStore && topDigest(`sha256:${hex}`, blob)) || `sha256:${hex}`;
     return { id, tags, definition };
   });
 }

@@ -7,10 +7,17 @@ import type { Micros, Random } from '../../sim';
 import { millisecond, second } from '../../sim';
 import type { EventLog } from '../events/event-log';
 import { cachedSteps } from './build-cache';
-import { containerdPullError } from './containerd-words';
+import { containerdPullError } from './containerd-errors';
 import type { ImageDefinition } from './definition';
-import type { OwnRegistries } from './own-registry';
-import { anonymousRefusal, logInToOwn, loginImage, pulledFromOwn, pushedToOwn, tagsInOwn } from './own-registry';
+import type { ClusterRegistries } from './own-registry';
+import {
+  anonymousRefusal,
+  logInToClusterRegistry,
+  loginImage,
+  pullFromClusterRegistry,
+  pushToClusterRegistry,
+  tagsInClusterRegistry,
+} from './own-registry';
 import type { Manifest, Registry } from './registry';
 import { identity } from './registry';
 import type { ImageUser, RemovalStep } from './removal';
@@ -82,7 +89,7 @@ export class ImageStore {
   readonly #random: Random;
   readonly #events: EventLog;
   readonly #containerd: boolean;
-  readonly #own: OwnRegistries;
+  readonly #own: ClusterRegistries;
 
   constructor(
     readonly registry: Registry,
@@ -94,7 +101,7 @@ export class ImageStore {
       readonly architecture?: Architecture;
       /** True for containerd's image store, where every image has a digest and that digest is its ID. */
       readonly containerd?: boolean;
-      readonly own?: OwnRegistries;
+      readonly own?: ClusterRegistries;
     },
   ) {
     this.#own = options.own ?? { ask: () => undefined, mayBePlain: () => true };
@@ -119,19 +126,19 @@ export class ImageStore {
 
   restore(stored: StoredImage): LocalImage {
     const { names = [] } = stored;
-    const image = this.restored(stored);
+    const image = this.fromStored(stored);
     this.#images.set(image.id, image);
     for (const name of [...image.tags, ...image.digests, ...names]) this.#names.set(name, image);
     return image;
   }
 
   /** Rebuilds a stored image without adding it to the store. */
-  restored({ names: _, commit, ...image }: StoredImage): LocalImage {
+  fromStored({ names: _, commit, ...image }: StoredImage): LocalImage {
     if (!commit) return { ...image };
     const there = this.#images.get(commit.parent.id);
     // A removed parent has no tags, so it differs from an image with the same ID that was added again later.
     const same = there?.tags.join() === commit.parent.tags.join();
-    const parent = there && same ? there : this.restored(commit.parent);
+    const parent = there && same ? there : this.fromStored(commit.parent);
     return { ...image, commit: { ...commit, parent } };
   }
 
@@ -152,7 +159,7 @@ export class ImageStore {
   /** Adds an image from the registry without a pull, for nodes that start with images. */
   preload(name: string): void {
     const manifest = this.registry.known(parseReference(name));
-    if (manifest) this.#keep(manifest);
+    if (manifest) this.#addPulled(manifest);
   }
 
   /** Adds an image that didn't come from a registry, under these names. */
@@ -204,14 +211,14 @@ export class ImageStore {
 
   /** Resolves a name at a registry in the cluster, or else at the outside registry. Throws the engine's pull error. */
   resolve(reference: Reference): Manifest {
-    return pulledFromOwn(reference, this.#own) ?? this.registry.resolve(reference);
+    return pullFromClusterRegistry(reference, this.#own) ?? this.registry.resolve(reference);
   }
 
   /** Returns the tags that were pushed to a repository. The simulation doesn't know all tags of other repositories. */
   pushedTags(reference: Reference): readonly string[] {
     const start = `${reference.repository}:`;
     const names = Object.entries(this.registry.given).filter(([name, image]) => image && name.startsWith(start));
-    return tagsInOwn(reference, this.#own) ?? names.map(([name]) => name.slice(start.length)).sort();
+    return tagsInClusterRegistry(reference, this.#own) ?? names.map(([name]) => name.slice(start.length)).sort();
   }
 
   /**
@@ -220,7 +227,7 @@ export class ImageStore {
    */
   isInRegistry({ tags }: LocalImage, pinned: Reference): boolean {
     try {
-      if (pulledFromOwn(pinned, this.#own) || !this.#containerd) return true;
+      if (pullFromClusterRegistry(pinned, this.#own) || !this.#containerd) return true;
     } catch {
       return false;
     }
@@ -231,7 +238,7 @@ export class ImageStore {
 
   /** Throws if a registry in the cluster rejects an account, given as `NAME:PASSWORD`. */
   logIn(server: string, account: string): void {
-    logInToOwn(server, account, this.#own, this.registry.failures.get(loginImage(server)));
+    logInToClusterRegistry(server, account, this.#own, this.registry.failures.get(loginImage(server)));
   }
 
   /**
@@ -240,7 +247,7 @@ export class ImageStore {
   push(image: LocalImage, reference: Reference, authorization: string | undefined): string | undefined {
     const { id, definition } = image;
     const given = this.#containerd ? id : identity('pushed', id);
-    let digest = pushedToOwn(image, given, reference, this.#own, authorization);
+    let digest = pushToClusterRegistry(image, given, reference, this.#own, authorization);
     if (
       !digest &&
       (authorization || namesPort.test(reference.repository)) &&
@@ -249,7 +256,7 @@ export class ImageStore {
       reference.repository.includes('/') &&
       !this.registry.catalogue.has(reference.repository)
     ) {
-      this.registry.pushed(familiarName(reference), { id, definition, digest: given });
+      this.registry.recordPush(familiarName(reference), { id, definition, digest: given });
       digest = given;
     }
     const pinned = `${reference.repository}@${digest}`;
@@ -305,7 +312,7 @@ export class ImageStore {
     const finish = (result: PullResult) => {
       const listeners = this.#pulls.get(key) ?? [];
       this.#pulls.delete(key);
-      for (const one of listeners) one(result);
+      for (const waiting of listeners) waiting(result);
     };
     const ask = this.#random.integer(80, 250) * millisecond * this.registry.slowness;
     this.#clock.after(ask, () => {
@@ -327,7 +334,7 @@ export class ImageStore {
       const end = () => {
         // A pull by digest, such as a task's, adds no tag. The manifest may carry the name of an earlier request, so it
         // is replaced.
-        const image = this.#keep(this.#containerd ? manifest : { ...manifest, reference });
+        const image = this.#addPulled(this.#containerd ? manifest : { ...manifest, reference });
         if (variant && !image.variants?.includes(variant)) image.variants = [...(image.variants ?? []), variant];
         this.#events.emit('image', 'pull', familiarName(reference), { name: reference.repository });
         finish({ image, fresh, digest: manifest.digest });
@@ -359,9 +366,9 @@ export class ImageStore {
     if (reference.repository === 'sha256')
       throw new DaemonError('invalid', 'refusing to create an ambiguous tag using digest algorithm as name');
     const familiar = familiarName(reference);
-    this.#name(image, familiar);
-    if (this.#containerd) this.#pin(image, reference.repository);
-    this.registry.named(familiar);
+    this.#setTag(image, familiar);
+    if (this.#containerd) this.#addDigest(image, reference.repository);
+    this.registry.noteLocalName(familiar);
     this.#events.emit('image', 'tag', image.id, { name: familiar });
   }
 
@@ -423,7 +430,7 @@ export class ImageStore {
     return this.#containerd ? digest : id;
   }
 
-  #keep(manifest: Manifest): LocalImage {
+  #addPulled(manifest: Manifest): LocalImage {
     const { definition, reference, digest } = manifest;
     const id = this.#idOf(manifest);
     let image = this.#images.get(id);
@@ -431,16 +438,16 @@ export class ImageStore {
       image = { id, definition, tags: [], digests: [] };
       this.#images.set(id, image);
     }
-    this.#pin(image, reference.repository, digest);
-    if (reference.digest === undefined && reference.tag !== undefined) this.#name(image, familiarName(reference));
+    this.#addDigest(image, reference.repository, digest);
+    if (reference.digest === undefined && reference.tag !== undefined) this.#setTag(image, familiarName(reference));
     return image;
   }
 
   /** Tags an image, and removes that tag from any other image. */
-  #name(image: LocalImage, tag: string): void {
+  #setTag(image: LocalImage, tag: string): void {
     const old = this.#names.get(tag);
     if (old && old !== image) {
-      old.tags = old.tags.filter((one) => one !== tag);
+      old.tags = old.tags.filter((oldTag) => oldTag !== tag);
       if (this.#containerd) this.#forgetDigests(old, [tag]);
     }
     if (!image.tags.includes(tag)) image.tags = [...image.tags, tag];
@@ -448,7 +455,7 @@ export class ImageStore {
   }
 
   /** Adds the name `repository@digest` to an image. */
-  #pin(image: LocalImage, repository: string, digest = image.id): void {
+  #addDigest(image: LocalImage, repository: string, digest = image.id): void {
     const pinned = `${repository}@${digest}`;
     if (!image.digests.includes(pinned)) image.digests = [...image.digests, pinned];
     this.#names.set(pinned, image);

@@ -15,8 +15,8 @@ export function instructionsOf(image: ImageDefinition): readonly string[] {
     ['VOLUME', volumes.length > 0 && `[${volumes.join(' ')}]`],
     // The builder sets the default PATH without an instruction.
     ...env
-      .filter((one) => !/^PATH=\/usr\/local\/sbin:.*:\/bin$/.test(one))
-      .map((one) => ['ENV', one])
+      .filter((pair) => !/^PATH=\/usr\/local\/sbin:.*:\/bin$/.test(pair))
+      .map((pair) => ['ENV', pair])
       .reverse(),
     ...Object.entries(labels).map((pair) => ['LABEL', pair.join('=')]),
   ];

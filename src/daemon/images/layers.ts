@@ -27,7 +27,7 @@ export function layersOf({ id, definition, commit }: LocalImage): readonly Layer
 }
 
 /** Returns a layer's size in containerd's store: compressed as pulled, and unpacked in whole blocks. */
-function keptSize({ size }: Layer): { readonly packed: number; readonly unpacked: number } {
+function containerdSize({ size }: Layer): { readonly packed: number; readonly unpacked: number } {
   return { packed: Math.round(size * 0.42110442), unpacked: Math.ceil((size * 1.00284) / 4_096) * 4_096 };
 }
 
@@ -36,8 +36,8 @@ const manifestSize = 406;
 const configurationSize = 382;
 
 /** Returns an image's size in containerd's store: the pulled content, and the unpacked files. */
-export function keptSizes(image: LocalImage): { readonly content: number; readonly unpacked: number } {
-  const layers = layersOf(image).map(keptSize);
+export function containerdSizes(image: LocalImage): { readonly content: number; readonly unpacked: number } {
+  const layers = layersOf(image).map(containerdSize);
   return {
     content: layers.reduce((sum, { packed }) => sum + packed, manifestSize + configurationSize),
     unpacked: layers.reduce((sum, { unpacked }) => sum + unpacked, 0),
@@ -55,7 +55,7 @@ export function sharedSizes(
 ): { readonly shared: ReadonlyMap<LocalImage, number>; readonly total: number } {
   const sizeOf = (layer: Layer): number => {
     if (!containerdStore) return layer.size;
-    const kept = keptSize(layer);
+    const kept = containerdSize(layer);
     return kept.packed + (unpacked ? kept.unpacked : 0);
   };
   const users = new Map<string, number>();
@@ -80,8 +80,8 @@ export interface Descriptor {
   readonly size: number;
 }
 
-export const ofManifest = 'application/vnd.oci.image.manifest.v1+json';
-export const ofIndex = 'application/vnd.oci.image.index.v1+json';
+export const manifestMediaType = 'application/vnd.oci.image.manifest.v1+json';
+export const indexMediaType = 'application/vnd.oci.image.index.v1+json';
 
 export function isFromRegistry({ definition, commit }: LocalImage): boolean {
   return !commit && !definition.imported && !definition.steps;
@@ -90,8 +90,8 @@ export function isFromRegistry({ definition, commit }: LocalImage): boolean {
 /** Returns an image's descriptor: an index of manifests for an image from a registry, otherwise a single manifest. */
 export function descriptorOf(image: LocalImage): Descriptor {
   return isFromRegistry(image)
-    ? { mediaType: ofIndex, digest: image.id, size: indexSize }
-    : { mediaType: ofManifest, digest: image.id, size: manifestSize };
+    ? { mediaType: indexMediaType, digest: image.id, size: indexSize }
+    : { mediaType: manifestMediaType, digest: image.id, size: manifestSize };
 }
 
 /** The size in bytes of an image's index in a registry. */
@@ -100,11 +100,11 @@ export const indexSize = 1_638;
 export function manifestOf(image: LocalImage, platform: Architecture): Descriptor {
   if (!isFromRegistry(image)) return descriptorOf(image);
   const turn = { amd64: 9, arm64: 19, arm: 29 }[platform];
-  return { mediaType: ofManifest, digest: turned(image.id, turn), size: manifestSize };
+  return { mediaType: manifestMediaType, digest: derivedDigest(image.id, turn), size: manifestSize };
 }
 
 /** Derives another digest by rotating a digest's hex digits. */
-export function turned(digest: string, turn: number): string {
+export function derivedDigest(digest: string, turn: number): string {
   const hex = digest.slice(7);
   return `sha256:${hex.slice(turn)}${hex.slice(0, turn)}`;
 }

@@ -1,9 +1,9 @@
-import type { Content } from '../../formats/far-bytes';
+import type { Content } from '../../formats/lazy-bytes';
 import { second } from '../../sim';
 import type { StoredFiles } from '../../unix/files/file-system';
 import { toolName } from '../../unix/table';
 import { installedServers } from './catalogue/packages';
-import { secondNames } from './catalogue/programs';
+import { serverAliases } from './catalogue/programs';
 import { contentsOf, isBaseTool } from './contents';
 import type { Behaviour, ImageDefinition } from './definition';
 import { programFile, systemFiles } from './system-files';
@@ -72,7 +72,7 @@ export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
   // Shells and interpreters exit only when they have no terminal and no work, so their behaviour isn't kept.
   const words = behaviour.runsFor === undefined ? [entrypoint[0], runsCommand ? command[0] : undefined] : [];
   const names = words.filter((name) => name !== undefined).map(toolName);
-  names.push(...names.flatMap((one) => secondNames.get(one) ?? []));
+  names.push(...names.flatMap((program) => serverAliases.get(program) ?? []));
   const tag = image.madeFrom === undefined ? /^[^@]*:([\w.-]+)(?:@|$)/.exec(name)?.[1] : undefined;
   return {
     ...rest,
@@ -103,16 +103,16 @@ export function withoutInit(argv: readonly string[], image: ImageDefinition): re
   const rest = withoutInit(argv.slice(at), image);
   // The image's own script must also run as the user that `gosu` names.
   const file = `/${toolName(rest[0]!)}`;
-  const isScript = rest.length < argv.length - at && Object.keys(image.files ?? {}).some((one) => one.endsWith(file));
+  const isScript = rest.length < argv.length - at && Object.keys(image.files ?? {}).some((path) => path.endsWith(file));
   return isScript ? argv.slice(at) : rest;
 }
 
 /** Returns true if an entrypoint script puts its server before this argument: a flag, or Redis's config file. */
-export const isForServer = (word = ''): boolean => /^-|\.conf$/.test(word);
+export const isServerArgument = (word = ''): boolean => /^-|\.conf$/.test(word);
 
 /** Returns an image's command, prefixed with the server's name if a build left only its arguments. */
 export function wholeCommand({ command = [], entrypoint = [], servers = {} }: ImageDefinition): readonly string[] {
-  if (!isForServer(command[0])) return command;
+  if (!isServerArgument(command[0])) return command;
   const names = Object.keys(servers);
   const server = names[names.indexOf(toolName(entrypoint[0] ?? '')) + 1];
   return server === undefined ? command : [server, ...command];
@@ -120,7 +120,7 @@ export function wholeCommand({ command = [], entrypoint = [], servers = {} }: Im
 
 /** Updates an image's behaviour if it starts a different program than its base image `before`. */
 export function withMain(image: ImageDefinition, before: ImageDefinition): ImageDefinition {
-  const same = (one: readonly string[] = [], other: readonly string[] = []) => one.join('\0') === other.join('\0');
+  const same = (words: readonly string[] = [], other: readonly string[] = []) => words.join('\0') === other.join('\0');
   // A build may have replaced the image's entrypoint script.
   const script = `/${toolName(image.entrypoint?.[0] ?? '')}`;
   const isReplaced = ['', '/usr/local/bin'].some((at) => image.files?.[at + script] !== before.files?.[at + script]);

@@ -11,20 +11,20 @@ import { layersOf } from './layers';
 import type { Manifest } from './registry';
 
 /** An engine's connection to the registries that run in the cluster. */
-export interface OwnRegistries {
+export interface ClusterRegistries {
   /** Sends a request to a machine of the cluster. Returns undefined if no machine has that name. */
   ask(host: string, port: number, request: HttpRequest): HttpOutcome | undefined;
   mayBePlain(host: string, port: number): boolean;
 }
 
-interface Place {
+interface RegistryAddress {
   readonly host: string;
   readonly port: number;
   /** The repository without the registry's address. */
   readonly name: string;
 }
 
-function placeOf({ repository }: Reference): Place | undefined {
+function placeOf({ repository }: Reference): RegistryAddress | undefined {
   const [, host, port, name] = /^([^/]+?)(?::(\d+))?\/(.+)$/.exec(repository) ?? [];
   if (host === undefined || name === undefined || (!/[.]/.test(host) && host !== 'localhost' && !port))
     return undefined;
@@ -33,14 +33,14 @@ function placeOf({ repository }: Reference): Place | undefined {
 
 const mediaType = 'application/vnd.docker.distribution.manifest.v2+json';
 
-const needsTls = ({ host, port }: Place): DaemonError =>
+const needsTls = ({ host, port }: RegistryAddress): DaemonError =>
   new DaemonError('system', `Get "https://${host}:${port}/v2/": http: server gave HTTP response to HTTPS client`);
 
 /** Returns the `/v2/` request with which an engine detects a registry. */
-export const greeting = (host: string, port: number): HttpRequest =>
+export const pingRequest = (host: string, port: number): HttpRequest =>
   httpRequest('/v2/', { headers: { host: `${host}:${port}`, authorization: engineLogin }, isProbe: true });
 
-export const isOfRegistry = (outcome: HttpOutcome | undefined): boolean =>
+export const isRegistryAnswer = (outcome: HttpOutcome | undefined): boolean =>
   outcome?.kind === 'answer' && 'docker-distribution-api-version' in outcome.headers;
 
 /** Returns the `Authorization` header for `NAME:PASSWORD`. */
@@ -53,7 +53,12 @@ export const basicLogin = (account: string): string => `Basic ${toBase64(new Tex
 export const loginImage = (server: string): string => `${server.replace(/^https?:\/\/|\/.*$/g, '')}/v2:latest`;
 
 /** Logs in to a registry in the cluster. Throws the registry's error, or `failure` if its machine doesn't answer. */
-export function logInToOwn(server: string, account: string, registries: OwnRegistries, failure?: string): void {
+export function logInToClusterRegistry(
+  server: string,
+  account: string,
+  registries: ClusterRegistries,
+  failure?: string,
+): void {
   const place = placeOf({ repository: loginImage(server) });
   if (!place) return;
   const { host, port } = place;
@@ -62,7 +67,7 @@ export function logInToOwn(server: string, account: string, registries: OwnRegis
   if (outcome && outcome.kind !== 'answer' && failure) throw new DaemonError('system', failure);
   if (outcome?.kind !== 'answer') return;
   // A proxy in front of the registry may reject the account itself.
-  if (!isOfRegistry(outcome) && !isOfRegistry(registries.ask(host, port, greeting(host, port)))) return;
+  if (!isRegistryAnswer(outcome) && !isRegistryAnswer(registries.ask(host, port, pingRequest(host, port)))) return;
   if (!registries.mayBePlain(host, port) && !outcome.secure) throw needsTls(place);
   if (outcome.status !== 401) return;
   const address = `http${outcome.secure ? 's' : ''}://${host}${port === 443 ? '' : `:${port}`}/v2/`;
@@ -72,7 +77,7 @@ export function logInToOwn(server: string, account: string, registries: OwnRegis
 /**
  * Returns the engine's error for a pull without a login, or undefined if no registry in the cluster requires a login.
  */
-export function anonymousRefusal(reference: Reference, registries: OwnRegistries): DaemonError | undefined {
+export function anonymousRefusal(reference: Reference, registries: ClusterRegistries): DaemonError | undefined {
   const place = placeOf(reference);
   if (!place) return undefined;
   const { host, port, name } = place;
@@ -80,7 +85,7 @@ export function anonymousRefusal(reference: Reference, registries: OwnRegistries
   const headers = { host: `${host}:${port}` };
   const outcome = registries.ask(host, port, httpRequest(path, { headers, isProbe: true, isSequel: true }));
   if (outcome?.kind !== 'answer' || outcome.status !== 401) return undefined;
-  if (!isOfRegistry(registries.ask(host, port, { ...greeting(host, port), isSequel: true }))) return undefined;
+  if (!isRegistryAnswer(registries.ask(host, port, { ...pingRequest(host, port), isSequel: true }))) return undefined;
   return new DaemonError(
     'system',
     `Head "http${outcome.secure ? 's' : ''}://${headers.host}${path}": no basic auth credentials`,
@@ -91,7 +96,7 @@ export function anonymousRefusal(reference: Reference, registries: OwnRegistries
  * Fetches a manifest from a registry in the cluster. Returns undefined if no registry answers, and throws the engine's
  * pull error.
  */
-export function pulledFromOwn(reference: Reference, registries: OwnRegistries): Manifest | undefined {
+export function pullFromClusterRegistry(reference: Reference, registries: ClusterRegistries): Manifest | undefined {
   const place = placeOf(reference);
   if (!place) return undefined;
   const { host, port, name } = place;
@@ -114,12 +119,15 @@ export function pulledFromOwn(reference: Reference, registries: OwnRegistries): 
 }
 
 /** Returns a repository's tags from a registry in the cluster, or undefined if no registry lists any. */
-export function tagsInOwn(reference: Reference, registries: OwnRegistries): readonly string[] | undefined {
+export function tagsInClusterRegistry(
+  reference: Reference,
+  registries: ClusterRegistries,
+): readonly string[] | undefined {
   const place = placeOf(reference);
   if (!place) return undefined;
   const { host, port, name } = place;
-  const outcome = registries.ask(host, port, { ...greeting(host, port), path: `/v2/${name}/tags/list` });
-  if (outcome?.kind !== 'answer' || !isOfRegistry(outcome)) return undefined;
+  const outcome = registries.ask(host, port, { ...pingRequest(host, port), path: `/v2/${name}/tags/list` });
+  if (outcome?.kind !== 'answer' || !isRegistryAnswer(outcome)) return undefined;
   return /"tags":\[(.*?)\]/.exec(outcome.body)?.[1]?.match(/\w[\w.-]*/g) ?? undefined;
 }
 
@@ -127,11 +135,11 @@ export function tagsInOwn(reference: Reference, registries: OwnRegistries): read
  * Pushes an image to a registry in the cluster and returns its digest, or undefined for an outside registry. Throws the
  * registry's error.
  */
-export function pushedToOwn(
+export function pushToClusterRegistry(
   image: LocalImage,
   digest: string,
   reference: Reference,
-  registries: OwnRegistries,
+  registries: ClusterRegistries,
   authorization: string | undefined,
 ): string | undefined {
   const place = placeOf(reference);
@@ -153,7 +161,7 @@ export function pushedToOwn(
     headers: { host: `${host}:${port}`, 'content-type': mediaType, ...(authorization && { authorization }) },
     body: JSON.stringify(manifest, null, 3),
   });
-  const greeted = registries.mayBePlain(host, port) ? undefined : registries.ask(host, port, greeting(host, port));
+  const greeted = registries.mayBePlain(host, port) ? undefined : registries.ask(host, port, pingRequest(host, port));
   if (greeted?.kind === 'answer' && !greeted.secure) throw needsTls(place);
   const outcome = registries.ask(host, port, request);
   if (!outcome) return undefined;

@@ -28,7 +28,7 @@ const rows: readonly Row[] = table;
 
 function hasReached(release: string, since: string): boolean {
   const firsts = since.split(' ');
-  const first = firsts.find((one) => release.startsWith(one.replace(/\d+$/, ''))) ?? firsts.at(-1)!;
+  const first = firsts.find((candidate) => release.startsWith(candidate.replace(/\d+$/, ''))) ?? firsts.at(-1)!;
   return !isBefore(release, first);
 }
 

@@ -4,7 +4,7 @@ import { familiarName, parseReference } from '../../formats/reference';
 import { closest } from '../../formats/spelling';
 import { Random } from '../../sim';
 import { Catalogue, isDemo, withPlatforms } from './catalogue';
-import { isElastic, named, noVersion, tagWords, withOwnSystem } from './catalogue/tags';
+import { codenamedImages, invalidVersion, isElastic, tagWords, withOwnSystem } from './catalogue/tags';
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 
@@ -22,7 +22,7 @@ export type PushedImage = Pick<Manifest, 'definition' | 'id' | 'digest'>;
 /**
  * Users' images by familiar name, or by digest after their tag has moved. Null means that the image was never pushed.
  */
-export type GivenImages = Readonly<Record<string, PushedImage | null>>;
+export type UserImages = Readonly<Record<string, PushedImage | null>>;
 
 export interface RegistryOptions {
   /** `any`: names that are in no catalogue are accepted; `strict`: they are refused. */
@@ -43,8 +43,8 @@ export function identity(kind: string, name: string): string {
  * fail. Only official images' tags are known.
  */
 function mayBeTag(repository: string, tag: string): boolean {
-  if (/^v?99+\b|\.999/.test(tag) || meantToFail.test(tag) || noVersion.test(`${repository}:${tag}`)) return false;
-  if (repository.includes('/') || named.has(repository)) return true;
+  if (/^v?99+\b|\.999/.test(tag) || meantToFail.test(tag) || invalidVersion.test(`${repository}:${tag}`)) return false;
+  if (repository.includes('/') || codenamedImages.has(repository)) return true;
   // Consul is the only other official image whose tags started with `v`.
   if (/\d/.test(tag)) return !/^v\d/.test(tag) || repository === 'consul';
   return tag.split(/[-_.]/).every((word) => tagWords.has(word));
@@ -54,8 +54,8 @@ function mayBeTag(repository: string, tag: string): boolean {
 function isUsualTag(repository: string, tag: string, listed: readonly string[]): boolean {
   // The catalogue lists only some versions.
   if (/^\d/.test(tag)) return mayBeTag(repository, tag);
-  const start = (one: string) => one.split(/[-_.]/)[0]!;
-  return tagWords.has(start(tag)) || listed.some((one) => start(one) === start(tag));
+  const start = (text: string) => text.split(/[-_.]/)[0]!;
+  return tagWords.has(start(tag)) || listed.some((listedTag) => start(listedTag) === start(tag));
 }
 
 /** Matches image names that are meant not to exist, with which scripts try a failed update. */
@@ -65,7 +65,7 @@ const meantToFail =
 /**
  * Makes an unknown image fail after its start if its tag says so. Scripts try a rollback with `acme/app:1.6-broken`.
  */
-function asTagSays(image: ImageDefinition, tag = ''): ImageDefinition {
+function failingByTag(image: ImageDefinition, tag = ''): ImageDefinition {
   if (!/^(?:v?[\d.]*-|start-)?(?:bad|broken|buggy|crash(?:ing)?|fail(?:ing|ure)?|faulty)(?:-v?[\d.]+)?$/.test(tag))
     return image;
   const logs = `The simulation doesn't know ${image.name}:${tag}, and makes it fail because of its tag\n`;
@@ -112,11 +112,11 @@ export class Registry {
     this.catalogue = new Catalogue(options.images);
   }
 
-  get given(): GivenImages {
+  get given(): UserImages {
     return Object.fromEntries(this.#given);
   }
 
-  restoreGiven(given: GivenImages): void {
+  restoreGiven(given: UserImages): void {
     for (const [name, image] of Object.entries(given)) this.#give(name, image);
   }
 
@@ -129,7 +129,7 @@ export class Registry {
    * Notes that an image was tagged on a machine, or failed to build under this name. Other machines can't pull it until
    * it is pushed.
    */
-  named(name: string): void {
+  noteLocalName(name: string): void {
     const { repository, tag = 'latest' } = parseReference(name);
     if (this.#given.has(name)) return;
     const listed = this.catalogue.find(repository);
@@ -146,7 +146,7 @@ export class Registry {
   }
 
   /** Records a push. The image that had the tag before stays available by its digest. */
-  pushed(name: string, image: PushedImage): void {
+  recordPush(name: string, image: PushedImage): void {
     const before = this.#given.get(name);
     if (before && before.digest !== image.digest)
       this.#give(`${parseReference(name).repository}@${before.digest}`, before);
@@ -185,13 +185,17 @@ export class Registry {
         ? { ...newest, refuses: newest.refuses.filter(({ from }) => !from) }
         : newest;
     if (!listed?.tags && meantToFail.test(listed ? (tag ?? '') : name)) return undefined;
-    if (!listed && (this.#mode === 'strict' || isMisspelt(repository, this.repositories) || this.#isOwn(repository)))
+    if (
+      !listed &&
+      (this.#mode === 'strict' || isMisspelt(repository, this.repositories) || this.#isUserRepository(repository))
+    )
       return undefined;
     if (listed?.tags && tag !== undefined && !mayBeTag(repository, tag) && !listed.tags.includes(tag)) return undefined;
     if (listed?.tags && this.#mode === 'strict' && reference.tag !== undefined) {
       if (reference.tag !== 'latest' && !listed.tags.includes(reference.tag)) return undefined;
     }
-    const definition = listed ?? this.#copied(reference) ?? asTagSays(this.catalogue.get(repository, tag), tag);
+    const definition =
+      listed ?? this.#mirroredImage(reference) ?? failingByTag(this.catalogue.get(repository, tag), tag);
     const manifest: Manifest = {
       definition: withPlatforms(withOwnSystem(definition, tag), name),
       reference,
@@ -207,7 +211,7 @@ export class Registry {
    * Returns true if a user tagged an image with this repository and it has no account, so no registry has other tags of
    * it.
    */
-  #isOwn(repository: string): boolean {
+  #isUserRepository(repository: string): boolean {
     return !repository.includes('/') && [...this.#given.keys()].some((name) => name.startsWith(`${repository}:`));
   }
 
@@ -224,7 +228,7 @@ export class Registry {
    * Returns the image that a name at another registry most likely mirrors, as for `localhost:5000/nginx` or
    * `mirror.example/hub/prom/prometheus`.
    */
-  #copied({ repository, tag }: Reference): ImageDefinition | undefined {
+  #mirroredImage({ repository, tag }: Reference): ImageDefinition | undefined {
     const path = /^(?:localhost|[^/]*[.:][^/]*)\/(.+)$/.exec(repository)?.[1]?.split('/') ?? [];
     const isOfficial = path.length === 1 || path.at(-2) === 'library' || mirrors.test(repository);
     const found =
@@ -239,13 +243,13 @@ export class Registry {
   }
 
   /** Finds the known image with this name, or else with this command. Falls back to a plain server. */
-  like(name: string | undefined, command: readonly string[]): ImageDefinition {
+  similarImage(name: string | undefined, command: readonly string[]): ImageDefinition {
     const { repository, tag } = name === undefined ? { repository: '' } : parseReference(name);
     const named = this.catalogue.find(repository, tag);
     if (named) return named;
     const line = command.join(' ');
     // Demo images are skipped, since commands such as `node app.js` start countless other programs.
-    for (const other of line === '' ? [] : this.repositories.filter((one) => !isDemo(one))) {
+    for (const other of line === '' ? [] : this.repositories.filter((repository) => !isDemo(repository))) {
       const image = this.catalogue.get(other);
       if ([...(image.entrypoint ?? []), ...(image.command ?? [])].join(' ') === line) return image;
     }

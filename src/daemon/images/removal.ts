@@ -73,8 +73,8 @@ export function planContainerdRemoval(
   // A digest stands for all tags of its repository.
   const tags =
     digest !== undefined && tag === undefined
-      ? image.tags.filter((one) => parseReference(one).repository === repository)
-      : image.tags.filter((one) => one === familiarName({ repository, tag: tag ?? 'latest' }));
+      ? image.tags.filter((imageTag) => parseReference(imageTag).repository === repository)
+      : image.tags.filter((imageTag) => imageTag === familiarName({ repository, tag: tag ?? 'latest' }));
   if (tags.length < image.tags.length) return { tags, whole: false };
   if (user && !force) {
     const shown = familiarName(parseReference(name));

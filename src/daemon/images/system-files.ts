@@ -1,4 +1,4 @@
-import { homes } from './catalogue/programs';
+import { programFolders } from './catalogue/programs';
 import type { ImageDefinition } from './definition';
 
 /** Builds /etc/passwd from entries with a name, ID, home and optional shell. */
@@ -8,13 +8,13 @@ function accounts(lines: string): string {
   return users.map(([name, id, home, own]) => `${name}:x:${id}:${id}:${name}:${home}:${shell(own)}\n`).join('');
 }
 
-const ofAlpine = accounts(
+const alpinePasswd = accounts(
   'root 0 /root /bin/sh; bin 1 /bin; daemon 2 /sbin; adm 3 /var/adm; lp 4 /var/spool/lpd; mail 8 /var/mail; postgres 70 /var/lib/postgresql /bin/sh; guest 405 /dev/null; nobody 65534 /',
 );
-const ofDebian = accounts(
+const debianPasswd = accounts(
   'root 0 /root /bin/bash; daemon 1 /usr/sbin; bin 2 /bin; sys 3 /dev; mail 8 /var/mail; www-data 33 /var/www; backup 34 /var/backups; nobody 65534 /nonexistent',
 );
-const ofBusybox = accounts(
+const busyboxPasswd = accounts(
   'root 0 /root /bin/sh; daemon 1 /usr/sbin /bin/false; bin 2 /bin /bin/false; sys 3 /dev /bin/false; mail 8 /var/spool/mail /bin/false; www-data 33 /var/www /bin/false; operator 37 /var /bin/false; nobody 65534 /home /bin/false',
 );
 
@@ -46,8 +46,8 @@ const groupsOfDebian = groups(
 
 const foldersIn = (text: string) => Object.fromEntries(text.split(/\s+/).map((path) => [`${path}/`, '']));
 
-const ofAll = '/bin /etc /home /lib /root /tmp /usr/bin /usr/sbin /var/log /var/spool';
-const ofWhole = `${ofAll} /media /mnt /opt /run/lock /sbin /srv /usr/lib /usr/local/bin /usr/local/lib /usr/local/share /usr/share
+const commonFolders = '/bin /etc /home /lib /root /tmp /usr/bin /usr/sbin /var/log /var/spool';
+const distributionFolders = `${commonFolders} /media /mnt /opt /run/lock /sbin /srv /usr/lib /usr/local/bin /usr/local/lib /usr/local/share /usr/share
   /var/cache /var/lib /var/local /var/mail /var/opt /var/tmp /etc/opt /etc/profile.d`;
 
 export const systemLinks: ReadonlyMap<string, string> = new Map([['/var/run', '/run']]);
@@ -71,7 +71,7 @@ function alpineRelease(version: string): Readonly<Record<string, string>> {
  */
 export function alpineNamed(name: string): Readonly<Record<string, string>> {
   const minor = /alpine\D*3\.?(\d+)/i.exec(name)?.[1];
-  return alpineRelease(alpineReleases.find((one) => one.startsWith(`3.${minor}.`)) ?? alpineReleases.at(-1)!);
+  return alpineRelease(alpineReleases.find((release) => release.startsWith(`3.${minor}.`)) ?? alpineReleases.at(-1)!);
 }
 
 /** A late release of each series of Alpine. */
@@ -131,18 +131,24 @@ export function releaseFiles(
 }
 
 const baseFiles: Readonly<Record<ImageDefinition['base'], Readonly<Record<string, string>>>> = {
-  busybox: { ...foldersIn(`${ofAll} /lib64 /var/www`), '/etc/passwd': ofBusybox, '/etc/group': groupsOfBusybox },
+  busybox: {
+    ...foldersIn(`${commonFolders} /lib64 /var/www`),
+    '/etc/passwd': busyboxPasswd,
+    '/etc/group': groupsOfBusybox,
+  },
   alpine: {
-    ...foldersIn(`${ofWhole} /etc/apk /etc/periodic/15min /etc/periodic/hourly /etc/periodic/daily /var/empty`),
+    ...foldersIn(
+      `${distributionFolders} /etc/apk /etc/periodic/15min /etc/periodic/hourly /etc/periodic/daily /var/empty`,
+    ),
     ...alpineRelease(alpineReleases.at(-1)!),
     '/bin/busybox': programFile,
     '/etc/crontabs/root':
       '# do daily/weekly/monthly maintenance\n# min\thour\tday\tmonth\tweekday\tcommand\n*/15\t*\t*\t*\t*\trun-parts /etc/periodic/15min\n0\t*\t*\t*\t*\trun-parts /etc/periodic/hourly\n0\t2\t*\t*\t*\trun-parts /etc/periodic/daily\n',
-    '/etc/passwd': ofAlpine,
+    '/etc/passwd': alpinePasswd,
     '/etc/group': groupsOfAlpine,
   },
   debian: {
-    ...foldersIn(`${ofWhole} /boot /usr/games /usr/include /usr/local/sbin /usr/src /var/backups`),
+    ...foldersIn(`${distributionFolders} /boot /usr/games /usr/include /usr/local/sbin /usr/src /var/backups`),
     ...debianRelease('bookworm', debianReleases.bookworm),
     '/root/.bashrc': '# ~/.bashrc: executed by bash(1) for non-login shells.\n',
     '/root/.profile': '# ~/.profile: executed by Bourne-compatible login shells.\n',
@@ -155,7 +161,7 @@ const baseFiles: Readonly<Record<ImageDefinition['base'], Readonly<Record<string
     '/etc/logrotate.d/apt': '/var/log/apt/term.log {\n\tmonthly\n}\n',
     '/etc/logrotate.d/dpkg': '/var/log/dpkg.log {\n\tmonthly\n}\n',
     '/lib64/ld-linux-x86-64.so.2': '',
-    '/etc/passwd': ofDebian,
+    '/etc/passwd': debianPasswd,
     '/etc/group': groupsOfDebian,
   },
   scratch: {},
@@ -166,12 +172,12 @@ export const systemFiles = (base: ImageDefinition['base']): Readonly<Record<stri
 
 /** Matches the `JAVA_HOME` of Java images, which differs between vendors and versions. */
 const javaHome = /^JAVA_HOME=(?:\/opt\/java\/openjdk|\/(?:opt|usr\/java|usr\/local)\/openjdk-\d+)$/;
-const ofJava = /^(?:jar|javac?|jdeps|jlink|jshell|keytool)$/;
+const javaTools = /^(?:jar|javac?|jdeps|jlink|jshell|keytool)$/;
 
 /** Returns the folder in which an official image installs a program, or undefined for other programs. */
 export const homeOf = (name: string, { env = [] }: ImageDefinition): string | undefined =>
-  ofJava.test(name)
+  javaTools.test(name)
     ? env.find((pair) => javaHome.test(pair))?.replace(/.*=(.*)/, '$1/bin')
-    : homes.find(
+    : programFolders.find(
         ([variable, , programs]) => programs.test(name) && env.some((pair) => pair.startsWith(`${variable}=`)),
       )?.[1];

@@ -28,7 +28,7 @@ function read(text: string, pattern: RegExp, variables: Variables): string {
     if (/[#%]/.test(operator))
       return removeFitting(value ?? '', word, operator.startsWith('#') ? 'prefix' : 'suffix', operator.length > 1);
     if (operator.startsWith('/')) {
-      const [old = '', fresh = ''] = word.split(/(?<!\\)\/(.*)/s).map((part) => wordOf(part, variables));
+      const [old = '', fresh = ''] = word.split(/(?<!\\)\/(.*)/s).map((part) => expandWord(part, variables));
       const fitting = old
         .replace(/[.+^${}()|[\]\\]/g, '\\$&')
         .replaceAll('?', '.')
@@ -36,33 +36,34 @@ function read(text: string, pattern: RegExp, variables: Variables): string {
       return (value ?? '').replace(new RegExp(fitting, operator === '//' ? 'g' : ''), () => fresh);
     }
     const isSet = value !== undefined && (value !== '' || !operator.startsWith(':'));
-    if (operator.endsWith('+')) return isSet ? wordOf(word, variables) : '';
+    if (operator.endsWith('+')) return isSet ? expandWord(word, variables) : '';
     if (isSet) return value;
     if (operator.endsWith('?')) throw new DaemonError('invalid', `${name}: ${word || 'variable is not set'}`);
-    return wordOf(word, variables);
+    return expandWord(word, variables);
   });
 }
 
 /** Removes a word's quotes and expands its variables, except inside single quotes. */
-export const wordOf = (text: string, variables: Variables): string => read(text, inWords, variables);
+export const expandWord = (text: string, variables: Variables): string => read(text, inWords, variables);
 
 /** Expands the variables in a heredoc. Quotes are kept, and a backslash escapes the next character. */
-export const substituted = (text: string, variables: Variables): string => read(text, inDocuments, variables);
+export const expandHeredoc = (text: string, variables: Variables): string => read(text, inDocuments, variables);
 
 /** Splits a line into words before expansion, so a variable's value never splits a word. */
-export const writtenWords = (text: string): readonly string[] =>
+export const splitWords = (text: string): readonly string[] =>
   text.match(/(?:\\.|'[^']*'|"(?:[^"\\]|\\.)*"|\S)+/gs) ?? [];
 
 /** Parses `a=b c="d e"` or the older form `a b c`. Throws 400 for a word without `=` among pairs. */
-export function pairs(text: string, variables: Variables): readonly (readonly [string, string])[] {
-  const words = writtenWords(text);
+export function parsePairs(text: string, variables: Variables): readonly (readonly [string, string])[] {
+  const words = splitWords(text);
   const [first = ''] = words;
-  if (!first.includes('=')) return [[wordOf(first, variables), wordOf(text.slice(first.length).trim(), variables)]];
+  if (!first.includes('='))
+    return [[expandWord(first, variables), expandWord(text.slice(first.length).trim(), variables)]];
   return words.map((word) => {
     const [name = '', value] = word.split(/=(.*)/s);
     if (value === undefined)
       throw new DaemonError('invalid', `Syntax error - can't find = in "${word}". Must be of the form: name=value`);
-    return [wordOf(name, variables), wordOf(value, variables)];
+    return [expandWord(name, variables), expandWord(value, variables)];
   });
 }
 

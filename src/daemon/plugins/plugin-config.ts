@@ -43,7 +43,7 @@ export interface PluginPrivilege {
   readonly Value: readonly string[];
 }
 
-const nothing: PluginConfig = {
+const emptyConfig: PluginConfig = {
   Args: { Description: '', Name: '', Settable: null, Value: null },
   Description: '',
   Documentation: '',
@@ -74,13 +74,15 @@ export function readPluginConfig(text: string): PluginConfig {
   const given = JSON.parse(text, (_, value: unknown) =>
     typeof value !== 'object' || value === null || Array.isArray(value)
       ? value
-      : Object.fromEntries(Object.entries(value).map(([name, one]) => [fields.get(name.toLowerCase()) ?? name, one])),
+      : Object.fromEntries(
+          Object.entries(value).map(([name, field]) => [fields.get(name.toLowerCase()) ?? name, field]),
+        ),
   ) as Partial<PluginConfig> | null;
   return {
-    ...nothing,
+    ...emptyConfig,
     ...given,
-    Linux: { ...nothing.Linux, ...given?.Linux },
-    Args: { ...nothing.Args, ...given?.Args },
+    Linux: { ...emptyConfig.Linux, ...given?.Linux },
+    Args: { ...emptyConfig.Args, ...given?.Args },
   };
 }
 
@@ -88,7 +90,7 @@ export function readPluginConfig(text: string): PluginConfig {
  * Guesses the configuration of a registry's plugin from its name. Most plugins are volume drivers and request those
  * privileges.
  */
-export function usualPluginConfig(repository: string): PluginConfig {
+export function assumedPluginConfig(repository: string): PluginConfig {
   const name = repository.slice(repository.lastIndexOf('/') + 1);
   const kind = /log|loki|fluent|splunk/.test(name)
     ? 'logdriver'
@@ -105,7 +107,7 @@ export function usualPluginConfig(repository: string): PluginConfig {
     Type: 'bind',
   });
   return {
-    ...nothing,
+    ...emptyConfig,
     Description: `${name} plugin for Docker`,
     Documentation: 'https://docs.docker.com/engine/extend/plugins/',
     Entrypoint: [`/docker-${kind === 'volumedriver' ? 'volume-' : ''}${name}`],
@@ -127,20 +129,20 @@ export function usualPluginConfig(repository: string): PluginConfig {
 /** Returns the privileges that a user must grant before a plugin is installed. */
 export function privilegesOf(config: PluginConfig): readonly PluginPrivilege[] {
   const { Network, IpcHost, PidHost, Mounts, Linux } = config;
-  const one = (Name: string, Description: string, ...Value: string[]) => ({ Name, Description, Value });
+  const privilege = (Name: string, Description: string, ...Value: string[]) => ({ Name, Description, Value });
   const sources = (Mounts ?? []).flatMap(({ Source }) => (Source === null ? [] : [Source]));
   const paths = (Linux.Devices ?? []).flatMap(({ Path }) => (Path === null ? [] : [Path]));
   return [
     ...(['', 'null', 'bridge'].includes(Network.Type)
       ? []
-      : [one('network', 'permissions to access a network', Network.Type)]),
-    ...(IpcHost ? [one('host ipc namespace', 'allow access to host ipc namespace', 'true')] : []),
-    ...(PidHost ? [one('host pid namespace', 'allow access to host pid namespace', 'true')] : []),
-    ...sources.map((source) => one('mount', 'host path to mount', source)),
-    ...paths.map((path) => one('device', 'host device to access', path)),
-    ...(Linux.AllowAllDevices ? [one('allow-all-devices', "allow 'rwm' access to all devices", 'true')] : []),
+      : [privilege('network', 'permissions to access a network', Network.Type)]),
+    ...(IpcHost ? [privilege('host ipc namespace', 'allow access to host ipc namespace', 'true')] : []),
+    ...(PidHost ? [privilege('host pid namespace', 'allow access to host pid namespace', 'true')] : []),
+    ...sources.map((source) => privilege('mount', 'host path to mount', source)),
+    ...paths.map((path) => privilege('device', 'host device to access', path)),
+    ...(Linux.AllowAllDevices ? [privilege('allow-all-devices', "allow 'rwm' access to all devices", 'true')] : []),
     ...(Linux.Capabilities?.length
-      ? [one('capabilities', 'list of additional capabilities required', ...Linux.Capabilities)]
+      ? [privilege('capabilities', 'list of additional capabilities required', ...Linux.Capabilities)]
       : []),
   ];
 }

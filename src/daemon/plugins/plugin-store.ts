@@ -71,33 +71,39 @@ export class PluginStore {
 
   add(Name: string, PluginReference: string, Config: PluginConfig): ManagedPlugin {
     this.checkName(Name);
-    const plugin = { Id: this.random.newHexId('plugin'), Name, Enabled: false, ...about(Config), PluginReference };
+    const plugin = {
+      Id: this.random.newHexId('plugin'),
+      Name,
+      Enabled: false,
+      ...configAndSettings(Config),
+      PluginReference,
+    };
     this.#plugins = [...this.#plugins, plugin];
     return plugin;
   }
 
   upgrade(plugin: ManagedPlugin, PluginReference: string, Config: PluginConfig): void {
-    this.#put(plugin, { ...about(Config), PluginReference });
+    this.#put(plugin, { ...configAndSettings(Config), PluginReference });
   }
 
   enable(term: string): void {
     const plugin = this.get(term);
     if (plugin.Enabled) throw conflict(`plugin already enabled: plugin ${plugin.Name} is enabled`);
-    this.#turn(plugin, term, true);
+    this.#setEnabled(plugin, term, true);
   }
 
   disable(term: string): void {
     const plugin = this.get(term);
     if (!plugin.Enabled) throw conflict(`plugin is already disabled: plugin ${plugin.Name} found but disabled`);
-    this.#turn(plugin, term, false);
+    this.#setEnabled(plugin, term, false);
   }
 
   remove(term: string, force: boolean): void {
     const plugin = this.get(term);
     if (plugin.Enabled && !force) throw conflict(`plugin ${plugin.Name} is enabled`);
-    this.#plugins = this.#plugins.filter((one) => one !== plugin);
+    this.#plugins = this.#plugins.filter((other) => other !== plugin);
     if (plugin.Enabled) this.changed();
-    this.tell('remove', plugin.Id, term);
+    this.emitEvent('remove', plugin.Id, term);
   }
 
   /** Applies settings of the form `NAME[.FIELD]=VALUE`: variables, mount sources, device paths and arguments. */
@@ -110,18 +116,18 @@ export class PluginStore {
     this.#put(plugin, { Settings });
   }
 
-  tell(action: string, id: string, name: string): void {
+  emitEvent(action: string, id: string, name: string): void {
     this.events.emit('plugin', action, id, { name });
   }
 
-  #turn(plugin: ManagedPlugin, term: string, Enabled: boolean): void {
+  #setEnabled(plugin: ManagedPlugin, term: string, Enabled: boolean): void {
     this.#put(plugin, { Enabled });
     this.changed();
-    this.tell(Enabled ? 'enable' : 'disable', plugin.Id, term);
+    this.emitEvent(Enabled ? 'enable' : 'disable', plugin.Id, term);
   }
 
   #put(plugin: ManagedPlugin, change: Partial<ManagedPlugin>): void {
-    this.#plugins = this.#plugins.map((one) => (one === plugin ? { ...one, ...change } : one));
+    this.#plugins = this.#plugins.map((installed) => (installed === plugin ? { ...installed, ...change } : installed));
   }
 }
 
@@ -133,7 +139,7 @@ function nameOf(term: string): string | undefined {
   }
 }
 
-function about(Config: PluginConfig): Pick<ManagedPlugin, 'Config' | 'Settings'> {
+function configAndSettings(Config: PluginConfig): Pick<ManagedPlugin, 'Config' | 'Settings'> {
   const variables = (Config.Env ?? []).flatMap(({ Name, Value }) =>
     typeof Value === 'string' ? [`${Name}=${Value}`] : [],
   );
@@ -167,22 +173,28 @@ function withSetting(
     if (chosen !== settableFields[kind] || !allowed?.includes(chosen))
       throw fault(`${JSON.stringify(chosen === undefined ? name : `${name}.${chosen}`)} is not settable`);
   };
-  const named = (one: { readonly Name: string }) => one.Name === name;
+  const named = (setting: { readonly Name: string }) => setting.Name === name;
   const variable = config.Env?.find(named);
   if (variable) {
     check('env', variable.Settable);
-    const rest = settings.Env.filter((one) => !one.startsWith(`${name}=`));
+    const rest = settings.Env.filter((pair) => !pair.startsWith(`${name}=`));
     return { ...settings, Env: [...rest, `${name}=${value}`] };
   }
   const mount = config.Mounts?.find(named);
   if (mount) {
     check('mount', mount.Settable);
-    return { ...settings, Mounts: settings.Mounts.map((one) => (named(one) ? { ...one, Source: value } : one)) };
+    return {
+      ...settings,
+      Mounts: settings.Mounts.map((entry) => (named(entry) ? { ...entry, Source: value } : entry)),
+    };
   }
   const device = config.Linux.Devices?.find(named);
   if (device) {
     check('device', device.Settable);
-    return { ...settings, Devices: settings.Devices.map((one) => (named(one) ? { ...one, Path: value } : one)) };
+    return {
+      ...settings,
+      Devices: settings.Devices.map((entry) => (named(entry) ? { ...entry, Path: value } : entry)),
+    };
   }
   if (config.Args.Name === name) {
     check('args', config.Args.Settable);

@@ -20,11 +20,11 @@ export class FakeDispatcher implements DispatcherPort {
   setReachable(): void {}
 
   states(taskID: string): string[] {
-    return this.heard.filter((one) => one.taskID === taskID).map(({ status }) => status.State);
+    return this.heard.filter((report) => report.taskID === taskID).map(({ status }) => status.State);
   }
 
   last(taskID: string): TaskStatus | undefined {
-    return this.heard.filter((one) => one.taskID === taskID).at(-1)?.status;
+    return this.heard.filter((report) => report.taskID === taskID).at(-1)?.status;
   }
 
   give(tasks: readonly StoredTask[], more: Partial<Parameters<Agent['assign']>[0]> = {}): void {

@@ -71,7 +71,8 @@ export class FakeNetwork implements NetworkController {
     this.networks.set(network.id, network);
   }
   leaveOverlay(networkID: string): void {
-    for (const sandbox of this.sandboxes) if (sandbox.endpoints.some((one) => one.networkID === networkID)) return;
+    for (const sandbox of this.sandboxes)
+      if (sandbox.endpoints.some((endpoint) => endpoint.networkID === networkID)) return;
     this.log.push(`leave ${this.networks.get(networkID)?.name}`);
     this.networks.delete(networkID);
   }
@@ -110,7 +111,7 @@ export class FakeNetwork implements NetworkController {
   restoreSandbox(): never {
     return this.marks;
   }
-  sandbox = (containerID: string) => [...this.sandboxes].find((one) => one.containerID === containerID);
+  sandbox = (containerID: string) => [...this.sandboxes].find((sandbox) => sandbox.containerID === containerID);
 }
 
 export class FakeSandbox implements Sandbox {
@@ -165,7 +166,7 @@ export class FakeSandbox implements Sandbox {
   rename(): void {}
 
   disconnect(networkID: string): void {
-    this.endpoints = this.endpoints.filter((one) => one.networkID !== networkID);
+    this.endpoints = this.endpoints.filter((endpoint) => endpoint.networkID !== networkID);
   }
 
   activate(): void {
@@ -190,7 +191,9 @@ export class FakeSandbox implements Sandbox {
   steadyUntil = () => Number.POSITIVE_INFINITY;
 
   resolve(name: string, type: string) {
-    const found = [...this.network.sandboxes].find((one) => one.options.containerName === name.replace(/\.$/, ''));
+    const found = [...this.network.sandboxes].find(
+      (sandbox) => sandbox.options.containerName === name.replace(/\.$/, ''),
+    );
     const address = found?.endpoints[0]?.address.split('/')[0];
     const asked = name.endsWith('.') ? name : `${name}.`;
     const reply: DnsReply = {

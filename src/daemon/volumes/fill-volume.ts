@@ -1,7 +1,7 @@
 import { treeOf } from '../../unix/files/path-tree';
 import { contentsOf, resolvedIn } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
-import type { Place } from './volume-place';
+import type { DiskFolder } from './volume-place';
 
 /**
  * Returns true if an image has a folder at a path. Only then does the engine mount a volume there while creating a
@@ -12,7 +12,7 @@ export const hasFolder = (definition: ImageDefinition, path: string): boolean =>
   (definition.volumes?.includes(path) ?? false);
 
 /** Fills an empty volume with the image's files at its mount point. */
-export function fillVolume({ files, source }: Place, given: string, definition: ImageDefinition): void {
+export function fillVolume({ files, source }: DiskFolder, given: string, definition: ImageDefinition): void {
   const target = resolvedIn(definition, given);
   if (files.list(source || '/').length > 0) return;
   const below = (path: string): string | undefined =>

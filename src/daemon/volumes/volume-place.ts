@@ -9,7 +9,7 @@ import type { Wire } from '../wire';
 import type { Volume } from './volume-store';
 
 /** A folder on a disk. `source` is empty for the whole disk. */
-export interface Place {
+export interface DiskFolder {
   readonly files: FileSystem;
   readonly source: string;
 }
@@ -23,7 +23,7 @@ export interface Disks {
  * Returns the location of a volume's files: the folder that its options mount, if a simulated machine has it, or else
  * the volume's own.
  */
-export function placeOf({ name, options, files: own }: Volume, { hostFiles, wire }: Disks): Place {
+export function placeOf({ name, options, files: own }: Volume, { hostFiles, wire }: Disks): DiskFolder {
   const folder = volumeFolder(name);
   // The machine may have mounted another machine's folder over the volume's.
   if (readShares(hostFiles.read(mountTable)).some(({ target }) => overlap(target, folder)))
@@ -34,7 +34,7 @@ export function placeOf({ name, options, files: own }: Volume, { hostFiles, wire
   if (path === undefined) return { files: own, source: '' };
   const files = host === undefined ? hostFiles : wire.node(wire.addressOf(host) ?? '')?.disk?.files;
   const paths = host === undefined ? [path] : exportedAs(path, files?.read('/etc/exports'));
-  const source = paths.map((one) => normalizePath(one)).find((one) => files?.isFolder(one));
+  const source = paths.map((exported) => normalizePath(exported)).find((folderPath) => files?.isFolder(folderPath));
   return files && source ? { files, source: source === '/' ? '' : source } : { files: own, source: '' };
 }
 

@@ -1,6 +1,6 @@
 import { isTerminal } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { rawLogOf, within } from '../requests';
+import { rawLogOf, withTimeout } from '../requests';
 import type { RunOptions } from './temporary';
 import { newRunName, TemporaryRun } from './temporary';
 
@@ -51,7 +51,7 @@ export async function askForReal(
       const [job] = await client.tasks.list({ service: [service] });
       if (job?.Status.Err) throw new Error(`the job can't run: ${job.Status.Err}`);
       if (job && isTerminal(job.Status.State))
-        return answerIn(await within(10_000, (signal) => rawLogOf(client, job, 500, signal), options.signal));
+        return answerIn(await withTimeout(10_000, (signal) => rawLogOf(client, job, 500, signal), options.signal));
     }
     throw new Error("the job didn't end within a minute");
   } finally {

@@ -3,12 +3,12 @@ import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { causeOf, traced } from '../causes';
 import type { Finding } from '../finding';
-import { aboutNode, hostnameOf, someOf, theSwarm } from '../finding';
+import { aboutNode, hostnameOf, shortList, theSwarm } from '../finding';
 import { isEncrypted } from '../observation';
 import { agreeOnEncryption, encryptionFault } from '../rules/engine-faults';
 import { gossipFix } from '../rules/gossip';
 import type { Matrix, ProbePlan } from './probe';
-import type { Balanced, Step } from './script';
+import type { BalancerOutcome, Step } from './script';
 
 /** The first step that failed between two nodes. */
 export type Cell = Step | 'ok' | 'unknown';
@@ -43,12 +43,12 @@ export function pathFindings(
       const [node] = [
         ...groupBy(
           failed.flatMap(({ ends }) => ends),
-          (one) => one,
+          (end) => end,
         ),
       ].sort((a, b) => b[1].length - a[1].length)[0]!;
       const isEverywhere = failed.length === ways.length;
       const own = isEverywhere ? failed : failed.filter(({ ends }) => ends.includes(node));
-      const peers = someOf(own.flatMap(({ ends }) => ends.filter((one) => one !== node).map(hostnameOf)));
+      const peers = shortList(own.flatMap(({ ends }) => ends.filter((end) => end !== node).map(hostnameOf)));
       const isCutOff = own.length === 2 * (plan.nodes.length - 1);
       const where = isEverywhere
         ? say('between all probed nodes')
@@ -60,7 +60,7 @@ export function pathFindings(
         ...adviceFor(step, plan, node, [where]),
         severity: 'error',
         subject: isEverywhere ? theSwarm : aboutNode(node),
-        evidence: [say('The probe failed on these paths: {0}', someOf(seen, 6))],
+        evidence: [say('The probe failed on these paths: {0}', shortList(seen, 6))],
       });
       failed = isEverywhere ? [] : failed.filter(({ ends }) => !ends.includes(node));
     }
@@ -120,13 +120,13 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
 export function balancerFindings({ nodes }: ProbePlan, { cells, virtualIP, mesh }: Matrix): Finding[] {
   const hasBrokenPath = (at: number) =>
     cells.some((row, other) => [row[at], cells[at]![other]].some((cell) => cell === 'name' || cell === 'small'));
-  const loses = (outcome: Balanced | undefined, at: number) =>
+  const loses = (outcome: BalancerOutcome | undefined, at: number) =>
     outcome === 'silent' || (outcome === 'partly' && !hasBrokenPath(at));
   const finding = (isHit: (at: number) => boolean, advice: (names: string) => Advice): Finding[] => {
     const hit = nodes.filter((_, at) => isHit(at));
     if (hit.length === 0) return [];
     const subject = hit.length === 1 ? aboutNode(hit[0]!) : theSwarm;
-    return [{ ...advice(someOf(hit.map(hostnameOf))), severity: 'error', subject }];
+    return [{ ...advice(shortList(hit.map(hostnameOf))), severity: 'error', subject }];
   };
   return [
     ...finding((at) => virtualIP[at] === 'refused', noIpvs),

@@ -7,14 +7,14 @@ import { english, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { hostOf } from '../../network/address';
 import type { Diagnosis } from '../finding';
-import { hostnameOf, someOf, verbatim } from '../finding';
+import { hostnameOf, shortList, verbatim } from '../finding';
 import type { Observation } from '../observation';
 import { isEncrypted, isRunning, takesTasks } from '../observation';
-import { inLanes, rawLogOf, within } from '../requests';
+import { forEachConcurrently, rawLogOf, withTimeout } from '../requests';
 import { subnetUses } from '../subnets';
 import type { Cell } from './findings';
 import { balancerFindings, pathFindings } from './findings';
-import type { Balanced, Balancer, Round } from './script';
+import type { Balancer, BalancerOutcome, Round } from './script';
 import { lastRound, lifetime, script, serverPort } from './script';
 import type { RunOptions } from './temporary';
 import { newRunName, probeImage, TemporaryRun } from './temporary';
@@ -40,9 +40,9 @@ export interface Matrix {
   /** One row for each sending node, with one cell for each answering node. */
   readonly cells: readonly (readonly Cell[])[];
   /** For each node, the outcome of its requests to the probe's virtual IP. */
-  readonly virtualIP: readonly Balanced[];
+  readonly virtualIP: readonly BalancerOutcome[];
   /** For each node, the outcome of the requests to its published port. Absent when the probe published none. */
-  readonly mesh?: { readonly port: number; readonly nodes: readonly Balanced[] } | undefined;
+  readonly mesh?: { readonly port: number; readonly nodes: readonly BalancerOutcome[] } | undefined;
 }
 
 export interface ProbeResult extends Diagnosis {
@@ -50,7 +50,7 @@ export interface ProbeResult extends Diagnosis {
 }
 
 /** The number of nodes for which a /24 has two addresses each. */
-const mostNodes = 125;
+const maxNodes = 125;
 
 export interface ProbeChoice {
   /** Name or ID of an existing overlay network. */
@@ -68,14 +68,13 @@ export function planProbe(
   const fits = (node: Node) => takesTasks(node) && node.Description?.Platform?.OS === 'linux';
   const nodes = swarm.nodes.filter(fits).sort((a, b) => compareNatural(hostnameOf(a), hostnameOf(b)));
   if (nodes.length === 0) throw new Error('no Linux node takes tasks');
-  if (nodes.length > mostNodes)
-    throw new Error(`it takes ${mostNodes} nodes at most, and the swarm has ${nodes.length}`);
+  if (nodes.length > maxNodes) throw new Error(`it takes ${maxNodes} nodes at most, and the swarm has ${nodes.length}`);
   const overlays = probeableNetworks(swarm);
   const network = overlays.find(({ Name, Id }) => wanted === Name || wanted === Id);
   if (wanted !== undefined && !network) {
     throw new Error(
       `${wanted} isn't an overlay network that services can join. These are: ${
-        someOf(
+        shortList(
           overlays.map(({ Name }) => Name),
           20,
         ) || 'none'
@@ -109,7 +108,7 @@ export const announcementOf = ({ name, image, nodes, network, published }: Probe
   published === undefined
     ? say('It publishes no port.')
     : say('It publishes port {0}/tcp on all nodes, which hides any other server on that port.', published),
-  say('It runs {0} on {1}, without root, capabilities or mounts.', image, someOf(nodes.map(hostnameOf))),
+  say('It runs {0} on {1}, without root, capabilities or mounts.', image, shortList(nodes.map(hostnameOf))),
   say(
     'It removes its objects afterwards. If it is killed, its tasks end by themselves after {0} minutes.',
     lifetime / 60,
@@ -136,9 +135,9 @@ export async function probe(client: EngineClient, plan: ProbePlan, options: Prob
   try {
     options.progress?.(say('Starting a task on each node'));
     const service = await deploy(run, plan);
-    const members = await started(client, run, plan, service);
+    const members = await awaitTasks(client, run, plan, service);
     options.progress?.(say('Testing the paths between the nodes'));
-    await listen(client, run, plan, members, options.signal);
+    await collectRounds(client, run, plan, members, options.signal);
     // A task that has ended meanwhile would look like a blocked port.
     const running = new Set((await client.tasks.list({ service: [service] })).filter(isRunning).map(({ ID }) => ID));
     for (const member of members)
@@ -172,7 +171,7 @@ const addressOn = (task: Task | undefined, network: string): string =>
   hostOf(task?.NetworksAttachments?.find(({ Network }) => Network.Spec.Name === network)?.Addresses?.[0] ?? '');
 
 /** Waits up to a minute until each node's task runs or has failed. */
-async function started(
+async function awaitTasks(
   client: EngineClient,
   run: TemporaryRun,
   { name, nodes, network }: ProbePlan,
@@ -193,12 +192,12 @@ async function started(
       plainAddress: addressOn(tasks[index], name),
     }),
   );
-  await inLanes(members, async (member) => {
+  await forEachConcurrently(members, async (member) => {
     const { task } = member;
     if (task && isRunning(task)) return;
     const log =
       task?.Status.State === 'failed'
-        ? await within(5_000, (signal) => rawLogOf(client, task, 1, signal)).catch(() => [])
+        ? await withTimeout(5_000, (signal) => rawLogOf(client, task, 1, signal)).catch(() => [])
         : [];
     const said = log[0] ?? task?.Status.Err;
     member.trouble = said ? verbatim(said) : say("its task didn't start within a minute");
@@ -207,7 +206,7 @@ async function started(
 }
 
 /** Reads the logs until each task has reached all others and its balancers work, or has tried for ten seconds and two whole rounds. */
-async function listen(
+async function collectRounds(
   client: EngineClient,
   run: TemporaryRun,
   { published }: ProbePlan,
@@ -222,9 +221,9 @@ async function listen(
   const waiting = new Map(peers.map((member) => [member, { firstRound: Number.POSITIVE_INFINITY, errors: 0 }]));
   for (let second = 1; second <= 40 && waiting.size > 0; second++) {
     await run.pause(1_000);
-    await inLanes([...waiting], async ([member, seen]) => {
+    await forEachConcurrently([...waiting], async ([member, seen]) => {
       try {
-        const log = await within(5_000, (signal) => rawLogOf(client, member.task!, 3, signal), stop);
+        const log = await withTimeout(5_000, (signal) => rawLogOf(client, member.task!, 3, signal), stop);
         const round = lastRound(log);
         if (!round && log.length > 0) throw new Error(log.at(-1));
         if (!round) return;
@@ -255,7 +254,7 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   ];
   if (members.every(({ trouble }) => trouble))
     throw new Error(
-      `no node could run ${plan.image}: ${someOf(
+      `no node could run ${plan.image}: ${shortList(
         silent.map(([first]) => english(first!.trouble!)),
         3,
       )}`,
@@ -266,7 +265,7 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   const unchecked = silent.map((group) =>
     say(
       'Traffic to and from {0}: {1}. Correct that, and probe again.',
-      someOf(group.map(({ node }) => hostnameOf(node))),
+      shortList(group.map(({ node }) => hostnameOf(node))),
       [group[0]!.trouble!],
     ),
   );
@@ -274,7 +273,7 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
     unchecked.push(
       say(
         'Traffic to and from {0}. The probe runs only on Linux nodes that are ready and active.',
-        someOf(plan.leftOut),
+        shortList(plan.leftOut),
       ),
     );
   if (cells.flat().includes('name'))
@@ -282,7 +281,7 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   if (cells.flat().includes('small'))
     unchecked.push(say('The MTU between nodes that get no answer. Probe again when small answers arrive.'));
   const through = (balancer: Balancer) =>
-    members.map(({ trouble, round }): Balanced => (trouble ? 'unknown' : round!.through(balancer)));
+    members.map(({ trouble, round }): BalancerOutcome => (trouble ? 'unknown' : round!.through(balancer)));
   const virtualIP = through('vip');
   const mesh = plan.published === undefined ? undefined : { port: plan.published, nodes: through('mesh') };
   const unasked = members.filter(({ trouble }, at) => !trouble && [virtualIP[at], mesh?.nodes[at]].includes('unknown'));
@@ -290,7 +289,7 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
     unchecked.push(
       say(
         'The balancers of {0}: the task there found no address to ask. Probe again.',
-        someOf(unasked.map(({ node }) => hostnameOf(node))),
+        shortList(unasked.map(({ node }) => hostnameOf(node))),
       ),
     );
   if (!mesh) unchecked.push(say('The routing mesh: the probe published no port. Name a free one with --probe-port.'));

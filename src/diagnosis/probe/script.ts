@@ -89,7 +89,7 @@ export type Step = (typeof steps)[number];
 export type Balancer = 'vip' | 'mesh';
 
 /** The outcome of the requests through a balancer. `partly`: only some got an answer. */
-export type Balanced = 'ok' | 'partly' | 'refused' | 'silent' | 'unknown';
+export type BalancerOutcome = 'ok' | 'partly' | 'refused' | 'silent' | 'unknown';
 
 export interface Round {
   readonly number: number;
@@ -97,7 +97,7 @@ export interface Round {
   failedStep(address: string): Step | undefined;
   /** True if an address on the unencrypted network has answered. */
   reachesPlain(address: string): boolean;
-  through(balancer: Balancer): Balanced;
+  through(balancer: Balancer): BalancerOutcome;
 }
 
 export function lastRound(log: readonly string[]): Round | undefined {

@@ -10,7 +10,9 @@ import { replicasOf } from '../slots';
 
 /** Finds names that services of different stacks share on a network. Within a stack, a shared alias is intentional. */
 export function ambiguousName({ services = [], networks = [] }: Observation): Finding[] {
-  const overlays = new Map(networks.filter(({ Driver }) => Driver === 'overlay').map((one) => [one.Id, one]));
+  const overlays = new Map(
+    networks.filter(({ Driver }) => Driver === 'overlay').map((network) => [network.Id, network]),
+  );
   const records = services
     .filter((service) => !isJob(service) && replicasOf(service) > 0)
     .flatMap((service) =>

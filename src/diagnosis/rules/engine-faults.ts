@@ -5,7 +5,7 @@ import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { causeOf } from '../causes';
 import type { Finding } from '../finding';
-import { hostnameOf, someOf, theSwarm } from '../finding';
+import { hostnameOf, shortList, theSwarm } from '../finding';
 import type { Observation } from '../observation';
 import { byID, isDown, isEncrypted, isRunning } from '../observation';
 
@@ -99,11 +99,11 @@ export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observat
     if (hit.length === 0) return [];
     const shown = hit.flatMap(nodesOn).filter((node) => fault === otherEncryption || has(node, fault));
     const versions = [...groupBy(shown, versionOf)].map(([version = '', group]) =>
-      say('Engine {0} runs on {1}.', version, someOf(group.map(hostnameOf))),
+      say('Engine {0} runs on {1}.', version, shortList(group.map(hostnameOf))),
     );
     return [
       {
-        ...findingOf(fault, someOf(hit.map(({ Name }) => Name))),
+        ...findingOf(fault, shortList(hit.map(({ Name }) => Name))),
         severity: 'warning',
         subject: theSwarm,
         evidence: [...versions, say('Known fault: {0}', fault.report)],
@@ -115,6 +115,6 @@ export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observat
 
 /** Reports engine 29.0.0 as unchecked, because a manager doesn't list the local networks of other nodes. */
 export function uncheckedEngines({ nodes = [] }: Observation): Message[] {
-  const names = someOf(nodes.filter((node) => has(node, noLocalNames)).map(hostnameOf));
+  const names = shortList(nodes.filter((node) => has(node, noLocalNames)).map(hostnameOf));
   return names ? [say("Local networks on {0}, where engine 29.0.0 doesn't resolve names. Upgrade it.", names)] : [];
 }

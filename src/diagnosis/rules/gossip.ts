@@ -3,7 +3,7 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { traced } from '../causes';
 import type { Finding } from '../finding';
-import { aboutNode, hostnameOf, someOf } from '../finding';
+import { aboutNode, hostnameOf, shortList } from '../finding';
 import { restartedNodes } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, since, tasksByNode } from '../observation';
@@ -54,7 +54,7 @@ export function gossip(swarm: Observation): Finding[] {
         ({ task, Network }) => `${byID(swarm.services, task.ServiceID)?.Spec.Name ?? task.ID} (${Network.Spec.Name})`,
       );
       evidence.push(
-        say('{0} has no record of tasks that run on {1}: {2}.', hostnameOf(self), hostnameOf(node), someOf(names)),
+        say('{0} has no record of tasks that run on {1}: {2}.', hostnameOf(self), hostnameOf(node), shortList(names)),
       );
     }
     if (evidence.length === 0) return [];
@@ -78,7 +78,7 @@ export function gossip(swarm: Observation): Finding[] {
       say(
         '{0} hears from none of the other nodes: {1}. They may be cut off from each other too.',
         hostnameOf(self),
-        someOf(others.map(hostnameOf).sort()),
+        shortList(others.map(hostnameOf).sort()),
       ),
     ]),
   ];

@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
 import type { Finding } from '../finding';
-import { someOf, theSwarm } from '../finding';
+import { shortList, theSwarm } from '../finding';
 import type { Observation } from '../observation';
 
 /** The label of a probe's temporary objects. Its value is their name, which is new for each run. */
@@ -20,7 +20,7 @@ export function leftovers({ services = [], networks = [] }: Observation): Findin
   if (objects.length === 0) return [];
   return [
     {
-      ...causeOf('probe-leftovers', someOf(objects.map(({ name }) => name))),
+      ...causeOf('probe-leftovers', shortList(objects.map(({ name }) => name))),
       severity: 'warning',
       subject: theSwarm,
       evidence: objects.map(({ kind, name, time }) => say('{0}, created at {1}', `${kind} ${name}`, time)),

@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
 import type { Finding } from '../finding';
-import { hostnameOf, someOf, theSwarm } from '../finding';
+import { hostnameOf, shortList, theSwarm } from '../finding';
 import type { Observation } from '../observation';
 
 /** Finds a swarm that can't afford to lose a manager. */
@@ -13,7 +13,7 @@ export function managerCount({ nodes = [] }: Observation): Finding[] {
       ...causeOf(managers.length === 1 ? 'single-manager' : 'two-managers'),
       severity: managers.length === 1 ? 'note' : 'warning',
       subject: theSwarm,
-      evidence: [say('Managers: {0}', someOf(managers.map(hostnameOf).sort()))],
+      evidence: [say('Managers: {0}', shortList(managers.map(hostnameOf).sort()))],
       command: 'docker node promote NODE',
     },
   ];

@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
 import type { Finding } from '../finding';
-import { someOf } from '../finding';
+import { shortList } from '../finding';
 import type { Observation } from '../observation';
 
 /** Finds a removed ingress network. A leaderless manager lists no swarm networks either, but it also lists no nodes. */
@@ -16,7 +16,7 @@ export function noIngress({ networks, nodes, services }: Observation): Finding[]
       severity: publishing.length > 0 ? 'error' : 'warning',
       subject: { kind: 'network', id: '', name: 'ingress' },
       evidence:
-        publishing.length > 0 ? [say('Also affected: {0}', someOf(publishing.map(({ Spec }) => Spec.Name)))] : [],
+        publishing.length > 0 ? [say('Also affected: {0}', shortList(publishing.map(({ Spec }) => Spec.Name)))] : [],
       command: 'docker network create --driver overlay --ingress ingress',
     },
   ];

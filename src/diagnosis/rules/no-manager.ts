@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
 import type { Finding } from '../finding';
-import { someOf, theSwarm, verbatim } from '../finding';
+import { shortList, theSwarm, verbatim } from '../finding';
 import type { Observation } from '../observation';
 
 /** Finds out why the queried engine isn't a working manager. */
@@ -17,7 +17,7 @@ export function noManager({ self }: Observation): Finding[] {
     case 'locked':
       return [{ ...common, ...causeOf('swarm-locked'), command: 'docker swarm unlock' }];
     case 'active': {
-      const managers = someOf((self.RemoteManagers ?? []).map(({ Addr }) => Addr.replace(/:\d+$/, '')));
+      const managers = shortList((self.RemoteManagers ?? []).map(({ Addr }) => Addr.replace(/:\d+$/, '')));
       return [
         {
           ...common,

@@ -2,7 +2,7 @@ import type { Node } from '../../api';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
 import type { Finding } from '../finding';
-import { aboutNode, hostnameOf, someOf, verbatim } from '../finding';
+import { aboutNode, hostnameOf, shortList, verbatim } from '../finding';
 import { labelCommand, lostLabels, successorOf } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, isDown, tasksByNode } from '../observation';
@@ -23,7 +23,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
   const state = [addressesOf(node)[0], node.Status.State, node.Status.Message, node.ManagerStatus?.Reachability];
   const evidence = [verbatim(state.filter(Boolean).join(', '))];
   if (isDown(node) && stranded.length > 0)
-    evidence.push(say('It ran tasks of {0}.', someOf(stranded.map(({ Spec }) => Spec.Name).sort())));
+    evidence.push(say('It ran tasks of {0}.', shortList(stranded.map(({ Spec }) => Spec.Name).sort())));
   const common = { subject: aboutNode(node), cause: node.ID, evidence, command: 'sudo systemctl start docker' };
   const services = stranded.map(({ ID }) => ID);
   const successor = successorOf(node, swarm);

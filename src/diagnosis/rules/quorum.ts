@@ -1,7 +1,7 @@
 import { english, say } from '../../formats/message';
 import { causeOf } from '../causes';
 import type { Finding } from '../finding';
-import { hostnameOf, someOf, theSwarm, verbatim } from '../finding';
+import { hostnameOf, shortList, theSwarm, verbatim } from '../finding';
 import type { Observation } from '../observation';
 
 /** Finds a lost quorum: half of the managers or more are gone. */
@@ -24,8 +24,8 @@ export function quorum({ self, nodes, services, unread = [] }: Observation): Fin
       subject: theSwarm,
       ...(!isSure && { message: say('The manager gets no answer from a leader. The quorum is probably lost.') }),
       evidence: [
-        said ? verbatim(said) : say('Unreachable managers: {0}', someOf(gone.map(hostnameOf))),
-        ...(others.length > 0 ? [say('Other managers: {0}', someOf(others, 7))] : []),
+        said ? verbatim(said) : say('Unreachable managers: {0}', shortList(gone.map(hostnameOf))),
+        ...(others.length > 0 ? [say('Other managers: {0}', shortList(others, 7))] : []),
       ],
       command: `docker swarm init --force-new-cluster --advertise-addr ${self?.NodeAddr || 'ADDRESS'}`,
     },

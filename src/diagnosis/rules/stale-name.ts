@@ -2,7 +2,7 @@ import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
 import { traced } from '../causes';
 import type { Finding } from '../finding';
-import { aboutNetwork, hostnameOf, someOf } from '../finding';
+import { aboutNetwork, hostnameOf, shortList } from '../finding';
 import { restartedNodes } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, isDown, since } from '../observation';
@@ -29,7 +29,7 @@ export function staleName(swarm: Observation): Finding[] {
         message: say(
           'On {0}, a stale record of {1} points to a task that has gone, so some connections fail.',
           network.Name,
-          someOf(names),
+          shortList(names),
         ),
         evidence: stale
           .slice(0, 5)

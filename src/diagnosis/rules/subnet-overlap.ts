@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
-import { holds, parseAddress, parsePrefix } from '../../network/ipam/prefix';
+import { containsAddress, parseAddress, parsePrefix } from '../../network/ipam/prefix';
 import type { Finding } from '../finding';
-import { aboutNetwork, hostnameOf, someOf } from '../finding';
+import { aboutNetwork, hostnameOf, shortList } from '../finding';
 import type { Observation } from '../observation';
 import { addressesOf } from '../observation';
 import { replacementOf, servicesOn, subnetsOf } from '../subnets';
@@ -16,7 +16,7 @@ export function subnetOverlap(swarm: Observation): Finding[] {
     .flatMap((network) =>
       subnetsOf(network).flatMap((subnet): Finding[] => {
         const prefix = parsePrefix(subnet);
-        const covered = addresses.filter(({ address }) => prefix && holds(prefix, address));
+        const covered = addresses.filter(({ address }) => prefix && containsAddress(prefix, address));
         if (covered.length === 0) return [];
         return [
           {
@@ -28,7 +28,7 @@ export function subnetOverlap(swarm: Observation): Finding[] {
               subnet,
               network.Name,
             ),
-            evidence: [say('It covers {0}.', someOf(covered.map(({ label }) => label).sort(), 3))],
+            evidence: [say('It covers {0}.', shortList(covered.map(({ label }) => label).sort(), 3))],
             ...replacementOf(network, 'subnet-hides-address'),
             services: servicesOn(network, swarm),
           },

@@ -67,7 +67,8 @@ export const runsNowhere: ServiceRule = ({ service, name, slots, swarm: { nodes 
   return {
     ...causeOf('runs-nowhere', name),
     // Stacks often bring one agent for each platform.
-    severity: isJob(service) || constraints.some((one) => one.includes('node.platform.')) ? 'note' : 'warning',
+    severity:
+      isJob(service) || constraints.some((constraint) => constraint.includes('node.platform.')) ? 'note' : 'warning',
     reason: say('no node meets {0}', constraints.join(', ')),
     evidence: constraints.map(verbatim),
     command: `docker service update --constraint-rm ${quoted(constraints.find((constraint) => !nodes.some((node) => meets([constraint], node))) ?? constraints[0]!)} ${name}`,

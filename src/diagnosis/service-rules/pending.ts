@@ -74,7 +74,7 @@ function obstacleOf(
   const hostname = hostnameOf(node);
   if (failed.has('Constraint')) {
     const all = constraints ?? [];
-    const unmet = all.find((one) => !candidates.some((candidate) => meets([one], candidate.node)));
+    const unmet = all.find((constraint) => !candidates.some((candidate) => meets([constraint], candidate.node)));
     const label = /^\s*node\.labels\.(\S+?)\s*==\s*(.+)/.exec(unmet ?? '');
     return {
       reason: say('no node meets {0}', unmet ?? all.join(', ')),
@@ -112,7 +112,7 @@ function obstacleOf(
       command: `docker service update --replicas-max-per-node ${Math.max(needs.maxReplicas + 1, Math.ceil(wanted / nodes))} ${name}`,
     };
   }
-  const short = candidates.filter((one) => one.failed.size === 1 && one.failed.has('Resource'));
+  const short = candidates.filter((candidate) => candidate.failed.size === 1 && candidate.failed.has('Resource'));
   return shortage(task, needs, short, name) ?? other;
 }
 

@@ -3,7 +3,7 @@ import { say } from '../../formats/message';
 import { quoted } from '../../formats/words';
 import { causeOf } from '../causes';
 import { failuresBy } from '../failures';
-import { someOf } from '../finding';
+import { shortList } from '../finding';
 import type { Observation } from '../observation';
 import { isRunning, nodeNameOf } from '../observation';
 import type { ServiceRule, Symptom } from '../slots';
@@ -66,7 +66,7 @@ function nodesWithImage({ Spec, NodeID }: Task, swarm: Observation): string {
   const running = (swarm.tasks ?? []).filter(
     (task) => isRunning(task) && task.NodeID !== NodeID && task.Spec.ContainerSpec?.Image === image,
   );
-  return someOf(running.map((task) => nodeNameOf(swarm, task)).sort());
+  return shortList(running.map((task) => nodeNameOf(swarm, task)).sort());
 }
 
 /** Describes an image that only some nodes can't pull. The engine reports "No such image" for any failed pull. */

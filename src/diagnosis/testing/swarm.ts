@@ -8,7 +8,7 @@ import { nodeTimers } from '../../engine/listeners/host-timers';
 import { english } from '../../formats/message';
 import type { Finding } from '../finding';
 
-export interface Wishes extends Partial<ServiceSpec> {
+export interface ServiceOptions extends Partial<ServiceSpec> {
   readonly replicas?: number;
   readonly script?: string;
   readonly container?: Partial<ContainerSpec>;
@@ -19,7 +19,7 @@ export interface Wishes extends Partial<ServiceSpec> {
 
 const specOf = (
   Name: string,
-  { replicas = 1, script, container, task, on, network, ...rest }: Wishes,
+  { replicas = 1, script, container, task, on, network, ...rest }: ServiceOptions,
 ): ServiceSpec => ({
   Name,
   Mode: { Replicated: { Replicas: replicas } },
@@ -45,8 +45,8 @@ export async function testSwarm(config: Partial<ClusterConfig> = {}) {
     client,
     clientOf,
     pass: (seconds: number) => client.lab.step({ milliseconds: seconds * 1_000 }),
-    create: (name: string, wishes: Wishes = {}) => client.services.create(specOf(name, wishes)),
-    async update(name: string, wishes: Wishes) {
+    create: (name: string, wishes: ServiceOptions = {}) => client.services.create(specOf(name, wishes)),
+    async update(name: string, wishes: ServiceOptions) {
       await client.services.update(name, (await client.services.inspect(name)).Version.Index, specOf(name, wishes));
     },
     network: (Name: string, Subnet?: string, more?: Partial<NetworkCreateRequest>) =>

@@ -4,7 +4,7 @@ import type { Profile, ServiceSpec, TaskSpec } from '../../api';
  * Fields of a task's spec, with the minor API version that introduced each. They are ignored if an older client sends
  * them.
  */
-const brought: readonly (readonly [
+const fieldVersions: readonly (readonly [
   since: number,
   part: 'container' | 'privileges' | 'limits' | 'resources',
   field: string,
@@ -27,9 +27,9 @@ function without<T extends object>(object: T | undefined, fields: readonly strin
   return Object.fromEntries(Object.entries(object).filter(([name]) => !fields.includes(name))) as T;
 }
 
-function taskFor(task: TaskSpec, minor: number): TaskSpec {
+function taskForVersion(task: TaskSpec, minor: number): TaskSpec {
   const unknown = (part: string) =>
-    brought.filter(([since, whose]) => whose === part && minor < since).map(([, , field]) => field);
+    fieldVersions.filter(([since, whose]) => whose === part && minor < since).map(([, , field]) => field);
   const container = without(task.ContainerSpec, unknown('container'));
   const privileges = without(container?.Privileges ?? undefined, unknown('privileges'));
   const resources = without(task.Resources, unknown('resources'));
@@ -42,13 +42,13 @@ function taskFor(task: TaskSpec, minor: number): TaskSpec {
 }
 
 /** Interprets a service spec according to the client's API version (API-26). */
-export function serviceFor(
+export function serviceForVersion(
   given: ServiceSpec,
   [major, minor]: readonly [number, number],
   profile: Profile,
 ): ServiceSpec {
   const version = major > 1 ? Number.POSITIVE_INFINITY : minor;
-  const task = taskFor(given.TaskTemplate ?? {}, version);
+  const task = taskForVersion(given.TaskTemplate ?? {}, version);
   if (!profile.movesServiceNetworks) return { ...given, TaskTemplate: task };
   // Service-level networks are read only from clients before API 1.44, and move to the task template.
   const { Networks: own, ...spec } = given;

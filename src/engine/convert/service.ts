@@ -28,12 +28,12 @@ export function convertServiceSpec(
   profile: ProfileName,
 ): ServiceSpec {
   const withNetworks = resolveNetworks(given, store, network);
-  checkServiceWords(withNetworks, profile);
+  checkServiceEnums(withNetworks, profile);
   checkSwap(withNetworks.TaskTemplate);
   const { TaskTemplate: task, EndpointSpec: endpoint } = withNetworks;
   return {
     ...withNetworks,
-    ...(endpoint?.Ports ? { EndpointSpec: { ...endpoint, Ports: endpoint.Ports.map(knownWords) } } : {}),
+    ...(endpoint?.Ports ? { EndpointSpec: { ...endpoint, Ports: endpoint.Ports.map(normalizePort) } } : {}),
     Name: withNetworks.Name || randomName(random),
     // The template is stored as it is shown, so that sending it back isn't a change (ORCH-80). Object spread would give
     // each service's spec its own V8 hidden class.
@@ -41,7 +41,7 @@ export function convertServiceSpec(
   };
 }
 
-export function checkServiceWords(spec: ServiceSpec, profile: ProfileName): void {
+export function checkServiceEnums(spec: ServiceSpec, profile: ProfileName): void {
   const { TaskTemplate: task, EndpointSpec: endpoint } = spec;
   checkRuntime(spec);
   if (task.ContainerSpec) checkContainerSpec(task.ContainerSpec, profile);
@@ -56,7 +56,7 @@ export function checkServiceWords(spec: ServiceSpec, profile: ProfileName): void
 }
 
 /** An unknown protocol becomes `tcp`, and an unknown publish mode becomes `ingress` (API-27). */
-function knownWords(port: PortConfig): PortConfig {
+function normalizePort(port: PortConfig): PortConfig {
   const protocol = (port.Protocol ?? 'tcp').toLowerCase();
   const mode = (port.PublishMode ?? 'ingress').toLowerCase();
   return {

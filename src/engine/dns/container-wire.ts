@@ -12,7 +12,7 @@ import { emptyReply, forwardedReply, refusal, replyFlags } from './write-message
 export type DnsTransport = 'udp' | 'tcp';
 
 /** The context in which one container's resolver answers queries. */
-export interface WireSurroundings {
+export interface WireContext {
   /** Advances the clock to the present. Returns false if other work must run before any query is answered. */
   catchUp(): boolean;
   now(): Micros;
@@ -37,7 +37,7 @@ export interface WireReply {
 }
 
 /** A cached local answer, shared by all queries with the same question. */
-interface Prepared {
+interface CachedAnswer {
   /** The question section in lower case. */
   readonly key: Uint8Array;
   readonly name: string;
@@ -51,7 +51,7 @@ interface Prepared {
 }
 
 /** The maximum number of cached answers. A full cache is cleared. */
-const mostPrepared = 4_096;
+const maxCachedAnswers = 4_096;
 const smallestUdp = 512;
 const largestTcp = 65_535;
 /** The EDNS payload size that upstream servers advertise, as recorded. */
@@ -68,14 +68,14 @@ const folded = Uint8Array.from({ length: 256 }, (_, octet) => (octet >= 0x41 && 
  * change them, and addresses are shuffled for every answer (DISC-12). Queries don't change the simulation.
  */
 export class ContainerWire {
-  readonly #surroundings: WireSurroundings;
-  readonly #prepared = new Map<number, Prepared>();
+  readonly #context: WireContext;
+  readonly #cache = new Map<number, CachedAnswer>();
   #generation = 0;
   #steadyUntil: Micros = Number.NEGATIVE_INFINITY;
   #sandbox: Sandbox | undefined;
 
-  constructor(surroundings: WireSurroundings) {
-    this.#surroundings = surroundings;
+  constructor(surroundings: WireContext) {
+    this.#context = surroundings;
   }
 
   /**
@@ -106,9 +106,9 @@ export class ContainerWire {
       if (!isOpt || uint16(message, end + 9) !== 0) return undefined;
       limit = Math.max(limit, uint16(message, end + 3));
     }
-    const prepared = this.#prepared.get(hash);
-    if (!prepared || !isKey(prepared.key, message, end)) return undefined;
-    if (!this.#surroundings.catchUp() || !this.#isPresent()) return undefined;
+    const prepared = this.#cache.get(hash);
+    if (!prepared || !matchesKey(prepared.key, message, end)) return undefined;
+    if (!this.#context.catchUp() || !this.#isPresent()) return undefined;
     if (prepared.generation !== this.#generation && !this.#refresh(prepared)) return undefined;
     // The flags RD and CD are copied from the query, and RA is set.
     return this.#write(message, end, prepared, limit, 0x80 | (message[2]! & 0x01), 0x80 | (message[3]! & 0x10), 0x02);
@@ -130,7 +130,7 @@ export class ContainerWire {
     const found = this.#sandbox!.lookup(name, type, {
       transport,
       edns: edns !== undefined,
-      ...(this.#surroundings.network !== undefined && { network: this.#surroundings.network }),
+      ...(this.#context.network !== undefined && { network: this.#context.network }),
     });
     const { took, rcode } = found;
     if (rcode === 'silence') return { message: undefined, took };
@@ -143,10 +143,10 @@ export class ContainerWire {
       return { message: reply, took };
     }
     if (rcode !== 'NOERROR') return { message: emptyReply(message, question, rcode, replyFlags(message, false)), took };
-    const prepared = this.#prepare(question, name, found.answers);
+    const prepared = this.#cacheAnswer(question, name, found.answers);
     const flags = replyFlags(message, true);
     const third = 0x80 | (flags.opcode << 3) | (flags.rd ? 0x01 : 0);
-    const plain = asked(message, question);
+    const plain = withPlainQuestion(message, question);
     const truncated = transport === 'tcp' && !this.#sandbox!.compresses ? 0 : 0x02;
     return {
       message: this.#write(plain, plain.length, prepared, limit, third, 0x80 | (flags.cd ? 0x10 : 0), truncated),
@@ -159,7 +159,7 @@ export class ContainerWire {
    * running.
    */
   #isPresent(): boolean {
-    const { now, changed, sandbox } = this.#surroundings;
+    const { now, changed, sandbox } = this.#context;
     if (changed() || now() >= this.#steadyUntil) {
       this.#generation++;
       this.#sandbox = sandbox();
@@ -169,8 +169,8 @@ export class ContainerWire {
   }
 
   /** Repeats the lookup of a cached answer. Returns false if the node no longer answers the name locally. */
-  #refresh(prepared: Prepared): boolean {
-    const { network } = this.#surroundings;
+  #refresh(prepared: CachedAnswer): boolean {
+    const { network } = this.#context;
     const type = typeName(prepared.type);
     const found = this.#sandbox!.lookup(prepared.name, type, network === undefined ? {} : { network });
     if (found.forwarded || found.rcode !== 'NOERROR') return false;
@@ -179,15 +179,15 @@ export class ContainerWire {
     return true;
   }
 
-  #prepare(question: Question, name: string, answers: readonly DnsRecord[]): Prepared {
+  #cacheAnswer(question: Question, name: string, answers: readonly DnsRecord[]): CachedAnswer {
     const key = keyOf(question);
     const { type } = question;
     const prepared = { key, name, type, data: key, size: 0, count: 0, generation: this.#generation };
     fill(prepared, answers);
-    if (this.#prepared.size >= mostPrepared) this.#prepared.clear();
+    if (this.#cache.size >= maxCachedAnswers) this.#cache.clear();
     let hash = 0x811c9dc5;
     for (const octet of key) hash = Math.imul(hash ^ octet, 0x01000193);
-    this.#prepared.set(hash, prepared);
+    this.#cache.set(hash, prepared);
     return prepared;
   }
 
@@ -195,7 +195,7 @@ export class ContainerWire {
   #write(
     message: Uint8Array,
     end: number,
-    prepared: Prepared,
+    prepared: CachedAnswer,
     limit: number,
     third: number,
     fourth: number,
@@ -210,7 +210,7 @@ export class ContainerWire {
     const room = Math.floor((limit - end) / recordSize);
     const kept = Math.min(count, room);
     if (count > 1) this.#shuffle(data, size, count);
-    const out = this.#surroundings.allocate(end + kept * recordSize);
+    const out = this.#context.allocate(end + kept * recordSize);
     for (let at = 0; at < end; at++) out[at] = message[at]!;
     out[2] = kept < count ? third | truncated : third;
     out[3] = fourth;
@@ -247,11 +247,11 @@ export class ContainerWire {
   /** Shuffles the records in place, so that every order is equally likely (DISC-12). */
   #shuffle(data: Uint8Array, size: number, count: number): void {
     for (let index = count - 1; index > 0; index--) {
-      const other = this.#surroundings.random.integer(0, index);
+      const other = this.#context.random.integer(0, index);
       for (let octet = 0; octet < size; octet++) {
-        const one = data[index * size + octet]!;
+        const swapped = data[index * size + octet]!;
         data[index * size + octet] = data[other * size + octet]!;
-        data[other * size + octet] = one;
+        data[other * size + octet] = swapped;
       }
     }
   }
@@ -261,7 +261,7 @@ export class ContainerWire {
 const localTtl = 600;
 
 /** Stores records in a cached answer. Local records share one type and size: they are addresses, or one PTR record. */
-function fill(prepared: Prepared, answers: readonly DnsRecord[]): void {
+function fill(prepared: CachedAnswer, answers: readonly DnsRecord[]): void {
   const parts = answers.map(({ type, data }) => {
     const { head, name } = recordData(type, data);
     return name ?? head;
@@ -284,7 +284,7 @@ function keyOf(question: Question): Uint8Array {
  * Returns true if a message's question section, which ends at `end`, matches a cache key. Case folding can't change
  * label lengths, which are below 'A'.
  */
-function isKey(key: Uint8Array, message: Uint8Array, end: number): boolean {
+function matchesKey(key: Uint8Array, message: Uint8Array, end: number): boolean {
   const size = end - headerSize;
   if (key.length !== size) return false;
   const fields = size - 4;
@@ -294,7 +294,7 @@ function isKey(key: Uint8Array, message: Uint8Array, end: number): boolean {
 }
 
 /** Returns a message's header followed by its uncompressed question. */
-function asked(message: Uint8Array, { name, type, class: klass }: Question): Uint8Array {
+function withPlainQuestion(message: Uint8Array, { name, type, class: klass }: Question): Uint8Array {
   const plain = new Uint8Array(headerSize + name.length + 4);
   plain.set(message.subarray(0, headerSize));
   plain.set(name, headerSize);

@@ -7,7 +7,7 @@ import type { DnsTransport, WireReply } from './container-wire';
 import { ContainerWire } from './container-wire';
 
 /** The time that `dnsraw` waits for each reply. */
-const patience: Micros = 2 * second;
+const replyTimeout: Micros = 2 * second;
 /** The resolver's TCP timeouts for the first message and for each later one, as recorded. */
 const firstWait: Micros = 2 * second;
 const idleWait: Micros = 8 * second;
@@ -25,7 +25,7 @@ export const dnsraw: Program = function* (process) {
     process.stdout('refused\n');
     return 1;
   }
-  const ask = embedded ? askerOf(process) : () => ({ message: undefined, took: 0 });
+  const ask = embedded ? resolverOf(process) : () => ({ message: undefined, took: 0 });
   if (tcp) yield* overTcp(process, messages, ask);
   else yield* overUdp(process, messages, ask);
   return 0;
@@ -34,7 +34,7 @@ export const dnsraw: Program = function* (process) {
 type Ask = (message: Uint8Array, transport: DnsTransport) => WireReply;
 
 /** Returns a function that queries the container's resolver at the current time. */
-function askerOf(process: Process): Ask {
+function resolverOf(process: Process): Ask {
   const wire = new ContainerWire({
     catchUp: () => true,
     now: () => process.sim.now,
@@ -50,8 +50,8 @@ function askerOf(process: Process): Ask {
 function* overUdp(process: Process, messages: readonly Uint8Array[], ask: Ask): Generator<Wait, void, void> {
   for (const octets of messages) {
     const { message, took } = ask(octets, 'udp');
-    const answered = message !== undefined && took < patience;
-    const wait = answered ? took : patience;
+    const answered = message !== undefined && took < replyTimeout;
+    const wait = answered ? took : replyTimeout;
     if (wait > 0) yield sleep(process.sim, wait);
     process.stdout(answered ? `${bytesToHex(message)}\n` : 'timeout\n');
   }
@@ -73,7 +73,7 @@ function* overTcp(process: Process, pieces: readonly Uint8Array[], ask: Ask): Ge
       closesAt = at + idleWait;
       if (message) coming.push({ at, hex: message.length.toString(16).padStart(4, '0') + bytesToHex(message) });
     }
-    const until = Math.min(coming[0]?.at ?? Number.POSITIVE_INFINITY, closesAt, sim.now + patience);
+    const until = Math.min(coming[0]?.at ?? Number.POSITIVE_INFINITY, closesAt, sim.now + replyTimeout);
     if (until > sim.now) yield sleep(sim, until - sim.now);
     const there = coming.filter(({ at }) => at <= sim.now);
     coming = coming.slice(there.length);

@@ -93,7 +93,7 @@ function readRecords(message: Uint8Array, from: number, count: number): Section 
     const start = fixed + 10;
     const end = start + uint16(message, fixed + 8);
     if (end > message.length) return undefined;
-    if (end > start && !isData(type, message.subarray(0, end), start)) return undefined;
+    if (end > start && !isValidData(type, message.subarray(0, end), start)) return undefined;
     if (type === typeOpt) edns = { size: uint16(message, fixed + 2) };
     at = end;
   }
@@ -106,7 +106,7 @@ const typeOpt = 41;
  * Returns true if a record's data, which runs to the end of `message`, is valid for its type. Unknown types accept any
  * data.
  */
-function isData(type: number, message: Uint8Array, start: number): boolean {
+function isValidData(type: number, message: Uint8Array, start: number): boolean {
   const size = message.length - start;
   const isName = (at: number, rest = 0) => {
     const name = readName(message, at);

@@ -26,7 +26,7 @@ export function recordData(type: string, data: string): RecordData {
     case 'CNAME':
     case 'PTR':
     case 'DNAME':
-      return { type: number, head: none, name: nameBytes(one(parts, type)) };
+      return { type: number, head: none, name: nameBytes(singleName(parts, type)) };
     case 'MX': {
       if (parts.length !== 2) throw new RangeError(`MX ${data}: give a preference and a name`);
       return { type: number, head: shorts(parts.slice(0, 1)), name: nameBytes(parts[1]!) };
@@ -108,21 +108,21 @@ function unknown(type: string, [mark, size, ...digits]: readonly string[]): Uint
   return Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 }
 
-function one(parts: readonly string[], type: string): string {
+function singleName(parts: readonly string[], type: string): string {
   if (parts.length !== 1 || parts[0] === '') throw new RangeError(`${type} ${parts.join(' ')}: give one name`);
   return parts[0]!;
 }
 
 function shorts(texts: readonly string[]): Uint8Array {
-  return joinBytes(texts.map((text) => Uint8Array.of(whole(text, 0xffff) >> 8, Number(text) & 0xff)));
+  return joinBytes(texts.map((text) => Uint8Array.of(parseInteger(text, 0xffff) >> 8, Number(text) & 0xff)));
 }
 
 function long(text: string): Uint8Array {
-  const value = whole(text, 0xffff_ffff);
+  const value = parseInteger(text, 0xffff_ffff);
   return Uint8Array.of(value >>> 24, (value >>> 16) & 0xff, (value >>> 8) & 0xff, value & 0xff);
 }
 
-function whole(text: string, most: number): number {
+function parseInteger(text: string, most: number): number {
   const value = Number(text);
   if (!/^\d+$/.test(text) || value > most) throw new RangeError(`${text} is not a number from 0 to ${most}`);
   return value;

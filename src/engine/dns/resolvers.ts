@@ -5,9 +5,9 @@ import type { Cluster } from '../cluster';
 import { EngineError } from '../http';
 import type { FoundContainer } from '../lab/find-container';
 import { findContainer } from '../lab/find-container';
-import type { HostTimers, Pacer } from '../pacer';
+import type { HostTimers, Pacer } from '../lifecycle/pacer';
 import { ContainerWire } from './container-wire';
-import { Questions } from './questions';
+import { QueryQueue } from './query-queue';
 
 /** The address on which a resolver listens. */
 export interface DnsAddress {
@@ -24,7 +24,7 @@ export interface DnsListener {
 
 /** Opens DNS sockets, on hosts that have sockets. `open` rejects if the address is in use. */
 export interface DnsOpener {
-  readonly open: (questions: Questions, address: DnsAddress) => Promise<DnsListener>;
+  readonly open: (questions: QueryQueue, address: DnsAddress) => Promise<DnsListener>;
   /** Allocates memory for a reply. */
   readonly allocate: (size: number) => Uint8Array;
 }
@@ -38,11 +38,11 @@ export interface ResolverHost {
   readonly touches: number;
 }
 
-interface Open {
+interface OpenResolver {
   readonly id: string;
   readonly request: LabOpenResolver;
-  readonly answering: Answering;
-  readonly questions: Questions;
+  readonly answering: ContainerLookup;
+  readonly questions: QueryQueue;
   readonly listener: DnsListener;
 }
 
@@ -54,7 +54,7 @@ interface Open {
 export class Resolvers {
   readonly #host: ResolverHost;
   readonly #opener: DnsOpener | undefined;
-  readonly #open = new Map<string, Open>();
+  readonly #open = new Map<string, OpenResolver>();
   #last = 0;
 
   constructor(host: ResolverHost, opener: DnsOpener | undefined) {
@@ -63,7 +63,7 @@ export class Resolvers {
   }
 
   list(): readonly LabResolver[] {
-    return [...this.#open.values()].map(shown);
+    return [...this.#open.values()].map(toLabResolver);
   }
 
   /** Opens the resolver of a container, which need not exist yet. Throws 400, 409 and 501. */
@@ -72,10 +72,10 @@ export class Resolvers {
     if (!opener) throw new EngineError(501, "can't open a resolver: sockets aren't available here");
     const address = readAddress(request.address ?? '127.0.0.1:0');
     const id = `resolver-${++this.#last}`;
-    const answering = new Answering(this.#host, request.container);
+    const answering = new ContainerLookup(this.#host, request.container);
     const wire = this.#wire(id, answering, request.network, opener);
     const host = this.#host;
-    const questions = new Questions(wire, {
+    const questions = new QueryQueue(wire, {
       host: host.host,
       get pacer() {
         return host.pacer;
@@ -90,12 +90,12 @@ export class Resolvers {
     }
     const open = { id, request, answering, questions, listener };
     this.#open.set(id, open);
-    return shown(open);
+    return toLabResolver(open);
   }
 
   /** Like `open`, but throws 404 if the container isn't running, and 400 if it isn't on the network. */
   async openFor(request: LabOpenResolver): Promise<LabResolver> {
-    const sandbox = new Answering(this.#host, request.container).find()?.container.sandbox;
+    const sandbox = new ContainerLookup(this.#host, request.container).find()?.container.sandbox;
     if (!sandbox) throw new EngineError(404, `No such container: ${request.container}`);
     const { network } = request;
     if (network !== undefined && !sandbox.endpoints.some((endpoint) => endpoint.networkName === network)) {
@@ -117,7 +117,7 @@ export class Resolvers {
     await Promise.all([...this.#open.keys()].map((id) => this.close(id)));
   }
 
-  #wire(id: string, answering: Answering, network: string | undefined, opener: DnsOpener): ContainerWire {
+  #wire(id: string, answering: ContainerLookup, network: string | undefined, opener: DnsOpener): ContainerWire {
     const host = this.#host;
     let executed = -1;
     let touches = -1;
@@ -140,7 +140,7 @@ export class Resolvers {
 }
 
 /** Resolves a container reference, and caches the container for as long as it runs. */
-class Answering {
+class ContainerLookup {
   readonly #host: ResolverHost;
   readonly #reference: string;
   #found: (FoundContainer & { readonly cluster: Cluster }) | undefined;
@@ -161,7 +161,7 @@ class Answering {
   }
 }
 
-function shown({ id, request, answering, listener }: Open): LabResolver {
+function toLabResolver({ id, request, answering, listener }: OpenResolver): LabResolver {
   const found = answering.find();
   return {
     id,

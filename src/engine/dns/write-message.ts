@@ -90,7 +90,7 @@ export function forwardedReply(query: Uint8Array, question: Question, reply: For
 class Writer {
   readonly #bytes: number[] = [];
   /** The offsets that compression pointers can refer to, keyed by the lower-case name. */
-  readonly #places = new Map<string, number>();
+  readonly #offsets = new Map<string, number>();
 
   header(query: Uint8Array, third: number, fourth: number, questions: number): void {
     this.#bytes.push(query[0]!, query[1]!, third, fourth, 0, questions, 0, 0, 0, 0, 0, 0);
@@ -123,8 +123,9 @@ class Writer {
     this.#short(0);
     const start = this.#bytes.length;
     const leading = (compresses && rdata.leading) || [];
-    for (const one of leading) this.#name(one);
-    for (const octet of rdata.head.subarray(leading.reduce((sum, one) => sum + one.length, 0))) this.#bytes.push(octet);
+    for (const leadingName of leading) this.#name(leadingName);
+    for (const octet of rdata.head.subarray(leading.reduce((sum, leadingName) => sum + leadingName.length, 0)))
+      this.#bytes.push(octet);
     if (rdata.name) this.#name(rdata.name);
     const size = this.#bytes.length - start;
     this.#bytes[start - 2] = size >> 8;
@@ -148,12 +149,12 @@ class Writer {
     let at = 0;
     while (name[at]! > 0) {
       const rest = String.fromCharCode(...name.subarray(at)).toLowerCase();
-      const place = this.#places.get(rest);
+      const place = this.#offsets.get(rest);
       if (place !== undefined) {
         this.#short(0xc000 | place);
         return;
       }
-      if (this.#bytes.length < 0x4000) this.#places.set(rest, this.#bytes.length);
+      if (this.#bytes.length < 0x4000) this.#offsets.set(rest, this.#bytes.length);
       const stop = at + 1 + name[at]!;
       for (; at < stop; at++) this.#bytes.push(name[at]!);
     }

@@ -9,7 +9,7 @@ const families = ['exec_create', 'exec_start', 'health_status'];
 const actors = ['container', 'plugin', 'volume', 'network', 'daemon', 'service', 'secret', 'config', 'node'] as const;
 
 /** Returns true if an event passes the filters of `GET /events`. Unknown filter keys are ignored (API-73). */
-export function includes(filters: FilterArgs, event: EventMessage): boolean {
+export function matchesEventFilters(filters: FilterArgs, event: EventMessage): boolean {
   return (
     exact(filters, 'event', event.Action, family(event.Action)) &&
     exact(filters, 'type', event.Type) &&

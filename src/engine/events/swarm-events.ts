@@ -13,24 +13,24 @@ const kinds = ['service', 'node', 'network', 'secret', 'config'] as const;
 /** Turns changes of a swarm's objects into Docker events, and keeps the last 256 for replay (API-71). */
 export class SwarmEvents {
   readonly #sim: Simulation;
-  readonly #tell: (event: EventMessage) => void;
-  #kept: EventMessage[] = [];
+  readonly #emit: (event: EventMessage) => void;
+  #events: EventMessage[] = [];
 
   /** `emit` is called with each new event. */
-  constructor(sim: Simulation, store: Store, tell: (event: EventMessage) => void) {
+  constructor(sim: Simulation, store: Store, emit: (event: EventMessage) => void) {
     this.#sim = sim;
-    this.#tell = tell;
+    this.#emit = emit;
     store.observe(kinds, (changes) => {
       for (const change of changes) this.#record(change);
     });
   }
 
   list(): readonly EventMessage[] {
-    return this.#kept.slice(-keptEvents);
+    return this.#events.slice(-keptEvents);
   }
 
   restore(events: readonly EventMessage[]): void {
-    this.#kept = [...events];
+    this.#events = [...events];
   }
 
   #record(change: Change): void {
@@ -43,9 +43,9 @@ export class SwarmEvents {
       time: Math.floor(now / second),
       timeNano: now * 1_000,
     };
-    this.#kept.push(event);
-    if (this.#kept.length >= 2 * keptEvents) this.#kept = this.#kept.slice(-keptEvents);
-    this.#tell(event);
+    this.#events.push(event);
+    if (this.#events.length >= 2 * keptEvents) this.#events = this.#events.slice(-keptEvents);
+    this.#emit(event);
   }
 }
 

@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import type { BlobReader, BlobWriter } from '../state/state';
 
 /** A content-addressed store for large data: request bodies, files and layers. */
@@ -16,22 +16,22 @@ export function noBlob(name: string): Error {
   return new Error(`the content ${name} is missing`);
 }
 
-export const ownDigest = (bytes: FarBytes): string => `sha256:${bytesToHex(bytes.into(sha256.create()).digest())}`;
+export const ownDigest = (bytes: LazyBytes): string => `sha256:${bytesToHex(bytes.into(sha256.create()).digest())}`;
 
 export class MemoryBlobs implements Blobs {
-  readonly #kept = new Map<string, FarBytes>();
-  readonly #digest: (bytes: FarBytes) => string;
+  readonly #kept = new Map<string, LazyBytes>();
+  readonly #digest: (bytes: LazyBytes) => string;
 
   /** The host may pass a faster digest function. */
   constructor(digestOf = ownDigest) {
     this.#digest = digestOf;
   }
 
-  put(given: Uint8Array | FarBytes): string {
-    const bytes = FarBytes.of(given);
+  put(given: Uint8Array | LazyBytes): string {
+    const bytes = LazyBytes.of(given);
     bytes.digest ??= this.#digest(bytes);
     const name = bytes.digest;
-    if (!this.#kept.has(name)) this.#kept.set(name, given instanceof FarBytes ? given : FarBytes.of(given.slice()));
+    if (!this.#kept.has(name)) this.#kept.set(name, given instanceof LazyBytes ? given : LazyBytes.of(given.slice()));
     return name;
   }
 
@@ -43,7 +43,7 @@ export class MemoryBlobs implements Blobs {
     return this.far(name).all();
   }
 
-  far(name: string): FarBytes {
+  far(name: string): LazyBytes {
     const found = this.#kept.get(name);
     if (!found) throw noBlob(name);
     return found;

@@ -107,7 +107,7 @@ function checked(id: string): string {
 }
 
 /** Saves a journal as a branch before it is abandoned, unless it never had a request. */
-export async function keepLeft(lines: readonly string[], branches: Branches): Promise<void> {
+export async function saveAsBranch(lines: readonly string[], branches: Branches): Promise<void> {
   const { header, entries } = readJournal(lines);
   const until = entries.at(-1)?.t ?? header?.t;
   if (!header || until === undefined || (!header.requests && !entries.some(isRequest))) return;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defaultConfig } from '../config';
-import { configFault } from './check';
+import { invalidConfigField } from './check';
 import { readHead } from './read';
 
 it.each([
@@ -12,7 +12,7 @@ it.each([
   [{ registry: 'other' }, 'registry'],
   [{ profile: 'toString' }, 'profile'],
 ])('a configuration with %j: its wrong field is %s', (change, fault) => {
-  expect(configFault({ ...defaultConfig, ...change } as typeof defaultConfig)).toBe(fault);
+  expect(invalidConfigField({ ...defaultConfig, ...change } as typeof defaultConfig)).toBe(fault);
 });
 
 it.each([null, 0, 1.5, '2'])('a head of form %j is damaged', (swarmscope) => {

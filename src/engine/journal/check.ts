@@ -52,7 +52,7 @@ const cluster: Checks<ClusterConfig> = {
   profile: (name) => isText(name) && Object.hasOwn(profiles, name),
   init: (init) => typeof init === 'boolean' || isCount(init),
   start: (time) => isCount(time, latest),
-  registry: (mode) => registryModes.some((one) => one === mode),
+  registry: (mode) => registryModes.some((known) => known === mode),
   cpus: (cpus) => maybe(cpus, isAboveZero),
   memoryGiB: (size) => maybe(size, isAboveZero),
   images: (text) => maybe(text, isText),
@@ -62,7 +62,7 @@ const cluster: Checks<ClusterConfig> = {
 };
 
 /** Returns the name of a configuration's first invalid field, if any. */
-export function configFault(config: ClusterConfig): string | undefined {
+export function invalidConfigField(config: ClusterConfig): string | undefined {
   return wrongField(config, cluster);
 }
 
@@ -76,7 +76,7 @@ function wrongField<T>(value: Partial<Record<keyof T, unknown>>, checks: Checks<
 }
 
 /** Returns the problem with a journal entry, if any. `last` is the time of the previous entry. */
-export function entryFault(entry: JournalEntry | undefined, last: Micros): string | undefined {
+export function entryProblem(entry: JournalEntry | undefined, last: Micros): string | undefined {
   if (!isRecord(entry)) return 'is not JSON, or cut off';
   if (!isCount(entry.t, latest)) return 'has no time';
   if (entry.t < last) return 'goes back in time';
@@ -94,7 +94,10 @@ export function entryFault(entry: JournalEntry | undefined, last: Micros): strin
       maybe(ids, areIds) &&
       maybe(accepted, (value) => typeof value === 'boolean') &&
       maybe(pruned, isCount) &&
-      maybe(refused, (one) => isRecord(one) && isCount(one.status, 599) && maybe(one.message, isText)) &&
+      maybe(
+        refused,
+        (refusal) => isRecord(refusal) && isCount(refusal.status, 599) && maybe(refusal.message, isText),
+      ) &&
       maybe(headers, (all) => isRecord(all) && Object.values(all).every(isText));
     return fits ? undefined : 'is a malformed request';
   }

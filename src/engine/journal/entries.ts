@@ -1,4 +1,4 @@
-import { FarBytes, longestInMemory } from '../../formats/far-bytes';
+import { LazyBytes, longestInMemory } from '../../formats/lazy-bytes';
 import type { Ids, Micros } from '../../sim';
 import { fromBase64, toBase64 } from '../../sim/base64';
 import type { EngineRequest, EngineResponse } from '../http';
@@ -6,14 +6,14 @@ import type { BlobReader, BlobWriter } from '../state/state';
 import type { RequestEntry } from './format';
 
 /** The headers that affect what a request does. Only these are journaled. */
-const kept = ['content-type', 'transfer-encoding', 'upgrade', 'connection', 'x-registry-auth'];
+const journaledHeaders = ['content-type', 'transfer-encoding', 'upgrade', 'connection', 'x-registry-auth'];
 /** The maximum size of a body that is stored inline in the journal, in bytes or characters. */
-const longest = 2 ** 16;
+const maxInlineBody = 2 ** 16;
 
 /** Converts a request to a journal entry. A large body is omitted; `complete` adds it. */
 export function toEntry(t: Micros, node: string, request: EngineRequest): RequestEntry {
   const headers: Record<string, string> = {};
-  for (const name of kept) {
+  for (const name of journaledHeaders) {
     const value = request.headers?.[name];
     if (value !== undefined) headers[name] = value;
   }
@@ -31,9 +31,9 @@ export function toEntry(t: Micros, node: string, request: EngineRequest): Reques
 }
 
 /** Returns a body's bytes if the body is too large to store inline. */
-function largeBody(body: unknown): Uint8Array | FarBytes | undefined {
-  if (body instanceof Uint8Array || body instanceof FarBytes) return body.length > longest ? body : undefined;
-  return typeof body === 'string' && body.length > longest ? new TextEncoder().encode(body) : undefined;
+function largeBody(body: unknown): Uint8Array | LazyBytes | undefined {
+  if (body instanceof Uint8Array || body instanceof LazyBytes) return body.length > maxInlineBody ? body : undefined;
+  return typeof body === 'string' && body.length > maxInlineBody ? new TextEncoder().encode(body) : undefined;
 }
 
 export function bodyOf(body: unknown): Pick<RequestEntry, 'body' | 'text' | 'bytes'> {
@@ -81,7 +81,8 @@ export const hasIds = (ids: Ids): boolean => {
 };
 
 /** Returns a body in the form that listeners use: in memory unless it is too large. */
-const nearOf = (body: FarBytes): Uint8Array | FarBytes => (body.length > longestInMemory ? body : body.all());
+const inMemoryIfSmall = (body: LazyBytes): Uint8Array | LazyBytes =>
+  body.length > longestInMemory ? body : body.all();
 
 /** Rebuilds the request of a journal entry. `extra` supplies its connection for later input. */
 export function toRequest(
@@ -91,6 +92,10 @@ export function toRequest(
 ): EngineRequest {
   const { method, path, headers = {}, text, bytes, blob } = entry;
   const body =
-    blob !== undefined ? nearOf(blobs.far(blob)) : bytes !== undefined ? fromBase64(bytes) : (text ?? entry.body);
+    blob !== undefined
+      ? inMemoryIfSmall(blobs.far(blob))
+      : bytes !== undefined
+        ? fromBase64(bytes)
+        : (text ?? entry.body);
   return { method, path, headers, body, ...extra };
 }

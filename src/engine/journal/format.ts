@@ -100,31 +100,31 @@ export function isMade(entry: JournalEntry): entry is MadeEntry {
 }
 
 /** Returns true if an entry records only the time. */
-export function tellsTime(entry: JournalEntry): boolean {
+export function isTimeOnly(entry: JournalEntry): boolean {
   return (
     !isRequest(entry) && !isInput(entry) && !isMade(entry) && entry.speed === undefined && entry.paused === undefined
   );
 }
 
 /** Shortens a history by keeping only the last of consecutive time-only entries. */
-export function fold(entries: readonly JournalEntry[]): readonly JournalEntry[] {
+export function foldTimes(entries: readonly JournalEntry[]): readonly JournalEntry[] {
   return entries.filter((entry, index) => {
     const next = entries[index + 1];
-    return next === undefined || !tellsTime(entry) || !tellsTime(next);
+    return next === undefined || !isTimeOnly(entry) || !isTimeOnly(next);
   });
 }
 
 /** The journal of one run of the program, from the moment that it opened the swarm. */
-export interface KeptChapter {
+export interface StoredChapter {
   /** The behaviour mark of the program that wrote the chapter. */
   readonly behaviour: string;
   readonly lines: Lines;
 }
 
 /** Storage for the timeline: the earlier journals, and the lines that a `TimelineWriter` wrote. */
-export interface KeptPast {
+export interface PastStorage {
   /** Returns the earlier journals, newest first. */
-  chapters(): Promise<readonly KeptChapter[]>;
+  chapters(): Promise<readonly StoredChapter[]>;
   /** The size at which a timeline file counts as full. */
   readonly enough: number;
   /** Appends timeline lines, to a new file if `fresh`. Returns the file's size. */
@@ -134,7 +134,7 @@ export interface KeptPast {
 }
 
 /** The lines that a sink has stored. */
-export type KeptLines = Lines & {
+export type StoredLines = Lines & {
   /**
    * True if another program wrote the lines in its own layout, so that nothing can be appended. Known only after all
    * lines were read.
@@ -147,11 +147,11 @@ export type KeptLines = Lines & {
  * with `resume` refuses all lines until `resume` succeeds.
  */
 export interface JournalSink {
-  readonly past?: KeptPast;
+  readonly past?: PastStorage;
   /** The large contents that lines refer to. A line counts as written only when its blobs are. */
   readonly blobs?: Blobs;
   /** Returns the stored journal, or undefined if there is none. */
-  read?(): Promise<KeptLines | undefined>;
+  read?(): Promise<StoredLines | undefined>;
   /** Archives the stored journal for the timeline, before it is replaced. */
   keep?(): Promise<void>;
   /** Appends one line, given without its newline. */

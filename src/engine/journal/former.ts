@@ -1,10 +1,10 @@
-import type { HostTimers } from '../pacer';
+import type { HostTimers } from '../lifecycle/pacer';
 import type { BlobWriter } from '../state/state';
 import type { Checkpoint, JournalHeader } from './format';
 import { journalVersion, stateEnd } from './format';
 
 /** The state at the end of a journal in an earlier format. */
-interface Former {
+interface FormerResult {
   readonly t: number;
   readonly count: number;
   readonly entries: number;
@@ -23,13 +23,13 @@ export type FormerOpener = (
   lines: readonly string[],
   blobs: BlobWriter,
   options: { readonly host: HostTimers; readonly progress?: (share: number) => void; readonly signal?: AbortSignal },
-) => Promise<Former>;
+) => Promise<FormerResult>;
 
 /** The behaviour mark of a state that an earlier format's simulation produced. */
 export const formerBehaviour = 'format 1';
 
 /** Converts the result of an earlier format's journal to journal lines in the current format. */
-export function translated(header: JournalHeader, former: Former): string[] {
+export function toCurrentFormat(header: JournalHeader, former: FormerResult): string[] {
   const { t, count, entries, requests, pace } = former;
   const { config } = header;
   const head = { swarmscope: journalVersion, behaviour: formerBehaviour, config, state: count, t, entries, requests };

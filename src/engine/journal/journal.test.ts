@@ -7,10 +7,10 @@ import type { Service } from '../../api';
 import { second } from '../../sim';
 import { writeTar } from '../../unix/archive/tar';
 import { defaultConfig } from '../config';
+import { LiveCluster } from '../lifecycle/live-cluster';
 import { BranchFiles } from '../listeners/branch-files';
 import { FileSink, readJournalFile } from '../listeners/file-sink';
 import { nodeTimers } from '../listeners/host-timers';
-import { LiveCluster } from '../live-cluster';
 import type { JournalSink } from './format';
 import type { Lines } from './lines';
 

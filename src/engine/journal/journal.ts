@@ -1,13 +1,13 @@
 import type { Micros } from '../../sim';
 import { millisecond } from '../../sim';
 import type { JournalEntry, JournalHeader, JournalSink } from './format';
-import { tellsTime } from './format';
+import { isTimeOnly } from './format';
 import type { Lines } from './lines';
-import { joined } from './lines';
+import { concatLines } from './lines';
 import type { Origin } from './origin';
 
 /** The callbacks by which a journal reports write failures to its cluster. */
-export interface JournalReader {
+export interface JournalListener {
   /** Called when mutating entries couldn't be stored. The cluster must roll back to the stored ones. */
   lost(): void;
   /** Called with the error when writes start to fail, and with undefined when they work again. */
@@ -23,24 +23,24 @@ export class Journal {
   #header!: JournalHeader;
   #origin!: Origin;
   #sink: JournalSink | undefined;
-  readonly #reader: JournalReader;
+  readonly #listener: JournalListener;
   #written: Micros = 0;
   /** The number of lines that the sink has stored. */
-  #kept = 0;
+  #storedCount = 0;
   /** True if the sink's lines aren't a prefix of the current ones, and must be replaced. */
   #outdated = false;
   /** True if the current lines belong to another swarm than the sink's. */
-  #anew = false;
+  #isOtherSwarm = false;
   #trouble: Error | undefined;
   #settling: Promise<void> | undefined;
   /** True if the last line records only a time, so that a later time can replace it. */
-  #openEnd = false;
+  #endsWithTime = false;
   /** Increases whenever the lines are replaced. */
   #edition = 0;
 
-  constructor(sink: JournalSink | undefined, reader: JournalReader) {
+  constructor(sink: JournalSink | undefined, reader: JournalListener) {
     this.#sink = sink;
-    this.#reader = reader;
+    this.#listener = reader;
   }
 
   /** The state or new cluster from which the entries continue. */
@@ -90,20 +90,20 @@ export class Journal {
    * may be appended in between.
    */
   begin(entry: JournalEntry): (whole: JournalEntry) => Promise<void> {
-    const isTime = tellsTime(entry);
-    if (!isTime || !this.#openEnd) this.#lines.push('');
+    const isTime = isTimeOnly(entry);
+    if (!isTime || !this.#endsWithTime) this.#lines.push('');
     const lines = this.#lines;
     const index = lines.length - 1;
-    this.#openEnd = isTime;
+    this.#endsWithTime = isTime;
     this.#written = entry.t;
     return (whole) => {
       const line = JSON.stringify(whole);
       lines[index] = line;
-      return this.#keep(line, index + 1);
+      return this.#store(line, index + 1);
     };
   }
 
-  async #keep(line: string, count: number): Promise<void> {
+  async #store(line: string, count: number): Promise<void> {
     const edition = this.#edition;
     if (this.#trouble) throw this.#trouble;
     try {
@@ -112,7 +112,7 @@ export class Journal {
       if (edition === this.#edition) this.#fail(error);
       throw error;
     }
-    if (edition === this.#edition) this.#kept = Math.max(this.#kept, count);
+    if (edition === this.#edition) this.#storedCount = Math.max(this.#storedCount, count);
   }
 
   /** Replaces all lines. A failed write is reported as `trouble`, and doesn't prevent the replacement. */
@@ -123,18 +123,18 @@ export class Journal {
     written: Micros,
     { anew = false }: { readonly anew?: boolean } = {},
   ): Promise<void> {
-    this.#anew ||= anew;
+    this.#isOtherSwarm ||= anew;
     const history = Math.max(header.history ?? 0, this.#header?.history ?? 0) + 1;
     this.#take({ ...header, history }, origin, entries, written);
-    this.#kept = 0;
+    this.#storedCount = 0;
     this.#outdated = true;
     await this.#settle().catch((error) => this.#fail(error));
   }
 
   /** Continues the journal that the sink already holds. */
-  goOn(header: JournalHeader, origin: Origin, entries: readonly string[], written: Micros): void {
+  continueFrom(header: JournalHeader, origin: Origin, entries: readonly string[], written: Micros): void {
     this.#take(header, origin, entries, written);
-    this.#kept = this.#lines.length;
+    this.#storedCount = this.#lines.length;
   }
 
   /**
@@ -142,10 +142,10 @@ export class Journal {
    * nothing while writes are pending.
    */
   shorten(header: JournalHeader, origin: Origin): boolean {
-    if (this.#trouble || this.#outdated || this.#kept < this.#lines.length) return false;
+    if (this.#trouble || this.#outdated || this.#storedCount < this.#lines.length) return false;
     const entries = this.#lines.slice(1 + origin.entries - this.#origin.entries);
     // A time-only entry may have replaced an earlier one from before the state.
-    this.goOn(header, origin, entries, entries.length > 0 ? this.#written : origin.t);
+    this.continueFrom(header, origin, entries, entries.length > 0 ? this.#written : origin.t);
     return true;
   }
 
@@ -155,13 +155,13 @@ export class Journal {
     this.#origin = origin;
     this.#lines = [JSON.stringify(header), ...entries];
     this.#written = written;
-    this.#openEnd = /^\{"t":\d+\}$/.test(entries.at(-1) ?? '');
+    this.#endsWithTime = /^\{"t":\d+\}$/.test(entries.at(-1) ?? '');
   }
 
   /** Returns the whole journal up to the current time, for export. */
   whole(now: Micros): Lines {
     const [head = '', ...entries] = this.#lines;
-    return joined(
+    return concatLines(
       [head],
       this.#origin.state,
       entries,
@@ -177,14 +177,14 @@ export class Journal {
     if (!this.#sink?.renew || this.#trouble) throw this.#trouble ?? new Error('nothing is kept');
     const whole = { ...header, history: this.#header.history ?? 0 };
     const keep = this.#origin.requests > 0 || this.#lines.some((line) => /^\{"t":\d+,"node":/.test(line));
-    await this.#sink.renew(joined([JSON.stringify(whole)], state), { keep });
+    await this.#sink.renew(concatLines([JSON.stringify(whole)], state), { keep });
   }
 
   /** Drops the lines that the sink hasn't stored. */
-  cutBack(): readonly string[] {
+  rollBack(): readonly string[] {
     this.#edition++;
-    this.#lines = this.#lines.slice(0, this.#kept);
-    this.#openEnd = false;
+    this.#lines = this.#lines.slice(0, this.#storedCount);
+    this.#endsWithTime = false;
     return this.#lines;
   }
 
@@ -202,28 +202,28 @@ export class Journal {
     if (this.#outdated || !sink?.resume) {
       const { length } = this.#lines;
       const [head = '', ...entries] = this.#lines;
-      await sink?.replace(joined([head], this.#origin.state, entries), { anew: this.#anew });
-      this.#anew = false;
-      this.#kept = length;
+      await sink?.replace(concatLines([head], this.#origin.state, entries), { anew: this.#isOtherSwarm });
+      this.#isOtherSwarm = false;
+      this.#storedCount = length;
     } else {
       await sink.resume();
-      while (this.#kept < this.#lines.length) {
-        await sink.append(this.#lines[this.#kept]!);
-        this.#kept++;
+      while (this.#storedCount < this.#lines.length) {
+        await sink.append(this.#lines[this.#storedCount]!);
+        this.#storedCount++;
       }
     }
     this.#outdated = false;
     if (!this.#trouble) return;
     this.#trouble = undefined;
-    this.#reader.troubled(undefined);
+    this.#listener.troubled(undefined);
   }
 
   /** Closes the sink. From now on, lines are kept only in memory. */
   async release(): Promise<void> {
     const sink = this.#sink;
     this.#sink = undefined;
-    this.#kept = this.#lines.length;
-    if (this.#trouble) this.#reader.troubled(undefined);
+    this.#storedCount = this.#lines.length;
+    if (this.#trouble) this.#listener.troubled(undefined);
     this.#trouble = undefined;
     await sink?.close?.();
   }
@@ -231,8 +231,8 @@ export class Journal {
   #fail(error: unknown): void {
     if (this.#trouble) return;
     this.#trouble = error instanceof Error ? error : new Error(String(error));
-    this.#reader.troubled(this.#trouble);
-    const changed = this.#lines.slice(this.#kept).some((line) => /^\{"t":\d+,"(node|of)"/.test(line));
-    if (changed && !this.#outdated) this.#reader.lost();
+    this.#listener.troubled(this.#trouble);
+    const changed = this.#lines.slice(this.#storedCount).some((line) => /^\{"t":\d+,"(node|of)"/.test(line));
+    if (changed && !this.#outdated) this.#listener.lost();
   }
 }

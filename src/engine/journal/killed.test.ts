@@ -5,9 +5,9 @@ import { describe, expect, it } from 'vitest';
 import type { Service, Task } from '../../api';
 import { Random, second } from '../../sim';
 import { defaultConfig } from '../config';
+import { LiveCluster } from '../lifecycle/live-cluster';
 import { FileSink } from '../listeners/file-sink';
 import { nodeTimers } from '../listeners/host-timers';
-import { LiveCluster } from '../live-cluster';
 
 const options = { config: defaultConfig, host: nodeTimers, paused: true };
 const get = async (live: LiveCluster, path: string) =>

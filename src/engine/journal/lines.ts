@@ -28,7 +28,7 @@ async function* flat(batches: AsyncIterable<readonly string[]>): AsyncGenerator<
 }
 
 /** A cursor that reads a journal's lines once. */
-export class Walk {
+export class LineCursor {
   readonly #batches: AsyncIterator<readonly string[]>;
   #batch: readonly string[] = [];
   #at = 0;
@@ -70,7 +70,7 @@ export class Walk {
 }
 
 /** Concatenates line sources. The result is an array if all of them are arrays. */
-export function joined(...all: readonly Lines[]): Lines {
+export function concatLines(...all: readonly Lines[]): Lines {
   return all.every((lines) => Array.isArray(lines)) ? all.flat() : { [Symbol.asyncIterator]: () => inTurn(all) };
 }
 
@@ -82,7 +82,7 @@ async function* inTurn(all: readonly Lines[]): AsyncGenerator<string> {
  * Joins lines with newlines into chunks of at least `size` characters, except the last, because one write per line is
  * slow.
  */
-export async function* textsOf(lines: Lines, size: number): AsyncGenerator<string> {
+export async function* chunksOf(lines: Lines, size: number): AsyncGenerator<string> {
   let text = '';
   for await (const line of lines) {
     text += `${line}\n`;

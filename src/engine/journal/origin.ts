@@ -6,7 +6,7 @@ import { restoreCluster } from '../state/state';
 import type { JournalHeader } from './format';
 import { stateEnd } from './format';
 import type { Lines } from './lines';
-import { joined, lineFile, Walk } from './lines';
+import { concatLines, LineCursor, lineFile } from './lines';
 
 /** The starting point of a replay: a new cluster or a stored state. */
 export interface Origin {
@@ -22,7 +22,7 @@ export interface Origin {
 }
 
 /** Returns the origin of a new cluster. */
-export function beginning(config: ClusterConfig): Origin {
+export function newOrigin(config: ClusterConfig): Origin {
   return { t: config.start, entries: 0, requests: 0, state: [], make: (pause) => Cluster.make(config, pause) };
 }
 
@@ -35,7 +35,7 @@ export function originOf(
   const counts = { t: t ?? config.start, entries: entries ?? 0, requests: requests ?? 0 };
   if (state === undefined) return { ...counts, state: [], make: (pause) => Cluster.make(config, pause) };
   const records = async function* (): AsyncGenerator<readonly string[]> {
-    const way = new Walk(lines);
+    const way = new LineCursor(lines);
     try {
       await way.next();
       yield* way.state();
@@ -43,6 +43,6 @@ export function originOf(
       await way.end();
     }
   };
-  const whole = joined(lineFile(records), [stateEnd]);
+  const whole = concatLines(lineFile(records), [stateEnd]);
   return { ...counts, state: whole, make: (pause) => restoreCluster(records(), blobs, { pause }) };
 }

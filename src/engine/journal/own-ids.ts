@@ -1,11 +1,11 @@
-import type { HostTimers } from '../pacer';
-import type { Run } from '../run';
+import type { ClusterRun } from '../lifecycle/cluster-run';
+import type { HostTimers } from '../lifecycle/pacer';
 import type { Journal } from './journal';
 
 /** The delay, in milliseconds, between the first new ID and the journal write. */
 const delay = 50;
 /** The maximum number of IDs in one journal line. */
-const most = 2_000;
+const maxIdsPerLine = 2_000;
 
 /**
  * Journals the cluster's own decisions shortly after it makes them, since clients may have seen them: IDs, and the
@@ -15,7 +15,7 @@ const most = 2_000;
 export class OwnIds {
   readonly #journal: Journal;
   readonly #host: HostTimers;
-  #run: Run | undefined;
+  #run: ClusterRun | undefined;
   #made: Record<string, string[]> = {};
   #count = 0;
   #cancel: (() => void) | undefined;
@@ -26,7 +26,7 @@ export class OwnIds {
   }
 
   /** Starts recording the IDs of another run. */
-  follow(run: Run): void {
+  follow(run: ClusterRun): void {
     this.stop();
     if (!this.#journal.renews) return;
     this.#run = run;
@@ -35,7 +35,7 @@ export class OwnIds {
     given.listener = (purpose, id) => {
       this.#made[purpose] ??= [];
       this.#made[purpose].push(id);
-      if (++this.#count >= most) this.write();
+      if (++this.#count >= maxIdsPerLine) this.write();
       this.#cancel ??= this.#host.schedule(delay, () => this.write());
     };
   }

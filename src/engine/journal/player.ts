@@ -1,32 +1,32 @@
 import type { Micros } from '../../sim';
 import type { Cluster } from '../cluster';
 import type { ClusterConfig } from '../config';
+import type { ClusterEnvironment } from '../lifecycle/cluster-environment';
+import type { ClusterRun } from '../lifecycle/cluster-run';
 import type { Recorder } from '../past/recorder';
 import type { ReplicaOptions } from '../past/replica';
 import { Replica } from '../past/replica';
-import type { Run } from '../run';
-import type { Stage } from '../stage';
 import { restoreCluster } from '../state/state';
 import { behaviour } from './behaviour';
 import type { Checkpoint, JournalHeader } from './format';
-import { fold, journalVersion } from './format';
+import { foldTimes, journalVersion } from './format';
 import type { FormerOpener } from './former';
-import { translated } from './former';
+import { toCurrentFormat } from './former';
 import type { Lines } from './lines';
-import { Walk } from './lines';
+import { LineCursor } from './lines';
 import type { Origin } from './origin';
-import { beginning, originOf } from './origin';
-import { beginningOf, EntryReader, readHead } from './read';
-import { repaired } from './repair';
+import { newOrigin, originOf } from './origin';
+import { EntryReader, firstTwoLines, readHead } from './read';
+import { repairJournal } from './repair';
 import { Retiming } from './retiming';
 import { withoutBlobs } from './with-blobs';
 
 /** The share of the progress that restoring the state takes. Replaying the entries takes the rest. */
-const restoring = 0.8;
+const restoreShare = 0.8;
 
 /** The result of replaying a journal. */
-export interface Played {
-  readonly run: Run;
+export interface ReplayResult {
+  readonly run: ClusterRun;
   readonly origin: Origin;
   readonly header: JournalHeader;
   /** The entries since the origin, one line each. */
@@ -61,15 +61,15 @@ export interface PlayerOptions extends Pick<ReplicaOptions, 'playing'> {
 /** Rebuilds clusters from journals, in time slices. */
 export class Player {
   readonly #options: PlayerOptions;
-  readonly #stage: Stage;
+  readonly #environment: ClusterEnvironment;
 
-  constructor(options: PlayerOptions, stage: Stage) {
+  constructor(options: PlayerOptions, environment: ClusterEnvironment) {
     this.#options = options;
-    this.#stage = stage;
+    this.#environment = environment;
   }
 
   /** Replays a journal. Throws if it is damaged. */
-  async play(lines: Lines): Promise<Played> {
+  async play(lines: Lines): Promise<ReplayResult> {
     const played = await this.playReadable(lines);
     if (played.damage !== undefined) throw new Error(played.damage);
     return played;
@@ -79,13 +79,13 @@ export class Player {
    * Replays the readable part of a journal. If the header or state is unreadable, it creates a new cluster from
    * `otherwise`. A state with damaged lines is retried once without them (`isMended`). Throws ForeignJournal.
    */
-  async playReadable(given: Lines, otherwise?: ClusterConfig, isMended = false): Promise<Played> {
-    const lines = withoutBlobs(given, this.#stage.blobs);
-    const [first, second] = await beginningOf(lines);
+  async playReadable(given: Lines, otherwise?: ClusterConfig, isMended = false): Promise<ReplayResult> {
+    const lines = withoutBlobs(given, this.#environment.blobs);
+    const [first, second] = await firstTwoLines(lines);
     const { header, damage } = readHead(first, second);
-    if (!header) return this.#anew(damage!, otherwise);
+    if (!header) return this.#playNewCluster(damage!, otherwise);
     if (header.swarmscope < journalVersion && this.#options.openFormer) return this.#playFormer(header, lines);
-    const way = new Walk(lines);
+    const way = new LineCursor(lines);
     await way.next();
     let cluster: Cluster | undefined;
     try {
@@ -93,37 +93,37 @@ export class Player {
     } catch (error) {
       const damage = (error as Error).message;
       await way.end();
-      if (isMended || this.#options.signal?.aborted) return this.#anew(damage, otherwise);
-      const rest = otherwise && (await repaired(lines, this.#stage.blobs).catch(() => undefined));
-      if (!rest) return this.#anew(damage, otherwise);
+      if (isMended || this.#options.signal?.aborted) return this.#playNewCluster(damage, otherwise);
+      const rest = otherwise && (await repairJournal(lines, this.#environment.blobs).catch(() => undefined));
+      if (!rest) return this.#playNewCluster(damage, otherwise);
       return { ...(await this.playReadable(rest, otherwise, true)), stale: true, damage };
     }
     const reader = new EntryReader((header.state ?? 0) + 2, header.t);
     for (let line = await way.next(); line !== undefined && reader.take(line); line = await way.next());
     await way.end();
-    const known = originOf(header, lines, this.#stage.blobs);
+    const known = originOf(header, lines, this.#environment.blobs);
     const make = known.make;
     const origin = cluster ? { ...known, make: once(cluster, make) } : known;
     return this.#playEntries(header, origin, reader);
   }
 
   /** Opens a journal in an earlier format, and returns the cluster as it was at the journal's end. */
-  async #playFormer(header: JournalHeader, lines: Lines): Promise<Played> {
+  async #playFormer(header: JournalHeader, lines: Lines): Promise<ReplayResult> {
     const { progress, signal, openFormer } = this.#options;
     const all: string[] = [];
     for await (const line of lines) all.push(line);
-    const former = await openFormer!(all, this.#stage.blobs, {
-      host: this.#stage.host,
+    const former = await openFormer!(all, this.#environment.blobs, {
+      host: this.#environment.host,
       ...(progress && { progress }),
       ...(signal && { signal }),
     });
-    const played = await this.playReadable(translated(header, former));
+    const played = await this.playReadable(toCurrentFormat(header, former));
     const { damage = played.damage } = former;
     return { ...played, stale: true, seen: former.seen, ...(damage !== undefined && { damage }) };
   }
 
-  async #playEntries(header: JournalHeader, origin: Origin, reader: EntryReader): Promise<Played> {
-    const read = fold(reader.entries);
+  async #playEntries(header: JournalHeader, origin: Origin, reader: EntryReader): Promise<ReplayResult> {
+    const read = foldTimes(reader.entries);
     const entries = read.map((entry) => JSON.stringify(entry));
     const end = read.at(-1)?.t ?? origin.t;
     const pace = read.findLast((entry) => 'paused' in entry) as Checkpoint | undefined;
@@ -150,15 +150,15 @@ export class Player {
     return { ...played, entries: moved, end: end + retiming.delay, recorder: undefined, stale: true };
   }
 
-  async #restore(records: number, way: Walk): Promise<Cluster> {
+  async #restore(records: number, way: LineCursor): Promise<Cluster> {
     const { progress, signal } = this.#options;
     let read = 0;
     const pause = async (): Promise<void> => {
       if (signal?.aborted) throw new Error('the journal was not played to its end');
       await new Promise<void>((resolve) => {
-        this.#stage.host.schedule(0, resolve);
+        this.#environment.host.schedule(0, resolve);
       });
-      progress?.(restoring * Math.min(1, read / records));
+      progress?.(restoreShare * Math.min(1, read / records));
     };
     const counted = async function* () {
       for await (const batch of way.state()) {
@@ -166,14 +166,14 @@ export class Player {
         yield batch;
       }
     };
-    return restoreCluster(counted(), this.#stage.blobs, { pause });
+    return restoreCluster(counted(), this.#environment.blobs, { pause });
   }
 
-  async #anew(damage: string, config: ClusterConfig | undefined): Promise<Played> {
+  async #playNewCluster(damage: string, config: ClusterConfig | undefined): Promise<ReplayResult> {
     if (!config) throw new Error(damage);
     const header = { swarmscope: journalVersion, behaviour, config };
     return {
-      ...(await this.#playEntries(header, beginning(config), new EntryReader(2))),
+      ...(await this.#playEntries(header, newOrigin(config), new EntryReader(2))),
       damage,
       lost: true,
       stale: true,
@@ -189,9 +189,9 @@ export class Player {
     lines: readonly string[],
     t: Micros,
     options: ReplicaOptions = {},
-  ): Promise<{ readonly run: Run; readonly recorder: Recorder | undefined }> {
+  ): Promise<{ readonly run: ClusterRun; readonly recorder: Recorder | undefined }> {
     const { progress, signal } = this.#options;
-    const replica = new Replica(origin, this.#stage, options);
+    const replica = new Replica(origin, this.#environment, options);
     if (!lines.some((line) => /^\{"t":\d+,"(?:node|of|made)"/.test(line))) {
       await replica.begin();
       // A large restored cluster has much work in its first moment. Returning early lets it answer reads meanwhile.
@@ -218,10 +218,10 @@ function once(cluster: Cluster, make: Origin['make']): Origin['make'] {
 }
 
 /** Returns the virtual time up to which two journals agree. Both are given without their headers. */
-export function sharedTime(one: readonly string[], other: readonly string[]): Micros {
+export function sharedTime(entries: readonly string[], other: readonly string[]): Micros {
   let last = 0;
-  for (let index = 0; index < one.length && one[index] === other[index]; index++) {
-    last = (JSON.parse(one[index]!) as { t: Micros }).t;
+  for (let index = 0; index < entries.length && entries[index] === other[index]; index++) {
+    last = (JSON.parse(entries[index]!) as { t: Micros }).t;
   }
   return last;
 }

@@ -1,11 +1,11 @@
 import { parsed } from '../../formats/json';
 import type { Micros } from '../../sim';
-import { configFault, entryFault } from './check';
+import { entryProblem, invalidConfigField } from './check';
 import { ForeignJournal } from './foreign';
 import type { JournalEntry, JournalHeader } from './format';
 import { journalVersion, stateEnd } from './format';
 import type { Lines } from './lines';
-import { Walk } from './lines';
+import { LineCursor } from './lines';
 import { isBlobLine } from './with-blobs';
 
 export interface ReadJournal {
@@ -34,7 +34,7 @@ export function readHead(first: string | undefined, second?: string): { header?:
     if (!isOurs) throw new ForeignJournal('line 1 is not the head of a journal');
     return { damage: 'line 1 is not the head of a journal' };
   }
-  const wrong = configFault(header.config);
+  const wrong = invalidConfigField(header.config);
   if (wrong) return { damage: `line 1 has no usable "${wrong}"` };
   return headFits(header) ? { header: header as JournalHeader } : { damage: 'line 1 is a malformed header' };
 }
@@ -62,7 +62,7 @@ export class EntryReader {
     const number = this.#line++;
     if (line.trim() === '') return true;
     const entry = parsed(line) as JournalEntry | undefined;
-    const fault = entryFault(entry, this.#last);
+    const fault = entryProblem(entry, this.#last);
     if (fault) {
       this.damage = `line ${number} ${fault}`;
       return false;
@@ -96,8 +96,8 @@ export function readJournal(lines: readonly string[]): ReadJournal {
 }
 
 /** Returns a journal's first two lines. */
-export async function beginningOf(lines: Lines): Promise<readonly (string | undefined)[]> {
-  const way = new Walk(lines);
+export async function firstTwoLines(lines: Lines): Promise<readonly (string | undefined)[]> {
+  const way = new LineCursor(lines);
   const found = [await way.next(), await way.next()];
   await way.end();
   return found;

@@ -9,8 +9,8 @@ import { second } from '../../sim';
 import { FileSink } from '../listeners/file-sink';
 import { skipUnfinished } from '../listeners/histories';
 import { nodeTimers } from '../listeners/host-timers';
-import { Opening } from '../listeners/opening';
 import { rename } from '../listeners/replace-file';
+import { ReplayMarker } from '../listeners/replay-marker';
 
 let folder: string;
 const opened: OpenSimulation[] = [];
@@ -179,7 +179,7 @@ describe('the file of a journal', () => {
     for (const Name of ['aa', 'bb', 'cc']) await first.ask('POST', '/volumes/create', { Name });
     const file = path.join(folder, 'stuck');
     fs.writeFileSync(file, first.text());
-    const opening = new Opening(file);
+    const opening = new ReplayMarker(file);
     const dies = open(first.text(), {
       playing(entry) {
         opening.playing(entry);

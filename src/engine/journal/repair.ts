@@ -5,7 +5,7 @@ import { stateEnd } from './format';
 import type { Lines } from './lines';
 
 /** Repairs a journal: drops the state's lines that aren't JSON, and completes a state that has no end. */
-export async function repaired(lines: Lines, blobs: BlobWriter): Promise<readonly string[]> {
+export async function repairJournal(lines: Lines, blobs: BlobWriter): Promise<readonly string[]> {
   const state: string[] = [];
   const rest: string[] = [];
   for await (const line of lines) {

@@ -1,18 +1,18 @@
 import type { LabChanges } from '../../api';
 import type { Change } from '../../swarm/store';
 import type { EngineResponse, RouteContext } from '../http';
-import type { NodeEngine } from '../node-engine';
-import { keeperOf } from './clock';
+import type { NodeEngine } from '../machines/node-engine';
+import { controlOf } from './clock';
 
 /** Changes are batched for this many wall milliseconds. */
-const collecting = 50;
+const batchDelay = 50;
 
 /**
  * Streams which services and nodes change in the swarm's store. This includes changes of tasks, which have no Docker
  * events (API-71).
  */
 export function changes({ engine }: RouteContext<NodeEngine>): EngineResponse {
-  const { host } = keeperOf(engine);
+  const { host } = controlOf(engine);
   return {
     status: 200,
     headers: { 'Content-Type': 'application/x-ndjson' },
@@ -20,14 +20,14 @@ export function changes({ engine }: RouteContext<NodeEngine>): EngineResponse {
       let nodes = false;
       const services = new Set<string>();
       let cancel: (() => void) | undefined;
-      const tell = () => {
+      const flush = () => {
         cancel = undefined;
         sink.write(`${JSON.stringify({ nodes, services: [...services] } satisfies LabChanges)}\n`);
         nodes = false;
         services.clear();
       };
       // An immediate empty message signals that the subscription is active.
-      tell();
+      flush();
       const { changeListeners } = engine.cluster;
       const listen = (changes: readonly Change[] | 'managers') => {
         if (changes === 'managers') nodes = true;
@@ -37,7 +37,7 @@ export function changes({ engine }: RouteContext<NodeEngine>): EngineResponse {
             if (service !== undefined) services.add(service);
             else nodes ||= change.kind === 'node';
           }
-        if (nodes || services.size > 0) cancel ??= host.schedule(collecting, tell);
+        if (nodes || services.size > 0) cancel ??= host.schedule(batchDelay, flush);
       };
       changeListeners.add(listen);
       sink.onClose(() => {

@@ -5,65 +5,65 @@ import { EngineError } from '../http';
 import { behaviour } from '../journal/behaviour';
 import { MemoryBlobs } from '../journal/blobs';
 import { journalVersion } from '../journal/format';
-import { Rests } from '../journal/rests';
 import { stateLines } from '../journal/state-lines';
+import { TimeSlicer } from '../journal/time-slicer';
 import { withBlobs } from '../journal/with-blobs';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { bodyText } from '../router/body';
 import { readFlag } from '../router/filters';
 import type { NodeRoute } from '../routes/answers';
 import { done, ok } from '../routes/answers';
 import { takeState } from '../state/state';
-import type { Keeper, ResetKind } from './keeper';
+import type { ClusterControl, ResetKind } from './cluster-control';
 
 /**
  * The routes for the clock and the whole journal. They act on `ClusterControl`, outside the simulation; the journal
  * records only their effects.
  */
 export const clockRoutes: readonly NodeRoute[] = [
-  outside('GET', '/lab/clock', ({ engine }) => ok(clock(engine, keeperOf(engine)))),
-  outside('PATCH', '/lab/clock', async ({ engine, json }) => {
+  controlRoute('GET', '/lab/clock', ({ engine }) => ok(clock(engine, controlOf(engine)))),
+  controlRoute('PATCH', '/lab/clock', async ({ engine, json }) => {
     const { speed, paused } = json<{ speed?: unknown; paused?: unknown }>();
     if (speed !== undefined && !(typeof speed === 'number' && Number.isFinite(speed) && speed >= 0)) {
       throw new EngineError(400, 'speed must be a non-negative number');
     }
     if (paused !== undefined && typeof paused !== 'boolean') throw new EngineError(400, 'paused must be true or false');
-    const keeper = keeperOf(engine);
-    await keeper.setClock({ ...(speed === undefined ? {} : { speed }), ...(paused === undefined ? {} : { paused }) });
-    return ok(clock(engine, keeper));
+    const control = controlOf(engine);
+    await control.setClock({ ...(speed === undefined ? {} : { speed }), ...(paused === undefined ? {} : { paused }) });
+    return ok(clock(engine, control));
   }),
-  outside('POST', '/lab/clock/step', step),
-  outside('POST', '/lab/reset', async ({ engine, json }) => {
+  controlRoute('POST', '/lab/clock/step', step),
+  controlRoute('POST', '/lab/reset', async ({ engine, json }) => {
     const { kind = 'swarm3' } = json<{ kind?: string }>();
     if (!isResetKind(kind)) throw new EngineError(400, 'kind must be none, swarm1, swarm3 or managers3');
-    await keeperOf(engine).reset(kind);
+    await controlOf(engine).reset(kind);
     return done;
   }),
-  outside('GET', '/lab/journal', async ({ engine }) => {
+  controlRoute('GET', '/lab/journal', async ({ engine }) => {
     const lines: string[] = [];
-    const { whole, blobs } = keeperOf(engine);
+    const { whole, blobs } = controlOf(engine);
     for await (const line of withBlobs(whole, blobs)) lines.push(line);
     return { status: 200, headers: { 'Content-Type': 'application/x-ndjson' }, text: `${lines.join('\n')}\n` };
   }),
   // Returns a snapshot of the cluster at the requested moment, as a journal without history. Trials use it to make
   // copies.
-  outside('GET', '/lab/state', async ({ engine }) => {
+  controlRoute('GET', '/lab/state', async ({ engine }) => {
     const { cluster } = engine;
-    const { host } = keeperOf(engine);
+    const { host } = controlOf(engine);
     const state = takeState(cluster);
     const { count, t } = state;
     const head = { swarmscope: journalVersion, behaviour, config: cluster.config, state: count, t };
     const blobs = new MemoryBlobs();
     const lines = [JSON.stringify(head)];
-    for await (const line of withBlobs(stateLines(state, blobs, new Rests(host)), blobs)) lines.push(line);
+    for await (const line of withBlobs(stateLines(state, blobs, new TimeSlicer(host)), blobs)) lines.push(line);
     return { status: 200, headers: { 'Content-Type': 'application/x-ndjson' }, text: `${lines.join('\n')}\n` };
   }),
-  outside('PUT', '/lab/journal', async ({ engine, request, query }) => {
+  controlRoute('PUT', '/lab/journal', async ({ engine, request, query }) => {
     const text = bodyText(request.body);
     if (text === undefined) throw new EngineError(400, 'the body must be the text of a journal');
     const lines = text.split('\n').filter((line) => line.trim() !== '');
     try {
-      const branch = await keeperOf(engine).load(lines, { keep: readFlag(query, 'keep') });
+      const branch = await controlOf(engine).load(lines, { keep: readFlag(query, 'keep') });
       return branch === undefined ? done : ok({ branch });
     } catch (error) {
       throw new EngineError(400, `the journal cannot be read: ${(error as Error).message}`);
@@ -72,7 +72,7 @@ export const clockRoutes: readonly NodeRoute[] = [
 ];
 
 /** Defines a route that acts outside the simulation. The journal records its effect, but not the request. */
-export function outside(method: string, path: string, handle: NodeRoute['handle']): NodeRoute {
+export function controlRoute(method: string, path: string, handle: NodeRoute['handle']): NodeRoute {
   return { method, path, writes: false, handle };
 }
 
@@ -81,14 +81,14 @@ function isResetKind(text: string): text is ResetKind {
 }
 
 /** Returns the cluster's `ClusterControl`, or throws 501 if it has none. */
-export function keeperOf(engine: NodeEngine): Keeper {
-  const { keeper } = engine.cluster;
-  if (!keeper)
+export function controlOf(engine: NodeEngine): ClusterControl {
+  const { clusterControl: control } = engine.cluster;
+  if (!control)
     throw new EngineError(501, 'this cluster has no clock: its time is advanced by the program that created it');
-  return keeper;
+  return control;
 }
 
-function clock(engine: NodeEngine, { pacer, present }: Keeper): LabClock {
+function clock(engine: NodeEngine, { pacer, present }: ClusterControl): LabClock {
   const { sim } = engine.cluster;
   return {
     now: sim.timestamp,
@@ -104,17 +104,17 @@ const longestStep = hour;
 
 /** Pauses the clock, and advances it to the next event or by a duration. */
 async function step({ engine, json, request }: RouteContext<NodeEngine>) {
-  const keeper = keeperOf(engine);
+  const control = controlOf(engine);
   const { milliseconds } = bodyText(request.body) === '' ? {} : json<{ milliseconds?: unknown }>();
   if (milliseconds !== undefined && !(typeof milliseconds === 'number' && milliseconds >= 0)) {
     throw new EngineError(400, 'milliseconds must be a non-negative number');
   }
   const { sim } = engine.cluster;
-  await keeper.setClock({ paused: true });
+  await control.setClock({ paused: true });
   const to =
     milliseconds === undefined
       ? Math.min(sim.next ?? sim.now, sim.now + longestStep)
       : sim.now + Math.round(milliseconds * millisecond);
-  await keeper.pacer.advanceTo(to);
-  return ok(clock(engine, keeper));
+  await control.pacer.advanceTo(to);
+  return ok(clock(engine, control));
 }

@@ -1,17 +1,17 @@
 import type { LabLogLine } from '../../api';
 import { timestamp } from '../../sim';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 
 /** Returns the lines that a real engine would have logged about its current gossip and address problems. */
 export function engineLog(engine: NodeEngine): LabLogLine[] {
   if (engine.power === 'off' || !engine.membership) return [];
-  return [...ofGossip(engine), ...ofAllocator(engine)].sort((a, b) => a.time.localeCompare(b.time, 'en'));
+  return [...gossipLines(engine), ...allocatorLines(engine)].sort((a, b) => a.time.localeCompare(b.time, 'en'));
 }
 
-function* ofGossip({ cluster, name, membership }: NodeEngine): Generator<LabLogLine> {
+function* gossipLines({ cluster, name, membership }: NodeEngine): Generator<LabLogLine> {
   const { fabric, faults, sim, engines } = cluster;
   const failed = new Map(fabric.failed(name).map(({ node, since }) => [node, since]));
-  for (const other of engines.filter((one) => one.membership?.swarm === membership!.swarm)) {
+  for (const other of engines.filter((candidate) => candidate.membership?.swarm === membership!.swarm)) {
     const [since, peer, place] = [failed.get(other.name), fabric.gossipName(other.name), `${other.address}:7946`];
     const time = timestamp(since ?? sim.now);
     if (since !== undefined) {
@@ -31,11 +31,11 @@ function* ofGossip({ cluster, name, membership }: NodeEngine): Generator<LabLogL
   }
 }
 
-function* ofAllocator({ membership }: NodeEngine): Generator<LabLogLine> {
+function* allocatorLines({ membership }: NodeEngine): Generator<LabLogLine> {
   const { swarm, nodeID } = membership!;
   if (swarm.raft.leader !== nodeID) return;
   const full = 'could not find an available IP';
-  const said = new Set<string>();
+  const seen = new Set<string>();
   for (const task of swarm.store.all('task')) {
     const network = swarm.fullNetworkOf(task);
     if (!network) continue;
@@ -44,8 +44,8 @@ function* ofAllocator({ membership }: NodeEngine): Generator<LabLogLine> {
       fields = `msg="Failed to allocate network resources for node ${task.NodeID}" error="${full}"`;
     else if (task.ServiceID && !swarm.store.get('service', task.ServiceID)?.Allocated)
       fields = `msg="Failed allocation for service ${task.ServiceID}" error="${full} while allocating VIP"`;
-    if (!said.has(fields))
+    if (!seen.has(fields))
       yield { time: task.CreatedAt, level: 'error', text: `${fields} module=node node.id=${nodeID}` };
-    said.add(fields);
+    seen.add(fields);
   }
 }

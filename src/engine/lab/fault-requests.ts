@@ -2,7 +2,7 @@ import type { LabFaultRequest, LabPlane } from '../../api';
 import { EngineError } from '../http';
 
 /** Resolves the nodes and containers that a fault request names. Both methods throw 404 for unknown names. */
-export interface FaultNames {
+export interface FaultTargets {
   node(reference: string): string;
   container(reference: string): string;
 }
@@ -15,11 +15,11 @@ function engine(how: unknown): { readonly engine?: 'stopped' | 'killed' } {
 
 const planes: readonly unknown[] = ['control', 'gossip', 'data', 'esp'];
 
-type Given = Readonly<Record<string, unknown>>;
+type RequestFields = Readonly<Record<string, unknown>>;
 
 /** Validates a fault request and resolves its names. Throws 400 if it is invalid. */
-export function checkFault(request: unknown, names: FaultNames): LabFaultRequest {
-  const given: Given = typeof request === 'object' && request !== null ? (request as Given) : {};
+export function checkFault(request: unknown, names: FaultTargets): LabFaultRequest {
+  const given: RequestFields = typeof request === 'object' && request !== null ? (request as RequestFields) : {};
   const node = () => names.node(text(given, 'node'));
   const scope = () => ({
     node: node(),
@@ -97,26 +97,26 @@ export function checkFault(request: unknown, names: FaultNames): LabFaultRequest
   }
 }
 
-function text(given: Given, name: string): string {
+function text(given: RequestFields, name: string): string {
   const value = given[name];
   if (typeof value !== 'string' || value === '') throw new EngineError(400, `${name} must be a non-empty string`);
   return value;
 }
 
-export function number(given: Given, name: string, least: number, most: number): number {
+export function number(given: RequestFields, name: string, least: number, most: number): number {
   const value = given[name];
   if (typeof value !== 'number' || !(value >= least && value <= most))
     throw new EngineError(400, `${name} must be a number from ${least} to ${most}`);
   return value;
 }
 
-function plane(given: Given): { readonly plane?: LabPlane } {
+function plane(given: RequestFields): { readonly plane?: LabPlane } {
   if (given.plane === undefined) return {};
   if (!planes.includes(given.plane)) throw new EngineError(400, `plane must be one of ${planes.join(', ')}`);
   return { plane: given.plane as LabPlane };
 }
 
-function groups(value: unknown, names: FaultNames): readonly (readonly string[])[] {
+function groups(value: unknown, names: FaultTargets): readonly (readonly string[])[] {
   if (!Array.isArray(value) || value.length === 0 || !value.every(Array.isArray))
     throw new EngineError(400, 'groups must be a list of lists of nodes');
   return value.map((group: readonly unknown[]) => group.map((name) => names.node(String(name))));

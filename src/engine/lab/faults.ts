@@ -51,7 +51,7 @@ export class Faults {
   /** Lists the faults, except stale records that the nodes have since dropped. */
   present(): readonly LabFault[] {
     return this.list().filter(
-      (one) => one.kind !== 'stale record' || this.#cluster.fabric.stale.hasStale(one.container),
+      (fault) => fault.kind !== 'stale record' || this.#cluster.fabric.stale.hasStale(fault.container),
     );
   }
 
@@ -77,7 +77,7 @@ export class Faults {
       this.#crashed.set(fault.id, fault.container);
       return fault;
     }
-    if (fault.kind === 'stale record') this.#endUnheard(fault.container, fault.node);
+    if (fault.kind === 'stale record') this.#killLeavingStaleRecords(fault.container, fault.node);
     this.#faults.set(fault.id, fault);
     if (fault.kind === 'node down') cluster.powerOff(fault.node, fault.engine);
     if (fault.kind === 'unhealthy') this.#find(fault.container).engine.daemon.setUnhealthy(fault.container, true);
@@ -98,7 +98,7 @@ export class Faults {
     this.#faults.delete(id);
     if (fault.kind === 'node down') this.#cluster.powerOn(fault.node);
     if (fault.kind === 'stale record') this.#cluster.fabric.stale.dropStale(fault.container);
-    if (fault.kind === 'unhealthy') this.#healed(fault.container);
+    if (fault.kind === 'unhealthy') this.#clearUnhealthy(fault.container);
     this.refresh();
   }
 
@@ -122,7 +122,7 @@ export class Faults {
     if (a === b || this.#faults.size === 0) return true;
     return this.list().every((fault) => {
       if (fault.kind === 'cut' && this.#closes(fault, plane)) return !isBetween(fault, a, b);
-      if (fault.kind === 'partition' && touches(fault.plane, plane))
+      if (fault.kind === 'partition' && affectsPlane(fault.plane, plane))
         return sideOf(fault.groups, a) === sideOf(fault.groups, b);
       return true;
     });
@@ -138,9 +138,9 @@ export class Faults {
   cutLinks(plane: LabPlane): readonly (readonly [string, string])[] {
     const exists = (name: string) => this.#cluster.engines.some((engine) => engine.name === name);
     return this.list()
-      .flatMap((one) =>
-        one.kind === 'cut' && this.#closes(one, plane)
-          ? (one.from ?? []).map((other) => [one.node, other] as const)
+      .flatMap((fault) =>
+        fault.kind === 'cut' && this.#closes(fault, plane)
+          ? (fault.from ?? []).map((other) => [fault.node, other] as const)
           : [],
       )
       .filter((pair) => pair.every(exists));
@@ -161,7 +161,8 @@ export class Faults {
 
   #closes(cut: LabCut, plane: LabPlane | undefined): boolean {
     return (
-      touches(cut.plane, plane) && (cut.port === undefined || cut.port === this.#cluster.machine(cut.node).dataPathPort)
+      affectsPlane(cut.plane, plane) &&
+      (cut.port === undefined || cut.port === this.#cluster.machine(cut.node).dataPathPort)
     );
   }
 
@@ -176,7 +177,7 @@ export class Faults {
    */
   groups(plane: LabPlane, ring: (node: string) => string = () => ''): readonly (readonly string[])[] {
     const partitions = this.list().flatMap((fault) =>
-      fault.kind === 'partition' && touches(fault.plane, plane) ? [fault.groups] : [],
+      fault.kind === 'partition' && affectsPlane(fault.plane, plane) ? [fault.groups] : [],
     );
     const bySides = new Map<string, string[]>();
     for (const { name } of this.#cluster.engines) {
@@ -193,7 +194,7 @@ export class Faults {
     let arrives = 1;
     const nodes = new Map<string, number>();
     for (const fault of this.list()) {
-      if (fault.kind !== 'packet loss' || !touches(fault.plane, plane)) continue;
+      if (fault.kind !== 'packet loss' || !affectsPlane(fault.plane, plane)) continue;
       const lost = fault.percent / 100;
       if (fault.node === undefined) arrives *= 1 - lost;
       else nodes.set(fault.node, 1 - (1 - (nodes.get(fault.node) ?? 0)) * (1 - lost));
@@ -242,7 +243,7 @@ export class Faults {
   /**
    * Kills a task's container while the nodes keep its DNS records. Throws 409 unless it is a running task with records.
    */
-  #endUnheard(reference: string, node: string | undefined): void {
+  #killLeavingStaleRecords(reference: string, node: string | undefined): void {
     const { engine, container } = this.#find(reference);
     if (!container.task || !container.isUp) throw new EngineError(409, `${container.name} isn't a running task`);
     if (!this.#cluster.fabric.keepStale(container.id, node))
@@ -267,7 +268,7 @@ export class Faults {
     if (!container.isUp) engine.daemon.containers.startNow(container);
   }
 
-  #healed(container: string): void {
+  #clearUnhealthy(container: string): void {
     for (const { daemon } of this.#cluster.engines) {
       if (daemon.containers.find(container)) daemon.setUnhealthy(container, false);
     }
@@ -275,7 +276,7 @@ export class Faults {
 }
 
 /** Returns true if a fault's plane covers the given plane. An undefined fault plane covers all planes. */
-function touches(fault: LabPlane | undefined, plane: LabPlane | undefined): boolean {
+function affectsPlane(fault: LabPlane | undefined, plane: LabPlane | undefined): boolean {
   return fault === undefined || fault === plane;
 }
 

@@ -1,6 +1,6 @@
 import type { Container } from '../../daemon';
 import type { Cluster } from '../cluster';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 
 export interface FoundContainer {
   readonly engine: NodeEngine;

@@ -7,7 +7,7 @@ import { candidatesOf, known } from '../../unix/programs/dns-client';
 import { isIPv6 } from '../../unix/programs/http-client';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { ok } from '../routes/answers';
 import { findContainer } from './find-container';
 import { nameTroubles, portTroubles, troublesField } from './troubles';
@@ -20,8 +20,8 @@ export function http({ engine, json }: RouteContext<NodeEngine>) {
   const [response, all] = traced(() => send(engine, json<LabHttpRequest>()));
   // An address from the swarm's own DNS records isn't a hidden LAN address.
   const isOfSwarm = response.dns?.some(({ hop }) => hop === 'record');
-  const isAsked = (one: Trouble) => one.kind === 'subnet-hides-address' && one.address === response.address;
-  const troubles = isOfSwarm ? all.filter((one) => !isAsked(one)) : all;
+  const isAsked = (trouble: Trouble) => trouble.kind === 'subnet-hides-address' && trouble.address === response.address;
+  const troubles = isOfSwarm ? all.filter((trouble) => !isAsked(trouble)) : all;
   return ok({ ...response, ...troublesField(troubles) });
 }
 
@@ -48,7 +48,7 @@ function readUrl(url: unknown): Target {
   return target;
 }
 
-function readKept(kept: KeptConnection): KeptConnection {
+function readKeptConnection(kept: KeptConnection): KeptConnection {
   const { idle, backend, isBound } = Object(kept);
   if (typeof idle !== 'number' || idle < 0) throw new EngineError(400, 'kept.idle must be a number of seconds');
   return { idle, ...(typeof backend === 'string' && { backend }), ...(isBound === true && { isBound }) };
@@ -78,7 +78,7 @@ function readRequest(
   if (headers !== undefined && (typeof headers !== 'object' || headers === null))
     throw new EngineError(400, 'headers must be an object of strings');
   // Earlier releases sent the protocol as the method, and their journals still have it there.
-  const protocol = databaseProtocols.find((one) => one === (named ?? method?.toLowerCase()));
+  const protocol = databaseProtocols.find((candidate) => candidate === (named ?? method?.toLowerCase()));
   if (named !== undefined && !protocol)
     throw new EngineError(400, `protocol must be one of ${databaseProtocols.join(', ')}`);
   const given = Object.entries(headers ?? {}).map(([name, value]) => [name.toLowerCase(), String(value)] as const);
@@ -91,7 +91,7 @@ function readRequest(
     ...(protocol && { protocol }),
     ...(isProbe === true && { isProbe, isSurvey: true }),
     ...(isSequel === true && { isSequel }),
-    ...(kept !== undefined && { kept: readKept(kept) }),
+    ...(kept !== undefined && { kept: readKeptConnection(kept) }),
     ...((isOverIPv6 === true || isIPv6({ authority })) && { isOverIPv6: true }),
     ...(isPlain === true && { isPlain }),
     ...(typeof tls?.name === 'string' && { tls: { name: tls.name, hasHttp2: tls.hasHttp2 === true } }),
@@ -108,9 +108,9 @@ function fromContainer(
   const { containers } = engine.daemon;
   if (container.status !== 'running') throw new EngineError(409, `container ${container.name} is not running`);
   if (isAddress(target.host) || target.host === 'localhost') {
-    return show(target.host, containers.http(container, target.host, target.port, request));
+    return toResponse(target.host, containers.http(container, target.host, target.port, request));
   }
-  const { address, dns, name } = resolved(container, target.host);
+  const { address, dns, name } = resolveHost(container, target.host);
   if (dns.length > 0) noteTroubles(() => nameTroubles({ engine, container }, name, address !== undefined, true));
   if (address === undefined)
     return {
@@ -118,11 +118,11 @@ function fromContainer(
       dns,
       hops: [`${container.name} on ${engine.name}`, `${target.host} has no address`],
     };
-  return { ...show(address, containers.http(container, address, target.port, request)), dns };
+  return { ...toResponse(address, containers.http(container, address, target.port, request)), dns };
 }
 
 /** Resolves a host as the container's C library does: in /etc/hosts, and then with its search domains. */
-function resolved(container: Container, host: string) {
+function resolveHost(container: Container, host: string) {
   const process = container.serverProcess();
   const listed = process && known(process, host);
   if (listed) return { name: host, address: listed.addresses[0], dns: [] };
@@ -147,12 +147,13 @@ function fromNode(
   if (!isAddress(address))
     return { outcome: 'unresolved', hops: [from?.name ?? 'outside', `${target.host} has no address`] };
   const outcome = (from ?? engine).daemon.containers.httpToNode(address, target.port, request, from?.name);
-  const door = outcome.kind === 'refused' && engine.cluster.engines.find((one) => one.address === address);
-  if (door) noteTroubles(() => portTroubles(door, target.port));
-  return show(address, { ...outcome, hops: [from?.name ?? 'outside', ...outcome.hops] });
+  const targetEngine =
+    outcome.kind === 'refused' && engine.cluster.engines.find((candidate) => candidate.address === address);
+  if (targetEngine) noteTroubles(() => portTroubles(targetEngine, target.port));
+  return toResponse(address, { ...outcome, hops: [from?.name ?? 'outside', ...outcome.hops] });
 }
 
-function show(address: string, outcome: HttpOutcome): LabHttpResponse {
+function toResponse(address: string, outcome: HttpOutcome): LabHttpResponse {
   if (outcome.kind !== 'answer') {
     const { kind, hops, cause, isProxied, isOfBalancer, broken } = outcome;
     return {

@@ -1,14 +1,14 @@
 import type { LabDiskMark, LabFiles, LabRaftLog } from '../../api';
-import { isGrown, isLink, isOwned, shellHeader } from '../../api';
+import { isAppended, isLink, isOwned, shellHeader } from '../../api';
 import { emptyLog, logFiles } from '../../daemon/containers/log-files';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import type { NodeRoute } from '../routes/answers';
 import { done, ok, reads, writes } from '../routes/answers';
 
 /** The limit of file content in one request. */
-const most = 32 * 1024 ** 2;
+const maxCharacters = 32 * 1024 ** 2;
 
 export const machineFileRoutes: readonly NodeRoute[] = [
   writes('PUT', '/lab/nodes/{id}/files', put),
@@ -53,7 +53,7 @@ function mark({ engine, params, query }: RouteContext<NodeEngine>) {
 function mounts({ engine, params, query }: RouteContext<NodeEngine>) {
   const { disk, containers } = engine.cluster.machine(params.id!).daemon;
   const named = query.has('with') ? containers.find(query.get('with')!) : undefined;
-  const wanted = containers.list().filter((one) => one.running || one === named);
+  const wanted = containers.list().filter((container) => container.running || container === named);
   const sources = new Set(wanted.flatMap(({ mounts }) => mounts.map(({ source }) => source)));
   return ok([...sources].filter((source) => disk.copies.has(source)));
 }
@@ -68,25 +68,25 @@ function put({ engine, params, json, query, request }: RouteContext<NodeEngine>)
   );
   if (wrong)
     throw new EngineError(400, `${wrong[0]}: must be an absolute path with a text, true for a folder, or null`);
-  if (entries.reduce((sum, [, file]) => sum + (textOf(file)?.length ?? 0), 0) > most)
-    throw new EngineError(413, `one request takes at most ${most} characters`);
+  if (entries.reduce((sum, [, file]) => sum + (textOf(file)?.length ?? 0), 0) > maxCharacters)
+    throw new EngineError(413, `one request takes at most ${maxCharacters} characters`);
   const { disk, containers } = engine.cluster.machine(params.id!).daemon;
   const copies = query.get('copies');
   for (const [path, given] of entries) {
     if ((copies === 'untouched' && !disk.copies.isUntouched(path)) || emptyLog(containers, path)) continue;
-    const file = copies === null ? given : disk.copies.fitted(path, given);
+    const file = copies === null ? given : disk.copies.adaptToMachine(path, given);
     disk.give(path, file, engine.cluster.sim.now, request.headers?.[shellHeader]);
-    if (copies !== null || file === null) disk.copies.note(path, file);
+    if (copies !== null || file === null) disk.copies.record(path, file);
   }
   return done;
 }
 
 /** Returns an entry's text or link target, or undefined if it isn't a valid file entry. */
 function textOf(file: LabFiles[string]): string | undefined {
-  if (isGrown(file) && !(Number.isSafeInteger(file.known) && file.known >= 0)) return undefined;
+  if (isAppended(file) && !(Number.isSafeInteger(file.known) && file.known >= 0)) return undefined;
   if (isOwned(file)) {
     const { mode, uid, gid, modified } = file.facts ?? {};
-    return [mode, uid, gid, modified].every((one) => Number.isSafeInteger(one) && one >= 0)
+    return [mode, uid, gid, modified].every((value) => Number.isSafeInteger(value) && value >= 0)
       ? (file.text ?? '')
       : undefined;
   }

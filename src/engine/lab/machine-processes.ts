@@ -4,7 +4,7 @@ import { processesOf, shimOf } from '../../daemon/containers/top';
 import { loadOf } from '../../unix';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import type { NodeRoute } from '../routes/answers';
 import { done, ok, reads, writes } from '../routes/answers';
 import { number } from './fault-requests';
@@ -22,7 +22,7 @@ function processes({ engine, params }: RouteContext<NodeEngine>) {
     [shimOf(container), ...processesOf(container)].map((line: LabProcess) => ({ container, daemon, line })),
   );
   const firsts = all.filter(({ container, line }) => line.pid === container.pid);
-  return [...new Map([...all, ...firsts].map((one) => [one.line.pid, one])).values()];
+  return [...new Map([...all, ...firsts].map((entry) => [entry.line.pid, entry])).values()];
 }
 
 /** Adds a busy process's share of its container's CPU use. */

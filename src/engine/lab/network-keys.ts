@@ -42,7 +42,7 @@ export class NetworkKeys {
     this.#timer?.cancel();
     this.#timer = undefined;
     const next = Math.min(
-      ...[...this.#missing.values()].map((since) => this.#end(since)).filter((end) => end > this.#sim.now),
+      ...[...this.#missing.values()].map((since) => this.#expiryOf(since)).filter((end) => end > this.#sim.now),
     );
     if (Number.isFinite(next)) this.#timer = this.#sim.after(next - this.#sim.now, this.#expired);
   }
@@ -52,11 +52,11 @@ export class NetworkKeys {
    */
   ringOf(node: string): string {
     const since = this.#missing.get(node);
-    return since !== undefined && this.#end(since) <= this.#sim.now ? `keys until ${this.#end(since)}` : '';
+    return since !== undefined && this.#expiryOf(since) <= this.#sim.now ? `keys until ${this.#expiryOf(since)}` : '';
   }
 
   /** Returns when the keys that were current at a given time expire. */
-  #end(since: Micros): Micros {
+  #expiryOf(since: Micros): Micros {
     const generation = Math.floor((since - this.#began) / rotationInterval);
     return this.#began + (generation + acceptedBefore + 1) * rotationInterval;
   }

@@ -1,18 +1,18 @@
-import type { LabRemoteCommandWord } from '../../api';
+import type { LabRemoteCommandMessage } from '../../api';
 import type { EngineResponse, RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import type { NodeRoute } from '../routes/answers';
 import { writes } from '../routes/answers';
 import { rawAnswer } from '../routes/containers-context';
-import { outside } from './clock';
+import { controlRoute } from './clock';
 
 /**
  * The routes for containers' commands that run outside the simulation. A client subscribes to the commands, and runs
  * each over its own raw connection.
  */
 export const remoteCommandRoutes: readonly NodeRoute[] = [
-  outside('GET', '/lab/errands', ({ engine }) => ({
+  controlRoute('GET', '/lab/errands', ({ engine }) => ({
     status: 200,
     headers: { 'Content-Type': 'application/x-ndjson' },
     stream: (sink) => {
@@ -35,9 +35,9 @@ function run(context: RouteContext<NodeEngine>): EngineResponse {
       const text = new TextDecoder();
       let rest = '';
       request.input?.onData((chunk) => {
-        const said = (rest + text.decode(chunk, { stream: true })).split('\n');
-        rest = said.pop()!;
-        for (const line of said) remote.hear(readWord(line));
+        const lines = (rest + text.decode(chunk, { stream: true })).split('\n');
+        rest = lines.pop()!;
+        for (const line of lines) remote.hear(parseMessage(line));
       });
       // The command ends when the shell that runs it disconnects.
       sink.onClose(() => remote.end(137));
@@ -46,7 +46,7 @@ function run(context: RouteContext<NodeEngine>): EngineResponse {
 }
 
 /** Parses a line from the shell. An invalid line ends the command with status 1. */
-function readWord(line: string): LabRemoteCommandWord {
+function parseMessage(line: string): LabRemoteCommandMessage {
   let word: Record<string, unknown> | null = null;
   try {
     word = JSON.parse(line);
@@ -58,6 +58,6 @@ function readWord(line: string): LabRemoteCommandWord {
   if (typeof err === 'string') return { err };
   const isQuestion = typeof ask === 'number' && typeof of === 'string';
   if (isQuestion && words === undefined) return { ask, of };
-  if (isQuestion && Array.isArray(words) && words.every((one) => typeof one === 'string')) return { ask, of, words };
+  if (isQuestion && Array.isArray(words) && words.every((item) => typeof item === 'string')) return { ask, of, words };
   return { exit: Number.isInteger(exit) ? (exit as number) : 1 };
 }

@@ -1,18 +1,18 @@
 import type { LabOpenResolver } from '../../api';
 import type { Resolvers } from '../dns/resolvers';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import type { NodeRoute } from '../routes/answers';
 import { created, noContent, ok } from '../routes/answers';
-import { outside } from './clock';
+import { controlRoute } from './clock';
 
 /**
  * The routes that open containers' resolvers on loopback ports. Sockets aren't part of a cluster's history, so these
  * requests aren't journaled.
  */
 export const resolverRoutes: readonly NodeRoute[] = [
-  outside('GET', '/lab/resolvers', ({ engine }) => ok(resolvers(engine).list())),
-  outside('POST', '/lab/resolvers', async ({ engine, json }) => {
+  controlRoute('GET', '/lab/resolvers', ({ engine }) => ok(resolvers(engine).list())),
+  controlRoute('POST', '/lab/resolvers', async ({ engine, json }) => {
     const { container, network, address } = json<Readonly<Record<keyof LabOpenResolver, unknown>>>();
     if (typeof container !== 'string' || container === '') throw new EngineError(400, 'container is required');
     if (network !== undefined && typeof network !== 'string') throw new EngineError(400, 'network must be a name');
@@ -20,14 +20,14 @@ export const resolverRoutes: readonly NodeRoute[] = [
     const request = { container, ...(network !== undefined && { network }), ...(address !== undefined && { address }) };
     return created(await resolvers(engine).openFor(request));
   }),
-  outside('DELETE', '/lab/resolvers/{id}', async ({ engine, params }) => {
+  controlRoute('DELETE', '/lab/resolvers/{id}', async ({ engine, params }) => {
     await resolvers(engine).close(params.id!);
     return noContent;
   }),
 ];
 
 function resolvers(engine: NodeEngine): Resolvers {
-  const { keeper } = engine.cluster;
-  if (!keeper) throw new EngineError(501, "this cluster runs without a clock, so programs can't ask it from outside");
-  return keeper.resolvers;
+  const { clusterControl: control } = engine.cluster;
+  if (!control) throw new EngineError(501, "this cluster runs without a clock, so programs can't ask it from outside");
+  return control.resolvers;
 }

@@ -1,6 +1,6 @@
 import type { LabAddNode, LabContainer, LabDnsLookup, LabDnsRequest, LabImage, LabNode } from '../../api';
 import { vxlanPort } from '../../api';
-import { doesUnknownWork, isPassing, isStarting } from '../../daemon/containers/unknown-work';
+import { doesUnknownWork, isAboutToExit, isStarting } from '../../daemon/containers/unknown-work';
 import { bootMark, notesFile, vagrantNameFile } from '../../formats/paths';
 import { parseReference } from '../../formats/reference';
 import { timestamp } from '../../sim';
@@ -12,12 +12,12 @@ import { machines } from '../config';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
 import { isNode } from '../journal/check';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import type { NodeRoute } from '../routes/answers';
 import { created, done, noContent, ok, reads, writes } from '../routes/answers';
 import { lookup } from '../routes/lookup';
 import { changes } from './changes';
-import { clockRoutes, outside } from './clock';
+import { clockRoutes, controlRoute } from './clock';
 import { dockerFolderRoutes } from './docker-folder';
 import { engineLog } from './engine-log';
 import { findContainer } from './find-container';
@@ -36,7 +36,7 @@ import { upstreamRoutes } from './upstream';
  */
 export const labRoutes: readonly NodeRoute[] = [
   ...clockRoutes,
-  outside('GET', '/lab/changes', changes),
+  controlRoute('GET', '/lab/changes', changes),
   ...timelineRoutes,
   ...resolverRoutes,
   ...upstreamRoutes,
@@ -53,7 +53,9 @@ export const labRoutes: readonly NodeRoute[] = [
   // An HTTP request advances the virtual servers' round robin, so it is journaled too.
   writes('POST', '/lab/http', http),
   reads('GET', '/lab/tasks/{id}/explain', explain),
-  reads('GET', '/lab/images', ({ engine, query }) => ok(query.getAll('name').map((name) => about(engine, name)))),
+  reads('GET', '/lab/images', ({ engine, query }) =>
+    ok(query.getAll('name').map((name) => describeImage(engine, name))),
+  ),
   reads('GET', '/lab/containers', ({ engine }) => ok([...containers(engine)])),
   reads('GET', '/lab/nodes', ({ engine }) => ok(showNodes(engine.cluster))),
   writes('POST', '/lab/nodes', ({ engine, json }) => {
@@ -78,7 +80,7 @@ export const labRoutes: readonly NodeRoute[] = [
   }),
 ];
 
-function about({ cluster }: NodeEngine, name: string): LabImage {
+function describeImage({ cluster }: NodeEngine, name: string): LabImage {
   try {
     const { unknown = false, behaviour } = cluster.registry.known(parseReference(name))?.definition ?? {};
     const lacksLog =
@@ -96,7 +98,7 @@ function showNodes({ config, engines }: Cluster): LabNode[] {
 }
 
 function showNode(engine: NodeEngine, isInitial: boolean): LabNode {
-  const host = engine.cluster.keeper?.hosts.get(engine.name);
+  const host = engine.cluster.clusterControl?.hosts.get(engine.name);
   const ended = engine.cluster.endOf(engine.name);
   // An address belongs to the machine that has it, even if another machine advertises it.
   const isFurther =
@@ -188,7 +190,7 @@ function* containers(engine: NodeEngine): Iterable<LabContainer> {
         networks: container.sandbox?.endpoints.map((endpoint) => endpoint.networkName) ?? [],
         ...(doesUnknownWork(container) && { unknownSince: timestamp(container.startedAt) }),
         ...(isStarting(container, engine.cluster.sim.now) && { isStarting: true }),
-        ...(isPassing(container) && { isPassing: true }),
+        ...(isAboutToExit(container) && { isPassing: true }),
       };
     }
   }

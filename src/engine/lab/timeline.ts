@@ -2,19 +2,19 @@ import type { LabBranch, LabClock, LabFork } from '../../api';
 import { parseTimestamp, timestamp } from '../../sim';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import type { Moment } from '../past/moment';
 import { readMoment } from '../past/moment';
 import { readFlag } from '../router/filters';
 import type { NodeRoute } from '../routes/answers';
 import { created, done, noContent, ok } from '../routes/answers';
-import { keeperOf, outside } from './clock';
+import { controlOf, controlRoute } from './clock';
 
 /** The most events in one response, and the most intervals in which events are counted. */
-const most = { limit: 5_000, parts: 2_000 };
+const limits = { limit: 5_000, parts: 2_000 };
 
 export const timelineRoutes: readonly NodeRoute[] = [
-  outside('GET', '/lab/timeline', async ({ engine, query }) => {
+  controlRoute('GET', '/lab/timeline', async ({ engine, query }) => {
     const since = time(query, 'since');
     const until = time(query, 'until');
     const around = time(query, 'around');
@@ -28,43 +28,43 @@ export const timelineRoutes: readonly NodeRoute[] = [
       parts: count(query, 'parts', 0),
       detail: readFlag(query, 'detail'),
     };
-    return ok(await keeperOf(engine).past.timeline(chosen));
+    return ok(await controlOf(engine).past.timeline(chosen));
   }),
-  outside('GET', '/lab/timeline/services/{id}', async ({ engine, params }) => {
-    const past = await keeperOf(engine).past.service(params.id!);
+  controlRoute('GET', '/lab/timeline/services/{id}', async ({ engine, params }) => {
+    const past = await controlOf(engine).past.service(params.id!);
     if (!past) throw new EngineError(404, `service ${params.id} not found in the history`);
     return ok(past);
   }),
-  outside('POST', '/lab/rewind', async (context) => {
+  controlRoute('POST', '/lab/rewind', async (context) => {
     const to = moment(context);
-    await keeperOf(context.engine).rewind(to);
+    await controlOf(context.engine).rewind(to);
     return ok(clockAt(context.engine, to));
   }),
-  outside('POST', '/lab/fork', async (context) => {
+  controlRoute('POST', '/lab/fork', async (context) => {
     const to = moment(context);
-    const branch = await keeperOf(context.engine).fork(to);
+    const branch = await controlOf(context.engine).fork(to);
     return created({ branch, ...clockAt(context.engine, to) } satisfies LabFork);
   }),
-  outside('GET', '/lab/branches', async ({ engine }) => {
-    const branches = await keeperOf(engine).branches.list();
+  controlRoute('GET', '/lab/branches', async ({ engine }) => {
+    const branches = await controlOf(engine).branches.list();
     return ok(
       branches.map(({ id, from, until }): LabBranch => ({ id, from: timestamp(from), until: timestamp(until) })),
     );
   }),
-  outside('POST', '/lab/branches/{id}/return', async ({ engine, params }) => {
-    await known(engine, params.id!);
-    await keeperOf(engine).switchTo(params.id!);
+  controlRoute('POST', '/lab/branches/{id}/return', async ({ engine, params }) => {
+    await requireBranch(engine, params.id!);
+    await controlOf(engine).switchTo(params.id!);
     return done;
   }),
-  outside('DELETE', '/lab/branches/{id}', async ({ engine, params }) => {
-    await known(engine, params.id!);
-    await keeperOf(engine).branches.remove(params.id!);
+  controlRoute('DELETE', '/lab/branches/{id}', async ({ engine, params }) => {
+    await requireBranch(engine, params.id!);
+    await controlOf(engine).branches.remove(params.id!);
     return noContent;
   }),
 ];
 
 function clockAt(engine: NodeEngine, { t }: Moment): LabClock {
-  const { speed, paused } = keeperOf(engine).pacer;
+  const { speed, paused } = controlOf(engine).pacer;
   return { now: timestamp(Math.max(t, engine.cluster.config.start)), speed, paused };
 }
 
@@ -77,8 +77,8 @@ function moment({ engine, json }: RouteContext<NodeEngine>): Moment {
   return read;
 }
 
-async function known(engine: NodeEngine, id: string): Promise<void> {
-  const branches = await keeperOf(engine).branches.list();
+async function requireBranch(engine: NodeEngine, id: string): Promise<void> {
+  const branches = await controlOf(engine).branches.list();
   if (!branches.some((branch) => branch.id === id)) throw new EngineError(404, `history ${id} not found`);
 }
 
@@ -90,9 +90,9 @@ function time(query: URLSearchParams, name: string): number | undefined {
   return read;
 }
 
-function count(query: URLSearchParams, name: keyof typeof most, otherwise: number): number {
+function count(query: URLSearchParams, name: keyof typeof limits, otherwise: number): number {
   const text = query.get(name);
   if (text === null || text === '') return otherwise;
   if (!/^\d{1,9}$/.test(text)) throw new EngineError(400, `${name} must be a non-negative number`);
-  return Math.min(Number(text), most[name]);
+  return Math.min(Number(text), limits[name]);
 }

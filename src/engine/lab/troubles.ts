@@ -6,18 +6,18 @@ import { overlaps } from '../../network/ipam';
 import type { StoredService, StoredTask } from '../../swarm/objects';
 import { pullsAnonymously } from '../../swarm/pull-options';
 import { skippedSearch } from '../../unix/programs/dns-client';
-import type { NodeEngine } from '../node-engine';
-import type { Swarm } from '../swarm';
+import type { NodeEngine } from '../machines/node-engine';
+import type { Swarm } from '../managers/swarm';
 import type { FoundContainer } from './find-container';
 
 /** Limits the problems of one kind, since a swarm of a thousand nodes may have the same problem on each. */
-const mostOfKind = 3;
+const maxPerKind = 3;
 
 export function troublesField(all: readonly Trouble[]): { readonly troubles?: readonly Trouble[] } {
   const counts = new Map<string, number>();
-  const different = new Map(all.map((one) => [JSON.stringify(one), one]));
+  const different = new Map(all.map((trouble) => [JSON.stringify(trouble), trouble]));
   const troubles = [...different.values()].filter(
-    ({ kind }) => counts.set(kind, (counts.get(kind) ?? 0) + 1).get(kind)! <= mostOfKind,
+    ({ kind }) => counts.set(kind, (counts.get(kind) ?? 0) + 1).get(kind)! <= maxPerKind,
   );
   return troubles.length > 0 ? { troubles } : {};
 }
@@ -27,7 +27,8 @@ function servicesNamed({ engine, container }: FoundContainer, asked: string) {
   const services = [...(engine.membership?.swarm.store.all('service') ?? [])];
   const name = asked.toLowerCase().replace(/^tasks\.|\.$/g, '');
   for (const { id, name: network } of container.sandbox?.networks ?? []) {
-    const fits = (one: string) => [one, `${one}.${network}`].some((form) => form.toLowerCase() === name);
+    const fits = (candidate: string) =>
+      [candidate, `${candidate}.${network}`].some((form) => form.toLowerCase() === name);
     const found = services.filter(({ Spec }) =>
       (Spec.TaskTemplate.Networks ?? Spec.Networks)?.some(
         ({ Target, Aliases }) => Target === id && [Spec.Name, ...(Aliases ?? [])].some(fits),
@@ -48,7 +49,7 @@ export function nameTroubles(asker: FoundContainer, name: string, isResolved: bo
   if (!named) {
     if (isResolved) return [];
     const process = container.serverProcess();
-    return [...((process && skippedSearch(process, name)) || []), ...unheardContainers(asker, name)];
+    return [...((process && skippedSearch(process, name)) || []), ...unsyncedNameTroubles(asker, name)];
   }
   const { id, network, services } = named;
   const troubles = services.flatMap((service) => serviceTroubles(engine, service, id, isRequest));
@@ -63,7 +64,7 @@ export function nameTroubles(asker: FoundContainer, name: string, isResolved: bo
 }
 
 /** Explains why a container's name resolves on other nodes but not on this node. */
-function unheardContainers({ engine, container }: FoundContainer, name: string): Trouble[] {
+function unsyncedNameTroubles({ engine, container }: FoundContainer, name: string): Trouble[] {
   const { fabric } = engine.cluster;
   return (container.sandbox?.networks ?? []).flatMap(({ id }) =>
     fabric.nodesNaming(id, name).flatMap((node) => fabric.tunnel(id, engine.name, node)?.blocks ?? []),
@@ -75,7 +76,7 @@ export function portTroubles(engine: NodeEngine, port: number): Trouble[] {
   const ingress = engine.daemon.networks.list().findLast((network) => network.ingress);
   const service = [...(engine.membership?.swarm.store.all('service') ?? [])].find(({ Endpoint, Spec }) =>
     (Endpoint?.Ports ?? Spec.EndpointSpec?.Ports)?.some(
-      (one) => one.PublishedPort === port && one.PublishMode !== 'host',
+      (config) => config.PublishedPort === port && config.PublishMode !== 'host',
     ),
   );
   return service && ingress ? serviceTroubles(engine, service, ingress.id, true) : [];
@@ -85,7 +86,7 @@ export function portTroubles(engine: NodeEngine, port: number): Trouble[] {
 function serviceTroubles(engine: NodeEngine, service: StoredService, networkID: string, isRequest: boolean): Trouble[] {
   const { fabric, engines } = engine.cluster;
   const { swarm } = engine.membership!;
-  const machines = new Map(engines.map((one) => [one.membership?.nodeID, one]));
+  const machines = new Map(engines.map((machine) => [machine.membership?.nodeID, machine]));
   const tasks = [...swarm.store.tasksOfService(service.ID).values()];
   const running = tasks.filter(({ Status, DesiredState }) => Status.State === 'running' && DesiredState === 'running');
   const onWay = [...new Set(running.flatMap(({ NodeID }) => machines.get(NodeID)?.name ?? []))].flatMap((node) => {

@@ -5,7 +5,7 @@ import { labelsOf } from '../dns/name';
 import { recordData } from '../dns/record-data';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import type { NodeRoute } from '../routes/answers';
 import { ok, reads, writes } from '../routes/answers';
 
@@ -48,7 +48,7 @@ function bad(message: string): EngineError {
 }
 
 function isTexts(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.every((one) => typeof one === 'string');
+  return Array.isArray(value) && value.every((item) => typeof item === 'string');
 }
 
 function zone(records: unknown, failures: unknown): ReadonlyMap<string, UpstreamEntry> {
@@ -66,7 +66,7 @@ function zone(records: unknown, failures: unknown): ReadonlyMap<string, Upstream
     throw bad('failures must be an object of names');
   }
   for (const [text, code] of Object.entries(failures)) {
-    const known = codes.find((one) => one === code);
+    const known = codes.find((candidate) => candidate === code);
     if (!known) throw bad(`${text}: must be SERVFAIL, REFUSED or silence, not ${JSON.stringify(code)}`);
     entries.set(readName(text), known);
   }

@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import type { Blobs } from '../journal/blobs';
 import { digestForm, noBlob } from '../journal/blobs';
 import { digestsOf } from '../journal/with-blobs';
@@ -11,7 +11,7 @@ import { makeFolder } from './make-folder';
 import { rename } from './replace-file';
 
 /** Computes a SHA-256 digest with Node's crypto library. */
-export const digestOf = (bytes: FarBytes): string => `sha256:${bytes.into(createHash('sha256')).digest('hex')}`;
+export const digestOf = (bytes: LazyBytes): string => `sha256:${bytes.into(createHash('sha256')).digest('hex')}`;
 
 /** Returns true if a file starts like a JSON object, in any encoding. */
 async function isJson(file: string): Promise<boolean> {
@@ -31,15 +31,15 @@ export class BlobFiles implements Blobs {
   /** The digests that this process has read or written. */
   readonly #used = new Set<string>();
   /** The blobs that aren't on disk yet. */
-  readonly #waiting = new Map<string, { readonly bytes: FarBytes; readonly written: Promise<void> }>();
+  readonly #waiting = new Map<string, { readonly bytes: LazyBytes; readonly written: Promise<void> }>();
 
   constructor(journal: string, options: { readonly sync?: boolean } = {}) {
     this.#folder = `${path.resolve(journal)}.blobs`;
     this.#sync = options.sync ?? false;
   }
 
-  put(given: Uint8Array | FarBytes): string {
-    const bytes = FarBytes.of(given);
+  put(given: Uint8Array | LazyBytes): string {
+    const bytes = LazyBytes.of(given);
     bytes.digest ??= digestOf(bytes);
     const name = bytes.digest;
     this.#used.add(name);
@@ -57,11 +57,11 @@ export class BlobFiles implements Blobs {
     return this.far(name).all();
   }
 
-  far(name: string): FarBytes {
+  far(name: string): LazyBytes {
     const waiting = this.#waiting.get(name);
     if (waiting) return waiting.bytes;
     const file = this.#file(name);
-    let bytes: FarBytes;
+    let bytes: LazyBytes;
     try {
       bytes = bytesOfFile(file);
       if (digestOf(bytes) !== name) throw new Error(`the content ${name} is damaged`);
@@ -98,14 +98,14 @@ export class BlobFiles implements Blobs {
     for (const name of unnamed) if (!this.#used.has(name)) await fs.promises.rm(this.#file(name), { force: true });
   }
 
-  async #write(name: string, bytes: FarBytes): Promise<void> {
+  async #write(name: string, bytes: LazyBytes): Promise<void> {
     const file = this.#file(name);
     const fresh = `${file}.${randomUUID()}`;
     makeFolder(this.#folder);
     try {
       const handle = await fs.promises.open(fresh, 'wx', 0o600);
       try {
-        for (const piece of bytes.passing()) await handle.writeFile(piece);
+        for (const piece of bytes.reusedPieces()) await handle.writeFile(piece);
         if (this.#sync) await handle.datasync();
       } finally {
         await handle.close();

@@ -1,5 +1,5 @@
 import type net from 'node:net';
-import type { Questions } from '../dns/questions';
+import type { QueryQueue } from '../dns/query-queue';
 
 /** The timeouts, in milliseconds, for a connection's first query and for each later one, as recorded. */
 const firstWait = 2_000;
@@ -11,10 +11,10 @@ const mostConnections = 256;
 
 /** Serves DNS over TCP (RFC 1035, 4.2.2). Each message is prefixed by its length, and queries are answered in order. */
 export class DnsConnections {
-  readonly #questions: Questions;
+  readonly #questions: QueryQueue;
   readonly #sockets = new Set<net.Socket>();
 
-  constructor(questions: Questions) {
+  constructor(questions: QueryQueue) {
     this.#questions = questions;
   }
 

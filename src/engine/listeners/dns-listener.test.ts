@@ -1,6 +1,6 @@
 import dgram from 'node:dgram';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { Questions } from '../dns/questions';
+import type { QueryQueue } from '../dns/query-queue';
 import type { DnsListener } from '../dns/resolvers';
 import { listenDns } from './dns-listener';
 import { loopbacks } from './testing/loopbacks';
@@ -16,7 +16,7 @@ const questions = {
     const first = message[0]!;
     setTimeout(() => reply(first === 0 ? undefined : Uint8Array.of(first, first)), 5);
   },
-} as unknown as Questions;
+} as unknown as QueryQueue;
 
 describe.each([
   ['many datagrams at a time', socketCalls()],

@@ -1,6 +1,6 @@
 import dgram from 'node:dgram';
 import net from 'node:net';
-import type { Questions } from '../dns/questions';
+import type { QueryQueue } from '../dns/query-queue';
 import type { DnsAddress, DnsListener, DnsOpener } from '../dns/resolvers';
 import { DnsConnections } from './dns-connections';
 import { Datagrams } from './udp/datagrams';
@@ -23,7 +23,7 @@ export const dnsOpener: DnsOpener = {
  * Listens for DNS on one port, by UDP and TCP. Rejects if the port is taken. `calls` only makes a flood of queries
  * faster.
  */
-export async function listenDns(questions: Questions, address: DnsAddress, calls?: SocketCalls): Promise<DnsListener> {
+export async function listenDns(questions: QueryQueue, address: DnsAddress, calls?: SocketCalls): Promise<DnsListener> {
   for (let attempt = 1; ; attempt++) {
     const { socket: udp, waiting } = await bindUdp(address, calls);
     const { port } = udp.address();
@@ -41,7 +41,7 @@ export async function listenDns(questions: Questions, address: DnsAddress, calls
 }
 
 /** Answers UDP queries. `waiting` handles in batches the other datagrams that are queued when one arrives. */
-function serve(socket: dgram.Socket, questions: Questions, waiting: Datagrams | undefined): void {
+function serve(socket: dgram.Socket, questions: QueryQueue, waiting: Datagrams | undefined): void {
   const answering = {
     quick: (message: Uint8Array) => questions.quick(message),
     slow: (message: Uint8Array, port: number, address: string) => {

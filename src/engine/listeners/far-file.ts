@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 
 /** Reads a byte range from a file. Throws if the file is shorter. */
 export function readFrom(
@@ -18,8 +18,8 @@ export function readFrom(
 }
 
 /** Returns a file's bytes, read lazily, so the file must stay in place. Throws if it doesn't exist. */
-export function bytesOfFile(file: fs.PathLike): FarBytes {
-  return new FarBytes(fs.statSync(file).size, (from, to, into) => {
+export function bytesOfFile(file: fs.PathLike): LazyBytes {
+  return new LazyBytes(fs.statSync(file).size, (from, to, into) => {
     const descriptor = fs.openSync(file, 'r');
     try {
       return readFrom(descriptor, from, to, into);

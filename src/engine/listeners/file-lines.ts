@@ -3,7 +3,7 @@ import fs from 'node:fs/promises';
 import type { LineFile } from '../journal/lines';
 
 /** The number of bytes that are read at a time. */
-const part = 2 ** 20;
+const chunkSize = 2 ** 20;
 
 /**
  * Reads a file's lines lazily, since the file may be larger than memory. It accepts UTF-8 and UTF-16, an optional
@@ -29,10 +29,10 @@ export class FileLines implements LineFile {
   async *batches(): AsyncGenerator<readonly string[]> {
     const handle = await fs.open(this.file, 'r');
     try {
-      const buffers = [Buffer.allocUnsafe(part), Buffer.allocUnsafe(part)];
+      const buffers = [Buffer.allocUnsafe(chunkSize), Buffer.allocUnsafe(chunkSize)];
       const read = async (from: number): Promise<Buffer> => {
         const buffer = buffers.reverse()[0]!;
-        const { bytesRead } = await handle.read(buffer, 0, part, from);
+        const { bytesRead } = await handle.read(buffer, 0, chunkSize, from);
         return buffer.subarray(0, bytesRead);
       };
       const start = await read(0);

@@ -3,7 +3,7 @@ import fsPromises from 'node:fs/promises';
 import path from 'node:path';
 import type { JournalSink } from '../journal/format';
 import type { Lines } from '../journal/lines';
-import { textsOf } from '../journal/lines';
+import { chunksOf } from '../journal/lines';
 import { BlobFiles } from './blob-files';
 import { FileLines } from './file-lines';
 import type { Fence } from './lock';
@@ -22,7 +22,7 @@ export interface FileSinkOptions {
 }
 
 /** The number of characters in one file write. */
-const chunk = 2 ** 20;
+const chunkSize = 2 ** 20;
 
 /**
  * Stores a journal in a file, and creates its folder if needed. Each line reaches the OS before `append` resolves, or
@@ -204,10 +204,10 @@ export class FileSink implements JournalSink {
     const { name } = path.parse(this.#path);
     const entries = await fsPromises.readdir(folder, { withFileTypes: true });
     const files = entries.filter(
-      (one) => one.isFile() && one.name.startsWith(name) && !/\.(lock|state|new)/.test(one.name),
+      (entry) => entry.isFile() && entry.name.startsWith(name) && !/\.(lock|state|new)/.test(entry.name),
     );
     const parts = await this.past.list();
-    await this.blobs.sweep([...files.map((one) => path.join(folder, one.name)), ...parts.map(({ file }) => file)]);
+    await this.blobs.sweep([...files.map((entry) => path.join(folder, entry.name)), ...parts.map(({ file }) => file)]);
   }
 
   /** Archives this run's starting point and entries, before they leave the journal file. */
@@ -231,7 +231,7 @@ export class FileSink implements JournalSink {
     await this.#makeFolder();
     const file = await fsPromises.open(name, flags, 0o600);
     try {
-      for await (const text of textsOf(lines, chunk)) {
+      for await (const text of chunksOf(lines, chunkSize)) {
         await this.blobs.safe();
         await file.appendFile(text);
       }

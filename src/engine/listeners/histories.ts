@@ -1,16 +1,16 @@
-import { keepLeft } from '../journal/branches';
+import { saveAsBranch } from '../journal/branches';
 import { isRequest } from '../journal/format';
 import { readJournal } from '../journal/read';
 import { BranchFiles } from './branch-files';
 import { FileSink } from './file-sink';
 import { readJournalFile } from './journal-file';
-import { stoppedAt } from './opening';
-import type { Part } from './past-files';
+import type { PastFile } from './past-files';
 import { PastFiles } from './past-files';
+import { stoppedAt } from './replay-marker';
 
 /** Saves a journal as a branch before it is abandoned, unless it never had a request. */
 export async function keepHistory(file: string): Promise<void> {
-  await keepLeft((await readJournalFile(file)) ?? [], new BranchFiles(file));
+  await saveAsBranch((await readJournalFile(file)) ?? [], new BranchFiles(file));
 }
 
 /**
@@ -31,7 +31,7 @@ export async function rewrite(file: string, lines: readonly string[]): Promise<v
 }
 
 /** Matches requests that act only inside containers, and don't change the cluster. */
-const inside = /\/(?:exec|attach|resize|wait)\b/;
+const inContainerPaths = /\/(?:exec|attach|resize|wait)\b/;
 
 /**
  * Removes a journal's last change and all later entries, and returns the removed request. The original is saved as a
@@ -44,7 +44,7 @@ export async function undoLastChange(file: string, unanswered: readonly string[]
   let last = lastChange(lines);
   const past = new PastFiles(file);
   const parts = [...(await past.list())].reverse();
-  const left: Part[] = [];
+  const left: PastFile[] = [];
   for (const part of last < 0 ? parts : []) {
     // A stored state has replaced the last change, so search the archived journals.
     lines = (await readJournalFile(part.file)) ?? [];
@@ -54,7 +54,7 @@ export async function undoLastChange(file: string, unanswered: readonly string[]
   }
   if (last < 0) return undefined;
   const { t, method, path } = JSON.parse(lines[last]!);
-  const lost = unanswered.filter((change) => !inside.test(change));
+  const lost = unanswered.filter((change) => !inContainerPaths.test(change));
   if (lost.length > 0 && !lost.includes(`${method} ${path}`)) return undefined;
   await rewrite(file, [...lines.slice(0, last), JSON.stringify({ t })]);
   for (const part of left) await past.remove(part);
@@ -66,6 +66,6 @@ function lastChange(lines: readonly string[]): number {
   return lines.findLastIndex((line) => {
     if (!/^\{"t":\d+,"node":/.test(line)) return false;
     const entry = JSON.parse(line);
-    return isRequest(entry) && !inside.test(entry.path);
+    return isRequest(entry) && !inContainerPaths.test(entry.path);
   });
 }

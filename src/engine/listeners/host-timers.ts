@@ -1,4 +1,4 @@
-import type { HostTimers } from '../pacer';
+import type { HostTimers } from '../lifecycle/pacer';
 
 /** Node's monotonic clock and event loop, for hosting a simulation. */
 export const nodeTimers: HostTimers = {

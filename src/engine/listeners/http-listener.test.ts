@@ -6,7 +6,7 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import type { EngineRequest, EngineResponse, StreamSink } from '../http';
 import { formatListenAddress, parseListenAddress } from './hosts';
 import type { HttpListener } from './http-listener';
@@ -82,7 +82,7 @@ describe('the listener', () => {
   it('keeps long archives out of memory, on their way in and out', async () => {
     await listenUnix();
     const archive = Buffer.alloc(20 * 2 ** 20, 'archive ');
-    answer = async ({ body }) => ({ status: 200, headers: {}, bytes: body as FarBytes });
+    answer = async ({ body }) => ({ status: 200, headers: {}, bytes: body as LazyBytes });
     const back = await exchange(
       Buffer.concat([
         Buffer.from(
@@ -93,8 +93,8 @@ describe('the listener', () => {
       undefined,
       false,
     );
-    const body = heard[0]?.body as FarBytes;
-    expect(body).toBeInstanceOf(FarBytes);
+    const body = heard[0]?.body as LazyBytes;
+    expect(body).toBeInstanceOf(LazyBytes);
     expect(body.digest).toBe(`sha256:${createHash('sha256').update(archive).digest('hex')}`);
     expect(body.part(8, 15).all()).toEqual(new Uint8Array(Buffer.from('archive')));
     expect(back.slice(back.indexOf('\r\n\r\n') + 4) === archive.toString('latin1')).toBe(true);

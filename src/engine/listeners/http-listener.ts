@@ -5,17 +5,17 @@ import { dirname } from 'node:path';
 import { pipeline, Readable } from 'node:stream';
 import { messageOf } from '../../api/errors';
 import type { ProfileName } from '../../api/profile';
-import { FarBytes, longestArchive, longestInMemory } from '../../formats/far-bytes';
+import { LazyBytes, longestArchive, longestInMemory } from '../../formats/lazy-bytes';
 import type { EngineRequest, EngineResponse } from '../http';
 import { builderHeader } from '../http';
-import { EngineUnreachable } from '../unreachable';
+import { EngineUnreachable } from '../request/unreachable';
 import type { BuildKit } from './buildkit';
 import type { ListenAddress } from './hosts';
 import { formatListenAddress } from './hosts';
-import { RawInput, rawSink } from './raw-line';
+import { RawInput, rawSink } from './raw-connection';
 import { Spool } from './spool';
-import { foreignWhy } from './web-guard';
-import { isWebSocket, turnWebSocket } from './web-socket';
+import { refusalReason } from './web-guard';
+import { isWebSocket, upgradeToWebSocket } from './web-socket';
 import { wholeBody } from './whole-body';
 
 /** Handles the requests to one node. Rejects with EngineUnreachable while the node is off. */
@@ -38,10 +38,10 @@ const tooLarge: EngineResponse = {
 const largestHead = 64 * 1024;
 
 /** The delay, in milliseconds, between a hijacked response's headers and its stream. */
-const headStart = 20;
+const hijackDelay = 20;
 
 /** The milliseconds that a client gets to finish sending a refused body. */
-const patience = 1_000;
+const refusedBodyTimeout = 1_000;
 
 class TooLarge extends Error {}
 /** Thrown when the host has no space for a request body. */
@@ -62,12 +62,12 @@ export async function listenHttp(address: ListenAddress, handle: RequestHandler)
     socket.on('close', () => sockets.delete(socket));
   });
   server.on('request', (request, response) => {
-    const why = guarded ? foreignWhy(request.headers) : undefined;
+    const why = guarded ? refusalReason(request.headers) : undefined;
     if (why === undefined) void answerRequest(request, response, handle);
     else send({ ...jsonError(403, why), headers: { ...jsonType, Connection: 'close' } }, response);
   });
   server.on('upgrade', (request, socket: net.Socket, head: Buffer) => {
-    const why = guarded ? foreignWhy(request.headers) : undefined;
+    const why = guarded ? refusalReason(request.headers) : undefined;
     if (why === undefined) void answerUpgrade(request, socket, head, handle, buildKit);
     else sendOverSocket(jsonError(403, why), socket);
   });
@@ -147,7 +147,7 @@ function limitOf(request: http.IncomingMessage): number {
 }
 
 /** Reads a request's body. Rejects with TooLarge as early as possible, and discards the rest. */
-function readBody(request: http.IncomingMessage): Promise<Uint8Array | FarBytes> {
+function readBody(request: http.IncomingMessage): Promise<Uint8Array | LazyBytes> {
   const limit = limitOf(request);
   if (Number(request.headers['content-length'] ?? 0) > limit) return Promise.reject(new TooLarge());
   return new Promise((resolve, reject) => {
@@ -187,7 +187,7 @@ async function answerRequest(
   response.on('close', () => {
     if (!response.writableFinished) gone.abort();
   });
-  const input = maySpeakOn(request) ? new RawInput() : undefined;
+  const input = mayHijack(request) ? new RawInput() : undefined;
   try {
     const body = await readBody(request);
     const answer = await handle({
@@ -210,7 +210,7 @@ async function answerRequest(
       refuse(jsonError(500, error.message), request, response);
       return;
     }
-    if (!isLost(error)) console.error(error);
+    if (!isDisconnect(error)) console.error(error);
     response.destroy();
   }
 }
@@ -228,18 +228,18 @@ function refuse(answer: EngineResponse, request: http.IncomingMessage, response:
     clearTimeout(limit);
     response.end();
   };
-  const limit = setTimeout(end, patience);
+  const limit = setTimeout(end, refusedBodyTimeout);
   request.once('end', end);
   request.once('close', end);
 }
 
 /** Returns true if the engine is off or the client disconnected while sending. */
-function isLost(error: unknown): boolean {
+function isDisconnect(error: unknown): boolean {
   return error instanceof EngineUnreachable || (error as NodeJS.ErrnoException).code === 'ECONNRESET';
 }
 
 function send(answer: EngineResponse, response: http.ServerResponse): void {
-  if (answer.bytes instanceof FarBytes) {
+  if (answer.bytes instanceof LazyBytes) {
     response.writeHead(answer.status, { 'Content-Length': String(answer.bytes.length), ...answer.headers });
     pipeline(Readable.from(answer.bytes.pieces()), response, () => {});
     return;
@@ -256,7 +256,7 @@ function send(answer: EngineResponse, response: http.ServerResponse): void {
 }
 
 /** Returns true if a request without `Upgrade` may hijack its connection in both directions (API-60, API-62). */
-function maySpeakOn({ method, url = '' }: http.IncomingMessage): boolean {
+function mayHijack({ method, url = '' }: http.IncomingMessage): boolean {
   return method === 'POST' && /\/(?:containers\/[^/]+\/attach|exec\/[^/]+\/start)(?:\?|$)/.test(url);
 }
 
@@ -274,7 +274,7 @@ function hijackPlain(answer: EngineResponse, response: http.ServerResponse, inpu
   input?.open(socket);
   const status = answer.status === 101 ? 200 : answer.status;
   writeHead(socket, status, http.STATUS_CODES[status] ?? '', answer.headers);
-  setTimeout(() => answer.stream?.(rawSink(socket)), headStart);
+  setTimeout(() => answer.stream?.(rawSink(socket)), hijackDelay);
 }
 
 function writeHead(
@@ -320,7 +320,7 @@ async function answerUpgrade(
       return;
     }
     if (isWebSocket(request)) {
-      turnWebSocket(request, socket, rest, raw, answer);
+      upgradeToWebSocket(request, socket, rest, raw, answer);
       return;
     }
     const { [builderHeader]: profile, ...headers } = answer.headers;
@@ -332,13 +332,13 @@ async function answerUpgrade(
     setTimeout(() => {
       answer.stream?.(rawSink(socket));
       builder?.take(request, socket, rest, profile as ProfileName);
-    }, headStart);
+    }, hijackDelay);
   } catch (error) {
     if (error instanceof TooLarge) {
       sendOverSocket(tooLarge, socket);
       return;
     }
-    if (!isLost(error)) console.error(error);
+    if (!isDisconnect(error)) console.error(error);
     socket.destroy();
   }
 }

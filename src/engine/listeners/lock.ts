@@ -7,10 +7,10 @@ import { makeFolder } from './make-folder';
 import { rename } from './replace-file';
 
 /** The milliseconds to wait for the lock of a process that is exiting, as in a window reload. */
-const PATIENCE = 3_000;
+const DEFAULT_TIMEOUT = 3_000;
 /** The holder's heartbeat interval, and the silence after which it counts as dead, in milliseconds. */
-const BEAT = 2_000;
-const SILENCE = 5 * BEAT;
+const HEARTBEAT = 2_000;
+const SILENCE = 5 * HEARTBEAT;
 /** The silence limit for locks of old releases, which have no `place` and a heartbeat every 5 seconds. */
 const OLD_SILENCE = 15_000;
 
@@ -24,7 +24,7 @@ export interface Fence {
 }
 
 /** A held lock. Calling it releases the lock. */
-export interface Held {
+export interface HeldLock {
   (): Promise<void>;
   /** A writer must check this fence after each write, before it acknowledges the write. */
   readonly fence: Fence;
@@ -36,24 +36,28 @@ export interface Held {
  * Any other holder writes a heartbeat every two seconds, and loses the lock after ten silent seconds by the folder's
  * clock. It notices at its next write (`owns`) or heartbeat, which calls `lost`.
  */
-export async function lock(file: string, patience = PATIENCE, lost: () => void = () => {}): Promise<Held | undefined> {
+export async function lock(
+  file: string,
+  timeout = DEFAULT_TIMEOUT,
+  lost: () => void = () => {},
+): Promise<HeldLock | undefined> {
   makeFolder(path.dirname(file));
   const token = randomUUID();
   const own = JSON.stringify({ pid: process.pid, started: await startOf(process.pid), token, place: await place() });
-  const end = Date.now() + patience;
+  const end = Date.now() + timeout;
   let beat: number | undefined;
   for (;;) {
     const handle = await create(file, own);
-    if (handle) return keep(handle, own, { file, token }, lost);
-    const found = await look(file);
+    if (handle) return holdLock(handle, own, { file, token }, lost);
+    const found = await readLockFile(file);
     if (!found) continue;
-    const life = await lifeOf(file, found);
+    const life = await holderStatus(file, found);
     if (life === 'dead') {
-      await takeAway(file, found.text);
+      await removeStaleLock(file, found.text);
       continue;
     }
     // A remote holder is known to be alive only once it has written again.
-    const unsure = life === 'unsure' && patience > 0 && (beat === undefined || beat === found.mtime);
+    const unsure = life === 'unsure' && timeout > 0 && (beat === undefined || beat === found.mtime);
     beat ??= found.mtime;
     if (!unsure && Date.now() >= end) return undefined;
     await new Promise((done) => setTimeout(done, 100));
@@ -64,8 +68,8 @@ export async function lock(file: string, patience = PATIENCE, lost: () => void =
 export async function owns({ file, token }: Fence): Promise<boolean> {
   // Retry, because removing a stale lock may briefly move a live one, and a deleted lock returns with the next
   // heartbeat.
-  for (const end = Date.now() + 2 * BEAT; ; ) {
-    const found = await look(file);
+  for (const end = Date.now() + 2 * HEARTBEAT; ; ) {
+    const found = await readLockFile(file);
     if (found?.token === token) return true;
     if ((found && found.text !== '') || Date.now() > end) return false;
     await new Promise((done) => setTimeout(done, 20));
@@ -90,7 +94,7 @@ async function create(file: string, own: string): Promise<FileHandle | undefined
 }
 
 /** Writes heartbeats for as long as this process holds the lock. */
-function keep(first: FileHandle, own: string, fence: Fence, lost: () => void): Held {
+function holdLock(first: FileHandle, own: string, fence: Fence, lost: () => void): HeldLock {
   const { file, token } = fence;
   let handle = first;
   held.add(token);
@@ -100,7 +104,7 @@ function keep(first: FileHandle, own: string, fence: Fence, lost: () => void): H
     await handle.close().catch(() => {});
   };
   const beat = async (): Promise<void> => {
-    const found = await look(file);
+    const found = await readLockFile(file);
     if (!held.has(token)) return;
     if (found && found.token !== token && found.text !== '') {
       await end();
@@ -119,19 +123,19 @@ function keep(first: FileHandle, own: string, fence: Fence, lost: () => void): H
     await handle.write(own, 0);
     await handle.datasync();
   };
-  const timer = setInterval(() => void beat().catch(() => {}), BEAT);
+  const timer = setInterval(() => void beat().catch(() => {}), HEARTBEAT);
   timer.unref();
   const release = async (): Promise<void> => {
     if (!held.has(token)) return;
     await end();
     // Another process may have taken the lock over while this one was stalled.
-    if ((await look(file))?.token === token) await fs.rm(file, { force: true });
+    if ((await readLockFile(file))?.token === token) await fs.rm(file, { force: true });
   };
   return Object.assign(release, { fence });
 }
 
 /** Removes a stale lock. If another process has acquired the lock meanwhile, its file is put back. */
-async function takeAway(file: string, dead: string): Promise<void> {
+async function removeStaleLock(file: string, dead: string): Promise<void> {
   const aside = `${file}.${randomUUID()}`;
   try {
     await rename(file, aside);
@@ -143,7 +147,7 @@ async function takeAway(file: string, dead: string): Promise<void> {
   await fs.rm(aside, { force: true });
 }
 
-interface Found {
+interface LockFile {
   readonly text: string;
   readonly mtime: number;
   readonly pid?: number;
@@ -155,7 +159,7 @@ interface Found {
 }
 
 /** Reads a lock file. Returns undefined if it doesn't exist. */
-async function look(file: string): Promise<Found | undefined> {
+async function readLockFile(file: string): Promise<LockFile | undefined> {
   let handle: FileHandle;
   try {
     // Opening the file makes a network folder query its server again.
@@ -173,7 +177,7 @@ async function look(file: string): Promise<Found | undefined> {
   }
 }
 
-function read(text: string): Partial<Found> {
+function read(text: string): Partial<LockFile> {
   try {
     const { pid, token, started, place: where } = JSON.parse(text);
     return {
@@ -187,7 +191,7 @@ function read(text: string): Partial<Found> {
   }
 }
 
-async function lifeOf(file: string, found: Found): Promise<'alive' | 'dead' | 'unsure'> {
+async function holderStatus(file: string, found: LockFile): Promise<'alive' | 'dead' | 'unsure'> {
   const { pid, started, token } = found;
   const here = found.place !== undefined && found.place === (await place());
   if (pid !== undefined && here) {

@@ -2,7 +2,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import { readFrom } from './far-file';
 
 const unused = new FinalizationRegistry((descriptor: number) => fs.close(descriptor, () => {}));
@@ -30,9 +30,9 @@ export class NamelessFile {
   }
 
   /** Finishes the file and returns its bytes. */
-  end(): FarBytes {
+  end(): LazyBytes {
     const open = this.#open;
-    const bytes = new FarBytes(this.#length, (from, to, into) => readFrom(open.descriptor, from, to, into));
+    const bytes = new LazyBytes(this.#length, (from, to, into) => readFrom(open.descriptor, from, to, into));
     bytes.digest = `sha256:${this.#hash.digest('hex')}`;
     return bytes;
   }

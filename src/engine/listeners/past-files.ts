@@ -2,22 +2,22 @@ import type { Stats } from 'node:fs';
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { behaviour } from '../journal/behaviour';
-import type { KeptChapter, KeptPast } from '../journal/format';
+import type { PastStorage, StoredChapter } from '../journal/format';
 import type { Lines } from '../journal/lines';
-import { textsOf } from '../journal/lines';
+import { chunksOf } from '../journal/lines';
 import { FileLines } from './file-lines';
 import { makeFolder } from './make-folder';
 
 /** The maximum disk space for a swarm's past, in bytes. The oldest files are deleted first. */
-const most = 256 * 2 ** 20;
+const maxPastBytes = 256 * 2 ** 20;
 
 /** The limits for the timeline files before the current one. The newest of them is kept whatever its size. */
 const earlier = { files: 4, bytes: 2 ** 26 };
 /** The number of characters in one file write. Building a chunk blocks requests, so chunks are small. */
-const chunk = 2 ** 16;
+const chunkSize = 2 ** 16;
 
 /** The archive file of one run of the program: its starting point and its entries. */
-export interface Part {
+export interface PastFile {
   readonly number: number;
   /** The behaviour mark of the program that wrote the file. */
   readonly behaviour: string;
@@ -29,7 +29,7 @@ export interface Part {
  * Archives the journal contents that states have replaced, as `<journal>.past/<number>-<behaviour>.jsonl`. Only the
  * timeline needs these files, so they can be deleted at any time. Each is a complete journal of one run of the program.
  */
-export class PastFiles implements KeptPast {
+export class PastFiles implements PastStorage {
   readonly folder: string;
   readonly enough = 2 ** 24;
   /** The timeline file that is currently written. */
@@ -40,7 +40,7 @@ export class PastFiles implements KeptPast {
   }
 
   /** Lists the archive files, oldest first. */
-  async list(): Promise<Part[]> {
+  async list(): Promise<PastFile[]> {
     const names = await fs.readdir(this.folder).catch(() => []);
     const parts = await Promise.all(
       names.map(async (name) => {
@@ -50,10 +50,10 @@ export class PastFiles implements KeptPast {
         return stat && { number: Number(number), behaviour: writer!, file, size: stat.size };
       }),
     );
-    return parts.filter((part) => part !== undefined).sort((one, other) => one.number - other.number);
+    return parts.filter((part) => part !== undefined).sort((part, other) => part.number - other.number);
   }
 
-  async chapters(): Promise<readonly KeptChapter[]> {
+  async chapters(): Promise<readonly StoredChapter[]> {
     const parts = await this.list();
     return parts.reverse().map((part) => ({ behaviour: part.behaviour, lines: new FileLines(part.file) }));
   }
@@ -103,7 +103,7 @@ export class PastFiles implements KeptPast {
     makeFolder(this.folder);
     const file = await fs.open(this.#seen, 'a', 0o600);
     try {
-      for await (const text of textsOf(lines, chunk)) await file.appendFile(text);
+      for await (const text of chunksOf(lines, chunkSize)) await file.appendFile(text);
       return (await file.stat()).size;
     } finally {
       await file.close();
@@ -129,14 +129,14 @@ export class PastFiles implements KeptPast {
   async #seenFiles(): Promise<readonly number[]> {
     const names = await fs.readdir(this.folder).catch(() => []);
     const numbers = names.flatMap((name) => /^seen-(\d{1,9})\.jsonl$/.exec(name)?.[1] ?? []).map(Number);
-    return numbers.sort((one, other) => one - other);
+    return numbers.sort((number, other) => number - other);
   }
 
   #seenFile(number: number): string {
     return path.join(this.folder, `seen-${number}.jsonl`);
   }
 
-  async remove(part: Part): Promise<void> {
+  async remove(part: PastFile): Promise<void> {
     await fs.rm(part.file, { force: true });
   }
 
@@ -152,7 +152,7 @@ export class PastFiles implements KeptPast {
     let size = newest?.size ?? 0;
     for (const part of others) {
       size += part.size;
-      if (size > most) await fs.rm(part.file, { force: true });
+      if (size > maxPastBytes) await fs.rm(part.file, { force: true });
     }
   }
 
@@ -161,4 +161,5 @@ export class PastFiles implements KeptPast {
   }
 }
 
-const isSame = (one: Stats, other: Stats): boolean => one.ino === other.ino && one.dev === other.dev && one.ino !== 0;
+const isSame = (stats: Stats, other: Stats): boolean =>
+  stats.ino === other.ino && stats.dev === other.dev && stats.ino !== 0;

@@ -1,5 +1,5 @@
-import type { FarBytes } from '../../formats/far-bytes';
-import { longestInMemory } from '../../formats/far-bytes';
+import type { LazyBytes } from '../../formats/lazy-bytes';
+import { longestInMemory } from '../../formats/lazy-bytes';
 import { NamelessFile } from './nameless-file';
 
 /** Collects bytes in memory, and moves them to a temporary file when they grow large. */
@@ -18,10 +18,10 @@ export class Spool {
     this.#chunks.push(chunk);
     if (this.#length <= longestInMemory) return;
     this.#file ??= new NamelessFile();
-    for (const one of this.#chunks.splice(0)) this.#file.write(one);
+    for (const pending of this.#chunks.splice(0)) this.#file.write(pending);
   }
 
-  end(): Uint8Array | FarBytes {
+  end(): Uint8Array | LazyBytes {
     return this.#file ? this.#file.end() : Buffer.concat(this.#chunks);
   }
 }

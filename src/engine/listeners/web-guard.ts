@@ -8,7 +8,7 @@ const refusedPage = 'requests of web pages are refused';
  * Returns the reason to refuse a TCP request that comes from a web page or names a foreign host (DNS rebinding), or
  * else undefined. Browsers send a page's origin, while programs have no reason to.
  */
-export function foreignWhy(headers: IncomingHttpHeaders): string | undefined {
+export function refusalReason(headers: IncomingHttpHeaders): string | undefined {
   // Some clients send the engine itself as their origin. That is safe, because it serves no pages.
   if (headers.origin !== undefined && headers.origin !== `http://${headers.host}`) return refusedPage;
   const site = headers['sec-fetch-site'];

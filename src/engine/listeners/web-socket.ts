@@ -2,8 +2,8 @@ import type http from 'node:http';
 import type { Duplex } from 'node:stream';
 import { createWebSocketStream, WebSocketServer } from 'ws';
 import type { EngineResponse } from '../http';
-import type { RawInput } from './raw-line';
-import { rawSink } from './raw-line';
+import type { RawInput } from './raw-connection';
+import { rawSink } from './raw-connection';
 
 const server = new WebSocketServer({ noServer: true, clientTracking: false, maxPayload: 1024 * 1024 });
 
@@ -15,7 +15,7 @@ export function isWebSocket({ headers }: http.IncomingMessage): boolean {
  * Upgrades a hijacked connection to a WebSocket: each write is a message, and each message is input. `head` holds the
  * bytes that were already read.
  */
-export function turnWebSocket(
+export function upgradeToWebSocket(
   request: http.IncomingMessage,
   socket: Duplex,
   head: Buffer,

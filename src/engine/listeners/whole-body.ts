@@ -1,4 +1,4 @@
-import { allOf } from '../../formats/far-bytes';
+import { allOf } from '../../formats/lazy-bytes';
 import type { EngineResponse } from '../http';
 import { lastingList } from './lasting-json';
 

@@ -1,12 +1,12 @@
 import type { Micros } from '../../sim';
 import { behaviour } from '../journal/behaviour';
 import { ForeignJournal } from '../journal/foreign';
-import type { JournalHeader, KeptChapter } from '../journal/format';
-import { fold, journalVersion, stateEnd } from '../journal/format';
+import type { JournalHeader, StoredChapter } from '../journal/format';
+import { foldTimes, journalVersion, stateEnd } from '../journal/format';
 import type { Lines } from '../journal/lines';
 import type { Origin } from '../journal/origin';
 import { originOf } from '../journal/origin';
-import { beginningOf, EntryReader, readHead } from '../journal/read';
+import { EntryReader, firstTwoLines, readHead } from '../journal/read';
 import type { BlobReader } from '../state/state';
 
 /** The journal of one run of the program: its origin, the header line, and one line per entry. */
@@ -25,7 +25,11 @@ const gone = 'the records of this moment were deleted: only the newest part of t
 /**
  * Returns the chapter that covers an earlier time, or the reason why none can show it. `kept` is ordered newest first.
  */
-export async function chapterAt(t: Micros, kept: readonly KeptChapter[], blobs: BlobReader): Promise<Chapter | string> {
+export async function chapterAt(
+  t: Micros,
+  kept: readonly StoredChapter[],
+  blobs: BlobReader,
+): Promise<Chapter | string> {
   let until = Number.POSITIVE_INFINITY;
   for (const { behaviour: writer, lines } of kept) {
     const header = await headOf(lines);
@@ -44,7 +48,7 @@ export async function chapterAt(t: Micros, kept: readonly KeptChapter[], blobs: 
 
 /** Returns a chapter's header, or undefined if it is damaged or from a later release. */
 async function headOf(lines: Lines): Promise<JournalHeader | undefined> {
-  const [first, second] = await beginningOf(lines);
+  const [first, second] = await firstTwoLines(lines);
   try {
     return readHead(first, second).header;
   } catch (error) {
@@ -62,5 +66,5 @@ async function entriesOf(header: JournalHeader, lines: Lines): Promise<string[]>
     if (line === stateEnd) isState = false;
     isFirst = false;
   }
-  return [JSON.stringify(header), ...fold(reader.entries).map((entry) => JSON.stringify(entry))];
+  return [JSON.stringify(header), ...foldTimes(reader.entries).map((entry) => JSON.stringify(entry))];
 }

@@ -1,8 +1,8 @@
 import type { Cluster } from '../cluster';
-import type { About } from './happening';
+import type { EventSubject } from './recorded-event';
 
 /** A timeline event of a container. */
-export type ContainerEvent = About & { readonly action: string; readonly text: string | undefined };
+export type ContainerEvent = EventSubject & { readonly action: string; readonly text: string | undefined };
 
 /**
  * Subscribes to the events of a node's containers that aren't tasks. Returns the unsubscribe function, or undefined for

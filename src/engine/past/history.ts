@@ -8,16 +8,16 @@ import type { Change, Store } from '../../swarm/store';
 import type { Cluster } from '../cluster';
 import type { EngineResponse } from '../http';
 import type { RequestEntry } from '../journal/format';
-import type { Swarm } from '../swarm';
-import { aboutRequest } from './about-request';
+import type { Swarm } from '../managers/swarm';
 import { listenToContainers } from './container-events';
-import type { About, Happening } from './happening';
-import { isAbout, isDetail, isRequest, show } from './happening';
+import { describeRequest } from './describe-request';
 import type { Moment, Place } from './moment';
 import { comesBefore } from './moment';
-import type { SeenEvent } from './tape';
-import type { Life } from './task-lives';
-import { TaskLives } from './task-lives';
+import type { EventSubject, RecordedEvent } from './recorded-event';
+import { isAbout, isDetail, isRequest, toLabEvent } from './recorded-event';
+import type { TaskHistory } from './task-histories';
+import { TaskHistories } from './task-histories';
+import type { EventLine } from './timeline-writer';
 
 /**
  * The maximum number of recorded events. Beyond it, old minor events are dropped first, then old events that aren't
@@ -26,7 +26,7 @@ import { TaskLives } from './task-lives';
 const mostEvents = 200_000;
 
 /** The number of events scanned before yielding to the event loop. */
-const atOnce = 10_000;
+const eventsPerSlice = 10_000;
 
 /** Selects the events of a timeline. */
 export interface TimelineQuery {
@@ -43,7 +43,7 @@ export interface TimelineQuery {
   readonly detail?: boolean;
 }
 
-interface ServiceLife {
+interface ServiceHistory {
   readonly id: string;
   name: string;
   removed: Micros | undefined;
@@ -55,7 +55,15 @@ interface ServiceLife {
   }[];
 }
 
-const bad = new Set(['failed', 'rejected', 'orphaned', 'down', 'paused', 'rollback_paused', 'rollback_started']);
+const failureActions = new Set([
+  'failed',
+  'rejected',
+  'orphaned',
+  'down',
+  'paused',
+  'rollback_paused',
+  'rollback_started',
+]);
 
 /**
  * Records what happened in a cluster and why, by observing its stores, such as during a private replay of the journal.
@@ -67,17 +75,17 @@ export class History {
   readonly #entries: () => number;
   readonly #seen = new Set<Swarm>();
   readonly #listened = new Set<string>();
-  readonly #tasks = new TaskLives();
-  readonly #services = new Map<string, ServiceLife>();
+  readonly #tasks = new TaskHistories();
+  readonly #services = new Map<string, ServiceHistory>();
   /** The functions that end the subscriptions. */
   readonly #stops: (() => void)[] = [];
-  #events: Happening[] = [];
+  #events: RecordedEvent[] = [];
   #last = 0;
 
   constructor(cluster: Cluster, entries: () => number) {
     this.#cluster = cluster;
     this.#entries = entries;
-    this.#meetSwarms();
+    this.#watchNewSwarms();
   }
 
   /** The number of events recorded so far. */
@@ -86,7 +94,7 @@ export class History {
   }
 
   /** Discards everything after a position, and continues with another cluster that is at that position. */
-  goOn(cluster: Cluster, place: Place): void {
+  continueFrom(cluster: Cluster, place: Place): void {
     this.stop();
     this.#cluster = cluster;
     this.#seen.clear();
@@ -100,7 +108,7 @@ export class History {
       if (life.specs.length === 0) this.#services.delete(life.id);
       else life.name = life.specs.at(-1)!.spec.Name;
     }
-    this.#meetSwarms();
+    this.#watchNewSwarms();
   }
 
   /** Stops recording. */
@@ -110,16 +118,16 @@ export class History {
 
   /** Records a request that is about to run. Pass its response to the returned function. */
   request(entry: RequestEntry): (answer: Promise<EngineResponse>) => void {
-    const { action, object, detail = false } = aboutRequest(this.#cluster, entry);
+    const { action, object, detail = false } = describeRequest(this.#cluster, entry);
     const about = { kind: 'request', by: entry.by ?? '', object, detail } as const;
     if (/^[A-Z]+ \/containers/.test(action)) this.#listen(entry.node);
-    const happening = this.#add(about, action, { t: entry.t });
+    const recordedEvent = this.#add(about, action, { t: entry.t });
     return (answer) => {
-      this.#meetSwarms();
+      this.#watchNewSwarms();
       void answer.then(({ status, json }) => {
         if (status < 400) return;
-        happening.refused = status;
-        happening.text = (json as { message?: string } | undefined)?.message;
+        recordedEvent.refused = status;
+        recordedEvent.text = (json as { message?: string } | undefined)?.message;
       });
     };
   }
@@ -142,28 +150,28 @@ export class History {
     const events = this.#events;
     const first = this.#firstAfter(since - 1);
     const end = this.#firstAfter(until);
-    const wanted = (one: Happening) => (detail || !isDetail(one)) && (of === undefined || isAbout(one, of));
+    const wanted = (event: RecordedEvent) => (detail || !isDetail(event)) && (of === undefined || isAbout(event, of));
     const from = Number.isFinite(since) ? since : this.#cluster.config.start;
     const counts = Array.from({ length: parts }, () => ({ requests: 0, failures: 0, others: 0 }));
     const span = Math.max(1, until - from);
     let total = 0;
-    const chosen: Happening[] = [];
+    const chosen: RecordedEvent[] = [];
     // Up to half of the chosen events come after the time `around`.
     const later = around === undefined ? 0 : Math.floor(limit / 2);
     for (let index = end - 1; index >= first; index--) {
-      if ((end - index) % atOnce === 0) await rest();
-      const one = events[index]!;
-      if (!wanted(one)) continue;
+      if ((end - index) % eventsPerSlice === 0) await rest();
+      const event = events[index]!;
+      if (!wanted(event)) continue;
       total++;
-      if (around !== undefined && one.t > around && chosen.length >= later) chosen.shift();
-      if (chosen.length < limit) chosen.push(one);
-      const part = counts[Math.min(parts - 1, Math.floor(((one.t - from) / span) * parts))];
-      if (part) part[isRequest(one) ? 'requests' : bad.has(one.action) ? 'failures' : 'others']++;
+      if (around !== undefined && event.t > around && chosen.length >= later) chosen.shift();
+      if (chosen.length < limit) chosen.push(event);
+      const part = counts[Math.min(parts - 1, Math.floor(((event.t - from) / span) * parts))];
+      if (part) part[isRequest(event) ? 'requests' : failureActions.has(event.action) ? 'failures' : 'others']++;
     }
     const density = counts.flatMap((part, number): LabDensity[] =>
       part.requests + part.failures + part.others > 0 ? [{ part: number, ...part }] : [],
     );
-    return { total, events: chosen.reverse().map(show), density };
+    return { total, events: chosen.reverse().map(toLabEvent), density };
   }
 
   /** Returns a service's history by ID, or the latest with a name. Returns undefined if there never was one. */
@@ -174,7 +182,7 @@ export class History {
       id: life.id,
       name: life.name,
       ...(life.removed !== undefined && { removed: timestamp(life.removed) }),
-      specs: life.specs.map((one) => ({ ...one, at: timestamp(one.at) })),
+      specs: life.specs.map((revision) => ({ ...revision, at: timestamp(revision.at) })),
       updates: life.updates.map(({ at, state, text }) => ({ at: timestamp(at), state, ...(text && { text }) })),
       tasks: this.#tasks.ofService(life.id),
     };
@@ -186,27 +194,36 @@ export class History {
   }
 
   #add(
-    of: Life | About,
+    of: TaskHistory | EventSubject,
     action: string,
     more: { readonly t?: Micros; readonly text?: string | undefined; readonly cause?: LabCause } = {},
-  ): Happening {
+  ): RecordedEvent {
     const { t = this.#cluster.sim.now, text, cause } = more;
-    const happening = { id: ++this.#last, t, entries: this.#entries(), of, action, text, cause, refused: undefined };
-    this.#events.push(happening);
+    const recordedEvent = {
+      id: ++this.#last,
+      t,
+      entries: this.#entries(),
+      of,
+      action,
+      text,
+      cause,
+      refused: undefined,
+    };
+    this.#events.push(recordedEvent);
     if (this.#events.length > mostEvents) this.#thin();
-    return happening;
+    return recordedEvent;
   }
 
   #thin(): void {
     const half = this.#events.length / 2;
-    const few = this.#events.filter((one, index) => index > half || !isDetail(one));
-    this.#events = few.length < mostEvents * 0.9 ? few : few.filter((one, index) => index > half || isRequest(one));
+    const few = this.#events.filter((event, index) => index > half || !isDetail(event));
+    this.#events = few.length < mostEvents * 0.9 ? few : few.filter((event, index) => index > half || isRequest(event));
     // The requests alone exceed the limit, so drop the oldest. The journal still has them.
     if (this.#events.length > mostEvents * 0.9) this.#events = this.#events.slice(-mostEvents / 2);
   }
 
   /** Subscribes to the stores of new swarms. Only a request can create a swarm. */
-  #meetSwarms(): void {
+  #watchNewSwarms(): void {
     for (const { membership } of this.#cluster.engines) {
       if (!membership || this.#seen.has(membership.swarm)) continue;
       const { swarm } = membership;
@@ -233,7 +250,7 @@ export class History {
   }
 
   /** Adds an event that was read from the stored timeline. */
-  recall({ action, text, refused, ...about }: SeenEvent['event'], t: Micros): void {
+  addStored({ action, text, refused, ...about }: EventLine['event'], t: Micros): void {
     this.#add(about, action, { t, text }).refused = refused;
   }
 

@@ -1,16 +1,16 @@
-import type { KeptChapter, KeptPast } from '../journal/format';
+import type { PastStorage, StoredChapter } from '../journal/format';
 import type { Lines } from '../journal/lines';
 
 /** The number of full parts that are kept before the current one. */
 const mostParts = 4;
 
 /** Keeps a swarm's past in memory, for a swarm without a journal file. */
-export class MemoryPast implements KeptPast {
+export class MemoryPast implements PastStorage {
   readonly enough = 2 ** 22;
   #parts: string[][] = [];
   #length = 0;
 
-  async chapters(): Promise<readonly KeptChapter[]> {
+  async chapters(): Promise<readonly StoredChapter[]> {
     return [];
   }
 

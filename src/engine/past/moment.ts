@@ -20,8 +20,8 @@ export interface Place {
   readonly entries: number;
 }
 
-export function comesBefore(one: Place, other: Place): boolean {
-  return one.t < other.t || (one.t === other.t && one.entries < other.entries);
+export function comesBefore(place: Place, other: Place): boolean {
+  return place.t < other.t || (place.t === other.t && place.entries < other.entries);
 }
 
 export function writeMoment({ t, entries }: Moment): string {

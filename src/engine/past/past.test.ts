@@ -2,8 +2,8 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { LabServicePast, LabTimeline, Service, Task } from '../../api';
 import { second, timestamp } from '../../sim';
 import { defaultConfig } from '../config';
+import { LiveCluster } from '../lifecycle/live-cluster';
 import { nodeTimers } from '../listeners/host-timers';
-import { LiveCluster } from '../live-cluster';
 import { glanceHeader, momentHeader, readMoment, writeMoment } from './moment';
 
 let live: LiveCluster;
@@ -101,8 +101,8 @@ describe('the past', () => {
       // The quick answer from recorded lists must be the same.
       for (const path of lists) {
         const look = await ask('GET', path, undefined, at(moment));
-        const glance = await ask('GET', path, undefined, { ...at(moment), [glanceHeader]: '1' });
-        expect(glance, `${path} at ${moment}`).toEqual(look);
+        const pastLists = await ask('GET', path, undefined, { ...at(moment), [glanceHeader]: '1' });
+        expect(pastLists, `${path} at ${moment}`).toEqual(look);
       }
     }
   });
@@ -394,11 +394,11 @@ describe('the timeline', () => {
       await run(20);
       const then = timestamp(live.cluster.sim.now);
       await run(10);
-      const [look, glance] = await Promise.all(
+      const [look, pastLists] = await Promise.all(
         [at(then), { ...at(then), [glanceHeader]: '1' }].map((headers) => ask('GET', '/tasks', undefined, headers)),
       );
       expect(look!.json).toHaveLength(2);
-      expect(glance).toEqual(look);
+      expect(pastLists).toEqual(look);
       const before = await ask('GET', '/tasks', undefined, {
         ...at(timestamp(start + 3 * second)),
         [glanceHeader]: '1',
@@ -415,7 +415,8 @@ describe('the timeline', () => {
     const other = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true, remembers: true });
     const present = live;
     live = other;
-    const remembers = () => live.past.witness({ t: start, node: 'swarm-1', method: 'POST', path: '/x' }) !== undefined;
+    const remembers = () =>
+      live.past.recordRequest({ t: start, node: 'swarm-1', method: 'POST', path: '/x' }) !== undefined;
     const { store } = live.cluster.engines[0]!.membership!.swarm;
     const change = (times: number) => {
       for (let index = 0; index < times; index++) store.update((tx) => tx.update('cluster', { ...store.cluster! }));

@@ -2,54 +2,54 @@ import type { LabClock, LabServicePast, LabTimeline } from '../../api';
 import type { Micros } from '../../sim';
 import { minute, second, timestamp } from '../../sim';
 import type { ClusterConfig } from '../config';
-import { engineFor } from '../engine-for';
 import type { EngineRequest, EngineResponse } from '../http';
 import { EngineError } from '../http';
 import type { RequestEntry } from '../journal/format';
 import type { Origin } from '../journal/origin';
-import type { Keeper } from '../lab/keeper';
-import type { HostTimers } from '../pacer';
-import { refusal } from '../refusal';
-import type { Run } from '../run';
-import type { Stage } from '../stage';
+import type { ClusterControl } from '../lab/cluster-control';
+import type { ClusterEnvironment } from '../lifecycle/cluster-environment';
+import type { ClusterRun } from '../lifecycle/cluster-run';
+import type { HostTimers } from '../lifecycle/pacer';
+import { engineFor } from '../request/engine-for';
+import { refusal } from '../request/refusal';
 import type { Chapter } from './chapters';
+import { EntryTimes } from './entry-times';
 import type { History, TimelineQuery } from './history';
+import type { MemoryBudgetOptions } from './memory-budget';
+import { MemoryBudget } from './memory-budget';
 import type { Moment, Place } from './moment';
 import { glanceHeader } from './moment';
-import { PastKeeper } from './past-keeper';
-import { Pool } from './pool';
+import { PastClusterControl } from './past-cluster-control';
 import { isQuestion } from './questions';
 import type { Recorder } from './recorder';
 import { Replica } from './replica';
-import type { RoomOptions } from './room';
-import { Room } from './room';
-import { Times } from './times';
+import { ReplicaPool } from './replica-pool';
 
 /** The wall milliseconds without a read after which the past is released. */
-const patience = 3 * (minute / 1_000);
+const idleTimeout = 3 * (minute / 1_000);
 const tooLarge =
   'there is no memory for a second cluster of this size, which an earlier moment needs: only nodes, services and tasks can be shown there. A smaller cluster shows everything';
-const stuck =
+const noMemoryToRewind =
   'there is no memory for a second cluster of this size, which going back needs for a while. A smaller cluster can go back';
-const unknown =
+const noMemoryForHistory =
   'the history of this cluster is not known, and there is no memory to read it: that needs a second cluster of this size. A smaller cluster can look back';
 /** The milliseconds that a timeline request waits for the history to be read. */
 const readingTime = 250;
 
-export interface PastOptions extends RoomOptions {
+export interface PastOptions extends MemoryBudgetOptions {
   readonly config: ClusterConfig;
-  readonly stage: Stage;
+  readonly environment: ClusterEnvironment;
   /** The journal's origin. */
   readonly origin: Origin;
   /** The journal's lines, which grow in place. */
   readonly lines: readonly string[];
-  readonly keeper: Keeper;
+  readonly clusterControl: ClusterControl;
   /** Returns the live cluster's current time. */
   readonly now: () => Micros;
   /** Returns the archived chapter for a time before the journal's origin, or the reason why there is none. */
   readonly earlier?: (t: Micros) => Promise<Chapter | string>;
   /** Loads the stored timeline, including the time before the journal's origin. */
-  readonly recall?: () => Promise<Recorder | undefined>;
+  readonly loadRecorder?: () => Promise<Recorder | undefined>;
   /** The recorder from the cluster's restore. It keeps recording until the past goes unused for a while. */
   readonly recorder?: Recorder | undefined;
 }
@@ -61,18 +61,18 @@ export interface PastOptions extends RoomOptions {
  */
 export class Past {
   readonly #options: Omit<PastOptions, 'recorder'>;
-  readonly #times: Times;
-  readonly #pool: Pool;
-  readonly #room: Room;
+  readonly #times: EntryTimes;
+  readonly #pool: ReplicaPool;
+  readonly #room: MemoryBudget;
   /** Records the live cluster directly, so that no replica needs to follow it. */
   #recorder: Recorder | undefined;
   #follower: Replica | undefined;
   /** The history recorded so far. It outlives its replica if that is dropped to free memory. */
   #history: { readonly history: History; read: Micros } | undefined;
   #reading: Promise<unknown> | undefined;
-  #recalled: Promise<void> | undefined;
+  #recorderLoaded: Promise<void> | undefined;
   /** The most recently read chapter from before the journal's origin. */
-  #earlier: (Course & Chapter) | undefined;
+  #earlier: (ReplayTrack & Chapter) | undefined;
   #turn: Promise<unknown> = Promise.resolve();
   #asked = 0;
   #closed = false;
@@ -80,19 +80,19 @@ export class Past {
 
   constructor({ recorder, ...options }: PastOptions) {
     this.#options = options;
-    this.#room = new Room(options);
-    this.#times = new Times(options.lines, options.origin.entries);
-    this.#pool = new Pool(options.lines, () => this.#make());
+    this.#room = new MemoryBudget(options);
+    this.#times = new EntryTimes(options.lines, options.origin.entries);
+    this.#pool = new ReplicaPool(options.lines, () => this.#make());
     this.#recorder = recorder;
     if (!this.#recorder) return;
     this.#recorder.grown = () => {
       if (!this.#forget && !this.#staysKnown) this.#clear();
     };
-    if (!this.#staysKnown) this.#later();
+    if (!this.#staysKnown) this.#scheduleIdleWork();
   }
 
   /** Records a mutating request that is about to run. Pass its response to the returned function, if any. */
-  witness(entry: RequestEntry): ((answer: Promise<EngineResponse>) => void) | undefined {
+  recordRequest(entry: RequestEntry): ((answer: Promise<EngineResponse>) => void) | undefined {
     return this.#recorder?.request(entry);
   }
 
@@ -108,28 +108,28 @@ export class Past {
     const fits = this.#room.clusters(this.#remembered) >= 1;
     const atOnce = request.headers?.[glanceHeader] !== undefined;
     const isEarlier = place.t < this.#options.origin.t;
-    if (isEarlier) await this.#recall();
+    if (isEarlier) await this.#loadRecorder();
     if ((atOnce || isEarlier) && request.path === '/lab/clock') return this.#clockAt(place);
     if ((atOnce || !fits || isEarlier) && (this.#known?.read ?? 0) >= place.t) {
-      const { glance } = this.#recorder ?? this.#follower?.recorder ?? {};
-      const answer = await glance?.answer(place, node, request, () => pause(this.#options.stage.host, 0));
+      const { pastLists } = this.#recorder ?? this.#follower?.recorder ?? {};
+      const answer = await pastLists?.answer(place, node, request, () => pause(this.#options.environment.host, 0));
       if (answer) return answer;
     }
     if (!fits) return refusal(501, tooLarge);
     const { signal } = request;
-    const course = isEarlier ? await this.#bringBack(place.t) : this.#present;
+    const course = isEarlier ? await this.#loadChapter(place.t) : this.#present;
     if (typeof course === 'string') return refusal(501, course);
     const there = placeIn(course.times, place.t, moment.entries);
-    const found = await this.#with(there, signal, (replica) => this.#answer(replica, node, request), course);
+    const found = await this.#withReplica(there, signal, (replica) => this.#answer(replica, node, request), course);
     return found?.answer ?? refusal(499, 'the request was cancelled');
   }
 
   /** Returns the timeline. While the history is still being read, it returns the part known so far. */
   async timeline(query: TimelineQuery): Promise<LabTimeline> {
-    await this.#recall();
+    await this.#loadRecorder();
     await this.#read(readingTime);
     const { config, now } = this.#options;
-    const { host } = this.#options.stage;
+    const { host } = this.#options.environment;
     const known = this.#known;
     const read = known?.read ?? config.start;
     const present = this.#reading ? now() : read;
@@ -147,7 +147,7 @@ export class Past {
 
   /** Returns a service's past, by ID or name. Waits until the whole history is read. */
   async service(term: string): Promise<LabServicePast | undefined> {
-    await this.#recall();
+    await this.#loadRecorder();
     await this.#read();
     const { history, read } = this.#known!;
     const found = history.service(term);
@@ -159,19 +159,19 @@ export class Past {
    * time before it, if any; after that call, this object must not be used.
    */
   async take(moment: Moment): Promise<{
-    readonly run: Run;
+    readonly run: ClusterRun;
     readonly entries: number;
     readonly remember: () => Recorder | undefined;
     /** The chapter that contains the moment, if it precedes the current journal. */
     readonly chapter: Chapter | undefined;
   }> {
     const { t } = this.#place(moment);
-    if (this.#room.clusters(this.#remembered) < 1) throw new EngineError(501, stuck);
-    const chapter = t < this.#options.origin.t ? await this.#bringBack(t) : undefined;
+    if (this.#room.clusters(this.#remembered) < 1) throw new EngineError(501, noMemoryToRewind);
+    const chapter = t < this.#options.origin.t ? await this.#loadChapter(t) : undefined;
     if (typeof chapter === 'string') throw new EngineError(501, chapter);
     const course = chapter ?? this.#present;
     const place = placeIn(course.times, t, moment.entries);
-    const taken = await this.#with(
+    const taken = await this.#withReplica(
       place,
       undefined,
       (replica) => {
@@ -183,11 +183,11 @@ export class Past {
     );
     const run = taken!.answer;
     const recorder = this.#recorder;
-    if (recorder) this.#learnWay(recorder);
+    if (recorder) this.#copyMilestones(recorder);
     const milestones = course.pool.milestonesUpTo(run.cluster.sim.executed);
     const remember = () => {
       recorder?.milestones.splice(0, Number.POSITIVE_INFINITY, ...milestones);
-      recorder?.goOn(run.cluster, place);
+      recorder?.continueFrom(run.cluster, place);
       return recorder;
     };
     return { run, entries: place.entries, remember, chapter };
@@ -212,7 +212,7 @@ export class Past {
 
   /** The number of changes that the recorder holds. */
   get #remembered(): number {
-    return this.#recorder?.glance.count ?? 0;
+    return this.#recorder?.pastLists.count ?? 0;
   }
 
   /** True if the recording is kept even while the past isn't read. */
@@ -228,7 +228,7 @@ export class Past {
     if (!stays) {
       this.#recorder?.stop();
       this.#recorder = undefined;
-      this.#recalled = undefined;
+      this.#recorderLoaded = undefined;
     }
     this.#follower = undefined;
     this.#history = undefined;
@@ -236,31 +236,31 @@ export class Past {
   }
 
   /** The replay track of the current journal. */
-  get #present(): Course {
+  get #present(): ReplayTrack {
     return { times: this.#times, pool: this.#pool };
   }
 
   /** Returns the chapter that covers a time before the journal's origin, or the reason why there is none. */
-  async #bringBack(t: Micros): Promise<(Course & Chapter) | string> {
+  async #loadChapter(t: Micros): Promise<(ReplayTrack & Chapter) | string> {
     const known = this.#earlier;
     if (known && known.origin.t <= t && t < known.until) return known;
-    const chapter = (await this.#options.earlier?.(t)) ?? unknown;
+    const chapter = (await this.#options.earlier?.(t)) ?? noMemoryForHistory;
     if (typeof chapter === 'string') return chapter;
     const { origin, lines } = chapter;
     this.#earlier = {
       ...chapter,
-      times: new Times(lines, origin.entries),
-      pool: new Pool(lines, () => this.#make(false, origin)),
+      times: new EntryTimes(lines, origin.entries),
+      pool: new ReplicaPool(lines, () => this.#make(false, origin)),
     };
     return this.#earlier;
   }
 
   #make(collects = false, origin = this.#options.origin): Replica {
-    const { stage, keeper, now } = this.#options;
-    const begun = ({ cluster, pacer }: Run): void => {
-      cluster.keeper = new PastKeeper(keeper, pacer, now);
+    const { environment, clusterControl, now } = this.#options;
+    const begun = ({ cluster, pacer }: ClusterRun): void => {
+      cluster.clusterControl = new PastClusterControl(clusterControl, pacer, now);
     };
-    return new Replica(origin, stage, { collects, begun });
+    return new Replica(origin, environment, { collects, begun });
   }
 
   /** Converts a moment to a position, which includes all requests before its time and none after it. */
@@ -277,11 +277,11 @@ export class Past {
   }
 
   /** Moves a replica to a position and calls `use` before it can move on. Calls are serialized. */
-  #with<T>(
+  #withReplica<T>(
     place: Place,
     signal: AbortSignal | undefined,
     use: (replica: Replica) => T,
-    { pool }: Course,
+    { pool }: ReplayTrack,
     options: { readonly clean?: boolean } = {},
   ): Promise<{ readonly answer: T } | undefined> {
     this.#asked++;
@@ -299,16 +299,16 @@ export class Past {
       .catch(() => {})
       .finally(() => {
         this.#asked--;
-        this.#later();
+        this.#scheduleIdleWork();
       });
     return result;
   }
 
   #answer(replica: Replica, node: string, request: EngineRequest): EngineResponse | Promise<EngineResponse> {
     const { cluster, pacer } = replica.run;
-    const handling = this.#options.stage.door.open(engineFor(cluster, node, request), request);
+    const handling = this.#options.environment.apiServer.open(engineFor(cluster, node, request), request);
     if (handling.writes) {
-      if (/\/lab\/dns$/.test(request.path)) replica.ask();
+      if (/\/lab\/dns$/.test(request.path)) replica.markQueried();
       else replica.spoiled = true;
     }
     const finish = (response: EngineResponse): EngineResponse => {
@@ -324,28 +324,28 @@ export class Past {
   /** Reads the history up to the present. After `wait` milliseconds it resolves, but keeps reading. */
   #read(wait?: number): Promise<unknown> {
     if (this.#recorder) {
-      this.#later();
-      this.#recorder.pass();
-      this.#learnWay(this.#recorder);
+      this.#scheduleIdleWork();
+      this.#recorder.addMilestoneIfDue();
+      this.#copyMilestones(this.#recorder);
       return Promise.resolve();
     }
-    if (this.#room.clusters(this.#remembered) < 1) throw new EngineError(501, unknown);
-    this.#later();
+    if (this.#room.clusters(this.#remembered) < 1) throw new EngineError(501, noMemoryForHistory);
+    this.#scheduleIdleWork();
     this.#reading ??= this.#follow().finally(() => {
       this.#reading = undefined;
     });
     if (wait === undefined) return this.#reading;
     let cancel = () => {};
     const enough = new Promise<void>((resolve) => {
-      cancel = this.#options.stage.host.schedule(wait, resolve);
+      cancel = this.#options.environment.host.schedule(wait, resolve);
     });
     return Promise.race([this.#reading, enough]).finally(cancel);
   }
 
   /** Loads the stored timeline, which covers the time before the journal's origin. */
-  #recall(): Promise<void> {
-    this.#recalled ??= (async () => {
-      const recorder = await this.#options.recall?.();
+  #loadRecorder(): Promise<void> {
+    this.#recorderLoaded ??= (async () => {
+      const recorder = await this.#options.loadRecorder?.();
       if (!recorder) return;
       if (this.#closed) {
         recorder.stop();
@@ -354,10 +354,10 @@ export class Past {
       this.#recorder?.stop();
       this.#recorder = recorder;
     })();
-    return this.#recalled;
+    return this.#recorderLoaded;
   }
 
-  #learnWay({ milestones }: Recorder): void {
+  #copyMilestones({ milestones }: Recorder): void {
     for (const milestone of milestones.splice(0)) this.#pool.milestone(milestone);
   }
 
@@ -380,17 +380,17 @@ export class Past {
   }
 
   /** Schedules the idle work: prepares replicas, and releases everything after a while. */
-  #later(): void {
+  #scheduleIdleWork(): void {
     this.#forget?.();
     if (this.#closed) return;
-    const { host } = this.#options.stage;
+    const { host } = this.#options.environment;
     let wanted = true;
     const tend = async (): Promise<void> => {
       while (wanted && this.#asked === 0 && (await this.#tendOnce())) await pause(host, 4);
     };
     // A background error is ignored here, and surfaces on the next read.
     const stopTending = host.schedule(30, () => void tend().catch(() => {}));
-    const stopForgetting = host.schedule(patience, () => this.#clear());
+    const stopForgetting = host.schedule(idleTimeout, () => this.#clear());
     this.#forget = () => {
       wanted = false;
       stopTending();
@@ -407,13 +407,13 @@ export class Past {
 }
 
 /** The times of a journal's entries, and the replicas positioned among them. */
-interface Course {
-  readonly times: Times;
-  readonly pool: Pool;
+interface ReplayTrack {
+  readonly times: EntryTimes;
+  readonly pool: ReplicaPool;
 }
 
 /** Converts a moment to a position, which includes all entries before its time and none after it. */
-function placeIn(times: Times, t: Micros, entries: number | undefined): Place {
+function placeIn(times: EntryTimes, t: Micros, entries: number | undefined): Place {
   const [least, most] = times.entriesAt(t);
   return { t, entries: Math.min(Math.max(entries ?? most, least), most) };
 }

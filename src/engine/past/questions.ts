@@ -4,12 +4,12 @@ import type { EngineRequest } from '../http';
  * Returns true if a request is read-only. That holds for every GET and HEAD, except the WebSocket attach, which takes
  * input.
  */
-export function onlyShows({ method, path }: Pick<EngineRequest, 'method' | 'path'>): boolean {
+export function isReadOnly({ method, path }: Pick<EngineRequest, 'method' | 'path'>): boolean {
   return (method === 'GET' || method === 'HEAD') && !/\/attach\/ws(?:\?|$)/.test(path);
 }
 
 /** Returns true if a request is a query, which may draw random numbers but is still allowed on a read-only cluster. */
 export function isQuestion(request: Pick<EngineRequest, 'method' | 'path'>): boolean {
   const { method, path } = request;
-  return onlyShows(request) || (method === 'POST' && /^(\/v[\d.]+)?\/lab\/(dns|http)$/.test(path));
+  return isReadOnly(request) || (method === 'POST' && /^(\/v[\d.]+)?\/lab\/(dns|http)$/.test(path));
 }

@@ -1,10 +1,10 @@
 import type { Cluster } from '../cluster';
-import type { Door } from '../door';
 import type { EngineResponse } from '../http';
 import type { RequestEntry } from '../journal/format';
-import { Glance } from './glance';
+import type { ApiServer } from '../request/api-server';
 import { History } from './history';
 import type { Place } from './moment';
+import { PastLists } from './past-lists';
 
 /** The number of simulation events between two milestones. */
 const stride = 1_000;
@@ -20,7 +20,7 @@ export class Recorder {
   /** The timeline's events and their causes. */
   readonly history: History;
   /** The store's recorded states. */
-  readonly glance: Glance;
+  readonly pastLists: PastLists;
   readonly milestones: Milestone[] = [];
   #cluster: Cluster;
   #last = 0;
@@ -29,30 +29,30 @@ export class Recorder {
   /** Called periodically as the recording grows. */
   grown: () => void = () => {};
 
-  constructor(cluster: Cluster, door: Door, entries: () => number) {
+  constructor(cluster: Cluster, apiServer: ApiServer, entries: () => number) {
     this.#cluster = cluster;
     this.entries = entries;
     this.history = new History(cluster, () => this.entries());
-    this.glance = new Glance(
+    this.pastLists = new PastLists(
       cluster,
-      door,
+      apiServer,
       () => this.entries(),
-      () => this.pass(),
+      () => this.addMilestoneIfDue(),
     );
   }
 
   /** Records a request that is about to run. Pass its response to the returned function. */
   request(entry: RequestEntry): (answer: Promise<EngineResponse>) => void {
-    this.pass();
+    this.addMilestoneIfDue();
     const answered = this.history.request(entry);
     return (answer) => {
       answered(answer);
-      this.glance.meet();
+      this.pastLists.findNewSwarms();
     };
   }
 
   /** Adds a milestone if enough events have run since the last one. */
-  pass(): void {
+  addMilestoneIfDue(): void {
     const { now, executed } = this.#cluster.sim;
     if (executed < this.#last + stride) return;
     this.#last = executed;
@@ -61,18 +61,18 @@ export class Recorder {
   }
 
   /** Discards everything after a position, and continues with another cluster that is at that position. */
-  goOn(cluster: Cluster, place: Place): void {
+  continueFrom(cluster: Cluster, place: Place): void {
     this.#cluster = cluster;
     this.#last = cluster.sim.executed;
     this.entries = () => place.entries;
     this.grown = () => {};
-    this.history.goOn(cluster, place);
-    this.glance.goOn(cluster, place);
+    this.history.continueFrom(cluster, place);
+    this.pastLists.continueFrom(cluster, place);
   }
 
   /** Stops recording. */
   stop(): void {
     this.history.stop();
-    this.glance.stop();
+    this.pastLists.stop();
   }
 }

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { second } from '../../sim';
 import { defaultConfig } from '../config';
-import { Door } from '../door';
 import { MemoryBlobs } from '../journal/blobs';
-import { beginning } from '../journal/origin';
+import { newOrigin } from '../journal/origin';
+import { LiveCluster } from '../lifecycle/live-cluster';
 import { nodeTimers } from '../listeners/host-timers';
-import { LiveCluster } from '../live-cluster';
+import { ApiServer } from '../request/api-server';
 import { allRoutes } from '../routes';
 import { Replica } from './replica';
 
-const stage = { host: nodeTimers, door: new Door(allRoutes()), blobs: new MemoryBlobs() };
+const environment = { host: nodeTimers, apiServer: new ApiServer(allRoutes()), blobs: new MemoryBlobs() };
 
 it('a cluster whose resolvers were asked goes on as if nobody had', async () => {
   const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true });
@@ -22,9 +22,9 @@ it('a cluster whose resolvers were asked goes on as if nobody had', async () => 
   const { now } = live.cluster.sim;
   await live.close();
 
-  const make = () => new Replica(beginning(defaultConfig), stage);
+  const make = () => new Replica(newOrigin(defaultConfig), environment);
   const order = (replica: Replica): string => {
-    replica.ask();
+    replica.markQueried();
     const { daemon } = replica.run.cluster.engines[0]!;
     const reply = daemon.containers.list()[0]!.sandbox!.ask('tasks.web', 'A').reply;
     return reply.answers.map(({ data }) => data).join(' ');

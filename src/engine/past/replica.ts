@@ -4,8 +4,8 @@ import type { InputEntry, JournalEntry, MadeEntry, RequestEntry } from '../journ
 import { isRequest } from '../journal/format';
 import type { Origin } from '../journal/origin';
 import type { Retiming } from '../journal/retiming';
-import { Run } from '../run';
-import type { Stage } from '../stage';
+import type { ClusterEnvironment } from '../lifecycle/cluster-environment';
+import { ClusterRun } from '../lifecycle/cluster-run';
 import type { Place } from './moment';
 import { Recorder } from './recorder';
 
@@ -16,18 +16,18 @@ const slice = 6 * millisecond;
 
 /** A cluster that replays a journal up to a chosen position, to show the state there. It can only move forward. */
 export class Replica {
-  #run: Run | undefined;
+  #run: ClusterRun | undefined;
   recorder: Recorder | undefined;
   /** True if a request outside the journal changed the replica. It still shows its moment, but must not advance. */
   spoiled = false;
   /** Undoes the random draws of DNS queries, which aren't in the journal. */
-  #unask: (() => void) | undefined;
+  #undoQueries: (() => void) | undefined;
   #asked = false;
   #entries: number;
   /** The span of virtual time that takes about `stretch` events. */
   #pace: Micros = 10 * second;
   readonly #origin: Origin;
-  readonly #stage: Stage;
+  readonly #environment: ClusterEnvironment;
   readonly #options: ReplicaOptions;
   /** The IDs that requests generated after waiting, by request number, and the number of lines searched for them. */
   readonly #late = new Map<number, Ids>();
@@ -36,16 +36,16 @@ export class Replica {
   #rested: Micros;
 
   /** The cluster is created lazily, by the first `goTo` or `begin`. */
-  constructor(origin: Origin, stage: Stage, options: ReplicaOptions = {}) {
+  constructor(origin: Origin, environment: ClusterEnvironment, options: ReplicaOptions = {}) {
     this.#origin = origin;
-    this.#stage = stage;
+    this.#environment = environment;
     this.#options = options;
     this.#entries = origin.entries;
-    this.#rested = stage.host.now();
+    this.#rested = environment.host.now();
   }
 
   /** The replica's run. Throws before the first `goTo`. */
-  get run(): Run {
+  get run(): ClusterRun {
     if (!this.#run) throw new Error('the replica has not begun');
     return this.#run;
   }
@@ -67,9 +67,9 @@ export class Replica {
   /**
    * Call this before querying a container's resolver. The query's random draws are undone when the replica advances.
    */
-  ask(): void {
+  markQueried(): void {
     this.#asked = true;
-    this.#unask ??= this.run.cluster.fabric.markQuestions();
+    this.#undoQueries ??= this.run.cluster.fabric.checkpointDnsRandom();
   }
 
   /** Returns true if the replica can advance to a position. */
@@ -89,8 +89,8 @@ export class Replica {
   async goTo(place: Place, lines: readonly string[], mayGoOn: () => boolean = () => true): Promise<boolean> {
     const run = this.#run ?? (await this.#begin());
     if (!this.isAt(place)) {
-      this.#unask?.();
-      this.#unask = undefined;
+      this.#undoQueries?.();
+      this.#undoQueries = undefined;
     }
     this.#findLate(lines);
     const { retiming, playing } = this.#options;
@@ -101,19 +101,19 @@ export class Replica {
       if (!(await this.#pass(entry.t, mayGoOn))) return false;
       this.#entries++;
       playing?.(written);
-      if (isRequest(entry)) await this.#ask(entry);
-      else await run.again(entry);
+      if (isRequest(entry)) await this.#replayRequest(entry);
+      else await run.replay(entry);
     }
     return this.#pass(place.t + (retiming?.delay ?? 0), mayGoOn);
   }
 
-  async #ask(entry: RequestEntry): Promise<void> {
+  async #replayRequest(entry: RequestEntry): Promise<void> {
     const { run } = this;
-    const answer = await run.again(entry, this.recorder?.request(entry), this.#late.get(run.desk.next));
+    const answer = await run.replay(entry, this.recorder?.request(entry), this.#late.get(run.requestRunner.next));
     const later = answer && this.#options.retiming?.retry(entry, answer);
     if (!later) return;
-    run.desk.takeBack();
-    await this.#ask(later);
+    run.requestRunner.releaseLastNumber();
+    await this.#replayRequest(later);
   }
 
   /** Creates the cluster, without running the events due at its first moment. */
@@ -121,10 +121,10 @@ export class Replica {
     if (!this.#run) await this.#begin();
   }
 
-  async #begin(): Promise<Run> {
-    const cluster = await this.#origin.make(() => this.#rest());
-    this.#run = new Run(cluster, this.#stage, { paused: true }, this.#origin.requests);
-    if (this.#options.collects) this.recorder = new Recorder(cluster, this.#stage.door, () => this.#entries);
+  async #begin(): Promise<ClusterRun> {
+    const cluster = await this.#origin.make(() => this.#yieldToHost());
+    this.#run = new ClusterRun(cluster, this.#environment, { paused: true }, this.#origin.requests);
+    if (this.#options.collects) this.recorder = new Recorder(cluster, this.#environment.apiServer, () => this.#entries);
     this.#options.begun?.(this.#run);
     return this.#run;
   }
@@ -146,8 +146,8 @@ export class Replica {
     const { pacer, cluster } = this.run;
     const { sim } = cluster;
     for (;;) {
-      if (this.#stage.host.now() - this.#rested > slice) await this.#rest();
-      this.recorder?.pass();
+      if (this.#environment.host.now() - this.#rested > slice) await this.#yieldToHost();
+      this.recorder?.addMilestoneIfDue();
       if (!mayGoOn()) return false;
       const { next } = sim;
       if (next === undefined || next > until) break;
@@ -161,11 +161,11 @@ export class Replica {
     return true;
   }
 
-  async #rest(): Promise<void> {
+  async #yieldToHost(): Promise<void> {
     await new Promise<void>((resolve) => {
-      this.#stage.host.schedule(0, resolve);
+      this.#environment.host.schedule(0, resolve);
     });
-    this.#rested = this.#stage.host.now();
+    this.#rested = this.#environment.host.now();
   }
 }
 
@@ -176,5 +176,5 @@ export interface ReplicaOptions {
   /** Called with each entry before it is replayed. */
   readonly playing?: (entry: JournalEntry) => void;
   /** Called once the cluster is created. */
-  readonly begun?: (run: Run) => void;
+  readonly begun?: (run: ClusterRun) => void;
 }

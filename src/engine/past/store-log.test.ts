@@ -19,7 +19,7 @@ it('knows nothing of a place that came before what it remembers, and all since t
   }
   const rest = async () => {};
   const at = (place: { t: number; entries: number }) =>
-    log.look(place, rest, (then) => then.get('network', 'net')?.Spec.Name);
+    log.readAt(place, rest, (then) => then.get('network', 'net')?.Spec.Name);
   expect(log.count).toBeLessThan(last * 0.8);
   expect(await at({ t: 10, entries: 10 })).toBeUndefined();
   for (const t of [last / 100, last / 100 - 1, last / 100 - 777]) {

@@ -12,7 +12,7 @@ const stride = 4_096;
 /** The number of changes kept: a base, plus some per object. The oldest are dropped with their snapshot. */
 const most = { always: 100 * stride, each: 16 };
 /** The number of objects added to a store before yielding to the event loop. */
-const atOnce = 4_000;
+const objectsPerSlice = 4_000;
 
 interface Step extends Place {
   readonly changes: readonly Change[];
@@ -22,7 +22,7 @@ interface Step extends Place {
 
 type Objects = { readonly [K in ObjectKind]: readonly StoredObjects[K][] };
 
-interface Picture {
+interface Snapshot {
   /** The number of steps before the snapshot. */
   readonly step: number;
   /** The number of changes between the log's start and the snapshot. */
@@ -31,7 +31,7 @@ interface Picture {
   readonly objects: Objects;
 }
 
-interface Shown {
+interface RebuiltStore {
   readonly store: Store;
   /** The numbers of steps and of changes that the store includes. */
   steps: number;
@@ -49,13 +49,13 @@ export class StoreLog {
   readonly #entries: () => number;
   readonly #noted: () => void;
   #steps: Step[] = [];
-  #pictures: Picture[] = [];
+  #snapshots: Snapshot[] = [];
   /** The earliest position that the log covers. */
   #from: Place;
   /** The number of changes since the log began. */
   #total = 0;
   /** The most recently rebuilt store. */
-  #shown: Shown | undefined;
+  #shown: RebuiltStore | undefined;
   #turn: Promise<unknown> = Promise.resolve();
 
   /** `entries` returns the number of journal entries applied. `noted` is called after each change. */
@@ -65,7 +65,7 @@ export class StoreLog {
     this.#entries = entries;
     this.#noted = noted;
     this.#from = { t: sim.now, entries: entries() };
-    this.#draw();
+    this.#takeSnapshot();
     this.#watch = this.#observe();
   }
 
@@ -73,17 +73,17 @@ export class StoreLog {
    * Discards everything after a position, and continues with another store that matches the log there. With `anew`, it
    * matches only roughly and gets a new snapshot.
    */
-  goOn(sim: Simulation, store: Store, place: Place, { anew = false }: { readonly anew?: boolean } = {}): void {
+  continueFrom(sim: Simulation, store: Store, place: Place, { anew = false }: { readonly anew?: boolean } = {}): void {
     this.stop();
     this.#sim = sim;
     this.#store = store;
     this.#shown = undefined;
     const end = comesBefore(place, this.#from) ? 0 : this.#stepsUpTo(place);
     this.#steps = this.#steps.slice(0, end);
-    this.#pictures = end > 0 ? this.#pictures.filter(({ step }) => step <= end) : [];
+    this.#snapshots = end > 0 ? this.#snapshots.filter(({ step }) => step <= end) : [];
     this.#total = this.#steps.at(-1)?.total ?? 0;
     if (end === 0) this.#from = place;
-    if (end === 0 || anew) this.#draw();
+    if (end === 0 || anew) this.#takeSnapshot();
     this.#watch = this.#observe();
   }
 
@@ -95,14 +95,14 @@ export class StoreLog {
   note(changes: readonly Change[]): void {
     this.#total += changes.length;
     this.#steps.push({ t: this.#sim.now, entries: this.#entries(), changes, total: this.#total });
-    const { total, size } = this.#pictures.at(-1)!;
-    if (this.#total - total >= Math.max(stride, size / 4)) this.#draw();
+    const { total, size } = this.#snapshots.at(-1)!;
+    if (this.#total - total >= Math.max(stride, size / 4)) this.#takeSnapshot();
     this.#noted();
   }
 
   /** The number of changes that the log holds. */
   get count(): number {
-    return this.#total - this.#pictures[0]!.total;
+    return this.#total - this.#snapshots[0]!.total;
   }
 
   /** Stops recording. */
@@ -114,19 +114,19 @@ export class StoreLog {
    * Calls `use` with the store as it was at a position; the store is valid only during the call. Returns undefined for
    * a position before the log. `rest` is awaited periodically.
    */
-  look<T>(place: Place, rest: () => Promise<void>, use: (store: Store) => T): Promise<T | undefined> {
+  readAt<T>(place: Place, rest: () => Promise<void>, use: (store: Store) => T): Promise<T | undefined> {
     const seen = this.#turn.then(async () => {
-      const store = await this.#bring(place, rest);
+      const store = await this.#rebuild(place, rest);
       return store && use(store);
     });
     this.#turn = seen.catch(() => {});
     return seen;
   }
 
-  async #bring(place: Place, rest: () => Promise<void>): Promise<Store | undefined> {
+  async #rebuild(place: Place, rest: () => Promise<void>): Promise<Store | undefined> {
     if (comesBefore(place, this.#from)) return undefined;
     const end = this.#stepsUpTo(place);
-    const picture = this.#pictures.findLast(({ step }) => step <= end)!;
+    const picture = this.#snapshots.findLast(({ step }) => step <= end)!;
     // Hold on to the steps, since the log may be compacted meanwhile.
     const steps = this.#steps;
     let shown = this.#shown;
@@ -135,11 +135,11 @@ export class StoreLog {
       shown = { store: new Store(this.#sim), steps: picture.step, total: picture.total };
       for (const kind of kinds) {
         const objects: readonly StoredObjects[ObjectKind][] = picture.objects[kind];
-        for (let from = 0; from < objects.length; from += atOnce) {
+        for (let from = 0; from < objects.length; from += objectsPerSlice) {
           shown.store.adopt(
-            objects.slice(from, from + atOnce).map((object) => ({ kind, action: 'create', object }) as Change),
+            objects.slice(from, from + objectsPerSlice).map((object) => ({ kind, action: 'create', object }) as Change),
           );
-          if (objects.length > atOnce) await rest();
+          if (objects.length > objectsPerSlice) await rest();
         }
       }
     }
@@ -149,7 +149,7 @@ export class StoreLog {
       shown.store.adopt(changes);
       shown.total = total;
       done += changes.length;
-      if (done < atOnce) continue;
+      if (done < objectsPerSlice) continue;
       done = 0;
       await rest();
     }
@@ -161,20 +161,20 @@ export class StoreLog {
     return partitionPoint(this.#steps, (step) => !comesBefore(place, step));
   }
 
-  #draw(): void {
+  #takeSnapshot(): void {
     const objects = Object.fromEntries(kinds.map((kind) => [kind, [...this.#store.all(kind)]])) as unknown as Objects;
     const size = kinds.reduce((sum, kind) => sum + objects[kind].length, 0);
-    this.#pictures.push({ step: this.#steps.length, total: this.#total, size, objects });
-    if (this.count > most.always + most.each * size) this.#forget();
+    this.#snapshots.push({ step: this.#steps.length, total: this.#total, size, objects });
+    if (this.count > most.always + most.each * size) this.#compact();
   }
 
   /** Drops the older half of the log. */
-  #forget(): void {
-    const kept = this.#pictures.slice(this.#pictures.length >> 1);
+  #compact(): void {
+    const kept = this.#snapshots.slice(this.#snapshots.length >> 1);
     const gone = kept[0]!.step;
     this.#from = this.#steps[gone - 1]!;
     this.#steps = this.#steps.slice(gone);
-    this.#pictures = kept.map((picture) => ({ ...picture, step: picture.step - gone }));
+    this.#snapshots = kept.map((picture) => ({ ...picture, step: picture.step - gone }));
     this.#shown = undefined;
   }
 }

@@ -1,7 +1,15 @@
 import type { Architecture, ImageSummary } from '../../api';
 import { allArchitectures, manifestPlatform } from '../../api';
 import type { Container, Daemon, LocalImage } from '../../daemon';
-import { descriptorOf, instructionsOf, isFromRegistry, keptSizes, layerIdOf, layersOf, manifestOf } from '../../daemon';
+import {
+  containerdSizes,
+  descriptorOf,
+  instructionsOf,
+  isFromRegistry,
+  layerIdOf,
+  layersOf,
+  manifestOf,
+} from '../../daemon';
 import { parseTimestamp, second } from '../../sim';
 import { atLeast } from '../routes/containers-context';
 import { compact } from './omit';
@@ -21,7 +29,7 @@ function commentOf(image: LocalImage): string {
 }
 
 /** The container settings that an image's configuration included before API 1.50. */
-const ofContainers = {
+const legacyContainerFields = {
   Hostname: '',
   Domainname: '',
   AttachStdin: false,
@@ -37,7 +45,7 @@ const ofContainers = {
  * The `ContainerConfig` of an image that wasn't committed from a container. Clients before API 1.45 see it (API-63).
  */
 const emptyConfig = {
-  ...ofContainers,
+  ...legacyContainerFields,
   User: '',
   Env: null,
   Cmd: null,
@@ -73,7 +81,7 @@ function usersOf({ containers }: Daemon, image: LocalImage): readonly Container[
  */
 function manifests(daemon: Daemon, image: LocalImage) {
   const { definition, commit } = image;
-  const { content, unpacked } = keptSizes(image);
+  const { content, unpacked } = containerdSizes(image);
   const others = commit || definition.imported ? [] : (definition.platforms ?? allArchitectures);
   const view = (architecture: Architecture) => {
     const own = architecture === daemon.architecture;
@@ -92,10 +100,10 @@ function manifests(daemon: Daemon, image: LocalImage) {
       },
     };
   };
-  return [daemon.architecture, ...others.filter((one) => one !== daemon.architecture)].map(view);
+  return [daemon.architecture, ...others.filter((architecture) => architecture !== daemon.architecture)].map(view);
 }
 
-function ofContainerd(daemon: Daemon, image: LocalImage, version: ApiVersion, withManifests: boolean): object {
+function containerdFields(daemon: Daemon, image: LocalImage, version: ApiVersion, withManifests: boolean): object {
   if (!daemon.profile.containerdStore) return {};
   return {
     ...(atLeast(version, 48) && { Descriptor: descriptorOf(image) }),
@@ -112,7 +120,7 @@ export function imageSummary(
   options: { readonly sharedSize: number; readonly manifests: boolean },
 ): ImageSummary {
   const { containerdStore } = daemon.profile;
-  const { content, unpacked } = keptSizes(image);
+  const { content, unpacked } = containerdSizes(image);
   const size = containerdStore ? content + unpacked : image.definition.size;
   // Clients before API 1.43 get `<none>` for an unnamed image, and null for an empty list of names.
   const plain = containerdStore || atLeast(version, 43);
@@ -124,7 +132,7 @@ export function imageSummary(
     Id: image.id,
     Labels: image.definition.labels ?? (containerdStore ? {} : null),
     ParentId: containerdStore ? '' : (image.commit?.parent.id ?? ''),
-    ...ofContainerd(daemon, image, version, options.manifests),
+    ...containerdFields(daemon, image, version, options.manifests),
     RepoDigests: nameless ? ['<none>@<none>'] : shown(digests),
     RepoTags: nameless ? ['<none>:<none>'] : shown(tags),
     SharedSize: options.sharedSize,
@@ -156,7 +164,7 @@ function graphDriver(image: LocalImage, { containerdStore }: Daemon['profile'], 
 export function imageInspect(daemon: Daemon, image: LocalImage, version: ApiVersion, withManifests: boolean): object {
   const { profile } = daemon;
   const { definition, commit } = image;
-  const size = profile.containerdStore ? keptSizes(image).content : definition.size;
+  const size = profile.containerdStore ? containerdSizes(image).content : definition.size;
   const shown = <T extends object>(fields: T): T => (atLeast(version, 52) ? compact(fields) : fields);
   return {
     Id: image.id,
@@ -170,7 +178,7 @@ export function imageInspect(daemon: Daemon, image: LocalImage, version: ApiVers
       Author: commit?.author ?? definition.author ?? '',
     }),
     Config: shown({
-      ...(!atLeast(version, 50) && ofContainers),
+      ...(!atLeast(version, 50) && legacyContainerFields),
       User: definition.user ?? '',
       ...(definition.exposedPorts
         ? { ExposedPorts: Object.fromEntries(definition.exposedPorts.map((port) => [port, {}])) }
@@ -193,12 +201,15 @@ export function imageInspect(daemon: Daemon, image: LocalImage, version: ApiVers
     ...graphDriver(image, profile, version),
     RootFS: { Type: 'layers', Layers: layersOf(image).map(({ digest }) => digest) },
     Metadata: { LastTagTime: '0001-01-01T00:00:00Z' },
-    ...ofContainerd(daemon, image, version, withManifests),
+    ...containerdFields(daemon, image, version, withManifests),
   };
 }
 
 /** Expands a catalogue image's history into one entry per setting, and one for all its files. */
-function inLines(whole: { readonly Size: number }, instructions: readonly string[] | undefined): readonly object[] {
+function expandInstructions(
+  whole: { readonly Size: number },
+  instructions: readonly string[] | undefined,
+): readonly object[] {
   if (!instructions) return [whole];
   return [...instructions, 'ADD rootfs.tar.gz / # buildkit'].map((CreatedBy, index) => ({
     ...whole,
@@ -225,11 +236,12 @@ export function historyOf(image: LocalImage, containerdStore: boolean): readonly
           Size: own,
           Tags: index === 0 && tags.length > 0 ? tags : null,
         };
-        return inLines(step, instructions);
+        return expandInstructions(step, instructions);
       },
     );
   }
-  const size = (one: LocalImage) => (containerdStore ? keptSizes(one).unpacked : one.definition.size);
+  const size = (measured: LocalImage) =>
+    containerdStore ? containerdSizes(measured).unpacked : measured.definition.size;
   const layer = {
     Comment: commentOf(image),
     Created: createdOf(image),
@@ -239,5 +251,5 @@ export function historyOf(image: LocalImage, containerdStore: boolean): readonly
     Tags: tags.length > 0 ? tags : null,
   };
   if (commit) return [layer, ...historyOf(commit.parent, containerdStore)];
-  return inLines(layer, isFromRegistry(image) ? instructionsOf(definition) : undefined);
+  return expandInstructions(layer, isFromRegistry(image) ? instructionsOf(definition) : undefined);
 }

@@ -1,12 +1,12 @@
 import type { Profile } from '../../api';
 import { decompressed, isCompressed } from '../../daemon';
-import { allOf, FarBytes, longestArchive } from '../../formats/far-bytes';
-import { findFault } from '../../formats/json-fault';
+import { scanJson } from '../../formats/json-scanner';
+import { allOf, LazyBytes, longestArchive } from '../../formats/lazy-bytes';
 import type { EngineRequest } from '../http';
 import { EngineError } from '../http';
 import { decodeGo, GoTypeError } from './go-json';
 import type { BodyKind } from './request-types';
-import { anyContentType, bodyType, ownFault } from './request-types';
+import { anyContentType, bodyType, serverErrorBodies } from './request-types';
 
 const decoder = new TextDecoder();
 const encoder = new TextEncoder();
@@ -20,9 +20,9 @@ export function bodyText(body: unknown): string | undefined {
 }
 
 /** Returns the archive in a request's body, decompressed if necessary. */
-export function archiveIn(body: unknown): Uint8Array | FarBytes {
-  const given = body instanceof Uint8Array || body instanceof FarBytes ? body : encoder.encode(bodyText(body) ?? '');
-  if (!isCompressed(given instanceof FarBytes ? given.read(0, 2) : given)) return given;
+export function archiveIn(body: unknown): Uint8Array | LazyBytes {
+  const given = body instanceof Uint8Array || body instanceof LazyBytes ? body : encoder.encode(bodyText(body) ?? '');
+  if (!isCompressed(given instanceof LazyBytes ? given.read(0, 2) : given)) return given;
   const packed = allOf(given);
   // A gzip file ends with the uncompressed length.
   const length = new DataView(packed.buffer, packed.byteOffset + packed.length - 4).getUint32(0, true);
@@ -41,7 +41,7 @@ export function readJson<T>(request: EngineRequest, profile: Profile, kind?: Bod
   const headers = request.headers ?? {};
   const isAccount = kind === 'auth';
   const strict = profile.strictBodies && !isAccount;
-  const ownFaults = isAccount || (profile.ownFaults && kind !== undefined && ownFault.has(kind));
+  const ownFaults = isAccount || (profile.ownFaults && kind !== undefined && serverErrorBodies.has(kind));
   if (text === '') {
     if (ownFaults) throw new EngineError(500, 'EOF');
     if (!strict) throw new EngineError(400, 'got EOF while reading request body');
@@ -88,7 +88,7 @@ export function parseJson(text: string, strict = true, showsEscapes = false): un
   try {
     return JSON.parse(text);
   } catch {
-    const fault = findFault(text, showsEscapes);
+    const fault = scanJson(text, showsEscapes);
     if (fault.trailing) {
       if (!strict) return JSON.parse(text.slice(0, fault.end));
       throw new EngineError(400, 'unexpected content after JSON');
@@ -98,15 +98,15 @@ export function parseJson(text: string, strict = true, showsEscapes = false): un
 }
 
 /** The nesting limit of Go's JSON decoder. */
-const deepest = 10_000;
+const maxDepth = 10_000;
 
 function nestsTooDeep(text: string): boolean {
-  if (text.length <= deepest) return false;
+  if (text.length <= maxDepth) return false;
   let depth = 0;
   for (const [token] of text.matchAll(/"(?:[^"\\]|\\.)*"?|[[{\]}]/gs)) {
     if (token === '[' || token === '{') depth++;
     else if (token === ']' || token === '}') depth--;
-    if (depth > deepest) return true;
+    if (depth > maxDepth) return true;
   }
   return false;
 }

@@ -6,7 +6,7 @@ export class GoTypeError extends Error {}
 
 type GoMap = Extract<GoType, { readonly kind: 'map' }>;
 
-interface Place {
+interface FieldLocation {
   /** The name of the struct that is being decoded, without its package. */
   readonly struct: string;
   /** The field names from the outermost value. Go 1.27 also includes list indexes and map keys. */
@@ -34,7 +34,7 @@ class Decoder {
   ) {}
 
   /** Decodes one value. Returns undefined if Go would leave the variable unchanged. */
-  value(value: unknown, type: GoType, place: Place | undefined): unknown {
+  value(value: unknown, type: GoType, place: FieldLocation | undefined): unknown {
     if (value === null)
       return type.kind === 'pointer' || type.kind === 'list' || type.kind === 'map' ? null : undefined;
     switch (type.kind) {
@@ -59,7 +59,9 @@ class Decoder {
         return this.#words(value, place);
       case 'list':
         if (!Array.isArray(value)) return this.#mismatch(value, type, place);
-        return value.map((member, index) => this.value(member, type.of, this.#in(place, `${index}`)) ?? zero(type.of));
+        return value.map(
+          (member, index) => this.value(member, type.of, this.#memberLocation(place, `${index}`)) ?? zero(type.of),
+        );
       case 'map':
         return this.#map(value, type, place);
       case 'struct':
@@ -67,7 +69,7 @@ class Decoder {
     }
   }
 
-  #integer(value: unknown, type: Extract<GoType, { kind: 'integer' }>, place: Place | undefined): unknown {
+  #integer(value: unknown, type: Extract<GoType, { kind: 'integer' }>, place: FieldLocation | undefined): unknown {
     if (typeof value !== 'number') return this.#mismatch(value, type, place);
     if (Number.isInteger(value)) {
       const whole = BigInt(value);
@@ -77,9 +79,9 @@ class Decoder {
     return this.#mismatch(value, type, place, `number ${value}`);
   }
 
-  #bytes(value: unknown, type: GoType, place: Place | undefined): unknown {
+  #bytes(value: unknown, type: GoType, place: FieldLocation | undefined): unknown {
     if (typeof value !== 'string') return this.#mismatch(value, type, place);
-    const wrong = base64Fault(value);
+    const wrong = base64ErrorOffset(value);
     if (wrong === undefined) return value;
     const why = `illegal base64 data at input byte ${wrong}`;
     if (this.wholePaths) this.#mismatch(value, type, place, 'string', `: ${why}`);
@@ -88,7 +90,7 @@ class Decoder {
   }
 
   /** Decodes a list of strings; a single string counts as a list of one. */
-  #words(value: unknown, place: Place | undefined): unknown {
+  #words(value: unknown, place: FieldLocation | undefined): unknown {
     if (typeof value === 'string') return [value];
     if (Array.isArray(value) && value.every((member) => member === null || typeof member === 'string')) {
       return value.map((member) => member ?? '');
@@ -97,17 +99,17 @@ class Decoder {
     return this.#mismatch(value, { kind: 'string', name: 'string' }, this.wholePaths ? undefined : place);
   }
 
-  #map(value: unknown, type: GoMap, place: Place | undefined): unknown {
+  #map(value: unknown, type: GoMap, place: FieldLocation | undefined): unknown {
     if (typeof value !== 'object' || Array.isArray(value)) return this.#mismatch(value, type, place);
     return inKeyOrder(
       Object.entries(value as object).map(([key, member]) => {
         if (type.key.kind === 'text') readText(key, type.key);
-        return [key, this.value(member, type.of, this.#in(place, key)) ?? zero(type.of)];
+        return [key, this.value(member, type.of, this.#memberLocation(place, key)) ?? zero(type.of)];
       }),
     );
   }
 
-  #struct(value: unknown, type: Extract<GoType, { kind: 'struct' }>, place: Place | undefined): unknown {
+  #struct(value: unknown, type: Extract<GoType, { kind: 'struct' }>, place: FieldLocation | undefined): unknown {
     if (typeof value !== 'object' || Array.isArray(value)) return this.#mismatch(value, type, place);
     const result: Record<string, unknown> = {};
     const { exact, folded, through } = type.fields;
@@ -124,11 +126,11 @@ class Decoder {
     return result;
   }
 
-  #in(place: Place | undefined, member: string): Place | undefined {
+  #memberLocation(place: FieldLocation | undefined, member: string): FieldLocation | undefined {
     return place && this.wholePaths ? { ...place, path: [...place.path, member] } : place;
   }
 
-  #mismatch(value: unknown, type: GoType, place: Place | undefined, what = kindOf(value), why = ''): undefined {
+  #mismatch(value: unknown, type: GoType, place: FieldLocation | undefined, what = kindOf(value), why = ''): undefined {
     // Go treats a number at the end of the path as a list index.
     const field = /^\d+$/.test(place?.path.at(-1) ?? '') ? '' : 'Go struct field ';
     const where = place ? `${field}${place.struct}.${place.path.join('.')}` : 'Go value';
@@ -173,7 +175,7 @@ function zero(type: GoType): unknown {
  * Returns the offset of the first invalid base64 byte as Go reports it, or undefined if the text is valid. Newlines are
  * skipped.
  */
-function base64Fault(text: string): number | undefined {
+function base64ErrorOffset(text: string): number | undefined {
   const next = (at: number) => at + /^[\r\n]*/.exec(text.slice(at))![0].length;
   let digits = 0;
   for (let at = next(0); at < text.length; at = next(at + 1)) {

@@ -1,5 +1,5 @@
 import { goFields } from '../../api/go-types';
-import { addressFault, hardwareAddressFault, portFault, prefixFault } from '../../formats/go-addresses';
+import { addressParseError, macParseError, portParseError, prefixParseError } from '../../formats/go-addresses';
 
 export type GoType =
   | { readonly kind: 'string' | 'bool' | 'float' | 'any' | 'bytes' | 'words'; readonly name: string }
@@ -19,10 +19,10 @@ interface GoFields {
 
 /** Validators for the strings that Go parses while decoding. Each returns an error message for invalid text. */
 const texts: Readonly<Record<string, (text: string) => string | undefined>> = {
-  address: addressFault,
-  prefix: prefixFault,
-  hardware: hardwareAddressFault,
-  port: portFault,
+  address: addressParseError,
+  prefix: prefixParseError,
+  hardware: macParseError,
+  port: portParseError,
 };
 
 const integers: Readonly<Record<string, readonly [bigint, bigint]>> = {

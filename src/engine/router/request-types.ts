@@ -43,7 +43,8 @@ const requestTypes = {
 /**
  * Renames the types that newer engines moved or replaced. Those engines no longer accept a single string as a command.
  */
-const moved = (type: string) => type.replaceAll('strslice.StrSlice', '[]string').replaceAll('nat.Port', 'network.Port');
+const withNewTypeNames = (type: string) =>
+  type.replaceAll('strslice.StrSlice', '[]string').replaceAll('nat.Port', 'network.Port');
 
 /**
  * The types of newer engines, which parse addresses and ports while decoding, and decode a service's legacy networks
@@ -60,8 +61,8 @@ const newerTypes = {
     .replace('MacAddress string', 'MacAddress network.HardwareAddr')
     .replace(/(Gateway|Address) string/g, '$1 netip.Addr'),
   'network.EndpointIPAMConfig': 'IPv4Address netip.Addr, IPv6Address netip.Addr, LinkLocalIPs []netip.Addr',
-  'container.Config': moved(sharedTypes['container.Config']),
-  'container.HostConfig': `${moved(sharedTypes['container.HostConfig']).replace(/(\(Dns\)) \[\]string/, '$1 []netip.Addr')}, Capabilities []string`,
+  'container.Config': withNewTypeNames(sharedTypes['container.Config']),
+  'container.HostConfig': `${withNewTypeNames(sharedTypes['container.HostConfig']).replace(/(\(Dns\)) \[\]string/, '$1 []netip.Addr')}, Capabilities []string`,
   'container.ExecCreateRequest': requestTypes['container.ExecOptions'],
   'container.ExecStartRequest': requestTypes['container.ExecStartOptions'],
   'volume.CreateRequest': requestTypes['volume.CreateOptions'],
@@ -69,8 +70,8 @@ const newerTypes = {
   'networkbackend.ConnectRequest': requestTypes['network.ConnectOptions'],
   'networkbackend.DisconnectRequest': requestTypes['network.DisconnectOptions'],
   'network.PortBinding': 'HostIP(HostIp) netip.Addr, HostPort string',
-  'network.PortMap': moved(sharedTypes['nat.PortMap']),
-  'network.PortSet': moved(sharedTypes['nat.PortSet']),
+  'network.PortMap': withNewTypeNames(sharedTypes['nat.PortMap']),
+  'network.PortSet': withNewTypeNames(sharedTypes['nat.PortSet']),
   'network.Port': '= port',
   'netip.Addr': '= address',
   'netip.Prefix': '= prefix',
@@ -114,7 +115,7 @@ export const anyContentType: ReadonlySet<BodyKind> = new Set<BodyKind>([
 ]);
 
 /** The bodies whose decoding errors engine 20.10 reports as 500 instead of 400. */
-export const ownFault: ReadonlySet<BodyKind> = new Set<BodyKind>(['container', 'update']);
+export const serverErrorBodies: ReadonlySet<BodyKind> = new Set<BodyKind>(['container', 'update']);
 
 const types = new GoTypes(requestTypes);
 const withAddresses = new GoTypes(newerTypes, true);

@@ -36,7 +36,7 @@ export function timeOf(text: string | null, key: string, { namesQueryFaults }: P
  * Parses a prune request's `until` filter: a time, or an age such as `1h30m`. An invalid value throws 500 with
  * `asServerError`, and 400 without.
  */
-export function untilFilter(filters: FilterArgs, now: Micros, ownFault = true): Micros | undefined {
+export function untilFilter(filters: FilterArgs, now: Micros, asServerError = true): Micros | undefined {
   const values = filters.get('until') ?? [];
   const [text] = values;
   if (text === undefined) return undefined;
@@ -44,7 +44,7 @@ export function untilFilter(filters: FilterArgs, now: Micros, ownFault = true): 
     if (values.length > 1) throw new EngineError(500, 'more than one until filter specified');
     return momentOf(text, now);
   } catch (error) {
-    throw ownFault ? error : new EngineError(400, (error as Error).message);
+    throw asServerError ? error : new EngineError(400, (error as Error).message);
   }
 }
 

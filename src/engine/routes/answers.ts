@@ -1,7 +1,7 @@
 import { unreadable } from '../../template/literals';
 import type { EngineResponse, Route } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 
 export type NodeRoute = Route<NodeEngine>;
 type Handle = NodeRoute['handle'];

@@ -2,13 +2,13 @@ import type { Profile } from '../../api';
 import { listFilters } from '../../api';
 import type { BuildLine } from '../../daemon';
 import { Build, messageOf, parseReference, readTar, unpackError } from '../../daemon';
-import { isOfSecrets } from '../../daemon/build/secrets';
+import { isSecretEntry } from '../../daemon/build/secrets';
 import { cachedSteps } from '../../daemon/images/build-cache';
 import { durationOf } from '../../formats/duration';
 import { unreadable } from '../../template/literals';
 import type { EngineResponse, RouteContext } from '../http';
 import { builderHeader, EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { archiveIn } from '../router/body';
 import type { FilterArgs } from '../router/filters';
 import { acceptOnly, isTrue, parseFilters } from '../router/filters';
@@ -95,14 +95,14 @@ const upgrade =
   };
 
 /** Parses a query parameter that is a JSON object of strings. Throws 400 if it is invalid. */
-function textsOf(query: URLSearchParams, name: string): Readonly<Record<string, string | null>> {
+function parseStringMap(query: URLSearchParams, name: string): Readonly<Record<string, string | null>> {
   const text = query.get(name) ?? '';
   if (text === '') return {};
   try {
     const value: unknown = JSON.parse(text);
     if (typeof value === 'object' && value !== null && !Array.isArray(value))
       return Object.fromEntries(
-        Object.entries(value).map(([key, one]) => [key, one === null || one === undefined ? null : String(one)]),
+        Object.entries(value).map(([key, item]) => [key, item === null || item === undefined ? null : String(item)]),
       );
   } catch {
     // Invalid JSON gets the error below.
@@ -131,10 +131,10 @@ function build({ engine: { daemon }, query, request }: Context): EngineResponse 
   readPlatform(query.get('platform') ?? '', daemon.architecture, daemon.profile.oldWords);
   const names = query.getAll('t').filter((name) => name !== '');
   for (const name of names) parseReference(name);
-  const labels = Object.entries(textsOf(query, 'labels')).map(([name, value]) => [name, value ?? ''] as const);
+  const labels = Object.entries(parseStringMap(query, 'labels')).map(([name, value]) => [name, value ?? ''] as const);
   const progress = new Progress();
   const isQuiet = isTrue(query.get('q'));
-  const tell = (line: BuildLine) => {
+  const report = (line: BuildLine) => {
     if (!isQuiet || 'error' in line) progress.say(line);
     else if ('aux' in line) progress.say({ stream: `${line.aux.ID}\n` });
   };
@@ -143,11 +143,11 @@ function build({ engine: { daemon }, query, request }: Context): EngineResponse 
   const run = new Build(
     daemon,
     {
-      context: entries.filter((entry) => !isOfSecrets(entry)),
-      secrets: entries.filter(isOfSecrets),
+      context: entries.filter((entry) => !isSecretEntry(entry)),
+      secrets: entries.filter(isSecretEntry),
       dockerfile: query.get('dockerfile') || 'Dockerfile',
       names,
-      args: textsOf(query, 'buildargs'),
+      args: parseStringMap(query, 'buildargs'),
       labels: Object.fromEntries(labels),
       target: query.get('target') ?? '',
       neededOnly: asBuildKit,
@@ -157,7 +157,7 @@ function build({ engine: { daemon }, query, request }: Context): EngineResponse 
       network: query.get('networkmode') ?? '',
       hosts: query.getAll('extrahosts'),
     },
-    tell,
+    report,
   );
   run.start(() => progress.end());
   return {

@@ -2,7 +2,7 @@ import type { ClusterVolumeSpec, Labels } from '../../api';
 import { unreadable } from '../../template/literals';
 import type { EngineResponse, RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { projectVolume } from '../projection/volume';
 import { isTrue } from '../router/filters';
 import type { NodeRoute } from './answers';
@@ -34,18 +34,18 @@ export const clusterVolumeRoutes: readonly NodeRoute[] = [
 ];
 
 function local(method: string, path: string, context: Context): EngineResponse {
-  const route = volumeRoutes.find((one) => one.method === method && one.path === path)!;
+  const route = volumeRoutes.find((candidate) => candidate.method === method && candidate.path === path)!;
   return route.handle(context) as EngineResponse;
 }
 
-function isKnown({ engine, apiVersion }: Context): boolean {
+function supportsClusterVolumes({ engine, apiVersion }: Context): boolean {
   return engine.profile.clusterVolumes && atLeast(apiVersion, 42);
 }
 
 function list(context: Context): EngineResponse {
   const { engine } = context;
   const own = local('GET', '/volumes', context);
-  if (!isKnown(context) || !engine.membership || !engine.isManager) return own;
+  if (!supportsClusterVolumes(context) || !engine.membership || !engine.isManager) return own;
   const { swarm, nodeID } = engine.membership;
   const { Volumes } = own.json as { readonly Volumes: readonly unknown[] };
   // Without a leader, the local volumes are still listed, with a warning.
@@ -58,7 +58,7 @@ function list(context: Context): EngineResponse {
 function inspect(context: Context): EngineResponse {
   const { engine, params } = context;
   const name = params.name ?? '';
-  if (engine.daemon.volumes.find(name) || !isKnown(context) || !engine.isManager) {
+  if (engine.daemon.volumes.find(name) || !supportsClusterVolumes(context) || !engine.isManager) {
     return local('GET', '/volumes/{name}', context);
   }
   return ok(projectVolume(lookup(engine.manager().store, 'volume', name)));
@@ -66,7 +66,7 @@ function inspect(context: Context): EngineResponse {
 
 function create(context: Context): EngineResponse {
   const { Name, Driver, DriverOpts, Labels, ClusterVolumeSpec: spec } = context.json<CreateBody>();
-  if (!spec || !isKnown(context)) return local('POST', '/volumes/create', context);
+  if (!spec || !supportsClusterVolumes(context)) return local('POST', '/volumes/create', context);
   const volume = context.engine.manager().control.createVolume({
     ...spec,
     Name: Name ?? '',
@@ -97,7 +97,7 @@ function remove(context: Context): EngineResponse {
   const name = params.name ?? '';
   const force = isTrue(query.get('force'));
   const own = engine.daemon.volumes.find(name) !== undefined;
-  const shared = isKnown(context) && engine.isManager && (force || !own);
+  const shared = supportsClusterVolumes(context) && engine.isManager && (force || !own);
   if (own || !shared) local('DELETE', '/volumes/{name}', context);
   if (!shared) return noContent;
   const { store, control } = engine.manager();

@@ -2,12 +2,12 @@ import type { Container, PathStat } from '../../daemon';
 import {
   changesOf,
   DaemonError,
+  emitVolumeEvents,
   exportArchive,
   filesForCopy,
   ownLayerOf,
   readArchive,
   statPath,
-  tellVolumes,
   writeArchive,
 } from '../../daemon';
 import { timestamp } from '../../sim';
@@ -21,15 +21,15 @@ import { containerNamed, jsonAnswer } from './containers-context';
 const encoder = new TextEncoder();
 
 /** Emits the events of reading a container's files, for which the engine mounts and unmounts its volumes. */
-function tellOfAsking({ engine: { daemon } }: ContainerContext, container: Container, action?: string): void {
+function emitAccessEvents({ engine: { daemon } }: ContainerContext, container: Container, action?: string): void {
   const { events } = daemon;
-  tellVolumes(container, 'mount', events, 'emitQuestion');
+  emitVolumeEvents(container, 'mount', events, 'emitQuestion');
   if (action) events.emitQuestion('container', action, container.id, container.attributes);
-  tellVolumes(container, 'unmount', events, 'emitQuestion');
+  emitVolumeEvents(container, 'unmount', events, 'emitQuestion');
 }
 
 /** Returns the requested container and path. The missing space in the error message is Docker's own. */
-function placeOf({ engine, params, query }: ContainerContext) {
+function copyTarget({ engine, params, query }: ContainerContext) {
   const { daemon } = engine;
   const reference = params.id ?? '';
   const path = query.get('path') ?? '';
@@ -44,15 +44,15 @@ function statHeader({ name, size, mode, time, linkTarget }: PathStat): Record<st
 }
 
 function head(context: ContainerContext): EngineResponse {
-  const { container, files, path, reference } = placeOf(context);
-  tellOfAsking(context, container);
+  const { container, files, path, reference } = copyTarget(context);
+  emitAccessEvents(context, container);
   return { status: 200, headers: statHeader(statPath(container, files, path, reference)) };
 }
 
 function get(context: ContainerContext): EngineResponse {
-  const { container, files, path, reference } = placeOf(context);
+  const { container, files, path, reference } = copyTarget(context);
   const stat = statPath(container, files, path, reference);
-  tellOfAsking(context, container, 'archive-path');
+  emitAccessEvents(context, container, 'archive-path');
   return {
     status: 200,
     headers: { ...statHeader(stat), 'Content-Type': 'application/x-tar' },
@@ -61,7 +61,7 @@ function get(context: ContainerContext): EngineResponse {
 }
 
 function put(context: ContainerContext): EngineResponse {
-  const { container, files, path, reference } = placeOf(context);
+  const { container, files, path, reference } = copyTarget(context);
   const { body } = context.request;
   const bytes = archiveIn(body);
   const keepKinds = isTrue(context.query.get('noOverwriteDirNonDir'));
@@ -69,9 +69,9 @@ function put(context: ContainerContext): EngineResponse {
   const { profile } = context.engine.daemon;
   writeArchive(container, files, path, bytes, { reference, keepKinds, asUser, profile });
   const { events } = context.engine.daemon;
-  tellVolumes(container, 'mount', events);
+  emitVolumeEvents(container, 'mount', events);
   events.emit('container', 'extract-to-dir', container.id, container.attributes);
-  tellVolumes(container, 'unmount', events);
+  emitVolumeEvents(container, 'unmount', events);
   return { status: 200, headers: {} };
 }
 

@@ -1,7 +1,7 @@
 import type { Architecture, Profile } from '../../api';
 import type { Container, Daemon, DaemonError } from '../../daemon';
 import { TypedInput } from '../../daemon';
-import { TextOfBytes } from '../../formats/text-of-bytes';
+import { StreamDecoder } from '../../formats/stream-decoder';
 import type { Era } from '../../network';
 import type { EngineRequest, EngineResponse, RouteContext } from '../http';
 import { WaitingError } from '../http';
@@ -34,7 +34,7 @@ export function jsonAnswer(json: unknown, status = 200): EngineResponse {
  * Waits in virtual time for an action of the daemon, then returns `answer`. A 304 error becomes a response without a
  * body.
  */
-export function settled(
+export function awaitDaemon(
   begin: (done: (error?: DaemonError) => void) => void,
   answer: EngineResponse,
 ): EngineResponse | Promise<EngineResponse> {
@@ -87,18 +87,18 @@ export function logHeaders(profile: Profile, tty: boolean, version: readonly [nu
 }
 
 /** The key sequence with which a client detaches from a terminal, and its callback. */
-export interface Leaving {
+export interface DetachOptions {
   readonly keys: DetachKeys;
   readonly left: () => void;
 }
 
-export function inputOf(request: EngineRequest, wanted: boolean, leaving?: Leaving): TypedInput {
+export function inputOf(request: EngineRequest, wanted: boolean, leaving?: DetachOptions): TypedInput {
   const input = new TypedInput();
   if (!wanted || !request.input) {
     input.end();
     return input;
   }
-  const text = new TextOfBytes();
+  const text = new StreamDecoder();
   let gone = false;
   request.input.onData((chunk) => {
     if (gone) return;

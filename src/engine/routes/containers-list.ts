@@ -78,7 +78,10 @@ function fits(container: Container, filters: FilterArgs, daemon: Daemon): boolea
     const [port = '', type = 'tcp'] = key.split('/');
     return { port: Number(port), type };
   });
-  const published = (container.ports ?? []).map((one) => ({ port: one.published, type: one.protocol as string }));
+  const published = (container.ports ?? []).map((binding) => ({
+    port: binding.published,
+    type: binding.protocol as string,
+  }));
   const ancestors = filters.get('ancestor')?.map((name) => daemon.images.find(name)?.id ?? name);
   return (
     anyPattern(filters, 'id', container.id) &&
@@ -96,7 +99,9 @@ function fits(container: Container, filters: FilterArgs, daemon: Daemon): boolea
         size: false,
         profile: daemon.profile,
       }).NetworkSettings;
-      return Object.entries(Networks).some(([name, one]) => name === network || one.NetworkID?.startsWith(network));
+      return Object.entries(Networks).some(
+        ([name, endpoint]) => name === network || endpoint.NetworkID?.startsWith(network),
+      );
     }) &&
     anyOf(filters, 'expose', (port) => portFits(port, exposed)) &&
     anyOf(filters, 'publish', (port) => portFits(port, published)) &&

@@ -11,9 +11,9 @@ import { timeOf } from '../router/times';
 import type { ContainerContext, ContainerEngine } from './containers-context';
 import { atLeast, containerNamed, frame, inputOf, logHeaders, rawAnswer } from './containers-context';
 import { DetachKeys, parseDetachKeys } from './detach-keys';
-import { askedStreamType, streamed } from './json-stream';
+import { acceptedStreamType, encodeStreamValue } from './json-stream';
 
-export function noStream({ namesQueryFaults }: Profile): string {
+export function noStreamMessage({ namesQueryFaults }: Profile): string {
   return namesQueryFaults
     ? "must specify at least one of 'stdout' or 'stderr'"
     : 'Bad parameters: you must choose at least one stream';
@@ -45,7 +45,7 @@ const logs: Route<ContainerEngine> = {
     const { daemon } = engine;
     const stdout = isTrue(query.get('stdout'));
     const stderr = isTrue(query.get('stderr'));
-    if (!stdout && !stderr) throw new DaemonError('invalid', noStream(daemon.profile));
+    if (!stdout && !stderr) throw new DaemonError('invalid', noStreamMessage(daemon.profile));
     const json = jsonType(request, query, apiVersion);
     const container = containerNamed(engine, params.id);
     const since = timeOf(query.get('since'), '"since"', daemon.profile);
@@ -68,7 +68,7 @@ const logs: Route<ContainerEngine> = {
     const stream = (sink: StreamSink) => {
       const print = (lines: readonly LogLine[]) => {
         for (const line of lines) {
-          if (json) sink.write(streamed(lineAsJson(line), json));
+          if (json) sink.write(encodeStreamValue(lineAsJson(line), json));
           else write(sink, line, tty, timestamps, details);
         }
       };
@@ -91,7 +91,7 @@ function jsonType(request: EngineRequest, query: URLSearchParams, version: reado
   if (!atLeast(version, 54)) return undefined;
   const format = query.get('format') ?? '';
   if (format !== '' && format !== 'json') throw new DaemonError('invalid', 'unsupported log format');
-  return askedStreamType(request) ?? (format === 'json' ? 'application/x-ndjson' : undefined);
+  return acceptedStreamType(request) ?? (format === 'json' ? 'application/x-ndjson' : undefined);
 }
 
 function lineAsJson(line: LogLine): object {

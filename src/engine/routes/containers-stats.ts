@@ -30,12 +30,12 @@ function stats({ engine, params, query }: ContainerContext): EngineResponse {
       }
       let last: Micros | undefined;
       let next = { cancel: () => {} };
-      const tell = () => {
+      const sendSample = () => {
         sink.write(sample(last));
         last = sim.now;
-        next = sim.after(second, tell);
+        next = sim.after(second, sendSample);
       };
-      tell();
+      sendSample();
       const stopRemoval = container.onceRemoved(() => sink.end());
       sink.onClose(() => {
         next.cancel();

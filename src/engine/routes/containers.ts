@@ -5,7 +5,7 @@ import {
   containerInspect,
   containerTop,
   DaemonError,
-  networkingFaults,
+  networkingErrors,
   signalNumber,
   warningsOf,
   writtenBytes,
@@ -19,12 +19,12 @@ import { untilFilter } from '../router/times';
 import { noContent } from './answers';
 import { archiveRoutes } from './containers-archive';
 import type { ContainerContext, ContainerEngine } from './containers-context';
-import { atLeast, containerNamed, jsonAnswer, manifestFor, settled } from './containers-context';
+import { atLeast, awaitDaemon, containerNamed, jsonAnswer, manifestFor } from './containers-context';
 import { listRoute } from './containers-list';
 import { logRoutes } from './containers-logs';
 import { statsRoutes } from './containers-stats';
 import { adjustForVersion } from './older-fields';
-import { readPlatform, variantHere } from './platform';
+import { localVariant, readPlatform } from './platform';
 
 type CreateBody = ContainerConfig & {
   readonly HostConfig?: HostConfig;
@@ -72,10 +72,10 @@ function create({ engine, query, json, apiVersion, request }: ContainerContext):
       `Container cannot be ${old ? 'connected to' : 'created with multiple'} network endpoints: ${Object.keys(networks).join(', ')}`,
     );
   // The older engine only parses addresses here, and rejects invalid network settings at the container's start.
-  const faults = checksNetworks
-    ? networkingFaults(networking?.EndpointsConfig ?? {}, (one) => daemon.networks.find(one), daemon.profile)
+  const errors = checksNetworks
+    ? networkingErrors(networking?.EndpointsConfig ?? {}, (name) => daemon.networks.find(name), daemon.profile)
     : unreadableAddress(networks);
-  if (faults !== undefined) throw new DaemonError('invalid', faults);
+  if (errors !== undefined) throw new DaemonError('invalid', errors);
   const mode = hostConfig?.NetworkMode || 'default';
   // Docker 1.9 has no resolver for link aliases on user-defined networks (TALK-3).
   if (engine.era === '1.9' && hostConfig?.Links?.length && !['default', 'bridge', 'host', 'none'].includes(mode))
@@ -84,7 +84,7 @@ function create({ engine, query, json, apiVersion, request }: ContainerContext):
       "conflicting options: --net=<NETWORK> can't be used with links. This would result in undefined behavior",
     );
   const other = readPlatform(query.get('platform') ?? '', daemon.architecture, old);
-  const variant = other === undefined ? undefined : variantHere(other, daemon, daemon.images.get(config.Image ?? ''));
+  const variant = other === undefined ? undefined : localVariant(other, daemon, daemon.images.get(config.Image ?? ''));
   if (other !== undefined && config.Image && !variant) {
     const own = platformText(daemon.architecture);
     const why = old
@@ -122,7 +122,7 @@ function outcome(profile: Profile, { exitCode, error, status }: Container) {
 }
 
 /** The time after a container's exit by which its last output has been read. */
-const lastOutput = 20 * millisecond;
+const outputDrainDelay = 20 * millisecond;
 
 function wait(context: ContainerContext): EngineResponse {
   const { engine } = context;
@@ -148,7 +148,7 @@ function wait(context: ContainerContext): EngineResponse {
         said = true;
         const text = answer();
         // The response is delayed until attached clients have the last output, since clients read both at once.
-        const due = container.finishedAt + lastOutput;
+        const due = container.finishedAt + outputDrainDelay;
         if (due <= sim.now) say(text);
         else sim.after(due - sim.now, () => say(text));
       };
@@ -259,20 +259,23 @@ export const containerRoutes: Route<ContainerEngine>[] = [
         'starting container with non-empty request body was deprecated since API v1.22 and removed in v1.24',
       );
     const container = containerOf(context);
-    return settled((done) => context.engine.daemon.containers.start(container, done), noContent);
+    return awaitDaemon((done) => context.engine.daemon.containers.start(container, done), noContent);
   }),
   route('POST', '/containers/{id}/stop', true, (context) => {
     const timeout = timeoutOf(context.query, context.engine.daemon.profile.namesQueryFaults ? 'invalid' : 'system');
     const container = containerOf(context);
     const signal = signalOf(context);
-    return settled((done) => context.engine.daemon.containers.stop(container, timeout, done, true, signal), noContent);
+    return awaitDaemon(
+      (done) => context.engine.daemon.containers.stop(container, timeout, done, true, signal),
+      noContent,
+    );
   }),
   route('POST', '/containers/{id}/restart', true, (context) => {
     const timeout = timeoutOf(context.query);
     const container = containerOf(context);
     const failed = (error: DaemonError) =>
       new DaemonError('system', `Cannot restart container ${context.params.id}: ${error.message}`);
-    return settled(
+    return awaitDaemon(
       (done) =>
         context.engine.daemon.containers.restart(
           container,
@@ -298,7 +301,7 @@ export const containerRoutes: Route<ContainerEngine>[] = [
       return noContent;
     }
     // For SIGKILL, the response waits until the container has exited.
-    return settled((done) => {
+    return awaitDaemon((done) => {
       containers.kill(container, signal, id);
       if (container.isUp) container.onceExited(() => done());
       else done();
@@ -334,7 +337,7 @@ export const containerRoutes: Route<ContainerEngine>[] = [
     const { query } = context;
     if (isTrue(query.get('link')))
       throw new DaemonError('system', 'Conflict, cannot remove the default link name of the container');
-    return settled(
+    return awaitDaemon(
       (done) =>
         context.engine.daemon.containers.remove(
           container,

@@ -1,12 +1,12 @@
 /** The default detach sequence: Ctrl-P, Ctrl-Q. */
-export const usualDetachKeys: readonly number[] = [16, 17];
+export const defaultDetachKeys: readonly number[] = [16, 17];
 const controls = '@abcdefghijklmnopqrstuvwxyz[\\]^_';
 
 /**
  * Parses keys such as `ctrl-p,q` into bytes. Returns the default for an empty text, and undefined for an invalid one.
  */
 export function parseDetachKeys(text: string | undefined): readonly number[] | undefined {
-  if (!text) return usualDetachKeys;
+  if (!text) return defaultDetachKeys;
   const bytes = text.split(',').map((key) => {
     if (key.length === 1) return key.charCodeAt(0);
     if (key === 'DEL') return 127;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { second } from '../../sim';
 import { defaultConfig } from '../config';
+import { LiveCluster } from '../lifecycle/live-cluster';
 import { nodeTimers } from '../listeners/host-timers';
-import { LiveCluster } from '../live-cluster';
 import { Lab } from '../testing/lab';
 
 it('docker system df: a volume tells how many containers have it', async () => {

@@ -2,7 +2,7 @@ import type { ContainerSummary, ImageSummary } from '../../api';
 import { descriptorOf, healthSummary, sharedSizes } from '../../daemon';
 import type { EngineResponse, RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { isTrue } from '../router/filters';
 import type { NodeRoute } from './answers';
 import { ok, reads } from './answers';
@@ -17,7 +17,7 @@ const kinds = ['container', 'image', 'volume', 'build-cache'] as const;
 
 function kindsOf({ query, apiVersion }: RouteContext<NodeEngine>): ReadonlySet<string> {
   const wanted = atLeast(apiVersion, 42) ? query.getAll('type') : [];
-  const unknown = wanted.find((one) => !kinds.some((kind) => kind === one));
+  const unknown = wanted.find((type) => !kinds.some((kind) => kind === type));
   if (unknown !== undefined) throw new EngineError(400, `unknown object type: ${unknown}`);
   return new Set(wanted.length > 0 ? wanted : kinds);
 }
@@ -138,7 +138,7 @@ async function listOf<T>(
   context: RouteContext<NodeEngine>,
   query: URLSearchParams,
 ): Promise<T> {
-  const route = routes.find((one) => one.method === 'GET' && one.path === path);
+  const route = routes.find((candidate) => candidate.method === 'GET' && candidate.path === path);
   const response: EngineResponse | undefined = await route?.handle({ ...context, query });
   return response?.json as T;
 }

@@ -5,7 +5,7 @@ import { toBase64 } from '../../sim/base64';
 import type { EngineResponse, Route } from '../http';
 import { notRunning, terminalSize } from './containers';
 import type { ContainerContext, ContainerEngine } from './containers-context';
-import { containerNamed, frame, inputOf, jsonAnswer, rawAnswer, settled } from './containers-context';
+import { awaitDaemon, containerNamed, frame, inputOf, jsonAnswer, rawAnswer } from './containers-context';
 import { DetachKeys, parseDetachKeys } from './detach-keys';
 
 function create({ engine, params, json }: ContainerContext): EngineResponse {
@@ -29,7 +29,7 @@ function start(context: ContainerContext): EngineResponse | Promise<EngineRespon
     const input = new TypedInput();
     input.end();
     const unseen = { input, stdout: () => {}, stderr: () => {}, ended: () => {} };
-    return settled((begun) => daemon.execs.start(exec, { ...unseen, begun }), { status: 200, headers: {} });
+    return awaitDaemon((begun) => daemon.execs.start(exec, { ...unseen, begun }), { status: 200, headers: {} });
   }
   const keys = tty ? parseDetachKeys(exec.config.DetachKeys) : undefined;
   const left = (): void => {

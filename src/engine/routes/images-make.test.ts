@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import type { FarBytes } from '../../formats/far-bytes';
+import type { LazyBytes } from '../../formats/lazy-bytes';
 import { readTar } from '../../unix/archive/tar';
 import { Lab } from '../testing/lab';
 
@@ -14,7 +14,7 @@ async function output(image: string): Promise<string> {
   return lines.map(({ text }) => text).join('\n');
 }
 
-async function load(body: Uint8Array | FarBytes): Promise<[number, string]> {
+async function load(body: Uint8Array | LazyBytes): Promise<[number, string]> {
   const { status, stream } = await lab.live.request('swarm-1', { method: 'POST', path: '/images/load', body });
   let said = '';
   stream!({ write: (chunk) => (said += String(chunk)), end: () => {}, onClose: () => {} });

@@ -34,7 +34,7 @@ import { Progress } from './progress';
 
 const type = { 'content-type': 'application/json' };
 
-function lines(...said: readonly object[]): EngineResponse {
+function jsonLinesResponse(...said: readonly object[]): EngineResponse {
   // The response is streamed without a length, which is how clients recognize a sequence of JSON objects.
   const stream = (sink: StreamSink) => {
     for (const line of said) sink.write(`${JSON.stringify(line)}\r\n`);
@@ -50,7 +50,7 @@ function nameOf(query: URLSearchParams): string {
 }
 
 /** Runs `read`, and turns its error into a 500 on the older engine, which reports invalid names that way. */
-export function ownFault<T>({ profile }: Daemon, read: () => T): T {
+export function asServerError<T>({ profile }: Daemon, read: () => T): T {
   try {
     return read();
   } catch (error) {
@@ -65,7 +65,7 @@ function commit(context: ContainerContext): EngineResponse {
   const { daemon } = engine;
   // The configuration is optional. An invalid one is rejected before the container is looked up.
   const given = bodyText(context.request.body) === '' ? {} : context.json<ContainerConfig>('container');
-  const name = ownFault(daemon, () => nameOf(query));
+  const name = asServerError(daemon, () => nameOf(query));
   const reference = query.get('container') ?? '';
   if (reference === '') throw new DaemonError('invalid', 'invalid name or ID supplied: ""');
   const container = containerNamed(engine, reference);
@@ -139,7 +139,7 @@ export function importImage(context: ContainerContext): EngineResponse {
     name === '' ? [] : [name],
   );
   daemon.events.emit('image', 'import', image.id, { name: image.id });
-  return lines({ status: image.id });
+  return jsonLinesResponse({ status: image.id });
 }
 
 /**
@@ -159,7 +159,7 @@ function namedImages(
   }
   const image = daemon.images.find(name);
   if (!image) {
-    ownFault(daemon, () => parseReference(name));
+    asServerError(daemon, () => parseReference(name));
     throw new DaemonError('not found', `No such image: ${name}`);
   }
   const byId = image.id.slice(7).startsWith(name.replace(/^sha256:/, ''));
@@ -192,12 +192,12 @@ function load(context: ContainerContext): EngineResponse {
   try {
     loaded = loadImages(
       archiveIn(context.request.body),
-      (name, command) => daemon.images.registry.like(name, command),
+      (name, command) => daemon.images.registry.similarImage(name, command),
       daemon.profile.containerdStore,
     );
   } catch (error) {
     const { message } = unpackError(error, daemon.profile);
-    return lines({ errorDetail: { message }, error: message });
+    return jsonLinesResponse({ errorDetail: { message }, error: message });
   }
   const named = loaded.flatMap(({ definition, tags, id }) => {
     const said = tags.flatMap((tag) => {
@@ -210,7 +210,7 @@ function load(context: ContainerContext): EngineResponse {
   });
   // If the last image has no name, the IDs of all images are printed.
   const ids = loaded.map(({ id }) => `Loaded image ID: ${id}\n`).join('');
-  return lines(...named, ...(loaded.at(-1)?.tags.length === 0 ? [{ stream: ids }] : []));
+  return jsonLinesResponse(...named, ...(loaded.at(-1)?.tags.length === 0 ? [{ stream: ids }] : []));
 }
 
 /**
@@ -232,7 +232,7 @@ export function authorizationOf(headers: Readonly<Record<string, string>> = {}):
 }
 
 /** Returns the push status of each layer that the registry already has, as far as this node knows. */
-function layerFates(images: Daemon['images'], repository: string): ReadonlyMap<string, string> {
+function existingLayerStatuses(images: Daemon['images'], repository: string): ReadonlyMap<string, string> {
   const hostOf = (name: string) => fullName(name).split('/', 1)[0];
   const fates = new Map<string, string>();
   for (const image of images.list())
@@ -249,41 +249,43 @@ function layerFates(images: Daemon['images'], repository: string): ReadonlyMap<s
 function push({ engine: { daemon }, params, query, request }: ContainerContext): EngineResponse {
   if (daemon.profile.pushNeedsAccount && !request.headers?.['x-registry-auth'] && bodyText(request.body) === '')
     throw new DaemonError('invalid', 'Bad parameters and missing X-Registry-Auth: EOF');
-  const reference = ownFault(daemon, () => parseReference(params.name ?? ''));
+  const reference = asServerError(daemon, () => parseReference(params.name ?? ''));
   const tag = query.get('tag') || undefined;
   const shown = reference.repository.includes('/') ? reference.repository : `library/${reference.repository}`;
   const first = { status: `The push refers to repository [${/^[^/]*[.:]/.test(shown) ? '' : 'docker.io/'}${shown}]` };
   const { images } = daemon;
   const failure = (message: string) => ({ errorDetail: { message }, error: message });
-  const fail = (message: string) => lines(first, failure(message));
+  const fail = (message: string) => jsonLinesResponse(first, failure(message));
   const { repository } = reference;
   const tags = images
     .list()
-    .flatMap((image) => image.tags.map((one) => ({ ...parseReference(one), image })))
-    .filter((one) => one.repository === repository);
+    .flatMap((image) => image.tags.map((name) => ({ ...parseReference(name), image })))
+    .filter((tagged) => tagged.repository === repository);
   if (tags.length === 0) return fail(`An image does not exist locally with the tag: ${repository}`);
   // Without a tag, all tags are pushed.
-  const wanted = tags.filter((one) => tag === undefined || one.tag === tag).sort((a, b) => (a.tag! < b.tag! ? -1 : 1));
+  const wanted = tags
+    .filter((tagged) => tag === undefined || tagged.tag === tag)
+    .sort((a, b) => (a.tag! < b.tag! ? -1 : 1));
   if (wanted.length === 0) return fail(`tag does not exist: ${repository}:${tag}`);
   const progress = new Progress();
   const ends: (() => void)[] = [];
   progress.say(first);
   for (const { image, tag: name = 'latest' } of wanted) {
-    const fates = layerFates(images, repository);
+    const fates = existingLayerStatuses(images, repository);
     let digest: string | undefined;
     try {
       digest = images.push(image, { repository, tag: name }, authorizationOf(request.headers));
     } catch (error) {
       return fail(messageOf(error));
     }
-    const layers = layersOf(image).map((one) => one.digest);
+    const layers = layersOf(image).map((layer) => layer.digest);
     if (!digest) {
       const { down } = images.registry;
       if (down === undefined || !daemon.profile.containerdStore)
         return fail(down ?? 'denied: requested access to the resource is denied');
       const [layer = ''] = layers;
       const waiting = { status: 'Waiting', progressDetail: {}, id: layer.slice(7, 19) };
-      return lines(first, waiting, failure(containerdPushError(down, reference, layer)));
+      return jsonLinesResponse(first, waiting, failure(containerdPushError(down, reference, layer)));
     }
     const tell = (statusOf: (layer: string) => string) => {
       for (const layer of layers) progress.say({ status: statusOf(layer), progressDetail: {}, id: layer.slice(7, 19) });

@@ -15,7 +15,7 @@ import type { ContainerContext, ContainerEngine } from './containers-context';
 import { atLeast, jsonAnswer } from './containers-context';
 import { pull } from './image-pull';
 import { checkVariant } from './image-variant';
-import { imageMakingRoutes, ownFault } from './images-make';
+import { asServerError, imageMakingRoutes } from './images-make';
 
 /** Returns an image's names that match a pattern, or all its names if there are no patterns. */
 function namesOf({ tags, digests }: LocalImage, patterns: readonly string[]): Names {
@@ -159,7 +159,7 @@ function tag({ engine: { daemon }, params, query }: ContainerContext): EngineRes
   // (recorded).
   if (daemon.profile.oldWords) find();
   else if (repository === '') return { status: 200, headers: {} };
-  const name = ownFault(daemon, () => withTag(repository, query.get('tag') ?? ''));
+  const name = asServerError(daemon, () => withTag(repository, query.get('tag') ?? ''));
   const image = find();
   daemon.images.tag(image, name);
   return { status: 201, headers: {} };
@@ -212,7 +212,9 @@ function search({ engine: { daemon }, query }: ContainerContext): EngineResponse
     }));
   const official = filters.get('is-official');
   return jsonAnswer(
-    found.filter((one) => !official || official.some((value) => isTrue(value) === one.is_official)).slice(0, limit),
+    found
+      .filter((result) => !official || official.some((value) => isTrue(value) === result.is_official))
+      .slice(0, limit),
   );
 }
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { defaultConfig } from '../config';
+import { LiveCluster } from '../lifecycle/live-cluster';
 import { nodeTimers } from '../listeners/host-timers';
-import { LiveCluster } from '../live-cluster';
 
 let live: LiveCluster;
 

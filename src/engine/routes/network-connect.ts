@@ -1,9 +1,9 @@
 import type { EndpointSettings, NetworkResource } from '../../api';
 import type { Container } from '../../daemon';
-import { hostNetwork, noNetwork, sharesNetwork, wantedNetworks } from '../../daemon';
+import { hostNetworkError, noneNetworkError, sharedNetworkError, wantedNetworks } from '../../daemon';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { atLeast } from '../router/version';
 import type { NodeRoute } from './answers';
 import { done, writes } from './answers';
@@ -37,9 +37,9 @@ function connect({ engine, params, json, apiVersion }: RouteContext<NodeEngine>)
   if (!container.isUp || !container.sandbox) {
     // Until the container starts, inspect shows the requested MAC address.
     const shown = MacAddress ? { ...others, MacAddress, DesiredMacAddress: settings.MacAddress ?? '' } : others;
-    return plan(engine, container, params.id!, shown);
+    return connectAtNextStart(engine, container, params.id!, shown);
   }
-  if (container.hostConfig.NetworkMode?.startsWith('container:')) throw new EngineError(400, sharesNetwork);
+  if (container.hostConfig.NetworkMode?.startsWith('container:')) throw new EngineError(400, sharedNetworkError);
   // For a task's container, the engine doesn't fetch unknown networks from the managers.
   if (container.task && !engine.network.find(params.id!)) throw new EngineError(404, `network ${params.id} not found`);
   const network = networkToJoin(engine, params.id!);
@@ -69,10 +69,15 @@ function connect({ engine, params, json, apiVersion }: RouteContext<NodeEngine>)
  * Records a network for a stopped container's next start. A network that this node doesn't know is accepted now, and
  * checked at the start.
  */
-function plan(engine: NodeEngine, container: Container, term: string, settings: Container['networks'][string]) {
+function connectAtNextStart(
+  engine: NodeEngine,
+  container: Container,
+  term: string,
+  settings: Container['networks'][string],
+) {
   const network = engine.network.find(term);
   if (!network) {
-    engine.daemon.networking.choose(container, term, settings);
+    engine.daemon.networking.setEndpointSettings(container, term, settings);
     return done;
   }
   checkModes(engine, container, network.name);
@@ -81,9 +86,9 @@ function plan(engine: NodeEngine, container: Container, term: string, settings: 
   const shown = engine.profile.aliasesBeforeStart && !['bridge', 'host', 'none'].includes(network.name);
   const names = shown ? [shortId, ...(hostname === name ? [] : [hostname])] : [];
   const Aliases = [...new Set([...(settings.Aliases ?? []), ...names])];
-  if (!wantedNetworks(container).some(([one]) => one === network.name)) {
+  if (!wantedNetworks(container).some(([wanted]) => wanted === network.name)) {
     const isOwn = engine.profile.showsMore && !['bridge', 'host', 'none'].includes(network.name);
-    engine.daemon.networking.choose(container, network.name, {
+    engine.daemon.networking.setEndpointSettings(container, network.name, {
       ...settings,
       ...(Aliases.length > 0 && { Aliases }),
       ...(isOwn && { DNSNames: [...new Set([name, ...Aliases, shortId, hostname])] }),
@@ -106,7 +111,7 @@ function join(
     const options = daemon.networking.endpointOptions(container, local, settings, address);
     daemon.networking.connect(container, container.sandbox, options);
   }
-  daemon.networking.choose(container, network.Name, settings);
+  daemon.networking.setEndpointSettings(container, network.Name, settings);
   if (container.isUp) daemon.containers.ports.followNetworks(container);
 }
 
@@ -127,7 +132,7 @@ function disconnect({ engine, params, json }: RouteContext<NodeEngine>) {
   if (Force && network && engine.network.cleanStale(network.Id, name)) return done;
   const label = network?.Name ?? params.id!;
   if (running && label === 'host' && container.hostConfig.NetworkMode === 'host')
-    throw new EngineError(400, hostNetwork(engine.profile, true));
+    throw new EngineError(400, hostNetworkError(engine.profile, true));
   const endpoint = container.joined
     ? undefined
     : container.sandbox?.endpoints.find(({ networkID }) => networkID === network?.Id);
@@ -146,7 +151,7 @@ function disconnect({ engine, params, json }: RouteContext<NodeEngine>) {
     }
     daemon.attachments.detachFrom(container, network.Id);
   }
-  daemon.networking.choose(container, listed ?? label, undefined);
+  daemon.networking.setEndpointSettings(container, listed ?? label, undefined);
   return done;
 }
 
@@ -171,7 +176,7 @@ function networkToJoin(engine: NodeEngine, term: string): NetworkResource | unde
   return engine.membership ? knownNetwork(engine, term) : findNetwork(engine, term);
 }
 
-function unknownToAll(term: string): EngineError {
+function attachNotFoundError(term: string): EngineError {
   return new EngineError(
     500,
     `Could not attach to network ${term}: rpc error: code = NotFound desc = network ${term} not found`,
@@ -188,7 +193,7 @@ async function joinUnknown(engine: NodeEngine, container: Container, term: strin
     address = await engine.daemon.attachments.attachTo(container, term, settings);
   } catch (error) {
     const { message } = error as Error;
-    throw message === `network ${term} not found` ? unknownToAll(term) : new EngineError(500, message);
+    throw message === `network ${term} not found` ? attachNotFoundError(term) : new EngineError(500, message);
   }
   join(engine, container, findNetwork(engine, term), settings, address);
   return done;
@@ -197,14 +202,14 @@ async function joinUnknown(engine: NodeEngine, container: Container, term: strin
 /** Rejects combining `host` or `none` with another network, and joining `host` after the container was created. */
 function checkModes(engine: NodeEngine, container: Container, network: string): void {
   if (network === 'host' && container.hostConfig.NetworkMode !== 'host')
-    throw new EngineError(400, hostNetwork(engine.profile));
+    throw new EngineError(400, hostNetworkError(engine.profile));
   for (const [own] of wantedNetworks(container)) {
     const name = engine.network.find(own)?.name;
     if (name === undefined) continue;
     if (name === network) return;
-    if (name === 'host') throw new EngineError(400, sharesNetwork);
+    if (name === 'host') throw new EngineError(400, sharedNetworkError);
     if (name === 'none' || network === 'none') {
-      throw new EngineError(400, noNetwork);
+      throw new EngineError(400, noneNetworkError);
     }
   }
 }

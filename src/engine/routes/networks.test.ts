@@ -2,8 +2,8 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { ProfileName } from '../../api';
 import { second } from '../../sim';
 import { defaultConfig } from '../config';
+import { LiveCluster } from '../lifecycle/live-cluster';
 import { nodeTimers } from '../listeners/host-timers';
-import { LiveCluster } from '../live-cluster';
 
 interface Answer {
   readonly Id: string;

@@ -7,8 +7,8 @@ import { goQuote } from '../../template/literals';
 import { checkIpam, convertNetwork, withoutEmptySubnets } from '../convert/network';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
-import { initOrJoin } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
+import { initOrJoin } from '../machines/node-engine';
 import { projectLocalNetwork, projectManagerNetwork } from '../projection/network';
 import type { FilterArgs } from '../router/filters';
 import {
@@ -57,7 +57,7 @@ function showLocal(engine: NodeEngine, network: LocalNetwork, detail?: { readonl
   const { Peers, ...others } = engine.network.overlayDetails(network.id, detail?.verbose ?? false);
   // Peers are listed with their advertised addresses.
   const advertised = new Map(
-    engine.cluster.engines.flatMap((one) => (one.advertised ? [[one.address, one.swarmAddress]] : [])),
+    engine.cluster.engines.flatMap((machine) => (machine.advertised ? [[machine.address, machine.swarmAddress]] : [])),
   );
   const shown = Peers?.map((peer) => ({ ...peer, IP: advertised.get(peer.IP) ?? peer.IP }));
   return { ...base, ...(shown && { Peers: shown }), ...others };
@@ -152,7 +152,7 @@ function subnetsOf(engine: NodeEngine, { Id, Scope }: NetworkResource, term: str
   const usage = engine.managedSwarm?.usage(Id);
   if (!engine.profile.unallocatedHidesOthers) return usage ?? own ?? {};
   const isAsked = Id.startsWith(term) || scope === 'swarm';
-  const answers = isAsked || [...swarmNetworks(engine)].every((one) => engine.managedSwarm?.usage(one.Id));
+  const answers = isAsked || [...swarmNetworks(engine)].every((network) => engine.managedSwarm?.usage(network.Id));
   return answers && usage ? usage : own;
 }
 
@@ -177,7 +177,7 @@ export function findNetwork(engine: NodeEngine, term: string, scope = '', verbos
   }
   const exact = candidates.get(term);
   if (exact) return exact();
-  const predefined = predefinedTwin(engine, term, scope);
+  const predefined = predefinedSwarmNetwork(engine, term, scope);
   if (predefined) return predefined;
   const ids = [...candidates.keys()];
   const byName = ids.filter((id) => names.get(id) === term);
@@ -190,7 +190,7 @@ export function findNetwork(engine: NodeEngine, term: string, scope = '', verbos
 }
 
 /** Finds the swarm's hidden copy of `bridge` or `host` (ALLOC-12): by ID, or by name if the scope is `swarm`. */
-function predefinedTwin(engine: NodeEngine, term: string, scope: string): NetworkResource | undefined {
+function predefinedSwarmNetwork(engine: NodeEngine, term: string, scope: string): NetworkResource | undefined {
   const store = scope === '' || scope === 'swarm' ? engine.managedSwarm?.store : undefined;
   const network = store?.get('network', term) ?? (scope === 'swarm' ? store?.named('network', term) : undefined);
   return network?.Predefined ? projectManagerNetwork(network, engine.profile) : undefined;
@@ -226,8 +226,8 @@ function prune({ engine, query }: RouteContext<NodeEngine>) {
   return ok({ NetworksDeleted: removed.length > 0 ? removed : null });
 }
 
-function allowsTwins(request: NetworkCreateRequest, { profile }: NodeEngine): boolean {
-  return profile.allowsTwinNetworks && !request.CheckDuplicate;
+function allowsDuplicateNames(request: NetworkCreateRequest, { profile }: NodeEngine): boolean {
+  return profile.allowsDuplicateNetworks && !request.CheckDuplicate;
 }
 
 function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
@@ -245,13 +245,15 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
   // The engine looks for duplicates by prefix, so an empty name conflicts with every network.
   const { checksNetworks } = engine.profile;
   const taken =
-    name === '' ? !local && swarm && !allowsTwins(request, engine) && !checksNetworks : same?.Spec.Name === name;
+    name === ''
+      ? !local && swarm && !allowsDuplicateNames(request, engine) && !checksNetworks
+      : same?.Spec.Name === name;
   if (taken) throw new EngineError(409, `network with name ${name} already exists`);
   if (name === '' && !local) throw namelessNetwork(engine.profile);
   if (builtIn.has(name) || name === 'default')
     throw new EngineError(403, `operation is not permitted on predefined ${name} network `);
   if (checksNetworks) checkIpam(request, engine.profile);
-  if (!allowsTwins(request, engine) && engine.network.list().some((one) => one.name === name))
+  if (!allowsDuplicateNames(request, engine) && engine.network.list().some((network) => network.name === name))
     throw new EngineError(409, `network with name ${name} already exists`);
   if (!drivers.has(driver) && !isPlugin) throw new EngineError(404, `plugin ${goQuote(driver)} not found`);
   const find = (other: string) => engine.network.find(other);
@@ -260,11 +262,13 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
   if (!checksNetworks) checkIpam(request, engine.profile);
   // The older engine allows two local networks with the same name, with a warning.
   const other =
-    local && allowsTwins(request, engine) ? engine.network.list().find((one) => one.name === name) : undefined;
-  const twin = other ? { sameName: true } : {};
+    local && allowsDuplicateNames(request, engine)
+      ? engine.network.list().find((network) => network.name === name)
+      : undefined;
+  const duplicate = other ? { sameName: true } : {};
   const made = ({ id }: LocalNetwork) =>
     created({ Id: id, Warning: other ? `Network with name ${name} (id : ${other.id}) already exists` : '' });
-  if (request.ConfigOnly) return made(engine.createLocalNetwork(request, 'null', { configOnly: true, ...twin }));
+  if (request.ConfigOnly) return made(engine.createLocalNetwork(request, 'null', { configOnly: true, ...duplicate }));
   if (old) return created({ Id: engine.createLocalNetwork(request, driver).id, Warning: '' });
   if (request.Ingress && driver !== 'overlay') {
     throw new EngineError(403, 'Ingress network can only be global scope network');
@@ -289,8 +293,10 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
     throw new EngineError(500, initOrJoin);
   }
   const from = engine.network.find(request.ConfigFrom?.Network ?? '');
-  if (!from) return made(engine.createLocalNetwork(request, driver, twin));
-  return made(engine.createLocalNetwork(withConfiguration(request, from), driver, { configFrom: from.name, ...twin }));
+  if (!from) return made(engine.createLocalNetwork(request, driver, duplicate));
+  return made(
+    engine.createLocalNetwork(withConfiguration(request, from), driver, { configFrom: from.name, ...duplicate }),
+  );
 }
 
 /** Fills a request with the subnets, options and labels of a config-only network. */

@@ -5,7 +5,7 @@ import type { StoredNode } from '../../swarm/objects';
 import { goQuote } from '../../template/literals';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { projectNode } from '../projection/node';
 import { acceptOnly, anyOf, anyPrefix, isTrue, matchLabels, parseFilters } from '../router/filters';
 import type { NodeRoute } from './answers';

@@ -4,19 +4,23 @@ import { atLeast } from './containers-context';
 
 type Networks = Readonly<Record<string, EndpointSettings>>;
 
-export interface Wanted {
+export interface ContainerRequest {
   readonly config: ContainerConfig;
   readonly hostConfig: HostConfig | undefined;
   readonly networks: Networks;
 }
 
 /** A create request with its fields in their current places, and warnings about deprecated fields. */
-export interface Adjusted extends Wanted {
+export interface AdjustedRequest extends ContainerRequest {
   readonly warnings: readonly string[];
 }
 
 /** Interprets fields that were moved or removed, according to the client's API version (API-41). */
-export function adjustForVersion(wanted: Wanted, version: readonly [number, number], profile: Profile): Adjusted {
+export function adjustForVersion(
+  wanted: ContainerRequest,
+  version: readonly [number, number],
+  profile: Profile,
+): AdjustedRequest {
   if (profile.oldWords) return { ...wanted, hostConfig: withoutSubpaths(wanted.hostConfig), warnings: [] };
   if (wanted.hostConfig?.Capabilities && profile.readsAddresses) {
     const { Capabilities, ...hostConfig } = wanted.hostConfig;
@@ -53,13 +57,13 @@ function withoutSubpaths(hostConfig: HostConfig | undefined): HostConfig | undef
   return { ...hostConfig, Mounts };
 }
 
-const ofTypes = { VolumeOptions: 'volume', BindOptions: 'bind', TmpfsOptions: 'tmpfs' } as const;
+const mountTypeByOptions = { VolumeOptions: 'volume', BindOptions: 'bind', TmpfsOptions: 'tmpfs' } as const;
 
 /** Throws 400 if a mount has options of another type, or mounts an image before API 1.48. */
 function checkMountOptions(mounts: readonly Mount[], version: readonly [number, number]): void {
   for (const mount of mounts) {
-    const wrong = (Object.keys(ofTypes) as (keyof typeof ofTypes)[]).find(
-      (options) => mount[options] && mount.Type !== ofTypes[options],
+    const wrong = (Object.keys(mountTypeByOptions) as (keyof typeof mountTypeByOptions)[]).find(
+      (options) => mount[options] && mount.Type !== mountTypeByOptions[options],
     );
     if (wrong && atLeast(version, 42))
       throw new DaemonError('invalid', `${wrong} must not be specified on mount type ${JSON.stringify(mount.Type)}`);
@@ -72,7 +76,7 @@ function checkMountOptions(mounts: readonly Mount[], version: readonly [number, 
  * Normalizes the MAC address, which belongs to the container before API 1.44, and only to its network endpoint since
  * 1.52.
  */
-function withHardwareAddress(wanted: Wanted, version: readonly [number, number]): Adjusted {
+function withHardwareAddress(wanted: ContainerRequest, version: readonly [number, number]): AdjustedRequest {
   const { MacAddress, ...config } = wanted.config;
   if (atLeast(version, 52)) return { ...wanted, config, warnings: [] };
   if (!atLeast(version, 44)) {

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { allOf } from '../../formats/far-bytes';
+import { allOf } from '../../formats/lazy-bytes';
 import { readTar } from '../../unix/archive/tar';
 import { Lab } from '../testing/lab';
 

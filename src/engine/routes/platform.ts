@@ -36,11 +36,13 @@ export function variantFor(
   // While the registry is down, no other variant is available.
   if (images.registry.down !== undefined) return undefined;
   const [os, wanted] = platform.split('/');
-  return os === 'linux' ? (definition.platforms ?? allArchitectures).find((one) => one === wanted) : undefined;
+  return os === 'linux'
+    ? (definition.platforms ?? allArchitectures).find((architecture) => architecture === wanted)
+    : undefined;
 }
 
 /** Like `variantFor`, but only if the variant is on this node: it was pulled, or the image isn't from a registry. */
-export function variantHere(platform: string, daemon: Daemon, image: LocalImage): Architecture | undefined {
+export function localVariant(platform: string, daemon: Daemon, image: LocalImage): Architecture | undefined {
   const variant = variantFor(platform, daemon, image);
   return variant && (image.variants?.includes(variant) || !isFromRegistry(image)) ? variant : undefined;
 }

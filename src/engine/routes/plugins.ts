@@ -1,6 +1,7 @@
 import { listFilters } from '../../api';
 import type { ManagedPlugin, PluginConfig, PluginPrivilege } from '../../daemon';
 import {
+  assumedPluginConfig,
   DaemonError,
   decompressed,
   familiarName,
@@ -12,7 +13,6 @@ import {
   privilegesOf,
   readPluginConfig,
   readTar,
-  usualPluginConfig,
 } from '../../daemon';
 import type { Reference } from '../../formats/reference';
 import { fullName } from '../../formats/reference';
@@ -20,7 +20,7 @@ import { second } from '../../sim';
 import { unreadable } from '../../template/literals';
 import type { EngineResponse, RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { bodyText } from '../router/body';
 import { acceptOnly, anyOf, isTrue, parseFilters } from '../router/filters';
 import type { NodeRoute } from './answers';
@@ -55,7 +55,7 @@ const inOrder = (privileges: readonly PluginPrivilege[]) =>
   privileges.map(({ Name, Value }) => JSON.stringify([Name, [...Value].sort()])).sort();
 
 /** Pulls a plugin from the registry with progress messages, and then calls `onFetched`. */
-function fetchPlugin(context: Context, name: string, kept: (reference: string, config: PluginConfig) => void) {
+function fetchPlugin(context: Context, name: string, onFetched: (reference: string, config: PluginConfig) => void) {
   const { daemon } = context.engine;
   const granted = readPrivileges(context);
   const remote = remoteOf(context);
@@ -64,16 +64,16 @@ function fetchPlugin(context: Context, name: string, kept: (reference: string, c
   const id = identity('plugin', familiarName(remote)).slice(7, 19);
   daemon.work(second, () => {
     const { down } = daemon.images.registry;
-    const config = usualPluginConfig(remote.repository);
+    const config = assumedPluginConfig(remote.repository);
     if (down !== undefined) fail(down);
     else if (inOrder(privilegesOf(config)).join() !== inOrder(granted).join()) fail('incorrect privileges');
     else {
       progress.say({ status: `Pulling from ${remote.repository}`, id: remote.tag ?? 'latest' });
       progress.say({ status: `Digest: ${identity('plugin manifest', familiarName(remote))}` });
       progress.say({ status: 'Complete', progressDetail: {}, id });
-      daemon.plugins.tell('pull', familiarName(remote), name);
+      daemon.plugins.emitEvent('pull', familiarName(remote), name);
       try {
-        kept(`${fullName(remote.repository)}:${remote.tag ?? 'latest'}`, config);
+        onFetched(`${fullName(remote.repository)}:${remote.tag ?? 'latest'}`, config);
       } catch (error) {
         fail(messageOf(error));
       }
@@ -121,7 +121,7 @@ function create({ engine, query, request }: Context): EngineResponse {
     throw new EngineError(500, `failed to parse config: ${messageOf(error)}`);
   }
   const { Id } = plugins.add(name, name, read);
-  plugins.tell('create', Id, name);
+  plugins.emitEvent('create', Id, name);
   return noContent;
 }
 
@@ -150,7 +150,7 @@ export const pluginRoutes: readonly NodeRoute[] = [
     const remote = remoteOf(context);
     const { images, profile } = context.engine.daemon;
     const { down } = images.registry;
-    if (down === undefined) return ok(privilegesOf(usualPluginConfig(remote.repository)));
+    if (down === undefined) return ok(privilegesOf(assumedPluginConfig(remote.repository)));
     // The older engine doesn't contact the registry before the pull.
     if (profile.oldWords) return ok([]);
     throw new EngineError(500, pluginPullError(down, remote));

@@ -4,9 +4,9 @@ type Line = Readonly<Record<string, unknown>>;
 
 /** Streams JSON progress lines to a client, which may attach after the first line or disconnect before the last. */
 export class Progress {
-  readonly #early: Line[] = [];
+  readonly #buffered: Line[] = [];
   #sink: StreamSink | undefined;
-  #over = false;
+  #ended = false;
   #gone = false;
 
   get gone(): boolean {
@@ -18,17 +18,17 @@ export class Progress {
     sink.onClose(() => {
       this.#gone = true;
     });
-    for (const line of this.#early) this.say(line);
-    if (this.#over) sink.end();
+    for (const line of this.#buffered) this.say(line);
+    if (this.#ended) sink.end();
   }
 
   say(line: Line): void {
-    if (!this.#sink) this.#early.push(line);
+    if (!this.#sink) this.#buffered.push(line);
     else if (!this.#gone) this.#sink.write(`${JSON.stringify(line)}\r\n`);
   }
 
   end(): void {
-    this.#over = true;
+    this.#ended = true;
     if (!this.#gone) this.#sink?.end();
   }
 }

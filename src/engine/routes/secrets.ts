@@ -1,7 +1,7 @@
 import type { Config, ConfigSpec, Secret, SecretSpec } from '../../api';
 import { listFilters } from '../../api';
 import type { RouteContext } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { acceptOnly, matchLabels, parseFilters } from '../router/filters';
 import type { NodeRoute } from './answers';
 import { created, done, noContent, ok, reads, readVersion, writes } from './answers';

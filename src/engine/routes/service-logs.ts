@@ -8,14 +8,14 @@ import type { StoredTask } from '../../swarm/objects';
 import { unreadable } from '../../template/literals';
 import type { RouteContext, StreamSink } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
+import type { Swarm } from '../managers/swarm';
 import { isTrue } from '../router/filters';
 import { timeOf, unixTime } from '../router/times';
-import type { Swarm } from '../swarm';
 import type { NodeRoute } from './answers';
 import { reads } from './answers';
 import { frame, logHeaders } from './containers-context';
-import { noStream, textOf } from './containers-logs';
+import { noStreamMessage, textOf } from './containers-logs';
 import { lookup } from './lookup';
 
 /** The routes for the logs of a service or task, collected from the nodes (API-32). */
@@ -59,7 +59,7 @@ export const serviceLogRoutes: readonly NodeRoute[] = [
 function chosenStreams({ query, engine: { profile } }: RouteContext<NodeEngine>) {
   const stdout = isTrue(query.get('stdout'));
   const stderr = isTrue(query.get('stderr'));
-  if (!stdout && !stderr) throw new EngineError(profile.namesQueryFaults ? 400 : 500, noStream(profile));
+  if (!stdout && !stderr) throw new EngineError(profile.namesQueryFaults ? 400 : 500, noStreamMessage(profile));
   return { stdout, stderr };
 }
 

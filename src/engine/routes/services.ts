@@ -3,10 +3,10 @@ import { listFilters } from '../../api';
 import type { StoredService } from '../../swarm/objects';
 import { pullsAnonymously, withPullOptions } from '../../swarm/pull-options';
 import { convertServiceSpec } from '../convert/service';
-import { serviceFor } from '../convert/service-version';
+import { serviceForVersion } from '../convert/service-version';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { projectService } from '../projection/service';
 import { acceptOnly, anyOf, anyPrefix, matchLabels, parseFilters, readFlag } from '../router/filters';
 import type { NodeRoute } from './answers';
@@ -17,7 +17,7 @@ import { lookup } from './lookup';
 export const serviceRoutes: readonly NodeRoute[] = [
   reads('GET', '/services', list),
   writes('POST', '/services/create', ({ engine, json, apiVersion, request }) => {
-    const given = serviceFor(json<ServiceSpec>('service'), apiVersion, engine.profile);
+    const given = serviceForVersion(json<ServiceSpec>('service'), apiVersion, engine.profile);
     const swarm = engine.manager();
     const spec = convertServiceSpec(given, swarm.store, engine.network, swarm.random, engine.profile.name);
     const service = swarm.control.createService(withLogin(spec, !authorizationOf(request.headers)));
@@ -65,7 +65,7 @@ function modeOf({ Spec: { Mode } }: StoredService): string {
 }
 
 function update({ engine, params, query, json, apiVersion, request }: RouteContext<NodeEngine>) {
-  const given = serviceFor(json<ServiceSpec>('service'), apiVersion, engine.profile);
+  const given = serviceForVersion(json<ServiceSpec>('service'), apiVersion, engine.profile);
   const version = readVersion(query, 'service');
   const swarm = engine.manager();
   const spec = convertServiceSpec(given, swarm.store, engine.network, swarm.random, engine.profile.name);

@@ -4,10 +4,10 @@ import { goQuote } from '../../template/literals';
 import { wholeClusterSpec } from '../convert/cluster';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
+import { isInterfaceName } from '../managers/swarm-addresses';
 import { projectSwarm } from '../projection/cluster';
 import { isTrue } from '../router/filters';
-import { isCard } from '../swarm-addresses';
 import type { NodeRoute } from './answers';
 import { done, ok, reads, readVersion, writes } from './answers';
 
@@ -15,17 +15,17 @@ export const swarmRoutes: readonly NodeRoute[] = [
   writes('POST', '/swarm/init', ({ engine, json }) => {
     const request = json<InitRequest>('init');
     checkEntry(engine, request);
-    const nodeID = engine.membershipOffice.init(request);
-    return engine.membershipOffice.whenReady(nodeID, ok(nodeID));
+    const nodeID = engine.membershipManager.init(request);
+    return engine.membershipManager.whenReady(nodeID, ok(nodeID));
   }),
   writes('POST', '/swarm/join', async ({ engine, json }) => {
     const request = json<JoinRequest>('join');
     checkEntry(engine, request);
-    await engine.membershipOffice.join(request);
+    await engine.membershipManager.join(request);
     return done;
   }),
   writes('POST', '/swarm/leave', ({ engine, query }) => {
-    engine.membershipOffice.leave(isTrue(query.get('force')));
+    engine.membershipManager.leave(isTrue(query.get('force')));
     return done;
   }),
   reads('GET', '/swarm', ({ engine }) => {
@@ -36,7 +36,7 @@ export const swarmRoutes: readonly NodeRoute[] = [
   writes('POST', '/swarm/update', update),
   reads('GET', '/swarm/unlockkey', ({ engine }) => ok({ UnlockKey: engine.manager().store.cluster?.UnlockKey ?? '' })),
   writes('POST', '/swarm/unlock', ({ engine, json }) => {
-    engine.membershipOffice.unlock(json<{ readonly UnlockKey?: string }>('unlock').UnlockKey ?? '');
+    engine.membershipManager.unlock(json<{ readonly UnlockKey?: string }>('unlock').UnlockKey ?? '');
     return done;
   }),
 ];
@@ -51,7 +51,7 @@ function checkEntry(engine: NodeEngine, request: InitRequest & JoinRequest): voi
 function checkListen({ ListenAddr = '', Availability = '' }: InitRequest & JoinRequest): void {
   if (ListenAddr === '') throw new EngineError(400, 'invalid ListenAddr "": invalid empty address');
   const [, host = ListenAddr] = /^(.*):\d+$/.exec(ListenAddr) ?? [];
-  const known = host === '' || isCard(host) || /^[\d.]+$/.test(host) || host.includes(':');
+  const known = host === '' || isInterfaceName(host) || /^[\d.]+$/.test(host) || host.includes(':');
   if (!known) {
     throw new EngineError(400, 'listen address must be an IP address or network interface (with optional port number)');
   }

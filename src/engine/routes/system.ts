@@ -1,11 +1,11 @@
 import type { EventMessage } from '../../api';
 import { engineSettings } from '../../daemon';
 import { shortestHubPassword } from '../../formats/reference';
-import { includes } from '../events/event-filter';
+import { matchesEventFilters } from '../events/event-filter';
 import { keptEvents } from '../events/swarm-events';
 import type { EngineResponse, RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { parseFilters } from '../router/filters';
 import { timeOf } from '../router/times';
 import { systemInfo } from '../system/info';
@@ -14,7 +14,7 @@ import type { NodeRoute } from './answers';
 import { ok, reads } from './answers';
 import { buildRoutes } from './build';
 import { atLeast } from './containers-context';
-import { askedStreamType, streamed } from './json-stream';
+import { acceptedStreamType, encodeStreamValue } from './json-stream';
 import { pluginRoutes } from './plugins';
 
 /**
@@ -116,28 +116,28 @@ function events({ engine, query, request, apiVersion }: RouteContext<NodeEngine>
   const past =
     since === undefined && until === undefined
       ? []
-      : keptOf(engine).filter((event) => {
+      : retainedEvents(engine).filter((event) => {
           const time = event.timeNano / 1_000;
           return time >= (since ?? 0) && time <= (until || Number.POSITIVE_INFINITY);
         });
   const plain = atLeast(apiVersion, 52);
   const { leanAnswers } = engine.profile;
-  const asked = leanAnswers ? askedStreamType(request) : undefined;
+  const asked = leanAnswers ? acceptedStreamType(request) : undefined;
   const type = asked ?? (plain ? 'application/jsonl' : 'application/json');
   const shown = plain ? withoutOldFields : leanAnswers ? withOldFields : (event: EventMessage) => event;
-  const line = (event: EventMessage) => streamed(shown(event), type);
+  const line = (event: EventMessage) => encodeStreamValue(shown(event), type);
   return {
     status: 200,
     headers: { 'Content-Type': type },
     stream: (sink) => {
-      for (const event of past) if (includes(filters, event)) sink.write(line(event));
+      for (const event of past) if (matchesEventFilters(filters, event)) sink.write(line(event));
       if (until !== undefined && until <= sim.now) {
         sink.end();
         return;
       }
       engine.hold(sink);
       const stop = engine.subscribeEvents((event) => {
-        if (includes(filters, event)) sink.write(line(event));
+        if (matchesEventFilters(filters, event)) sink.write(line(event));
       });
       const end = until === undefined ? undefined : sim.at(until, () => sink.end());
       sink.onClose(() => {
@@ -149,7 +149,7 @@ function events({ engine, query, request, apiVersion }: RouteContext<NodeEngine>
 }
 
 /** Returns the retained events. The engine's own events and its swarm's events share one buffer. */
-function keptOf(engine: NodeEngine): EventMessage[] {
+function retainedEvents(engine: NodeEngine): EventMessage[] {
   const all = [...engine.daemon.events.list(), ...(engine.managedSwarm?.events.list() ?? [])];
   return all.sort((a, b) => a.timeNano - b.timeNano).slice(-keptEvents);
 }

@@ -5,9 +5,9 @@ import { isTaskDirty } from '../../swarm/orchestrator/dirty';
 import type { Store } from '../../swarm/store';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
-import type { NodeEngine } from '../node-engine';
-import { shownTasks } from '../projection/shown-tasks';
+import type { NodeEngine } from '../machines/node-engine';
 import { projectTask } from '../projection/task';
+import { taskProjectionCache } from '../projection/task-cache';
 import type { FilterArgs } from '../router/filters';
 import { acceptOnly, anyOf, anyPrefix, isTrue, matchLabels, parseFilters } from '../router/filters';
 import type { NodeRoute } from './answers';
@@ -36,7 +36,7 @@ function list({ engine, query }: RouteContext<NodeEngine>) {
   for (const task of candidates(store, services, nodes)) {
     if ((nodes.length === 0 || nodes.includes(task.NodeID ?? '')) && fits(store, filters, task)) tasks.push(task);
   }
-  return { ...ok(shownTasks(store).show(tasks, engine.profile.clusterVolumes)), lasting: true };
+  return { ...ok(taskProjectionCache(store).project(tasks, engine.profile.clusterVolumes)), lasting: true };
 }
 
 /** Yields the tasks to filter, from the narrowest index: by service, by node, or all. */

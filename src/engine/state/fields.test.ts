@@ -13,19 +13,19 @@ const source = path.resolve(import.meta.dirname, '../..');
 const classes: Readonly<Record<string, readonly [stored: string, others: string]>> = {
   'engine/cluster.ts Cluster': [
     'config sim fabric faults dockerFolder swarmsFormed #engines #withoutEngine #keys #boot #machines',
-    'profile registry wire keeper swarmListeners changeListeners #sleeping #listed #inner',
+    'profile registry wire clusterControl swarmListeners changeListeners #sleeping #listed #inner',
   ],
-  'engine/swarm.ts Swarm': [
+  'engine/managers/swarm.ts Swarm': [
     'number store raft dispatcher events #certificates #hadLeader',
     'random control #cluster #orchestration #allocator #scheduler #roles #volumes #rootRotation #orchestrators #resuming #counts',
   ],
-  'engine/node-engine.ts NodeEngine': [
+  'engine/machines/node-engine.ts NodeEngine': [
     'machine #daemon engineId oldEngineId membership locked unlockKey expired wasManager advertised moreAddresses hostname power',
-    'cluster membershipOffice #wake #pendingSnapshots #slowness #streams #cut',
+    'cluster membershipManager #wake #pendingSnapshots #slowness #streams #cut',
   ],
   'engine/lab/faults.ts Faults': ['#faults #crashed #last', '#cluster'],
   'engine/lab/network-keys.ts NetworkKeys': ['#began #missing', '#sim #expired #timer'],
-  'engine/events/swarm-events.ts SwarmEvents': ['#kept', '#sim #tell'],
+  'engine/events/swarm-events.ts SwarmEvents': ['#events', '#sim #emit'],
   'swarm/store/store.ts Store': [
     '#tables #index',
     '#sim #watchers #observers #names #byService #byNode #freeze #open #transaction #held guard',
@@ -49,7 +49,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'daemon/attachments.ts Attachments': ['attached', 'daemon'],
   'daemon/containers/containers.ts Containers': [
     '#table ports #nextPid powered',
-    '#comingBack #stopping #starting #random #traffic context',
+    '#restarting #stopping #starting #random #traffic context',
   ],
   'daemon/containers/container.ts Container': [
     'id name created image given hostConfig networks mounts task status pid exitCode error oomKilled shellServers server siteMemory startedAt finishedAt restartCount updated stoppedByHand sandbox filesLeft lastRun health files joined ports extraTools networksChosen architecture heldExit execs attached #logs',
@@ -59,7 +59,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
     'status streak #began #log #next #everHealthy #asleep',
     '#plan #host #timer #stopProbe #endSleep #stopped',
   ],
-  'daemon/containers/log-buffer.ts LogBuffer': ['#chunks #checks', '#listeners sayings'],
+  'daemon/containers/log-buffer.ts LogBuffer': ['#chunks #checks', '#listeners expander'],
   'daemon/containers/check-log.ts CheckLog': ['rows', '#growing #listeners #timer'],
   'daemon/containers/node-ports.ts NodePorts': ['next nextUdp', '#owners #lastOf random context'],
   'daemon/containers/execs.ts Execs': ['#execs', 'containers random events after profile'],
@@ -76,14 +76,14 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   // Repeating events restart with the health checks, and queries aren't part of the history.
   'daemon/events/event-log.ts EventLog': [
     '#ring #first',
-    '#sim #listeners #questions #repeating #onlookers #told #timer',
+    '#sim #listeners #queryEvents #repeating #followers #deliveredUntil #timer',
   ],
   'daemon/agent/agent.ts TaskAgent': [
-    '#join #session #tasks #attached #uses #secrets #configs #cut #pending',
-    '#host random #unsaid #loadBalancers #addressListeners #brought #backOff #stopWaiting #attachments',
+    '#join #session #tasks #attached #networkUses #secrets #configs #cut #pending',
+    '#host random #unreported #loadBalancers #addressListeners #joinedNetworks #backOff #stopWaiting #attachments',
   ],
   'daemon/agent/task-controller.ts TaskController': [
-    'task #status #container #unhealthy #usesNetworks #started #untold',
+    'task #status #container #unhealthy #usesNetworks #started #pendingExitCode',
     // An operation that was in progress starts again.
     '#operation #stopping #removed context',
   ],
@@ -115,7 +115,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'network/controller/endpoints.ts Endpoints': ['#listed #interfaces', '#surroundings #node #local #newId'],
   'network/controller/sandbox.ts ContainerSandbox': [
     'id #options #endpoints #gateway #started #active #keepsResolver #names #hostsLeft #arp',
-    '#host #outstanding #outstandingQuietly #known',
+    '#host #outstanding #outstandingQuietly #cachedContext',
   ],
   'network/controller/neighbour-cache.ts NeighbourCache': ['#entries', ''],
   'network/controller/local-networks.ts LocalNetworks': ['#promised #networks', '#ipam #profile'],
@@ -125,9 +125,9 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   ],
   'network/controller/gateway-bridge.ts GatewayBridge': ['#network', '#local #endpoints #make'],
   'network/controller/router.ts Router': ['pointers', '#surroundings #node #marks #refusedAt'],
-  'network/loadbalancer/firewall-marks.ts FirewallMarks': ['#joined #stays #marks #next', ''],
+  'network/loadbalancer/firewall-marks.ts FirewallMarks': ['#joined #sessions #marks #next', ''],
   'network/loadbalancer/virtual-server.ts RoundRobin': ['#last', ''],
-  'network/eras/old-discovery.ts OldDiscovery': ['store #stale', 'era #sim'],
+  'network/eras/legacy-discovery.ts LegacyDiscovery': ['store #stale', 'era #sim'],
   'network/eras/key-value-store.ts KeyValueStore': ['#networks #running #cut #since', 'url #address #sim #ipam'],
   'network/resolver/upstream.ts Upstream': [
     'servers mode latency authoritative #names',

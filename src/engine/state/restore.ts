@@ -8,7 +8,7 @@ import type {
   StoredImage,
   StoredVolume,
 } from '../../daemon';
-import { keptConfiguration, restoredContainer, restoredRequest } from '../../daemon';
+import { normalizedConfiguration, restoredContainer, restoredRequest } from '../../daemon';
 import type { EndpointRecord, StoredController, StoredNetworkNames, StoredSandbox } from '../../network';
 import type { Session } from '../../swarm/dispatcher';
 import type { ObjectKind, StoredObjects, StoredTask } from '../../swarm/objects';
@@ -16,12 +16,12 @@ import { taskName } from '../../swarm/objects';
 import type { StoredFiles } from '../../unix/files/file-system';
 import type { StoredCluster } from '../cluster';
 import { Cluster } from '../cluster';
-import type { Machine, NodeEngine, StoredEngine } from '../node-engine';
-import type { StoredSwarm } from '../swarm';
-import { Swarm } from '../swarm';
-import type { Shared, SharedRecord } from './shared';
+import type { Machine, NodeEngine, StoredEngine } from '../machines/node-engine';
+import type { StoredSwarm } from '../managers/swarm';
+import { Swarm } from '../managers/swarm';
+import type { SharedRecord, SharedValueReader } from './shared';
+import { objectKinds, usualTask } from './snapshot';
 import type { StateRecord } from './state';
-import { objectKinds, usualTask } from './take';
 import type { EndpointFields, ServiceFields } from './write';
 
 type MachineRecord = Machine & StoredEngine & StoredDaemon & Pick<MachineFields, 'ended' | 'swarm' | 'network'>;
@@ -38,11 +38,11 @@ interface Numbered {
 }
 
 /** Matches the lines of records that are parsed lazily, with their network or machine. */
-const forLater =
+const lazyRecordPrefix =
   /^\{"kind":(?:"names","id":"([^"\\]+)"|"(?:image|local volume|container|agent task)","machine":"([^"\\]+)")/;
 
 /** Matches the start of a line that holds an object of the managers' store. */
-const ofStore = /^\{"kind":"([a-z]+)","swarm":(\d+),/;
+const storeRecordPrefix = /^\{"kind":"([a-z]+)","swarm":(\d+),/;
 
 /** Returns an error that names an unreadable record and the reason. */
 export function unreadable(number: number, record: StateRecord | string, error: unknown): Error {
@@ -51,7 +51,7 @@ export function unreadable(number: number, record: StateRecord | string, error: 
 }
 
 /** The working state of a machine that is being restored. */
-interface Filling {
+interface MachineRestore {
   readonly engine: NodeEngine;
   readonly removedImages: Map<string, LocalImage>;
   readonly tasks: Map<string, StoredAgentTask>;
@@ -61,7 +61,7 @@ interface Filling {
 
 /** Rebuilds a cluster from its state records, one at a time. */
 export class Restorer {
-  readonly #shared: Shared;
+  readonly #shared: SharedValueReader;
   #head: StoredCluster | undefined;
   #cluster: Cluster | undefined;
   readonly #swarms = new Map<number, { readonly swarm: Swarm; readonly stored: StoredSwarm }>();
@@ -72,7 +72,7 @@ export class Restorer {
   readonly #sessions = new Map<string, { readonly session: Session; readonly behind: boolean }>();
   #number = 0;
 
-  constructor(shared: Shared) {
+  constructor(shared: SharedValueReader) {
     this.#shared = shared;
   }
 
@@ -85,13 +85,13 @@ export class Restorer {
   add(given: StateRecord | string): void {
     this.#number++;
     if (typeof given === 'string') {
-      const [, network, machine] = forLater.exec(given) ?? [];
+      const [, network, machine] = lazyRecordPrefix.exec(given) ?? [];
       const numbered = { number: this.#number, record: given };
       if (machine !== undefined) this.#restOf(machine).push(numbered);
       if (network !== undefined) this.#addNames(network, numbered);
       if (network ?? machine) return;
       // Most records are tasks. Parsing them without the `kind` and `swarm` prefix saves a copy of each.
-      const [beginning, kind, swarm] = ofStore.exec(given) ?? [];
+      const [beginning, kind, swarm] = storeRecordPrefix.exec(given) ?? [];
       if (beginning !== undefined && isOfStore(kind)) {
         this.#addObject(kind, Number(swarm), JSON.parse(`{${given.slice(beginning.length)}`));
         return;
@@ -142,7 +142,7 @@ export class Restorer {
     for (const { rest } of this.#machines.values()) records += rest.length;
     const later = records > most;
     for (const [id, names] of this.#names) {
-      const parts = names.map((one) => this.#namesOf(one));
+      const parts = names.map((record) => this.#namesOf(record));
       cluster.fabric.restoreNames(id, () => {
         const [first, ...others] = parts.map((part) => part());
         return { ...first!, entries: [first!, ...others].flatMap(({ entries }) => entries) };
@@ -204,9 +204,9 @@ export class Restorer {
     if (Endpoint !== undefined) task.Endpoint = this.#shared.value(Endpoint);
     if (LogDriver !== undefined) task.LogDriver = this.#shared.value(LogDriver);
     if (NetworksAttachments)
-      task.NetworksAttachments = NetworksAttachments.map((one) => ({
-        ...one,
-        Network: this.#shared.value(one.Network),
+      task.NetworksAttachments = NetworksAttachments.map((attachment) => ({
+        ...attachment,
+        Network: this.#shared.value(attachment.Network),
       }));
     return task;
   }
@@ -228,10 +228,10 @@ export class Restorer {
   /**
    * Returns a lazy parser for a network's names record. Only a network's first record has fields besides its entries.
    */
-  #namesOf(one: Numbered): () => StoredNetworkNames {
+  #namesOf(numbered: Numbered): () => StoredNetworkNames {
     let names: StoredNetworkNames | undefined;
     return () => {
-      names ??= this.#read(one, (record) => this.#namesIn(record as unknown as StoredNetworkNames));
+      names ??= this.#read(numbered, (record) => this.#namesIn(record as unknown as StoredNetworkNames));
       return names;
     };
   }
@@ -303,25 +303,25 @@ export class Restorer {
     daemon.restore({ ...fields, events }, record.power === 'on');
     const networks: StoredController = {
       ...network,
-      networks: network.networks.map((one) => ({ ...one, network: this.#shared.value(one.network) })),
-      overlays: network.overlays.map((one) => ({ ...one, network: this.#shared.value(one.network) })),
+      networks: network.networks.map((entry) => ({ ...entry, network: this.#shared.value(entry.network) })),
+      overlays: network.overlays.map((overlay) => ({ ...overlay, network: this.#shared.value(overlay.network) })),
     };
     daemon.networks.restore(networks);
     if (agent && engine.membership) {
-      engine.membershipOffice.restore({
+      engine.membershipManager.restore({
         ...agent,
         secrets: agent.secrets.map((secret) => this.#shared.value(secret)),
         configs: agent.configs.map((config) => this.#shared.value(config)),
       });
     }
-    const filling: Filling = { engine, removedImages: new Map(), tasks: new Map(), sleeping: [] };
-    for (const one of rest) this.#read(one, (record) => this.#addToMachine(filling, record));
+    const filling: MachineRestore = { engine, removedImages: new Map(), tasks: new Map(), sleeping: [] };
+    for (const numbered of rest) this.#read(numbered, (record) => this.#addToMachine(filling, record));
     for (const wake of filling.sleeping) wake();
     daemon.networks.finishRestoring(networks);
     this.#resumeAgent(filling);
   }
 
-  #addToMachine(filling: Filling, { kind, machine: _, ...fields }: StateRecord): void {
+  #addToMachine(filling: MachineRestore, { kind, machine: _, ...fields }: StateRecord): void {
     const { engine, tasks } = filling;
     if (kind === 'container') this.#addContainer(filling, fields as unknown as StoredContainer);
     else if (kind === 'agent task') {
@@ -336,12 +336,12 @@ export class Restorer {
   }
 
   #addImage(
-    { engine, removedImages }: Filling,
+    { engine, removedImages }: MachineRestore,
     { removed, ...fields }: StoredImage & { readonly removed?: boolean },
   ): void {
     const image = this.#image(fields);
     const { images } = engine.daemon;
-    if (removed) removedImages.set(image.id, images.restored(image));
+    if (removed) removedImages.set(image.id, images.fromStored(image));
     else images.restore(image);
   }
 
@@ -356,7 +356,7 @@ export class Restorer {
   #files(stored: StoredFiles): StoredFiles {
     const { files, mounted } = stored;
     if (!files && !mounted) return stored;
-    const inMemory = Object.entries(mounted ?? {}).map(([target, one]) => [target, this.#files(one)]);
+    const inMemory = Object.entries(mounted ?? {}).map(([target, mount]) => [target, this.#files(mount)]);
     return {
       ...stored,
       ...(files && { files: this.#shared.texts(files) }),
@@ -364,7 +364,7 @@ export class Restorer {
     };
   }
 
-  #addContainer({ engine, removedImages, tasks, sleeping }: Filling, fields: StoredContainer): void {
+  #addContainer({ engine, removedImages, tasks, sleeping }: MachineRestore, fields: StoredContainer): void {
     const { daemon } = engine;
     const { agent, volumes, images } = daemon;
     const Image = this.#shared.value<string>(fields.Image);
@@ -382,7 +382,9 @@ export class Restorer {
       ...(Files && { Files: this.#files(Files) }),
       ...(Logs && { Logs: Logs.map((chunk) => this.#chunk(chunk)) }),
     };
-    const asked = task ? askedBy(agent.request(task), daemon) : restoredRequest(Request!, (name) => volumes.get(name));
+    const asked = task
+      ? taskContainerConfig(agent.request(task), daemon)
+      : restoredRequest(Request!, (name) => volumes.get(name));
     const container = restoredContainer(stored, image, asked);
     daemon.containers.restore(stored, container);
     if (container.task) {
@@ -432,7 +434,7 @@ export class Restorer {
   }
 
   /** Restores the tasks and the session of a machine's agent. */
-  #resumeAgent({ engine, tasks }: Filling): void {
+  #resumeAgent({ engine, tasks }: MachineRestore): void {
     const { name, address, membership, daemon } = engine;
     if (!membership) return;
     const { swarm, nodeID } = membership;
@@ -453,14 +455,14 @@ export class Restorer {
 const isOfStore = (kind: string | undefined): kind is ObjectKind => objectKinds.includes(kind as ObjectKind);
 
 /** Returns the configuration of a task's container, as the agent requests it. */
-function askedBy(request: ReturnType<Daemon['agent']['request']>, daemon: Daemon) {
-  return { ...keptConfiguration(request, daemon), task: request.task, mounts: noMounts };
+function taskContainerConfig(request: ReturnType<Daemon['agent']['request']>, daemon: Daemon) {
+  return { ...normalizedConfiguration(request, daemon), task: request.task, mounts: noMounts };
 }
 
 const noMounts: readonly never[] = [];
 
 /** The fields that describe a machine. A new field must be listed here. */
-const describing: Readonly<Record<keyof Machine, true>> = {
+const machineFields: Readonly<Record<keyof Machine, true>> = {
   name: true,
   address: true,
   hasNat: true,
@@ -477,6 +479,6 @@ const describing: Readonly<Record<keyof Machine, true>> = {
 
 function machineOf(record: Machine): Machine {
   return Object.fromEntries(
-    Object.entries(record).filter(([field]) => Object.hasOwn(describing, field)),
+    Object.entries(record).filter(([field]) => Object.hasOwn(machineFields, field)),
   ) as unknown as Machine;
 }

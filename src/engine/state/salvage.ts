@@ -3,11 +3,11 @@ import type { StoredNetworkNames } from '../../network';
 import type { StoredNode, StoredTask } from '../../swarm/objects';
 import type { StoredCluster } from '../cluster';
 import { Cluster } from '../cluster';
-import type { StoredSwarm } from '../swarm';
+import type { StoredSwarm } from '../managers/swarm';
 import type { SharedRecord } from './shared';
-import { Sharing } from './shared';
+import { SharedValueWriter } from './shared';
+import { snapshotOf } from './snapshot';
 import type { BlobWriter, StateRecord } from './state';
-import { pictureOf } from './take';
 import { recordsOf } from './write';
 
 /**
@@ -15,7 +15,7 @@ import { recordsOf } from './write';
  * whose containers are lost. Returns no records if the loss starts before the swarm's networks.
  */
 export function salvage(records: readonly StateRecord[], blobs: BlobWriter): readonly StateRecord[] {
-  const all = <T>(kind: string) => records.filter((one) => one.kind === kind) as (T & StateRecord)[];
+  const all = <T>(kind: string) => records.filter((record) => record.kind === kind) as (T & StateRecord)[];
   const [head] = all<StoredCluster>('head');
   if (!head || all('network').length + all('machine').length === 0) return [];
   const containers = new Set(all<StoredContainer>('container').map(({ Id }) => Id));
@@ -25,7 +25,7 @@ export function salvage(records: readonly StateRecord[], blobs: BlobWriter): rea
     if (Status.State === 'running' && !containers.has(Status.ContainerStatus?.ContainerID ?? ''))
       incomplete.add(NodeID);
   const nodes = new Map(all<StoredNode>('node').map((node) => [node.Status?.Addr, node]));
-  const sharing = new Sharing(blobs, (all<SharedRecord>('shared').at(-1)?.number ?? 0) + 1);
+  const sharing = new SharedValueWriter(blobs, (all<SharedRecord>('shared').at(-1)?.number ?? 0) + 1);
   const added = emptyMachines(head, new Set(all('machine').map(({ name }) => name)), sharing).map((record) => {
     const node = record.kind === 'machine' && nodes.get(record.address as string);
     if (!node) return record;
@@ -60,13 +60,13 @@ export function salvage(records: readonly StateRecord[], blobs: BlobWriter): rea
 function emptyMachines(
   { config, fabric }: StoredCluster,
   present: ReadonlySet<unknown>,
-  sharing: Sharing,
+  sharing: SharedValueWriter,
 ): StateRecord[] {
   const described = typeof config.nodes === 'number' ? [] : config.nodes;
   const nodes = fabric.nodes
     .map(({ name, address }, index) => ({ ...described[index], name, address }))
     .filter(({ name }) => !present.has(name));
   if (nodes.length === 0) return [];
-  const records = recordsOf(pictureOf(new Cluster({ ...config, nodes, init: false })), sharing);
+  const records = recordsOf(snapshotOf(new Cluster({ ...config, nodes, init: false })), sharing);
   return [...records].filter(({ kind }) => kind === 'machine' || kind === 'shared');
 }

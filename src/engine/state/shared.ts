@@ -1,6 +1,6 @@
-import type { Content } from '../../formats/far-bytes';
-import { FarBytes } from '../../formats/far-bytes';
-import { bytesOf, keptOf } from '../../formats/octets';
+import type { Content } from '../../formats/lazy-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
+import { bytesOf, toStoredContent } from '../../formats/octets';
 import type { BlobReader, BlobWriter, StateRecord } from './state';
 
 /** A value that several records share, and refer to by its number. */
@@ -11,15 +11,15 @@ export interface SharedRecord extends StateRecord {
 }
 
 /** Longer contents are stored as blobs. */
-const longest = 64 * 1024;
+const maxInlineText = 64 * 1024;
 
 /** A reference to the blob that holds a long text. */
-interface Apart {
+interface BlobRef {
   readonly blob: string;
 }
 
 /** Deduplicates the values that records share by numbering them, and stores long texts as blobs. */
-export class Sharing {
+export class SharedValueWriter {
   readonly #numbers = new Map<unknown, number>();
   readonly #blobs: BlobWriter;
   #count: number;
@@ -55,8 +55,8 @@ export class Sharing {
   }
 
   /** Replaces the long texts of a map with blob references. */
-  texts<T>(texts: Readonly<Record<string, T>>): Readonly<Record<string, T | Apart>> {
-    let result: Record<string, T | Apart> | undefined;
+  texts<T>(texts: Readonly<Record<string, T>>): Readonly<Record<string, T | BlobRef>> {
+    let result: Record<string, T | BlobRef> | undefined;
     for (const [name, text] of Object.entries(texts)) {
       const kept = this.text(text);
       if (kept === text) continue;
@@ -67,9 +67,9 @@ export class Sharing {
   }
 
   /** Returns a short text unchanged, and a blob reference for a long one. */
-  text<T>(text: T): T | Apart {
-    if (text instanceof FarBytes) return { blob: this.#blobs.put(text) };
-    return typeof text === 'string' && text.length > longest ? { blob: this.#blobs.put(bytesOf(text)) } : text;
+  text<T>(text: T): T | BlobRef {
+    if (text instanceof LazyBytes) return { blob: this.#blobs.put(text) };
+    return typeof text === 'string' && text.length > maxInlineText ? { blob: this.#blobs.put(bytesOf(text)) } : text;
   }
 
   /** Returns and clears the shared records that must precede the next record. */
@@ -89,7 +89,7 @@ export class Sharing {
 }
 
 /** Resolves the shared values and blob references of a stored state. */
-export class Shared {
+export class SharedValueReader {
   readonly #values = new Map<number, unknown>();
   readonly #blobs: BlobReader;
 
@@ -130,7 +130,7 @@ export class Shared {
   }
 
   text<T>(text: T): T {
-    const digest = typeof text === 'object' && text !== null ? (text as Partial<Apart>).blob : undefined;
-    return digest === undefined ? text : (keptOf(this.#blobs.far(digest)) as T);
+    const digest = typeof text === 'object' && text !== null ? (text as Partial<BlobRef>).blob : undefined;
+    return digest === undefined ? text : (toStoredContent(this.#blobs.far(digest)) as T);
   }
 }

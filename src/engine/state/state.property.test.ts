@@ -6,11 +6,11 @@ import { minute } from '../../sim';
 import type { Cluster } from '../cluster';
 import { defaultConfig } from '../config';
 import { MemoryBlobs } from '../journal/blobs';
+import { LiveCluster } from '../lifecycle/live-cluster';
 import { FileSink } from '../listeners/file-sink';
 import { nodeTimers } from '../listeners/host-timers';
-import { LiveCluster } from '../live-cluster';
+import { ClusterReader } from '../testing/cluster-reader';
 import { RandomHistory } from '../testing/history';
-import { Look } from '../testing/look';
 import { takeState } from './state';
 
 const options = { config: defaultConfig, host: nodeTimers, paused: true };
@@ -32,7 +32,7 @@ async function reopened(live: LiveCluster, file: string, release: number): Promi
  * Returns everything that clients can read, except subnet usage, which is known only after the leader's first event.
  */
 async function everything(cluster: Cluster): Promise<unknown> {
-  const found = await new Look(cluster).everything();
+  const found = await new ClusterReader(cluster).everything();
   return JSON.parse(JSON.stringify(found, (key, value) => (key === 'Status' && value?.IPAM ? undefined : value)));
 }
 

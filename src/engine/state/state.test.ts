@@ -4,8 +4,8 @@ import { minute } from '../../sim';
 import { httpRequest } from '../../unix';
 import type { Cluster } from '../cluster';
 import { MemoryBlobs } from '../journal/blobs';
+import { ClusterReader } from '../testing/cluster-reader';
 import { Lab } from '../testing/lab';
-import { Look } from '../testing/look';
 import type { RestoreOptions } from './state';
 import { restoreCluster, takeState } from './state';
 
@@ -23,10 +23,10 @@ describe('a stored cluster', () => {
     const ports = { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080 }] } };
     const web = await lab.service('web', {}, { replicas: 5, networks: [network], spec: ports });
     await lab.run(20);
-    const before = await new Look(lab.live.cluster).everything();
-    expect(await new Look(await stored(lab)).everything()).toEqual(before);
+    const before = await new ClusterReader(lab.live.cluster).everything();
+    expect(await new ClusterReader(await stored(lab)).everything()).toEqual(before);
     // A large cluster restores its machines lazily.
-    expect(await new Look(await stored(lab, { most: 0 })).everything()).toEqual(before);
+    expect(await new ClusterReader(await stored(lab, { most: 0 })).everything()).toEqual(before);
     const cluster = await stored(lab, { most: 0 });
     cluster.sim.runFor(minute);
     const { store } = cluster.engines[0]!.manager();
@@ -50,7 +50,7 @@ describe('a stored cluster', () => {
     const cluster = await stored(lab);
     expect(cluster.engines.map(({ address }) => address)).toEqual(live.engines.map(({ address }) => address));
     expect(cluster.engines[0]!.moreAddresses).toEqual(['10.13.0.1/24']);
-    expect(await new Look(cluster).everything()).toEqual(await new Look(live).everything());
+    expect(await new ClusterReader(cluster).everything()).toEqual(await new ClusterReader(live).everything());
   });
 
   it('keeps the pools and the docker_gwbridge that a user gave an engine', async () => {
@@ -65,7 +65,9 @@ describe('a stored cluster', () => {
     lab.live.cluster.powerOn('swarm-1');
     await lab.run(20);
     const cluster = await stored(lab);
-    expect(await new Look(cluster).everything()).toEqual(await new Look(lab.live.cluster).everything());
+    expect(await new ClusterReader(cluster).everything()).toEqual(
+      await new ClusterReader(lab.live.cluster).everything(),
+    );
     const plain = { internal: false, attachable: false, ipv6: false, options: {}, labels: {}, subnets: [] };
     const made = cluster.engines[0]!.network.create({ ...plain, name: 'next', driver: 'bridge' });
     expect(made.subnets[0]?.subnet).toBe('10.201.1.0/24');
@@ -78,7 +80,7 @@ describe('a stored cluster', () => {
     await lab.run(20);
     const cluster = await stored(lab, { most: 0 });
     expect(cluster.machine('worker').name).toBe('swarm-2');
-    expect(cluster.reach('worker').quietly((daemon) => daemon.describe().Hostname)).toBe('worker');
+    expect(cluster.reach('worker').peek((daemon) => daemon.describe().Hostname)).toBe('worker');
     const nodes = [...cluster.engines[0]!.manager().store.all('node')];
     expect(nodes.map(({ Description }) => Description.Hostname).sort()).toEqual(['swarm-1', 'worker']);
   });
@@ -113,7 +115,7 @@ describe('a stored cluster', () => {
     await lab.run(60);
     const kinds = (await stored(lab))
       .reach('swarm-1')
-      .quietly(({ containers }) =>
+      .peek(({ containers }) =>
         [80, 6379, 81].map((port) => containers.http(containers.list()[0]!, '127.0.0.1', port, httpRequest('/')).kind),
       );
     expect(kinds).toEqual(['answer', 'answer', 'refused']);
@@ -129,7 +131,7 @@ describe('a stored cluster', () => {
     const ticks = (cluster: Cluster) =>
       cluster
         .reach('swarm-1')
-        .quietly((daemon) => daemon.containers.list()[0]!.logs.read({ stdout: true, stderr: true }).length);
+        .peek((daemon) => daemon.containers.list()[0]!.logs.read({ stdout: true, stderr: true }).length);
     const before = ticks(lab.live.cluster);
     const cluster = await stored(lab);
     cluster.sim.runFor(minute);

@@ -1,9 +1,9 @@
-import type { FarBytes } from '../../formats/far-bytes';
+import type { LazyBytes } from '../../formats/lazy-bytes';
 import type { Micros } from '../../sim';
 import type { Cluster } from '../cluster';
 import { Restorer, unreadable } from './restore';
-import { Shared, Sharing } from './shared';
-import { pictureOf } from './take';
+import { SharedValueReader, SharedValueWriter } from './shared';
+import { snapshotOf } from './snapshot';
 import { countOf, recordsOf } from './write';
 
 /** One plain JSON record of a stored state. `kind` names its table, and large contents are referred to by digest. */
@@ -18,7 +18,7 @@ export interface StateRecord {
  */
 export interface BlobWriter {
   /** Stores bytes, deduplicated, and returns their digest (`sha256:` and 64 hex digits). */
-  put(bytes: Uint8Array | FarBytes): string;
+  put(bytes: Uint8Array | LazyBytes): string;
 }
 
 /** Reads stored blobs. */
@@ -26,7 +26,7 @@ export interface BlobReader {
   /** Returns a blob's bytes. Throws an Error that names the digest if the blob is missing. */
   get(digest: string): Uint8Array;
   /** Like `get`, but the bytes are read lazily. */
-  far(digest: string): FarBytes;
+  far(digest: string): LazyBytes;
 }
 
 /** A snapshot of a cluster at one moment, which stays valid while the cluster keeps running. */
@@ -54,16 +54,16 @@ export interface RestoreOptions {
  * ones. Each machine is copied lazily while the cluster keeps running, at the latest before it changes.
  */
 export function takeState(cluster: Cluster): TakenState {
-  const picture = pictureOf(cluster);
+  const picture = snapshotOf(cluster);
   return {
     t: cluster.sim.now,
     count: countOf(picture),
-    records: (blobs) => recordsOf(picture, new Sharing(blobs)),
+    records: (blobs) => recordsOf(picture, new SharedValueWriter(blobs)),
   };
 }
 
 /** The records processed between two pauses: when they are added, and when they are restored, which is more work. */
-const atOnce = { taken: 500, looked: 50 };
+const recordsPerSlice = { taken: 500, looked: 50 };
 
 /**
  * Restores a cluster from records, or from batches of their JSON lines, which are parsed only when needed. Throws an
@@ -74,7 +74,7 @@ export async function restoreCluster(
   blobs: BlobReader,
   { pause, most = 10_000 }: RestoreOptions = {},
 ): Promise<Cluster> {
-  const restorer = new Restorer(new Shared(blobs));
+  const restorer = new Restorer(new SharedValueReader(blobs));
   let number = 0;
   for await (const batch of Symbol.asyncIterator in records ? records : [records]) {
     for (const record of batch) {
@@ -84,7 +84,7 @@ export async function restoreCluster(
       } catch (error) {
         throw unreadable(number, record, error);
       }
-      if (number % atOnce.taken === 0) await pause?.();
+      if (number % recordsPerSlice.taken === 0) await pause?.();
     }
   }
   const steps = restorer.finish(most);
@@ -92,7 +92,7 @@ export async function restoreCluster(
     const { done, value } = steps.next();
     if (done) return value;
     looked += value;
-    if (looked < atOnce.looked) continue;
+    if (looked < recordsPerSlice.looked) continue;
     looked = 0;
     await pause?.();
   }

@@ -1,16 +1,16 @@
 import type { StoredContainer, StoredImage, StoredVolume } from '../../daemon';
 import type { EndpointRecord, StoredFabric, StoredSandbox } from '../../network';
 import type { StoredService, StoredTask } from '../../swarm/objects';
-import type { Sharing } from './shared';
+import type { SharedValueWriter } from './shared';
+import type { ClusterSnapshot, MachineSnapshot, SwarmSnapshot } from './snapshot';
+import { objectKinds } from './snapshot';
 import type { StateRecord } from './state';
-import type { MachinePicture, Picture, SwarmPicture } from './take';
-import { objectKinds } from './take';
 
 /** The maximum number of stored engine events, over all machines. A large cluster has very many. */
 const mostEvents = 20_000;
 
 /** Estimates the number of a snapshot's records, assuming a container for each task. */
-export function countOf({ cluster, swarms, machines }: Picture): number {
+export function countOf({ cluster, swarms, machines }: ClusterSnapshot): number {
   let count = 1 + cluster.fabric.networks.length + swarms.length + 2 * machines.length;
   for (const { objects } of swarms) {
     for (const kind of objectKinds) count += objects[kind].length;
@@ -20,14 +20,17 @@ export function countOf({ cluster, swarms, machines }: Picture): number {
 }
 
 /** Yields a snapshot's records lazily. */
-export function* recordsOf(picture: Picture, sharing: Sharing): Generator<StateRecord> {
+export function* recordsOf(picture: ClusterSnapshot, sharing: SharedValueWriter): Generator<StateRecord> {
   for (const record of plainRecords(picture, sharing)) {
     yield* sharing.take();
     yield record;
   }
 }
 
-function* plainRecords({ cluster, swarms, machines }: Picture, sharing: Sharing): Generator<StateRecord> {
+function* plainRecords(
+  { cluster, swarms, machines }: ClusterSnapshot,
+  sharing: SharedValueWriter,
+): Generator<StateRecord> {
   const { networks, ...fabric } = cluster.fabric;
   yield { kind: 'head', ...cluster, fabric };
   for (const swarm of swarms) yield* swarmRecords(swarm, sharing);
@@ -49,7 +52,7 @@ export interface EndpointFields extends Omit<EndpointRecord, keyof ServiceFields
   readonly serviceDisabled?: boolean;
 }
 
-function endpointFields(record: EndpointRecord, sharing: Sharing): EndpointFields {
+function endpointFields(record: EndpointRecord, sharing: SharedValueWriter): EndpointFields {
   const { serviceName, serviceID, virtualIP, aliases, ingressPorts, serviceDisabled, ...own } = record;
   const service = sharing.equal({ serviceName, serviceID, virtualIP, aliases, ingressPorts } satisfies ServiceFields);
   return { ...own, service, ...(serviceDisabled && { serviceDisabled }) };
@@ -61,7 +64,7 @@ const mostNames = 200;
 /** Yields a network's names. A large network takes several records, of which the later ones hold only entries. */
 function* namesRecords(
   { entries, ...names }: StoredFabric['networks'][number],
-  sharing: Sharing,
+  sharing: SharedValueWriter,
 ): Generator<StateRecord> {
   const { id } = names;
   let part: object[] = [];
@@ -83,7 +86,7 @@ function* namesRecords(
   yield { kind: 'names', id, ...own, entries: part };
 }
 
-function* swarmRecords({ state, objects }: SwarmPicture, sharing: Sharing): Generator<StateRecord> {
+function* swarmRecords({ state, objects }: SwarmSnapshot, sharing: SharedValueWriter): Generator<StateRecord> {
   const { number: swarm } = state;
   yield { kind: 'swarm', ...state };
   for (const kind of objectKinds) {
@@ -93,13 +96,13 @@ function* swarmRecords({ state, objects }: SwarmPicture, sharing: Sharing): Gene
   }
 }
 
-function serviceRecord(service: StoredService, swarm: number, sharing: Sharing): StateRecord {
+function serviceRecord(service: StoredService, swarm: number, sharing: SharedValueWriter): StateRecord {
   const { Spec, Endpoint } = service;
   const TaskTemplate = sharing.number(Spec.TaskTemplate);
   return { kind: 'service', swarm, ...service, Spec: { ...Spec, TaskTemplate }, Endpoint: sharing.number(Endpoint) };
 }
 
-function taskFields(task: StoredTask, sharing: Sharing) {
+function taskFields(task: StoredTask, sharing: SharedValueWriter) {
   const { Spec, Endpoint, ServiceAnnotations, LogDriver, NetworksAttachments } = task;
   return {
     ...task,
@@ -108,12 +111,19 @@ function taskFields(task: StoredTask, sharing: Sharing) {
     ...(Endpoint && { Endpoint: sharing.number(Endpoint) }),
     ...(LogDriver && { LogDriver: sharing.number(LogDriver) }),
     ...(NetworksAttachments && {
-      NetworksAttachments: NetworksAttachments.map((one) => ({ ...one, Network: sharing.number(one.Network) })),
+      NetworksAttachments: NetworksAttachments.map((attachment) => ({
+        ...attachment,
+        Network: sharing.number(attachment.Network),
+      })),
     }),
   };
 }
 
-function* machineRecords(picture: MachinePicture, eventsKept: number, sharing: Sharing): Generator<StateRecord> {
+function* machineRecords(
+  picture: MachineSnapshot,
+  eventsKept: number,
+  sharing: SharedValueWriter,
+): Generator<StateRecord> {
   const { machine, engine, ended, swarm, daemon, network } = picture;
   const { name } = machine;
   const agent = daemon.agent && {
@@ -134,8 +144,8 @@ function* machineRecords(picture: MachinePicture, eventsKept: number, sharing: S
       .map(({ shared, ...event }) => ({ ...event, attributes: sharing.equal(shared) })),
     network: {
       ...network,
-      networks: network.networks.map((one) => ({ ...one, network: sharing.equal(one.network) })),
-      overlays: network.overlays.map((one) => ({ ...one, network: sharing.number(one.network) })),
+      networks: network.networks.map((entry) => ({ ...entry, network: sharing.equal(entry.network) })),
+      overlays: network.overlays.map((overlay) => ({ ...overlay, network: sharing.number(overlay.network) })),
     },
   };
   for (const image of picture.images) yield { kind: 'image', machine: name, ...imageFields(image, sharing) };
@@ -148,7 +158,7 @@ function* machineRecords(picture: MachinePicture, eventsKept: number, sharing: S
     yield { kind: 'agent task', machine: name, ...task, ...(Task && { Task: taskFields(Task, sharing) }) };
 }
 
-function imageFields({ definition, commit, ...image }: StoredImage, sharing: Sharing): object {
+function imageFields({ definition, commit, ...image }: StoredImage, sharing: SharedValueWriter): object {
   return {
     ...image,
     definition: sharing.withFiles(definition),
@@ -156,14 +166,14 @@ function imageFields({ definition, commit, ...image }: StoredImage, sharing: Sha
   };
 }
 
-function volumeFields({ files, ...volume }: StoredVolume, sharing: Sharing): object {
+function volumeFields({ files, ...volume }: StoredVolume, sharing: SharedValueWriter): object {
   return { ...volume, files: filesFields(files, sharing) };
 }
 
-function filesFields(files: StoredVolume['files'], sharing: Sharing): object {
+function filesFields(files: StoredVolume['files'], sharing: SharedValueWriter): object {
   const { files: texts, mounted } = files;
   if (!texts && !mounted) return files;
-  const inMemory = Object.entries(mounted ?? {}).map(([target, one]) => [target, filesFields(one, sharing)]);
+  const inMemory = Object.entries(mounted ?? {}).map(([target, mount]) => [target, filesFields(mount, sharing)]);
   return {
     ...files,
     ...(texts && { files: sharing.texts(texts) }),
@@ -171,7 +181,7 @@ function filesFields(files: StoredVolume['files'], sharing: Sharing): object {
   };
 }
 
-function containerFields(container: StoredContainer, sharing: Sharing): object {
+function containerFields(container: StoredContainer, sharing: SharedValueWriter): object {
   const { Image, Name, TaskID, Sandbox, Files, Logs } = container;
   return {
     ...container,
@@ -185,11 +195,15 @@ function containerFields(container: StoredContainer, sharing: Sharing): object {
 }
 
 /** Shares medium-sized log texts, because servers print the same lines when they start. */
-function logText(text: string, sharing: Sharing): unknown {
+function logText(text: string, sharing: SharedValueWriter): unknown {
   return text.length > 40 && text.length < 4_096 ? sharing.number(text) : sharing.text(text);
 }
 
-function sandboxFields({ options, ...sandbox }: StoredSandbox, container: StoredContainer, sharing: Sharing): object {
+function sandboxFields(
+  { options, ...sandbox }: StoredSandbox,
+  container: StoredContainer,
+  sharing: SharedValueWriter,
+): object {
   const { containerID: _, containerName, service, ...rest } = options;
   return {
     ...sandbox,

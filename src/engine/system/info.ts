@@ -1,16 +1,16 @@
 import type { Profile, SwarmInfo, SystemInfo } from '../../api';
 import { kernelName } from '../../api';
 import type { Daemon } from '../../daemon';
-import { engineSettings, isBlock, usualLogging } from '../../daemon';
+import { defaultLogging, engineSettings, isCidr } from '../../daemon';
 import { hasLiveRestore } from '../../daemon/engine-settings';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { projectClusterInfo, unknownCluster } from '../projection/cluster';
 import type { ApiVersion } from '../router/version';
 import { atLeast } from '../router/version';
 import { runtimeFeatures } from './runtime-features';
 import { defaultKernel } from './version';
 
-const endOfFirstCgroups =
+const cgroupV1Warning =
   'WARNING: Support for cgroup v1 is deprecated and planned to be removed by no later than May 2029 (https://github.com/moby/moby/issues/51111)';
 
 /** The warning of a swarm that has two managers (CTRL-70). */
@@ -119,13 +119,13 @@ function security({ host: { securityOptions: options }, oldInfo }: Profile, vers
 export function systemInfo(engine: NodeEngine, version: ApiVersion): SystemInfo {
   const { profile, cluster, daemon, machine } = engine;
   const { oldInfo: old, leanAnswers: lean, build, host } = profile;
-  const firstCgroups = host.cgroups === 1;
+  const isCgroupV1 = host.cgroups === 1;
   const { runtime, registry, bridges, commit, last } = byVersion(engine, version);
   const counts = containerCounts(daemon);
   const network = ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'];
   const { insecureRegistries: insecure, mirrors, labels, isExperimental = false } = engineSettings(daemon.disk.files);
   const blocks = old ? ['127.0.0.0/8'] : lean ? ['127.0.0.0/8', '::1/128'] : ['::1/128', '127.0.0.0/8'];
-  const named = insecure.filter((one) => !isBlock(one));
+  const named = insecure.filter((entry) => !isCidr(entry));
   return {
     ID: old ? engine.oldEngineId : engine.engineId,
     Containers: counts.running + counts.paused + counts.stopped,
@@ -142,8 +142,8 @@ export function systemInfo(engine: NodeEngine, version: ApiVersion): SystemInfo 
     },
     MemoryLimit: true,
     SwapLimit: true,
-    ...(firstCgroups && !lean && (old || !atLeast(version, '1.42')) ? { KernelMemory: true } : {}),
-    ...(firstCgroups && !lean ? { KernelMemoryTCP: true } : {}),
+    ...(isCgroupV1 && !lean && (old || !atLeast(version, '1.42')) ? { KernelMemory: true } : {}),
+    ...(isCgroupV1 && !lean ? { KernelMemoryTCP: true } : {}),
     CpuCfsPeriod: true,
     CpuCfsQuota: true,
     CPUShares: true,
@@ -153,11 +153,11 @@ export function systemInfo(engine: NodeEngine, version: ApiVersion): SystemInfo 
     ...(old ? { BridgeNfIptables: true, BridgeNfIp6tables: true } : bridges),
     Debug: host.debug,
     NFd: 40,
-    OomKillDisable: firstCgroups,
+    OomKillDisable: isCgroupV1,
     NGoroutines: 170,
     SystemTime: cluster.sim.timestamp,
-    LoggingDriver: usualLogging(daemon.disk.files).Type!,
-    CgroupDriver: firstCgroups ? 'cgroupfs' : 'systemd',
+    LoggingDriver: defaultLogging(daemon.disk.files).Type!,
+    CgroupDriver: isCgroupV1 ? 'cgroupfs' : 'systemd',
     CgroupVersion: String(host.cgroups),
     NEventsListener: 0,
     KernelVersion: cluster.config.kernelVersion ?? defaultKernel,
@@ -168,7 +168,7 @@ export function systemInfo(engine: NodeEngine, version: ApiVersion): SystemInfo 
     IndexServerAddress: 'https://index.docker.io/v1/',
     RegistryConfig: {
       ...(old ? { AllowNondistributableArtifactsCIDRs: [], AllowNondistributableArtifactsHostnames: [] } : registry),
-      InsecureRegistryCIDRs: [...insecure.filter(isBlock), ...blocks],
+      InsecureRegistryCIDRs: [...insecure.filter(isCidr), ...blocks],
       IndexConfigs: {
         'docker.io': { Name: 'docker.io', Mirrors: mirrors, Secure: true, Official: true },
         ...Object.fromEntries(named.map((Name) => [Name, { Name, Mirrors: [], Secure: false, Official: false }])),
@@ -202,6 +202,6 @@ export function systemInfo(engine: NodeEngine, version: ApiVersion): SystemInfo 
     InitCommit: commit(build.init[1]),
     ...security(profile, version),
     ...last,
-    Warnings: lean && firstCgroups ? [endOfFirstCgroups] : null,
+    Warnings: lean && isCgroupV1 ? [cgroupV1Warning] : null,
   };
 }

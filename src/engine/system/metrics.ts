@@ -1,5 +1,5 @@
 import { kernelName, taskStateOrder } from '../../api';
-import type { NodeEngine } from '../node-engine';
+import type { NodeEngine } from '../machines/node-engine';
 import { defaultKernel } from './version';
 
 type Labels = Readonly<Record<string, string>>;
@@ -18,11 +18,11 @@ function byState(label: string, states: readonly string[], all: Iterable<string>
   return [...counts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([state, count]) => [count, { [label]: state }]);
 }
 
-function* statesOf<T>(all: Iterable<T>, state: (one: T) => string): Generator<string> {
-  for (const one of all) yield state(one);
+function* statesOf<T>(all: Iterable<T>, state: (item: T) => string): Generator<string> {
+  for (const item of all) yield state(item);
 }
 
-function ofEngine(engine: NodeEngine): Metric[] {
+function daemonMetrics(engine: NodeEngine): Metric[] {
   const { daemon, machine, profile, cluster } = engine;
   const states = statesOf(daemon.containers.list(), ({ status }) =>
     status === 'paused' ? status : status === 'running' || status === 'restarting' ? 'running' : 'stopped',
@@ -63,7 +63,7 @@ function ofEngine(engine: NodeEngine): Metric[] {
 }
 
 /** Returns the swarm's metrics. Only the leader counts objects; other nodes report zeros. */
-function ofSwarm({ membership, managedSwarm, isManager }: NodeEngine): Metric[] {
+function swarmMetrics({ membership, managedSwarm, isManager }: NodeEngine): Metric[] {
   const isLeader = membership !== undefined && managedSwarm?.raft.leader === membership.nodeID;
   const store = isLeader ? managedSwarm?.store : undefined;
   const nodes = statesOf(store?.all('node') ?? [], ({ Status }) => Status.State);
@@ -110,7 +110,7 @@ const numberText = (value: number): string =>
   value < 1e6 ? String(value) : value.toExponential().replace(/e\+(\d)$/, 'e+0$1');
 
 export function engineMetrics(engine: NodeEngine): string {
-  return [...ofEngine(engine), ...ofSwarm(engine)]
+  return [...daemonMetrics(engine), ...swarmMetrics(engine)]
     .filter(({ values }) => values.length > 0)
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map(({ name, help, values }) => {

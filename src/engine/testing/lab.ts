@@ -3,8 +3,8 @@ import { second } from '../../sim';
 import type { ClusterConfig } from '../config';
 import { defaultConfig } from '../config';
 import type { JournalSink } from '../journal/format';
+import { LiveCluster } from '../lifecycle/live-cluster';
 import { nodeTimers } from '../listeners/host-timers';
-import { LiveCluster } from '../live-cluster';
 
 const decoder = new TextDecoder();
 

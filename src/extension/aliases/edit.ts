@@ -32,7 +32,7 @@ async function save(aliases: Aliases): Promise<void> {
  * If the text repeats the mistake in the talk's first alias, explains it and offers the fix. Returns undefined if the
  * user cancels.
  */
-async function checked(text: string): Promise<string | undefined> {
+async function confirmAliasText(text: string): Promise<string | undefined> {
   const mistake = mistakeIn(text);
   if (!mistake) return text;
   const right = t('Use {0}', mistake.right);
@@ -65,7 +65,7 @@ async function edit(name: string | undefined): Promise<void> {
     value: new Map(Object.entries({ ...suggestedAliases(), ...own })).get(called) ?? '',
     validateInput: (value) => (value.trim() === '' ? t('A command, such as docker exec -it') : undefined),
   });
-  const right = text === undefined ? undefined : await checked(text.trim());
+  const right = text === undefined ? undefined : await confirmAliasText(text.trim());
   if (right !== undefined) await save({ ...userAliases(), [called]: right });
 }
 

@@ -4,7 +4,7 @@ import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import type { Transport } from '../../client/transport';
-import type { HostTimers } from '../../engine/pacer';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
 import { Random } from '../../sim';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { NetworkRows } from '../../views/model/network-rows';
@@ -12,11 +12,11 @@ import { NodeRows } from '../../views/model/node-rows';
 import type { TreeElement } from '../../views/model/row-tree';
 import { RowTree } from '../../views/model/row-tree';
 import { ServiceRows } from '../../views/model/service-rows';
-import { Cast } from '../../views/topology/model/cast';
+import { ColorSchemes } from '../../views/topology/model/color-schemes';
 import { Feed } from '../../views/topology/model/feed';
+import { unpackTasks } from '../../views/topology/model/items';
 import { Keys } from '../../views/topology/model/keys';
-import { Liveries } from '../../views/topology/model/liveries';
-import { unpackTasks } from '../../views/topology/model/look';
+import { TopologyGraph } from '../../views/topology/model/topology-graph';
 import { withoutLab } from './real';
 
 const { setImmediate: turn, clearImmediate: noTurn } = globalThis;
@@ -97,16 +97,16 @@ function held({ objects }: ClusterModel, real: boolean): string[] {
 class Views {
   readonly #model: ClusterModel;
   readonly #trees: readonly RowTree[];
-  readonly #cast = new Cast();
+  readonly #cast = new TopologyGraph();
   readonly #keys = new Keys();
-  readonly #liveries = new Liveries();
+  readonly #colorSchemes = new ColorSchemes();
   readonly #feed: Feed;
 
   constructor(model: ClusterModel) {
     this.#model = model;
     this.#trees = this.#newTrees();
     for (const tree of this.#trees) texts(tree);
-    this.#feed = new Feed(model, this.#keys, this.#liveries);
+    this.#feed = new Feed(model, this.#keys, this.#colorSchemes);
     this.#feed.begin();
     model.onDidChange((change) => {
       this.#feed.changed(change);
@@ -125,8 +125,8 @@ class Views {
   check(): void {
     const shown = this.#trees.map((tree) => texts(tree));
     expect(shown).toEqual(this.#newTrees().map((tree) => texts(tree)));
-    const cast = new Cast();
-    const feed = new Feed(this.#model, this.#keys, this.#liveries);
+    const cast = new TopologyGraph();
+    const feed = new Feed(this.#model, this.#keys, this.#colorSchemes);
     feed.begin();
     deliver(feed, cast);
     deliver(this.#feed, this.#cast);
@@ -142,10 +142,10 @@ function texts(tree: RowTree, parent?: TreeElement): unknown[] {
   return tree.children(parent).map((element) => [element.row.label, element.row.icon.name, texts(tree, element)]);
 }
 
-function deliver(feed: Feed, cast: Cast): void {
+function deliver(feed: Feed, cast: TopologyGraph): void {
   for (let message = feed.next(100); message; message = feed.next(100)) {
-    if (message.kind === 'things') cast.takeThings(message);
-    else if (message.kind === 'tasks') cast.takeTasks(unpackTasks(message.tasks), message.gone);
+    if (message.kind === 'things') cast.updateObjects(message);
+    else if (message.kind === 'tasks') cast.updateTasks(unpackTasks(message.tasks), message.gone);
   }
 }
 

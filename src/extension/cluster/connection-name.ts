@@ -1,12 +1,12 @@
 import { parseHost } from '../../client/node/endpoint';
 import type { Transport } from '../../client/transport';
-import type { RealPlace } from './real';
+import type { RealTarget } from './real';
 
 /** Gives connections short names. Terminals recognize their swarm by its name, so two addresses never share a name. */
 export class ConnectionNames {
   readonly #labels = new Map<string, string>();
 
-  async of(place: RealPlace, transport: Transport): Promise<string> {
+  async of(place: RealTarget, transport: Transport): Promise<string> {
     const { label } = place;
     // A context's name contains neither `:` nor `/`.
     const wanted = (/[:/]/.test(label) && (await hostOf(place, transport))) || label;
@@ -20,7 +20,7 @@ export class ConnectionNames {
 /**
  * Returns the engine's host name. A socket or loopback address may be a tunnel, so the name then comes from `/info`.
  */
-async function hostOf({ endpoint }: RealPlace, transport: Transport): Promise<string | undefined> {
+async function hostOf({ endpoint }: RealTarget, transport: Transport): Promise<string | undefined> {
   const address = parseHost(endpoint);
   if (address.kind !== 'socket' && !/^(localhost$|127\.|\[::1\])/.test(address.host)) return address.host;
   const info = await transport.request({ method: 'GET', path: '/info' }).catch(() => undefined);

@@ -2,9 +2,9 @@ import * as fs from 'node:fs/promises';
 import * as os from 'node:os';
 import * as path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Held } from '../../engine/listeners/lock';
+import type { HeldLock } from '../../engine/listeners/lock';
 import { owns } from '../../engine/listeners/lock';
-import { heed, take } from './handover';
+import { serveHandovers, takeJournal } from './handover';
 
 let folder: string;
 let journal: string;
@@ -20,19 +20,19 @@ afterEach(async () => {
 
 const never = () => {};
 
-async function owner(inUse: boolean): Promise<Held> {
-  const held = (await take(journal, false, never))!;
-  stop = heed(journal, { inUse: async () => inUse, giveUp: held });
+async function owner(inUse: boolean): Promise<HeldLock> {
+  const held = (await takeJournal(journal, false, never))!;
+  stop = serveHandovers(journal, { inUse: async () => inUse, giveUp: held });
   return held;
 }
 
 describe('a swarm that another window has', () => {
   it('stays with a window that is in use, and is free at once when nobody uses that window', async () => {
     const first = await owner(true);
-    expect(await take(journal, false, never)).toBeUndefined();
+    expect(await takeJournal(journal, false, never)).toBeUndefined();
     stop();
-    stop = heed(journal, { inUse: async () => false, giveUp: first });
-    const second = await take(journal, false, never);
+    stop = serveHandovers(journal, { inUse: async () => false, giveUp: first });
+    const second = await takeJournal(journal, false, never);
     expect(second && (await owns(second.fence))).toBe(true);
     await second?.();
     expect(await fs.readdir(folder)).toEqual([]);
@@ -40,7 +40,7 @@ describe('a swarm that another window has', () => {
 
   it('can be taken over from a window in use, which hears of it first', async () => {
     const first = await owner(true);
-    const second = await take(journal, true, never);
+    const second = await takeJournal(journal, true, never);
     expect(await owns(second!.fence)).toBe(true);
     await first();
     expect(await owns(second!.fence)).toBe(true);
@@ -48,8 +48,8 @@ describe('a swarm that another window has', () => {
   });
 
   it('can be taken over from a window that does not answer: what that one writes no longer counts', async () => {
-    const first = (await take(journal, false, never))!;
-    const second = await take(journal, true, never);
+    const first = (await takeJournal(journal, false, never))!;
+    const second = await takeJournal(journal, true, never);
     expect(await owns(second!.fence)).toBe(true);
     expect(await owns(first.fence)).toBe(false);
     await second!();

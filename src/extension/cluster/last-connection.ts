@@ -4,18 +4,18 @@ import { messageOf } from '../../api/errors';
 import { listDockerContexts } from '../../client/node/docker-contexts';
 import { t } from '../../views/model/l10n';
 import { notify } from '../ui/notify';
-import type { OnShow } from './on-show';
+import type { ActiveSwarm } from './active-swarm';
 import { hasMachine } from './reach';
-import type { RealPlace } from './real';
+import type { RealTarget } from './real';
 
 const key = 'swarmscope.lastConnection';
 
 /** Stores only the context's name or the address, without a password or a key. Undefined clears the entry. */
-export function rememberConnection(state: vscode.Memento, place: RealPlace | undefined): Thenable<void> {
+export function rememberConnection(state: vscode.Memento, place: RealTarget | undefined): Thenable<void> {
   return state.update(key, place && { label: place.label, isAddress: place.label === place.endpoint.host });
 }
 
-async function placeOf(label: string, isAddress: boolean): Promise<RealPlace> {
+async function placeOf(label: string, isAddress: boolean): Promise<RealTarget> {
   if (isAddress) return { label, endpoint: { host: label } };
   const context = (await listDockerContexts()).find(({ name }) => name === label);
   if (!context) throw new Error(t('Its context doesn’t exist any more, or its address needs a password.'));
@@ -23,7 +23,7 @@ async function placeOf(label: string, isAddress: boolean): Promise<RealPlace> {
 }
 
 /** Reconnects to the remembered swarm, read only, and notifies the user. */
-export async function resumeConnection(state: vscode.Memento, shown: OnShow): Promise<void> {
+export async function resumeConnection(state: vscode.Memento, shown: ActiveSwarm): Promise<void> {
   const { label, isAddress } = state.get<{ label?: unknown; isAddress?: unknown }>(key) ?? {};
   if (typeof label !== 'string' || !hasMachine) return;
   try {

@@ -36,7 +36,7 @@ export async function loginsFor(
   const swarm = (await client.system.info()).Swarm.Cluster?.ID;
   const read = userLogins();
   const headers = new Map<string, string>();
-  for (const [server, image] of new Map(images.filter(hasRegistry).map((one) => [serverOf(one), one]))) {
+  for (const [server, image] of new Map(images.filter(hasRegistry).map((image) => [serverOf(image), image]))) {
     const key = JSON.stringify([realLabel, swarm, server]);
     let sends = withRegistryAuth ?? choices()[key] ?? (isProgram ? false : undefined);
     if (sends === false) continue;

@@ -7,7 +7,7 @@ import { EngineApiError, refusalOf } from '../../client/transport';
 import { t } from '../../views/model/l10n';
 import type { OpenCluster } from '../../views/session';
 
-export interface RealPlace {
+export interface RealTarget {
   /** The display name: the context's name, or the address. */
   readonly label: string;
   readonly endpoint: EngineEndpoint;
@@ -49,7 +49,7 @@ export const networkWithAccess =
 
 /** Connects to a real engine, loading the transport's code on demand. */
 export async function openReal(
-  { label, endpoint }: RealPlace,
+  { label, endpoint }: RealTarget,
   access: Access = { readOnly: true },
 ): Promise<OpenCluster> {
   const transport = withoutLab(withAccess(await realTransport(endpoint.host, endpoint.tls, { label }), access));

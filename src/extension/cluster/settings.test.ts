@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { configured, needNewCluster, setting } from './settings';
+import { configFromSettings, needNewCluster, setting } from './settings';
 
 const values: Record<string, unknown> = {};
 const userValues: Record<string, unknown> = { aliases: { k: 'docker ps' }, saveCluster: false };
@@ -37,7 +37,7 @@ it.each([
 
 it('a new cluster is made as the settings say, with no more managers than nodes', () => {
   Object.assign(values, { nodes: 2, managers: 5, initialSwarm: false, seed: 7, nodeCpus: 4 });
-  expect(configured()).toMatchObject({
+  expect(configFromSettings()).toMatchObject({
     nodes: 2,
     managers: 2,
     init: false,

@@ -47,7 +47,7 @@ const ofCluster = names.flatMap((name) => {
   return cluster ? [{ name, field: cluster }] : [];
 });
 
-export function configured(): Partial<ClusterConfig> {
+export function configFromSettings(): Partial<ClusterConfig> {
   const config: Partial<ClusterConfig> = Object.fromEntries(ofCluster.map(({ name, field }) => [field, setting(name)]));
   return { ...config, managers: Math.min(setting('managers'), setting('nodes')) };
 }

@@ -6,23 +6,23 @@ import { openInBackground } from '../../client/background/open';
 import type { SimulationEnded } from '../../client/background/simulation-ended';
 import type { HostedSimulation } from '../../client/hosted-simulation';
 import { ForeignJournal } from '../../engine/journal/foreign';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
 import { keepHistory, rewrite, skipUnfinished, undoLastChange } from '../../engine/listeners/histories';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import { setAside } from '../../engine/listeners/journal-file';
-import type { Held } from '../../engine/listeners/lock';
-import { stoppedAt } from '../../engine/listeners/opening';
+import type { HeldLock } from '../../engine/listeners/lock';
 import { linkTarget } from '../../engine/listeners/replace-file';
-import type { HostTimers } from '../../engine/pacer';
+import { stoppedAt } from '../../engine/listeners/replay-marker';
 import { t } from '../../views/model/l10n';
 import type { OpenCluster, Opener } from '../../views/session';
 import { notify, notifyProgress } from '../ui/notify';
-import { follow, readOn } from './follower';
-import { heed, take } from './handover';
+import { serveHandovers, takeJournal } from './handover';
+import { follow, readNewLines } from './journal-follower';
 import { openHosted } from './open-hosted';
 import { readOnly } from './read-only';
-import { configured, setting } from './settings';
+import { fileErrorText, notifyDamaged, notifyNotReplayed, saveErrorHandler } from './save-errors';
+import { configFromSettings, setting } from './settings';
 import { sharedStorage } from './storage';
-import { reason, tellDamage, tellTrouble, tellUnrepeated } from './trouble';
 
 /** The clock's speed, in virtual seconds per wall-clock second, and whether it is paused. */
 export interface Pace {
@@ -32,7 +32,7 @@ export interface Pace {
 
 const PACE = 'swarmscope.pace';
 /** The time after which restoring a cluster shows its progress, in wall-clock milliseconds. */
-const LONG = 1_500;
+const progressDelay = 1_500;
 
 export const timers: HostTimers = nodeTimers;
 
@@ -49,7 +49,7 @@ export function simulationOpener(host: OpenerHost): Opener {
   const { context, log } = host;
   /** The write requests that the previous simulation left unanswered. */
   let unanswered: readonly string[] = [];
-  const taken: Taken = { lost: () => {} };
+  const takeover: PendingTakeover = { lost: () => {} };
   return async ({ fresh, undo }) => {
     const began = performance.now();
     const memory = setting('memoryLimit');
@@ -60,43 +60,44 @@ export function simulationOpener(host: OpenerHost): Opener {
       await simulation?.release();
       host.reopen();
     };
-    taken.lost = () => void lost();
+    takeover.lost = () => void lost();
     /** Hands the swarm to another window, and follows it once this window is in use again. */
-    const giveUp = async (release: Held): Promise<void> => {
+    const giveUp = async (release: HeldLock): Promise<void> => {
       log.info('another window takes this swarm over');
       await simulation?.checkpoint();
       await simulation?.release();
       await release();
       do await new Promise((done) => setTimeout(done, 1_000));
-      while (!(await isWindowThere()));
+      while (!(await isWindowAlive()));
       host.reopen();
     };
-    const place = setting('saveCluster') ? await claim(host, fresh, taken) : undefined;
-    if (place?.held) return openFollower(place.file, host, taken);
+    const place = setting('saveCluster') ? await claim(host, fresh, takeover) : undefined;
+    if (place?.held) return openFollower(place.file, host, takeover);
     if (fresh && place?.release) await keepHistory(place.file).catch((error) => log.warn(`not kept: ${error}`));
     if (undo && place?.release && (unanswered.length > 0 || !(await skipUnfinished(place.file))))
       await undoLastChange(place.file, unanswered);
-    const saved = place !== undefined && !fresh && (await isThere(place.file));
+    const saved = place !== undefined && !fresh && (await hasContent(place.file));
     const pace = (saved && (await readPace(context, place.file))) || { speed: setting('speed'), paused: false };
     const options: BackgroundOptions = {
-      config: configured(),
+      config: configFromSettings(),
       ...pace,
       ...(place?.release && { file: place.file, fence: place.release.fence }),
       ...(memory !== null && { memory }),
     };
     const listeners: BackgroundListeners = {
-      troubled: tellTrouble(log, () => simulation),
-      damaged: tellDamage,
-      unrepeated: tellUnrepeated,
+      troubled: saveErrorHandler(log, () => simulation),
+      damaged: notifyDamaged,
+      unrepeated: notifyNotReplayed,
       lost: (error, asked) => {
         unanswered = asked;
         host.lost(error);
       },
     };
     try {
-      simulation = saved ? await comeBack(options, listeners, place.file) : await openInBackground(options, listeners);
+      simulation = saved ? await restore(options, listeners, place.file) : await openInBackground(options, listeners);
       log.info(`cluster ${saved ? 'restored' : 'made'} in ${Math.round(performance.now() - began)} ms`);
-      const stop = place?.release && heed(place.file, { inUse: isWindowThere, giveUp: () => giveUp(place.release!) });
+      const stop =
+        place?.release && serveHandovers(place.file, { inUse: isWindowAlive, giveUp: () => giveUp(place.release!) });
       return openHosted(simulation, async () => {
         stop?.();
         await place?.release?.();
@@ -117,7 +118,7 @@ export function rememberPace(context: vscode.ExtensionContext, { speed, paused }
   remembered = text;
   void context.workspaceState.update(PACE, { speed, paused });
   // If the write fails, the workspace state still has the pace.
-  fs.writeFile(paceFile(placeOf(context)), text).catch(() => {});
+  fs.writeFile(paceFile(journalPath(context)), text).catch(() => {});
 }
 
 async function readPace(context: vscode.ExtensionContext, journal: string): Promise<Pace | undefined> {
@@ -133,7 +134,7 @@ async function readPace(context: vscode.ExtensionContext, journal: string): Prom
 const paceFile = (journal: string): string => `${journal}.pace`;
 
 /** Returns the journal's path in the workspace's storage, or in the user's if there is no workspace. */
-function placeOf({ storageUri, globalStorageUri }: vscode.ExtensionContext): string {
+function journalPath({ storageUri, globalStorageUri }: vscode.ExtensionContext): string {
   return linkTarget(
     path.join(storageUri ? sharedStorage(storageUri.fsPath) : globalStorageUri.fsPath, 'cluster.jsonl'),
   );
@@ -143,7 +144,7 @@ function placeOf({ storageUri, globalStorageUri }: vscode.ExtensionContext): str
  * Replays a saved journal. A long replay shows its progress, and cancelling it sets the journal aside for a new
  * cluster.
  */
-async function comeBack(
+async function restore(
   options: BackgroundOptions,
   listeners: BackgroundListeners,
   file: string,
@@ -167,11 +168,11 @@ async function comeBack(
   const long = setTimeout(() => {
     const title = t('Restoring the swarm from its history');
     void notifyProgress({ title, cancellable: true }, (shown, signal) => {
-      let told = 0;
+      let reported = 0;
       report = (share) => {
-        if (share * 100 < told + 1) return;
-        shown.report({ increment: share * 100 - told, message: `${Math.floor(share * 100)} %` });
-        told = share * 100;
+        if (share * 100 < reported + 1) return;
+        shown.report({ increment: share * 100 - reported, message: `${Math.floor(share * 100)} %` });
+        reported = share * 100;
       };
       signal.addEventListener('abort', () => abort.abort());
       return settled;
@@ -183,7 +184,7 @@ async function comeBack(
         else if (chosen) abort.abort(skip);
       });
     }
-  }, LONG);
+  }, progressDelay);
   try {
     return await opened;
   } catch (error) {
@@ -201,7 +202,7 @@ async function comeBack(
     if (!abort.signal.aborted) throw error;
     if (stopped && abort.signal.reason === skip) {
       await rewrite(file, stopped.without);
-      return comeBack(options, listeners, file);
+      return restore(options, listeners, file);
     }
     const aside = await setAside(file).catch(() => path.basename(file));
     void notify('information', t('This window starts with a new swarm. Your saved swarm is kept as {0}.', aside));
@@ -212,22 +213,26 @@ async function comeBack(
 }
 
 /** Opens a read-only mirror of the cluster that another window owns. */
-async function openFollower(file: string, { log, reopen }: OpenerHost, taken: Taken): Promise<OpenCluster> {
-  const { lines, read } = await readOn(file);
+async function openFollower(
+  file: string,
+  { log, reopen }: OpenerHost,
+  takeover: PendingTakeover,
+): Promise<OpenCluster> {
+  const { lines, read } = await readNewLines(file);
   const simulation = await openInBackground({ paused: true, journal: lines, beside: file });
   const why = t('Another window has this swarm: change it there, or close that window.');
   log.info('another window has the swarm of this place; this one shows it');
   const takeOver = async (force: boolean): Promise<boolean> => {
-    if (taken.held) return true;
-    const held = await take(file, force, () => taken.lost());
+    if (takeover.held) return true;
+    const held = await takeJournal(file, force, () => takeover.lost());
     if (!held) return false;
-    taken.held = held;
+    takeover.held = held;
     reopen();
     return true;
   };
   const shown = follow(readOnly(simulation, why), simulation, file, read, async () => {
     // A window that was closed must not take over a swarm.
-    if (!(await isWindowThere()) || !(await takeOver(false).catch(() => false))) return false;
+    if (!(await isWindowAlive()) || !(await takeOver(false).catch(() => false))) return false;
     void notify('information', t('The other window was closed: this one has the swarm now.'));
     return true;
   });
@@ -235,7 +240,7 @@ async function openFollower(file: string, { log, reopen }: OpenerHost, taken: Ta
 }
 
 /** Returns true if this extension host's window responds. A host outlives its killed window by minutes. */
-async function isWindowThere(): Promise<boolean> {
+async function isWindowAlive(): Promise<boolean> {
   const answer = Promise.resolve(vscode.commands.executeCommand('setContext', 'swarmscope.there', true));
   // A live window may take seconds to respond on a busy machine, and must not lose its swarm for that.
   const late = new Promise<false>((done) => setTimeout(done, 5_000, false));
@@ -243,29 +248,33 @@ async function isWindowThere(): Promise<boolean> {
 }
 
 /** Passes the lock of a swarm that was just taken over to the next call of the opener. */
-interface Taken {
-  held?: Held | undefined;
+interface PendingTakeover {
+  held?: HeldLock | undefined;
   lost(): void;
 }
 
-interface Place {
+interface JournalClaim {
   readonly file: string;
   /** True if another window owns the journal. */
   readonly held?: boolean;
   /** Releases the journal's lock. Undefined if this window can't write the journal. */
-  readonly release?: Held;
+  readonly release?: HeldLock;
 }
 
 /** Locks the journal for this window. Only one window may write it; if another does, a new cluster stays in memory. */
-async function claim({ context, log }: OpenerHost, fresh: boolean, taken: Taken): Promise<Place | undefined> {
-  const file = placeOf(context);
+async function claim(
+  { context, log }: OpenerHost,
+  fresh: boolean,
+  takeover: PendingTakeover,
+): Promise<JournalClaim | undefined> {
+  const file = journalPath(context);
   try {
-    const release = taken.held ?? (await take(file, false, () => taken.lost()));
-    taken.held = undefined;
+    const release = takeover.held ?? (await takeJournal(file, false, () => takeover.lost()));
+    takeover.held = undefined;
     if (release) return { file, release };
   } catch (error) {
     log.warn(`nothing can be written to ${file}: ${error}`);
-    const text = t('Can’t save the swarm: {0}. It lasts until you close this window.', reason(error as Error));
+    const text = t('Can’t save the swarm: {0}. It lasts until you close this window.', fileErrorText(error as Error));
     void notify('warning', text);
     return { file };
   }
@@ -277,16 +286,16 @@ async function claim({ context, log }: OpenerHost, fresh: boolean, taken: Taken)
     return undefined;
   }
   const over = t('Take Over');
-  const anew = t('New Swarm Here');
+  const startNew = t('New Swarm Here');
   const text = t('Another window has this swarm. This one shows it, and takes over when the other one is closed.');
-  void notify('information', text, over, anew).then((chosen) => {
+  void notify('information', text, over, startNew).then((chosen) => {
     if (chosen === over) void vscode.commands.executeCommand('swarmscope.takeOver');
-    if (chosen === anew) void vscode.commands.executeCommand('swarmscope.startOver', {});
+    if (chosen === startNew) void vscode.commands.executeCommand('swarmscope.startOver', {});
   });
   return { file, held: true };
 }
 
-async function isThere(file: string): Promise<boolean> {
+async function hasContent(file: string): Promise<boolean> {
   const stat = await fs.stat(file).catch(() => undefined);
   return stat !== undefined && stat.size > 0;
 }

@@ -4,10 +4,10 @@ import { gunzipSync } from 'fflate';
 import * as vscode from 'vscode';
 import { browser } from '../../client/background/browser';
 import type { HostedSimulation } from '../../client/hosted-simulation';
-import { hosted } from '../../client/hosted-simulation';
+import { asHostedSimulation } from '../../client/hosted-simulation';
 import type { OpenSimulation } from '../../client/make-simulation';
 import { makeSimulation } from '../../client/make-simulation';
-import { keepLeft, NamedBranches } from '../../engine/journal/branches';
+import { NamedBranches, saveAsBranch } from '../../engine/journal/branches';
 import { ForeignJournal } from '../../engine/journal/foreign';
 import type { Lines } from '../../engine/journal/lines';
 import { withBlobs } from '../../engine/journal/with-blobs';
@@ -21,14 +21,14 @@ import { provideShellLibrary } from '../../unix/library/library';
 import { t } from '../../views/model/l10n';
 import type { Opener } from '../../views/session';
 import { openHosted } from './open-hosted';
-import { configured, setting } from './settings';
+import { fileErrorText, notifyDamaged } from './save-errors';
+import { configFromSettings, setting } from './settings';
 import type * as machine from './simulation';
-import { reason, tellDamage } from './trouble';
 
 export const timers = nodeTimers;
 
 /** The delay between a change and saving the swarm, in wall-clock milliseconds. */
-const DELAY = 1_000;
+const saveDelay = 1_000;
 
 /**
  * Opens this workspace's simulated cluster in a browser. It runs in the extension host, a web worker, and its journal
@@ -46,7 +46,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
     library ??= loadLibrary(context.extensionUri);
     return library;
   };
-  let owns: Promise<boolean> | undefined;
+  let isOwner: Promise<boolean> | undefined;
   let simulation: OpenSimulation | undefined;
   const branches = new NamedBranches({
     async names() {
@@ -68,11 +68,11 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
       .split('\n')
       .filter((line) => line !== '');
     simulation = undefined;
-    if (fresh) await keepLeft(saved, branches).catch((error) => log.warn(`not kept: ${error}`));
-    let keeps = setting('saveCluster');
-    owns ??= own(journal.toString());
-    if (keeps && !(await owns)) {
-      keeps = false;
+    if (fresh) await saveAsBranch(saved, branches).catch((error) => log.warn(`not kept: ${error}`));
+    let isSaving = setting('saveCluster');
+    isOwner ??= lockFile(journal.toString());
+    if (isSaving && !(await isOwner)) {
+      isSaving = false;
       void notify(
         'warning',
         t('Another tab has this folder open and saves its swarm. This tab shows a copy, which it doesn’t save.'),
@@ -80,7 +80,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
     }
     const make = (lines: readonly string[]) =>
       makeSimulation({
-        config: configured(),
+        config: configFromSettings(),
         host: nodeTimers,
         wallClock,
         remembers: true,
@@ -90,12 +90,12 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
         async damaged(_, whole) {
           const aside = `cluster.damaged-${Date.now()}.jsonl`;
           await fs.writeFile(place(aside), bytes);
-          tellDamage(aside, whole);
+          notifyDamaged(aside, whole);
         },
       });
     const made = await make(fresh ? [] : saved).catch((error: unknown) => {
       if (!(error instanceof ForeignJournal)) throw error;
-      keeps = false;
+      isSaving = false;
       void notify(
         'warning',
         t(
@@ -112,35 +112,35 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
 
     let writing = Promise.resolve();
     const write = async (): Promise<void> => {
-      if (!keeps) return;
+      if (!isSaving) return;
       try {
         await fs.writeFile(journal, await bytesOf(made.live.whole, made));
       } catch (error) {
-        keeps = false;
+        isSaving = false;
         log.error(`the journal cannot be written: ${error}`);
-        const why = reason(error as Error);
+        const why = fileErrorText(error as Error);
         void notify('warning', t('Can’t save the swarm: {0}. It lasts until you close this window.', why));
       }
     };
     /** Queues the writes; each one saves the whole journal. */
-    const keep = () => {
+    const save = () => {
       writing = writing.then(write);
       return writing;
     };
-    let later: ReturnType<typeof setTimeout> | undefined;
-    const keepSoon = () => {
-      later ??= setTimeout(() => {
-        later = undefined;
-        void keep();
-      }, DELAY);
+    let saveTimer: ReturnType<typeof setTimeout> | undefined;
+    const saveSoon = () => {
+      saveTimer ??= setTimeout(() => {
+        saveTimer = undefined;
+        void save();
+      }, saveDelay);
     };
-    const inner = hosted(made);
+    const inner = asHostedSimulation(made);
     const request: typeof inner.request = async (node, asked) => {
       const answer = await inner.request(node, asked);
-      if (asked.method !== 'GET') keepSoon();
+      if (asked.method !== 'GET') saveSoon();
       return answer;
     };
-    keepSoon();
+    saveSoon();
     const kept: HostedSimulation = {
       ...inner,
       get nodeNames() {
@@ -148,10 +148,10 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
       },
       request,
       relay: request,
-      checkpoint: keep,
+      checkpoint: save,
       async close() {
-        clearTimeout(later);
-        await keep();
+        clearTimeout(saveTimer);
+        await save();
         await inner.close();
       },
     };
@@ -160,7 +160,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
 };
 
 /** Locks a file for this tab until the tab closes. Returns false if another tab holds the lock. */
-function own(file: string): Promise<boolean> {
+function lockFile(file: string): Promise<boolean> {
   const { locks } = (globalThis as { readonly navigator?: { readonly locks?: Locks } }).navigator ?? {};
   if (!locks) return Promise.resolve(true); // Web Locks need HTTPS.
   return new Promise((resolve) => {

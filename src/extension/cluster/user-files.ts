@@ -1,7 +1,7 @@
 import { EngineClient } from '../../client/engine-client';
 import { userFiles } from '../../client/node/user-files';
 import type { WriteBack } from '../../client/node/write-back';
-import type { Ask, UserFiles } from '../../client/user-files';
+import type { SendRequest, UserFiles } from '../../client/user-files';
 import { UserFilesTransport } from '../../client/user-files-transport';
 import type { OpenCluster } from '../../views/session';
 import type { App } from '../app';
@@ -35,7 +35,7 @@ export function userFilesFor(
       });
     });
   };
-  const ask: Ask = (method, path, body) =>
+  const ask: SendRequest = (method, path, body) =>
     session.client(machine, { present: true, simulated: true }).transport.request({ method, path, body });
   const current = async (): Promise<UserFiles> => {
     const swarm = await session.simulation();

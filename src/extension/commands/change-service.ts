@@ -7,12 +7,12 @@ import { forced, isGlobal, replicas, scaled } from '../../views/model/spec';
 import type { App } from '../app';
 import { dockerCommand } from '../forms/docker-command';
 import { updateCommand } from '../forms/service-command';
-import type { Following, Undo } from '../ui/convergence';
+import type { ProgressOptions, Undo } from '../ui/convergence';
 import { converge, showProgress } from '../ui/convergence';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
-import type { Input } from './command';
-import { forEach, formTitle, namesOf, sure, sureToRemove, target, targets } from './command';
+import type { CommandInput } from './command';
+import { confirmOnReal, confirmRemoval, forEach, formTitle, namesOf, target, targets } from './command';
 import { removalEffects, updateEffects } from './effects';
 import { replacesTasks, sendService } from './send-service';
 import { settingQuestion, settingsMenu, withFields } from './service-questions';
@@ -20,7 +20,7 @@ import { settingQuestion, settingsMenu, withFields } from './service-questions';
 /** Sends a changed spec and tracks the update: with a progress notification, or by waiting if a program asked to. */
 async function send(
   app: App,
-  input: Input,
+  input: CommandInput,
   service: Service,
   spec: ServiceSpec,
   title: string,
@@ -30,29 +30,35 @@ async function send(
   const fewer = (replicas(spec) ?? 0) < (replicas(service.Spec) ?? 0);
   const question = t('Change the service {0}?', service.Spec.Name);
   const effects = () => [updateEffects(app.model.objects, service, spec, { restarts: how.resolvesImage })];
-  if ((fewer || how.resolvesImage || replacesTasks(service.Spec, spec)) && !(await sure(app, input, question, effects)))
+  if (
+    (fewer || how.resolvesImage || replacesTasks(service.Spec, spec)) &&
+    !(await confirmOnReal(app, input, question, effects))
+  )
     return;
   if (await sendService(app, client, spec, { ...input.sender, ...how, service }))
-    await follow(app, input, [service.ID], title, { undo });
+    await trackChange(app, input, [service.ID], title, { undo });
 }
 
 const servicesOf = ({ model }: App, objects: readonly { readonly id: string }[]): Service[] =>
   objects.flatMap(({ id }) => model.objects.services.get(id) ?? []);
 
 /** Tracks changed services: with a progress notification, or by waiting if a program asked to. */
-export async function follow(
+export async function trackChange(
   app: App,
-  input: Input,
+  input: CommandInput,
   ids: readonly string[],
   title: string,
-  how: Following = {},
+  how: ProgressOptions = {},
 ): Promise<void> {
   if (!input.form) showProgress(app, ids, title, how);
   else if (input.flag('wait')) await converge(app, ids);
 }
 
 /** Runs `docker service scale`, with undo. Prompts for the count, or takes `{ service, replicas, wait? }`. */
-export async function scaleService(app: App, input: Input): Promise<{ service: string; replicas: number } | undefined> {
+export async function scaleService(
+  app: App,
+  input: CommandInput,
+): Promise<{ service: string; replicas: number } | undefined> {
   const object = await target(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
@@ -107,7 +113,7 @@ export async function scaleService(app: App, input: Input): Promise<{ service: s
 /**
  * Runs `docker service update --image`. Prompts for the image, or takes `{ service, image, updateDelay?, ..., wait? }`.
  */
-export async function updateImage(app: App, input: Input): Promise<{ service: string } | undefined> {
+export async function updateImage(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   if (input.form) {
     const error = checkImage(input.text('image') ?? '');
     if (error) throw new Error(error);
@@ -135,7 +141,7 @@ const FORCE = 'force';
  * Runs `docker service update`. Shows a list of settings, or takes `{ service, image?, env?, networks?, spec?, force?,
  * wait? }`.
  */
-export async function updateService(app: App, input: Input): Promise<{ service: string } | undefined> {
+export async function updateService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   const object = await target(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
@@ -197,20 +203,20 @@ function forceQuestion() {
 }
 
 /** Runs `docker service update --force`, which replaces each task even if its settings stay the same. */
-export async function restartService(app: App, input: Input): Promise<{ service: string } | undefined> {
+export async function restartService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   const client = app.session.clientForCommand();
   const objects = await targets(app, 'service', input);
   if (!objects) return undefined;
   const state = app.model.objects;
   const effects = () => servicesOf(app, objects).map((service) => updateEffects(state, service, forced(service.Spec)));
-  if (!(await sure(app, input, t('Restart all tasks of {0}?', namesOf(objects)), effects))) return undefined;
+  if (!(await confirmOnReal(app, input, t('Restart all tasks of {0}?', namesOf(objects)), effects))) return undefined;
   let isCancelled = false;
   await forEach(objects, async ({ id }) => {
     const service = await client.services.inspect(id);
     isCancelled ||= !(await sendService(app, client, forced(service.Spec), { ...input.sender, service }));
   });
   if (isCancelled) return undefined;
-  await follow(
+  await trackChange(
     app,
     input,
     objects.map(({ id }) => id),
@@ -220,23 +226,23 @@ export async function restartService(app: App, input: Input): Promise<{ service:
 }
 
 /** Runs `docker service rollback`, which restores the spec from before the last update. */
-export async function rollbackService(app: App, input: Input): Promise<{ service: string } | undefined> {
+export async function rollbackService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   const object = await target(app, 'service', input);
   if (!object) return undefined;
   const effects = () =>
     servicesOf(app, [object]).map((service) =>
       updateEffects(app.model.objects, service, service.PreviousSpec ?? service.Spec, { isRollback: true }),
     );
-  if (!(await sure(app, input, t('Roll back the service {0}?', object.name), effects))) return undefined;
+  if (!(await confirmOnReal(app, input, t('Roll back the service {0}?', object.name), effects))) return undefined;
   const service = await app.client.services.inspect(object.id);
   await app.client.services.update(service.ID, service.Version.Index, service.Spec, { rollback: 'previous' });
   app.model.touch(object.id);
-  await follow(app, input, [object.id], t('Rolling back {0}', object.name), { isRollback: true });
+  await trackChange(app, input, [object.id], t('Rolling back {0}', object.name), { isRollback: true });
   return { service: object.id };
 }
 
 /** Runs `docker service rm`, after a confirmation unless a program is the caller. */
-export async function removeService(app: App, input: Input): Promise<{ service: string } | undefined> {
+export async function removeService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   const objects = await targets(app, 'service', input);
   if (!objects) return undefined;
   const detail = t('The swarm stops the tasks, and other services no longer find them by name. You can’t undo this.');
@@ -245,7 +251,7 @@ export async function removeService(app: App, input: Input): Promise<{ service: 
       ? t('Remove the services {0}?', namesOf(objects))
       : t('Remove the service {0}?', namesOf(objects));
   const effects = () => servicesOf(app, objects).map((service) => removalEffects(app.model.objects, service));
-  if (!(await sureToRemove(app, input, question, detail, effects))) return undefined;
+  if (!(await confirmRemoval(app, input, question, detail, effects))) return undefined;
   await forEach(objects, async ({ id }) => {
     await app.client.services.remove(id);
     app.model.touch(id);

@@ -3,11 +3,11 @@ import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import { notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
-import type { Input } from './command';
-import { forEach, namesOf, sure, sureToRemove, targets } from './command';
+import type { CommandInput } from './command';
+import { confirmOnReal, confirmRemoval, forEach, namesOf, targets } from './command';
 
 /** After a confirmation, replaces the simulation with a new one from the current settings. */
-export async function startOver(app: App, input: Input): Promise<boolean> {
+export async function startOver(app: App, input: CommandInput): Promise<boolean> {
   const detail =
     setting('saveCluster') && !app.session.guest
       ? t('Your current swarm is kept. You can return to it from the timeline.')
@@ -18,7 +18,7 @@ export async function startOver(app: App, input: Input): Promise<boolean> {
 }
 
 /** Reopens the simulation after a crash. With `{ undo }`, its last change is dropped. */
-export async function openAgain(app: App, input: Input): Promise<void> {
+export async function openAgain(app: App, input: CommandInput): Promise<void> {
   await app.openAgain(input.form?.undo === true);
 }
 
@@ -28,23 +28,23 @@ export async function takeOver(app: App): Promise<void> {
   await notifyProgress({ title }, () => app.session.takeOver());
 }
 
-export async function initSwarm(app: App, input: Input): Promise<string | undefined> {
+export async function initSwarm(app: App, input: CommandInput): Promise<string | undefined> {
   const effects = () => [{ changes: [t('The engine becomes the manager of a new swarm.')] }];
-  if (!(await sure(app, input, t('Create a swarm on {0}?', app.real ?? ''), effects))) return undefined;
+  if (!(await confirmOnReal(app, input, t('Create a swarm on {0}?', app.real ?? ''), effects))) return undefined;
   const id = await app.client.swarm.init({ ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '', Availability: 'active' });
   await app.model.refresh();
   return id;
 }
 
 /** Runs `docker network rm`, after a confirmation unless a program is the caller. */
-export async function removeNetwork(app: App, input: Input): Promise<{ network: string } | undefined> {
+export async function removeNetwork(app: App, input: CommandInput): Promise<{ network: string } | undefined> {
   const objects = await targets(app, 'network', input);
   if (!objects) return undefined;
   const question =
     objects.length > 1
       ? t('Remove the networks {0}?', namesOf(objects))
       : t('Remove the network {0}?', namesOf(objects));
-  if (!(await sureToRemove(app, input, question, t('The engine refuses to remove a network that is in use.'))))
+  if (!(await confirmRemoval(app, input, question, t('The engine refuses to remove a network that is in use.'))))
     return undefined;
   await forEach(objects, ({ id }) => app.client.networks.remove(id));
   return { network: objects[0].id };

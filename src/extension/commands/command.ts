@@ -21,7 +21,7 @@ import type { Effects } from './effects';
 import { effectsText } from './effects';
 
 /** A command's argument: a tree row, the fields of a program's call, or nothing (from the palette). */
-export class Input {
+export class CommandInput {
   readonly row: RowObject | undefined;
   /** The fields of a program's call. If set, the command shows no prompts and throws its errors. */
   readonly form: Readonly<Record<string, unknown>> | undefined;
@@ -64,7 +64,7 @@ export class Input {
 export interface Command {
   /** The command's ID, without the prefix `swarmscope.`. */
   readonly id: string;
-  readonly run: (app: App, input: Input) => Promise<unknown>;
+  readonly run: (app: App, input: CommandInput) => Promise<unknown>;
   /** True if the cluster is opened before the command runs, which is the default. */
   readonly opens?: boolean;
 }
@@ -74,7 +74,7 @@ export function registerAll(app: App, commands: readonly Command[]): void {
   for (const { id, run, opens = true } of commands) {
     app.context.subscriptions.push(
       vscode.commands.registerCommand(`swarmscope.${id}`, async (argument?: unknown, selection?: unknown) => {
-        const input = new Input(argument, selection);
+        const input = new CommandInput(argument, selection);
         try {
           if (opens) await app.start(true);
           return await run(app, input);
@@ -89,9 +89,9 @@ export function registerAll(app: App, commands: readonly Command[]): void {
 }
 
 /** Confirms a change that may stop tasks on a real swarm, and shows its effects. A program isn't prompted. */
-export async function sure(
+export async function confirmOnReal(
   app: App,
-  input: Input,
+  input: CommandInput,
   question: string,
   effects: () => readonly Effects[],
 ): Promise<boolean> {
@@ -99,9 +99,9 @@ export async function sure(
 }
 
 /** Confirms a removal. On a real swarm, the dialog names the swarm and shows the effects. A program isn't prompted. */
-export async function sureToRemove(
+export async function confirmRemoval(
   app: App,
-  input: Input,
+  input: CommandInput,
   question: string,
   detail: string,
   effects: () => readonly Effects[] = () => [],
@@ -137,18 +137,18 @@ export async function forEach<T extends { readonly name: string }>(
 export async function targets(
   app: App,
   type: ObjectType,
-  input: Input,
+  input: CommandInput,
 ): Promise<[RowObject, ...RowObject[]] | undefined> {
   const first = await target(app, type, input);
-  const others = input.selected.filter((one) => one.type === type && one.id !== first?.id);
-  return first && [first, ...new Map(others.map((one) => [one.id, one])).values()];
+  const others = input.selected.filter((object) => object.type === type && object.id !== first?.id);
+  return first && [first, ...new Map(others.map((object) => [object.id, object])).values()];
 }
 
 /**
  * Returns the command's object: the row's, the one that a program names, or the user's pick. Returns undefined if the
  * user cancels, and throws the engine's "not found" for an unknown name.
  */
-export async function target(app: App, type: ObjectType, input: Input): Promise<RowObject | undefined> {
+export async function target(app: App, type: ObjectType, input: CommandInput): Promise<RowObject | undefined> {
   if (input.row?.type === type) return input.row;
   if (input.form) {
     const wanted = input.text(type, 'id', 'name');
@@ -161,7 +161,7 @@ export async function target(app: App, type: ObjectType, input: Input): Promise<
   }
   const items = candidates(app, type);
   if (items.length === 0) {
-    void notify('information', nothing(type));
+    void notify('information', emptyText(type));
     return undefined;
   }
   const picked = await vscode.window.showQuickPick(items, { placeHolder: question(type), matchOnDescription: true });
@@ -275,7 +275,7 @@ function question(type: ObjectType): string {
   }
 }
 
-function nothing(type: ObjectType): string {
+function emptyText(type: ObjectType): string {
   switch (type) {
     case 'service':
       return t('There are no services yet.');

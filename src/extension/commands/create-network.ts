@@ -1,5 +1,5 @@
 import { overlaps } from '../../network/ipam';
-import { checkGateway, checkNetworkName, checkSubnet, meantSubnet } from '../../views/model/checks';
+import { checkGateway, checkNetworkName, checkSubnet, suggestSubnet } from '../../views/model/checks';
 import { t } from '../../views/model/l10n';
 import { subnetOf } from '../../views/model/network-rows';
 import type { NetworkForm } from '../../views/model/spec';
@@ -11,7 +11,7 @@ import { notify } from '../ui/notify';
 import { quickInput } from '../wizard/quick-input';
 import type { WizardQuestion } from '../wizard/wizard';
 import { runWizard } from '../wizard/wizard';
-import type { Input } from './command';
+import type { CommandInput } from './command';
 import { formTitle } from './command';
 
 type Created = { readonly Id: string; readonly Warning: string };
@@ -20,7 +20,7 @@ type Created = { readonly Id: string; readonly Warning: string };
  * Runs `docker network create`. Shows a wizard, or takes `{ name, driver, subnet, gateway, encrypted, attachable,
  * internal }`.
  */
-export async function createNetwork(app: App, input: Input): Promise<Created | undefined> {
+export async function createNetwork(app: App, input: CommandInput): Promise<Created | undefined> {
   if (input.form) {
     const form = { ...input.form, name: input.text('name') ?? '' } as NetworkForm;
     return create(app, form);
@@ -94,7 +94,7 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
           : error;
       },
       correct(text) {
-        const meant = meantSubnet(text);
+        const meant = suggestSubnet(text);
         const why = /\/\d/.test(text)
           ? t('A subnet starts at its first address.')
           : t('A subnet needs a prefix length.');

@@ -5,9 +5,9 @@ import type { App } from '../app';
 import { converge, showConvergence } from '../ui/convergence';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
-import type { Input } from './command';
+import type { CommandInput } from './command';
 import { formTitle } from './command';
-import type { Sent } from './send-service';
+import type { ServiceResponse } from './send-service';
 import { sendService } from './send-service';
 import { createQuestions, withFields } from './service-questions';
 
@@ -16,7 +16,7 @@ import { createQuestions, withFields } from './service-questions';
  * image, mode, replicas, networks, endpointMode, publish, env, args, constraints, updateDelay ...`). With `wait: true`
  * it resolves when the service has converged.
  */
-export async function createService(app: App, input: Input): Promise<Sent | undefined> {
+export async function createService(app: App, input: CommandInput): Promise<ServiceResponse | undefined> {
   const client = app.session.clientForCommand();
   if (input.form) {
     const created = await sendService(app, client, await specOf(app, input.form), input.sender);
@@ -24,7 +24,7 @@ export async function createService(app: App, input: Input): Promise<Sent | unde
     return created;
   }
   const { resolvesImage, newNetworks, ...form } = createQuestions(app);
-  return runWizard<ServiceSpec, Sent | undefined>(quickInput, {
+  return runWizard<ServiceSpec, ServiceResponse | undefined>(quickInput, {
     title: formTitle(app, t('Create Service')),
     ...form,
     async finish(spec) {

@@ -9,15 +9,15 @@ import { t } from '../../views/model/l10n';
 import type { DataType } from '../../views/model/rows';
 import { container, inContainer } from '../../views/model/service-settings';
 import type { App } from '../app';
-import type { ContentForm, Kept } from '../forms/content';
-import { contentCommand, contentOf, contentQuestions, givenContent, nameQuestion } from '../forms/content';
-import { dockerCommand, inTurn } from '../forms/docker-command';
+import type { ContentForm, ContentKind } from '../forms/content';
+import { contentCommand, contentFormOf, contentOf, contentQuestions, nameQuestion } from '../forms/content';
+import { chainCommands, dockerCommand } from '../forms/docker-command';
 import { updateCommand } from '../forms/service-command';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
-import { follow } from './change-service';
-import type { Command, Input } from './command';
-import { forEach, formTitle, namesOf, sure, sureToRemove, target, targets } from './command';
+import { trackChange } from './change-service';
+import type { Command, CommandInput } from './command';
+import { confirmOnReal, confirmRemoval, forEach, formTitle, namesOf, target, targets } from './command';
 import { updateEffects } from './effects';
 
 interface Version {
@@ -31,7 +31,7 @@ async function takenNames({ model }: App, type: DataType): Promise<string[]> {
 }
 
 /** Waits for a form, then opens the view that lists the new object. */
-async function shown<T>(form: Promise<T | undefined>): Promise<T | undefined> {
+async function thenRevealData<T>(form: Promise<T | undefined>): Promise<T | undefined> {
   const made = await form;
   if (made) await vscode.commands.executeCommand('swarmscope.data.focus');
   return made;
@@ -40,15 +40,15 @@ async function shown<T>(form: Promise<T | undefined>): Promise<T | undefined> {
 /**
  * Runs `docker secret create` or `docker config create`. Shows a form, or takes `{ name, data }` or `{ name, file }`.
  */
-const create = (kind: Kept) => async (app: App, input: Input) => {
+const create = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const client = app.session.clientForCommand();
   const finish = async (form: ContentForm) =>
     client[`${kind}s`].create({ Name: form.name, Data: await contentOf(kind, form) });
-  if (input.form) return finish(givenContent(input.form, ''));
-  return shown(
+  if (input.form) return finish(contentFormOf(input.form, ''));
+  return thenRevealData(
     runWizard(quickInput, {
       title: formTitle(app, kind === 'secret' ? t('Create Secret') : t('Create Config')),
-      state: givenContent({}, ''),
+      state: contentFormOf({}, ''),
       questions: [
         nameQuestion<ContentForm>(await takenNames(app, kind), t('Services use it by this name')),
         ...contentQuestions(kind),
@@ -60,11 +60,11 @@ const create = (kind: Kept) => async (app: App, input: Input) => {
 };
 
 /** Runs `docker volume create` on the connected node. Shows a form, or takes `{ name }`. */
-async function createVolume(app: App, input: Input) {
+async function createVolume(app: App, input: CommandInput) {
   const { volumes } = app.session.clientForCommand();
   if (input.form) return volumes.create(input.text('name') ?? '');
   const prompt = t('Name of the volume on {0}. Other nodes create their own when a task needs it.', app.model.nodeName);
-  return shown(
+  return thenRevealData(
     runWizard(quickInput, {
       title: formTitle(app, t('Create Volume')),
       state: { name: '' },
@@ -75,14 +75,15 @@ async function createVolume(app: App, input: Input) {
   );
 }
 
-const remove = (type: DataType) => async (app: App, input: Input) => {
+const remove = (type: DataType) => async (app: App, input: CommandInput) => {
   const client = app.session.clientForCommand();
   const objects = await targets(app, type, input);
   if (!objects) return undefined;
   const names = namesOf(objects);
   const question =
     type === 'volume' ? t('Remove {0} from the node {1}?', names, app.model.nodeName) : t('Remove {0}?', names);
-  if (!(await sureToRemove(app, input, question, t('The content is deleted. You can’t undo this.')))) return undefined;
+  if (!(await confirmRemoval(app, input, question, t('The content is deleted. You can’t undo this.'))))
+    return undefined;
   await forEach(objects, ({ id }) => client[`${type}s`].remove(id));
   return { [type]: objects[0].id };
 };
@@ -99,10 +100,14 @@ function withVersion(spec: ServiceSpec, old: string, { id, name }: Version): Ser
   const { Secrets, Configs, Privileges } = container(spec);
   return inContainer(spec, {
     ...(Secrets && {
-      Secrets: Secrets.map((one) => (one.SecretID === old ? { ...one, SecretID: id, SecretName: name } : one)),
+      Secrets: Secrets.map((secret) =>
+        secret.SecretID === old ? { ...secret, SecretID: id, SecretName: name } : secret,
+      ),
     }),
     ...(Configs && {
-      Configs: Configs.map((one) => (one.ConfigID === old ? { ...one, ConfigID: id, ConfigName: name } : one)),
+      Configs: Configs.map((config) =>
+        config.ConfigID === old ? { ...config, ConfigID: id, ConfigName: name } : config,
+      ),
     }),
     ...(Privileges?.CredentialSpec?.Config === old && {
       Privileges: { ...Privileges, CredentialSpec: { Config: id } },
@@ -110,11 +115,11 @@ function withVersion(spec: ServiceSpec, old: string, { id, name }: Version): Ser
   });
 }
 
-const usersOf = async (client: EngineClient, kind: Kept, { name }: Version) =>
+const usersOf = async (client: EngineClient, kind: ContentKind, { name }: Version) =>
   usersByName(await client.services.list(), kind).get(name);
 
 /** Switches all services from one version of a secret or config to another, and returns their IDs. */
-async function moveUsers(client: EngineClient, kind: Kept, from: Version, to: Version): Promise<string[]> {
+async function moveUsers(client: EngineClient, kind: ContentKind, from: Version, to: Version): Promise<string[]> {
   const users = [...((await usersOf(client, kind, from))?.keys() ?? [])].map(({ ID, Spec }) => ({
     id: ID,
     name: Spec.Name,
@@ -132,7 +137,7 @@ async function moveUsers(client: EngineClient, kind: Kept, from: Version, to: Ve
  * Creates a new version of a secret or config and updates its services. The old version stays for a rollback. Takes `{
  * secret, data or file, newName?, wait? }`.
  */
-const rotate = (kind: Kept) => async (app: App, input: Input) => {
+const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const client = app.session.clientForCommand();
   const store = client[`${kind}s`];
   const old = await target(app, kind, input);
@@ -148,11 +153,11 @@ const rotate = (kind: Kept) => async (app: App, input: Input) => {
       [...(users?.keys() ?? [])].map((service) =>
         updateEffects(app.model.objects, service, withVersion(service.Spec, old.id, { id: '', name: form.name })),
       );
-    if (users && !(await sure(app, input, t('Rotate {0}, {1}?', old.name, usersText(users)), effects)))
+    if (users && !(await confirmOnReal(app, input, t('Rotate {0}, {1}?', old.name, usersText(users)), effects)))
       return undefined;
     return { id: (await store.create({ ...spec, Name: form.name, Data })).ID, name: form.name };
   };
-  const state = givenContent({ ...input.form, name: input.text('newName') }, nextName(old.name, taken));
+  const state = contentFormOf({ ...input.form, name: input.text('newName') }, nextName(old.name, taken));
   const made = input.form
     ? await finish(state)
     : await runWizard(quickInput, {
@@ -163,9 +168,11 @@ const rotate = (kind: Kept) => async (app: App, input: Input) => {
           ...contentQuestions(kind),
         ],
         command: (form) =>
-          inTurn([
+          chainCommands([
             contentCommand(kind, form, spec),
-            ...specs.map((one) => updateCommand(one, withVersion(one, old.id, { ...form, id: '' }), String)),
+            ...specs.map((serviceSpec) =>
+              updateCommand(serviceSpec, withVersion(serviceSpec, old.id, { ...form, id: '' }), String),
+            ),
           ]),
         finish,
       });
@@ -176,14 +183,14 @@ const rotate = (kind: Kept) => async (app: App, input: Input) => {
     : '';
   const undo = {
     text: `${t('{0} replaces {1}, which stays for a rollback.', made.name, old.name)} ${inStack}`.trim(),
-    run: async () => follow(app, input, await moveUsers(client, kind, made, old), t('Rolling back {0}', old.name)),
+    run: async () => trackChange(app, input, await moveUsers(client, kind, made, old), t('Rolling back {0}', old.name)),
   };
-  await follow(app, input, services, t('Rotating {0}', old.name), { undo });
+  await trackChange(app, input, services, t('Rotating {0}', old.name), { undo });
   return { [kind]: made.id, name: made.name, services };
 };
 
 /** Opens a copy of a config's content, from which *Rotate Config…* can make the next version. */
-async function showConfig(app: App, input: Input): Promise<string | undefined> {
+async function showConfig(app: App, input: CommandInput): Promise<string | undefined> {
   const object = await target(app, 'config', input);
   if (!object) return undefined;
   const { Data = '' } = (await app.client.configs.inspect(object.id)).Spec;

@@ -3,11 +3,11 @@ import type { Node, Service, ServiceSpec, Task } from '../../api';
 import type { ClusterView } from '../../stack/checks';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import { changedFields, compareStack, namesByID } from '../../stack/compare/compare-stack';
-import { writtenValue } from '../../stack/compare/written';
+import { formatValue } from '../../stack/compare/format-value';
 import { emptyConfig } from '../../stack/compose/load';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { scopedName } from '../../stack/convert/namespace';
-import { wantedSpec } from '../../stack/convert/wanted';
+import { wantedSpec } from '../../stack/convert/wanted-spec';
 import { nodeMatches } from '../../swarm/constraint';
 import { constraintsOf } from '../../swarm/orchestrator/node-validity';
 import type { ClusterState } from '../../views/model/cluster-state';
@@ -25,22 +25,20 @@ export interface Effects {
 }
 
 /** The line limit of each section. Not every editor can scroll a dialog. */
-const mostLines = 4;
-const mostCharacters = 60;
+const maxLines = 4;
+const maxValueLength = 60;
 
 /** Returns a confirmation dialog's detail text. `notes` come before the changes. */
 export function effectsText(swarm: string | undefined, all: readonly Effects[], notes: readonly string[] = []): string {
   const linesOf = (part: keyof Effects) => all.flatMap((effects) => effects[part] ?? []);
-  const some = (lines: readonly string[]) =>
-    lines.length > mostLines + 1
-      ? [...lines.slice(0, mostLines), t('… and {0} more', lines.length - mostLines)]
-      : lines;
+  const truncate = (lines: readonly string[]) =>
+    lines.length > maxLines + 1 ? [...lines.slice(0, maxLines), t('… and {0} more', lines.length - maxLines)] : lines;
   const [down, data] = [linesOf('down'), linesOf('data')];
   return [
-    [t('{0} is a real swarm.', swarm ?? ''), ...some(notes)],
-    some(linesOf('changes')),
-    [...(down.length > 0 ? some(down) : [t('No service goes down.')]), ...some(linesOf('stopped'))],
-    data.length > 0 ? [t('Data that stays behind:'), ...some(data)] : [t('No data stays behind.')],
+    [t('{0} is a real swarm.', swarm ?? ''), ...truncate(notes)],
+    truncate(linesOf('changes')),
+    [...(down.length > 0 ? truncate(down) : [t('No service goes down.')]), ...truncate(linesOf('stopped'))],
+    data.length > 0 ? [t('Data that stays behind:'), ...truncate(data)] : [t('No data stays behind.')],
   ]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
@@ -78,8 +76,8 @@ function dataOf(state: ClusterState, { Spec }: Service, tasks: readonly Task[]):
 function fieldLine(service: string, { path, old, new: now }: FieldChange): string {
   const name = `${service} ${path.join('.').replace(/^deploy\./, '')}`;
   const [before, after] = [old, now].map((value) => {
-    const text = value === undefined ? '–' : writtenValue(path, value).replace(/(@sha256:\w{12})\w+/, '$1…') || '""';
-    return text.length > mostCharacters ? `${text.slice(0, 20)}…${text.slice(20 - mostCharacters)}` : text;
+    const text = value === undefined ? '–' : formatValue(path, value).replace(/(@sha256:\w{12})\w+/, '$1…') || '""';
+    return text.length > maxValueLength ? `${text.slice(0, 20)}…${text.slice(20 - maxValueLength)}` : text;
   });
   return old === undefined && now === undefined ? name : `${name}: ${before} → ${after}`;
 }
@@ -126,11 +124,11 @@ export function updateEffects(state: ClusterState, service: Service, spec: Servi
     const text = t('{0} stays up: the swarm replaces its tasks, {1} at a time.', name, atOnce);
     return { changes, stopped: [...fewer, hasPlace ? text : t('{0}: no node can take its new tasks.', name)], data };
   }
-  return { changes, down: [hasPlace ? downForAWhile(name) : downForGood(name)], data };
+  return { changes, down: [hasPlace ? downTemporarily(name) : downPermanently(name)], data };
 }
 
-const downForAWhile = (name: string) => t('{0} is down until a new task runs.', name);
-const downForGood = (name: string) => t('{0} goes down, and no node can take its tasks.', name);
+const downTemporarily = (name: string) => t('{0} is down until a new task runs.', name);
+const downPermanently = (name: string) => t('{0} goes down, and no node can take its tasks.', name);
 
 export function removalEffects(state: ClusterState, service: Service): Effects {
   const { Name: name } = service.Spec;
@@ -180,6 +178,6 @@ export function nodeEffects(state: ClusterState, ids: readonly string[], change:
     if (evicted.length < tasks.length)
       return [{ stopped: [t('{0} loses {1} of its {2} tasks there.', Spec.Name, evicted.length, tasks.length)], data }];
     const moves = !isGlobal(Spec) && nodes.some((node) => takesTasks(node) && fits(Spec, node));
-    return [{ down: [moves ? downForAWhile(Spec.Name) : downForGood(Spec.Name)], data }];
+    return [{ down: [moves ? downTemporarily(Spec.Name) : downPermanently(Spec.Name)], data }];
   });
 }

@@ -16,13 +16,13 @@ import { registerAll } from './command';
 import { createNetwork } from './create-network';
 import { createService } from './create-service';
 import { dataCommands } from './data';
-import { lookCommands } from './look';
+import { inspectCommands } from './inspect';
 import { moreActions } from './more-actions';
 import { addNode, editNodeLabels, power, removeNode, setAvailability, setRole, startNodes } from './nodes';
+import { copyCommands } from './open-copy';
 import { realCommands } from './real';
 import { applyRemedy } from './remedies';
 import { timeCommands } from './time';
-import { twinCommands } from './twin';
 
 export function registerCommands(app: App): void {
   const events = new EventChannel(app);
@@ -56,8 +56,8 @@ export function registerCommands(app: App): void {
     applyRemedy,
     ...dataCommands,
     ...realCommands,
-    ...twinCommands,
+    ...copyCommands,
     ...timeCommands,
-    ...lookCommands(new InspectDocuments(app), new ExplanationDocuments(app), new LogChannels(app)),
+    ...inspectCommands(new InspectDocuments(app), new ExplanationDocuments(app), new LogChannels(app)),
   ]);
 }

@@ -6,11 +6,11 @@ import type { App } from '../app';
 import { changedEntries, dockerCommand, pairsOf } from '../forms/docker-command';
 import { checkedPairs, listQuestion } from '../forms/list-question';
 import { notify } from '../ui/notify';
-import { tellWithUndo } from '../ui/undo';
+import { notifyWithUndo } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
-import type { Input } from './command';
-import { forEach, formTitle, namesOf, sure, sureToRemove, target, targets } from './command';
+import type { CommandInput } from './command';
+import { confirmOnReal, confirmRemoval, forEach, formTitle, namesOf, target, targets } from './command';
 import { nodeEffects } from './effects';
 
 type Labels = Readonly<Record<string, string>>;
@@ -21,7 +21,7 @@ const idsOf = (objects: readonly { readonly id: string }[]): string[] => objects
 
 /** Runs `docker node update --availability`, with undo. */
 export function setAvailability(availability: NodeAvailability) {
-  return async (app: App, input: Input): Promise<Done | undefined> => {
+  return async (app: App, input: CommandInput): Promise<Done | undefined> => {
     const { nodes } = app.session.clientForCommand();
     const objects = await targets(app, 'node', input);
     if (!objects) return undefined;
@@ -36,7 +36,7 @@ export function setAvailability(availability: NodeAvailability) {
       },
       ...nodeEffects(state, idsOf(objects), { Availability: 'drain' }),
     ];
-    if (availability === 'drain' && !(await sure(app, input, question, effects))) return undefined;
+    if (availability === 'drain' && !(await confirmOnReal(app, input, question, effects))) return undefined;
     const set = async (id: string, to: NodeAvailability) => {
       const { Version, Spec } = await nodes.inspect(id);
       await nodes.update(id, Version.Index, { ...Spec, Availability: to });
@@ -53,7 +53,7 @@ export function setAvailability(availability: NodeAvailability) {
         changed.length > 1
           ? t('The nodes {0} are set to "{1}".', names, availability)
           : availabilityText(availability, names);
-      tellWithUndo(app.log, text, () => forEach(changed, ({ id, before }) => set(id, before)));
+      notifyWithUndo(app.log, text, () => forEach(changed, ({ id, before }) => set(id, before)));
     }
     return { node: objects[0].id };
   };
@@ -63,7 +63,7 @@ export function setAvailability(availability: NodeAvailability) {
  * Runs `docker node update --label-add` and `--label-rm`. Shows a list, or takes all of the node's labels as `{ node,
  * labels: ['disk=ssd'] }`.
  */
-export async function editNodeLabels(app: App, input: Input): Promise<Done | undefined> {
+export async function editNodeLabels(app: App, input: CommandInput): Promise<Done | undefined> {
   const { nodes } = app.session.clientForCommand();
   const object = await target(app, 'node', input);
   if (!object) return undefined;
@@ -98,9 +98,9 @@ export async function editNodeLabels(app: App, input: Input): Promise<Done | und
         { changes: labelChanges(object.name, parsePairs(before), parsePairs(labels)) },
         ...nodeEffects(app.model.objects, [object.id], { Labels: parsePairs(labels) }),
       ];
-      if (!(await sure(app, input, t('Change the labels of {0}?', object.name), effects))) return undefined;
+      if (!(await confirmOnReal(app, input, t('Change the labels of {0}?', object.name), effects))) return undefined;
       const done = await change(before, labels);
-      tellWithUndo(app.log, t('The labels of {0} are changed.', object.name), () => change(labels, before));
+      notifyWithUndo(app.log, t('The labels of {0} are changed.', object.name), () => change(labels, before));
       return done;
     },
   });
@@ -126,7 +126,7 @@ function availabilityText(availability: NodeAvailability, name: string): string 
 
 /** Runs `docker node promote` or `demote`, with the CLI's messages. */
 export function setRole(role: NodeRole) {
-  return async (app: App, input: Input): Promise<Done | undefined> => {
+  return async (app: App, input: CommandInput): Promise<Done | undefined> => {
     const object = await target(app, 'node', input);
     if (!object) return undefined;
     const node = await app.client.nodes.inspect(object.id);
@@ -142,7 +142,7 @@ export function setRole(role: NodeRole) {
       const changes = [`${object.name} role: manager → worker`, t('managers: {0} → {1}', managers, managers - 1)];
       return [{ changes }, ...nodeEffects(app.model.objects, [object.id], { Role: role })];
     };
-    if (role === 'worker' && !(await sure(app, input, demoting, effects))) return undefined;
+    if (role === 'worker' && !(await confirmOnReal(app, input, demoting, effects))) return undefined;
     await app.client.nodes.update(node.ID, node.Version.Index, { ...node.Spec, Role: role });
     const text =
       role === 'manager'
@@ -154,7 +154,7 @@ export function setRole(role: NodeRole) {
 }
 
 /** Adds a simulated machine to the swarm. Prompts for its role and name, or takes `{ role?, name? }`. */
-export async function addNode(app: App, input: Input): Promise<Added | undefined> {
+export async function addNode(app: App, input: CommandInput): Promise<Added | undefined> {
   const add = async (options: { name?: string; role?: NodeRole }) => {
     const added = await app.client.lab.addNode(options);
     await app.model.refresh();
@@ -205,7 +205,7 @@ export async function addNode(app: App, input: Input): Promise<Added | undefined
 }
 
 /** Runs `docker node rm`. In a simulation, it also deletes the machine. */
-export async function removeNode(app: App, input: Input): Promise<Done | undefined> {
+export async function removeNode(app: App, input: CommandInput): Promise<Done | undefined> {
   const objects = await targets(app, 'node', input);
   if (!objects) return undefined;
   const names = namesOf(objects);
@@ -215,7 +215,7 @@ export async function removeNode(app: App, input: Input): Promise<Done | undefin
       : t('Remove the node {0} from the swarm?', names);
   const detail = t('The tasks there stop. The swarm starts replicated tasks again on other nodes.');
   const effects = () => nodeEffects(app.model.objects, idsOf(objects), { Availability: 'drain' });
-  if (!(await sureToRemove(app, input, question, detail, effects))) return undefined;
+  if (!(await confirmRemoval(app, input, question, detail, effects))) return undefined;
   await forEach(objects, async ({ id, name }) => {
     await app.client.nodes.remove(id, !input.form || input.flag('force'));
     if (app.model.simulated) await app.client.lab.power(name, 'remove');
@@ -226,14 +226,14 @@ export async function removeNode(app: App, input: Input): Promise<Done | undefin
 
 /** Cuts or restores a simulated machine's power. */
 export function power(to: 'off' | 'on') {
-  return async (app: App, input: Input): Promise<Done | undefined> => {
+  return async (app: App, input: CommandInput): Promise<Done | undefined> => {
     const object = await target(app, 'node', input);
     if (!object) return undefined;
     await app.client.lab.power(object.name, to);
     if (!input.form) {
       if (to === 'on') void notify('information', t('{0} is starting.', object.name));
       else {
-        tellWithUndo(app.log, t('{0} is off. The swarm notices this when the heartbeats stop.', object.name), () =>
+        notifyWithUndo(app.log, t('{0} is off. The swarm notices this when the heartbeats stop.', object.name), () =>
           app.client.lab.power(object.name, 'on'),
         );
       }

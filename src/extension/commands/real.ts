@@ -1,28 +1,28 @@
 import * as vscode from 'vscode';
 import { disk } from '../../client/node/disk';
 import { listDockerContexts } from '../../client/node/docker-contexts';
-import { parseHost, shownHost } from '../../client/node/endpoint';
+import { parseHost, redactedHost } from '../../client/node/endpoint';
 import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
 import type { App } from '../app';
 import { forgetLoginChoices } from '../cluster/logins';
 import { hasMachine } from '../cluster/reach';
-import type { RealPlace } from '../cluster/real';
+import type { RealTarget } from '../cluster/real';
 import { statusActions } from '../status-bar';
 import { notify, notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
-import type { Command, Input } from './command';
+import type { Command, CommandInput } from './command';
 
 const ADDRESSES = 'swarmscope.addresses';
-const mostAddresses = 8;
+const maxAddresses = 8;
 
 /**
  * Connects to a real swarm. Prompts for a Docker context or an address, or takes `{ context }` or `{ host }`, each with
  * `readOnly?`.
  */
-async function connect(app: App, input: Input): Promise<{ label: string } | undefined> {
+async function connect(app: App, input: CommandInput): Promise<{ label: string } | undefined> {
   if (!hasMachine) {
     throw new Error(
       t(
@@ -31,18 +31,18 @@ async function connect(app: App, input: Input): Promise<{ label: string } | unde
     );
   }
   if (!input.form) return askAndConnect(app);
-  const place = await placeOf(input);
-  await notifyProgress({ title: t('Connecting to {0}', place.label) }, () =>
-    app.connect(place, input.flag('readOnly')),
+  const target = await targetOf(input);
+  await notifyProgress({ title: t('Connecting to {0}', target.label) }, () =>
+    app.connect(target, input.flag('readOnly')),
   );
-  return { label: place.label };
+  return { label: target.label };
 }
 
-async function placeOf(input: Input): Promise<RealPlace> {
+async function targetOf(input: CommandInput): Promise<RealTarget> {
   const host = input.text('host');
   if (host) {
     parseHost({ host });
-    return placeAt(host);
+    return targetAt(host);
   }
   const name = input.text('context', 'id');
   const context = (await listDockerContexts()).find((candidate) => candidate.name === name);
@@ -52,19 +52,19 @@ async function placeOf(input: Input): Promise<RealPlace> {
 
 interface Answers {
   /** The chosen target; undefined if the user types an address. */
-  readonly place: RealPlace | undefined;
+  readonly place: RealTarget | undefined;
   readonly host: string;
   readonly readOnly: boolean;
 }
 
-const placeAt = (host: string): RealPlace => ({ label: shownHost(host), endpoint: { host } });
+const targetAt = (host: string): RealTarget => ({ label: redactedHost(host), endpoint: { host } });
 
 async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
   const { globalState } = app.context;
   const recent = globalState.get<readonly string[]>(ADDRESSES, []);
   const contexts = (await listDockerContexts()).filter(({ ours }) => !ours);
   const known = [
-    ...recent.map((host) => ({ ...placeAt(host), icon: 'history', description: t('used before') })),
+    ...recent.map((host) => ({ ...targetAt(host), icon: 'history', description: t('used before') })),
     ...contexts.map(({ name, description, endpoint, current }) => ({
       label: name,
       endpoint,
@@ -83,7 +83,7 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
         items: () => [
           ...known.map(({ endpoint: { host }, ...item }, index) => {
             const problem = checkHost(host);
-            const detail = problem ?? (host === item.label ? '' : shownHost(host));
+            const detail = problem ?? (host === item.label ? '' : redactedHost(host));
             return { ...item, value: String(index), detail, ...(problem && { icon: 'warning' }) };
           }),
           {
@@ -95,8 +95,8 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
         ],
         value: () => [],
         check([index]) {
-          const place = known[Number(index)];
-          return place && checkHost(place.endpoint.host);
+          const target = known[Number(index)];
+          return target && checkHost(target.endpoint.host);
         },
         write: ([index], answers) => ({ ...answers, place: known[Number(index)] }),
       },
@@ -104,7 +104,7 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
         kind: 'input',
         title: '',
         prompt: t('Address of a manager, such as unix:///var/run/docker.sock or ssh://user@host'),
-        when: ({ place }) => !place,
+        when: ({ place: target }) => !target,
         value: ({ host }) => host,
         check: checkHost,
         write: (host, answers) => ({ ...answers, host }),
@@ -132,12 +132,12 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
         write: ([value], answers) => ({ ...answers, readOnly: value !== 'write' }),
       },
     ],
-    async finish({ host, place = placeAt(host), readOnly }) {
-      await app.connect(place, readOnly);
-      const { label } = place;
+    async finish({ host, place: target = targetAt(host), readOnly }) {
+      await app.connect(target, readOnly);
+      const { label } = target;
       // Don't remember an address with a password, which differs from its label.
-      if (label === place.endpoint.host)
-        await globalState.update(ADDRESSES, [...new Set([label, ...recent])].slice(0, mostAddresses));
+      if (label === target.endpoint.host)
+        await globalState.update(ADDRESSES, [...new Set([label, ...recent])].slice(0, maxAddresses));
       return { label };
     },
   });
@@ -154,7 +154,7 @@ function checkHost(host: string): string | undefined {
   }
 }
 
-async function allowChanges(app: App, input: Input): Promise<void> {
+async function allowChanges(app: App, input: CommandInput): Promise<void> {
   const { real } = app;
   if (real !== undefined && !input.form) {
     const detail = t('Commands, forms and Swarm terminals can then change this real swarm.');

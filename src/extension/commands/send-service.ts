@@ -6,12 +6,12 @@ import type { Sender } from '../cluster/logins';
 import { loginsFor } from '../cluster/logins';
 import { notify } from '../ui/notify';
 
-export interface Sent {
+export interface ServiceResponse {
   readonly ID: string;
   readonly Warnings?: string[] | null;
 }
 
-interface Sending extends Sender {
+interface SendOptions extends Sender {
   /** The service to update. If absent, a service is created. */
   readonly service?: Service;
   readonly resolvesImage?: boolean;
@@ -29,15 +29,15 @@ export async function sendService(
   app: App,
   client: EngineClient,
   wanted: ServiceSpec,
-  sending: Sending,
-): Promise<Sent | undefined> {
-  const { service, isProgram } = sending;
+  options: SendOptions,
+): Promise<ServiceResponse | undefined> {
+  const { service, isProgram } = options;
   const [image = '', before = ''] = [wanted, service?.Spec].map((spec) => spec?.TaskTemplate?.ContainerSpec?.Image);
-  const pulls = image !== '' && (!service || sending.resolvesImage || replacesTasks(service.Spec, wanted));
-  const logins = await loginsFor(app, client, pulls ? [image] : [], sending);
+  const pulls = image !== '' && (!service || options.resolvesImage || replacesTasks(service.Spec, wanted));
+  const logins = await loginsFor(app, client, pulls ? [image] : [], options);
   if (!logins) return undefined;
   const auth = logins(image);
-  const pins = (sending.resolvesImage ?? image !== before) && (app.real !== undefined || before.includes('@'));
+  const pins = (options.resolvesImage ?? image !== before) && (app.real !== undefined || before.includes('@'));
   const { spec, warning } = pins ? await pinImage(client, wanted, auth) : { spec: wanted, warning: undefined };
   const sent = service
     ? {

@@ -10,7 +10,7 @@ import { allSettings, applyForm, container, inContainer, mainSettings } from '..
 import type { Mode } from '../../views/model/spec';
 import { emptyService, isGlobal, replicas, withMode } from '../../views/model/spec';
 import type { App } from '../app';
-import { dockerCommand, inTurn, shownValue } from '../forms/docker-command';
+import { chainCommands, dockerCommand, shownValue } from '../forms/docker-command';
 import { listQuestion } from '../forms/list-question';
 import { formPlace } from '../forms/place';
 import type { Choice } from '../forms/service-choices';
@@ -281,7 +281,7 @@ export function createQuestions(app: App) {
     state: emptyService(),
     questions: [first, menu],
     command: (spec: ServiceSpec) =>
-      inTurn([
+      chainCommands([
         ...newNetworks(spec).map((name) => dockerCommand('network create', [['driver', 'overlay']], name)),
         createCommand(spec, (id) => networkName(app.model, id)),
       ]),

@@ -13,7 +13,7 @@ import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
-import type { Command, Input } from './command';
+import type { Command, CommandInput } from './command';
 
 /** Steps the clock, and notifies the user if the swarm is idle. */
 async function step(app: App, milliseconds: number | undefined): Promise<LabClock> {
@@ -112,7 +112,7 @@ async function timeActions(app: App): Promise<void> {
 }
 
 /** Returns a numeric field of a program's call, or undefined if it is missing. */
-function number(input: Input, ...names: string[]): number | undefined {
+function number(input: CommandInput, ...names: string[]): number | undefined {
   const text = input.text(...names);
   if (text === undefined) return undefined;
   const value = text === 'max' ? 0 : Number(text);

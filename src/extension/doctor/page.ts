@@ -2,7 +2,7 @@ import type { Finding, Observation } from '../../diagnosis';
 import { aboutService } from '../../diagnosis/finding';
 import { byID } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
-import { inWords } from '../../formats/message';
+import { formatMessage } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
 import type { Report } from '../../stack/doctor/report';
 import { headlineOf, tablesOf } from '../../stack/doctor/sections';
@@ -16,7 +16,7 @@ export interface Link {
   readonly argument: object;
 }
 
-export const words = (message: Message): string => oneLine(inWords(message, t));
+export const words = (message: Message): string => oneLine(formatMessage(message, t));
 
 /**
  * Converts a report for the webview. The links' commands stay in the extension, so the page can only choose among them.

@@ -55,8 +55,8 @@ export class DoctorTab implements Tab {
     });
     const switching = app.onWillSwitch(() => {
       this.#running?.abort();
-      this.#keep(undefined);
-      this.#say(t('The editor shows another swarm now.'));
+      this.#setResults(undefined);
+      this.#setStatus(t('The editor shows another swarm now.'));
     });
     panel.onDidDispose(() => {
       this.#isClosed = true;
@@ -76,8 +76,8 @@ export class DoctorTab implements Tab {
   }
 
   async diagnose(): Promise<Report | undefined> {
-    await this.#work(async (signal) => {
-      this.#keep(undefined);
+    await this.#runExclusive(async (signal) => {
+      this.#setResults(undefined);
       const swarm = await read(this.app.client, { signal });
       return { swarm, diagnosis: await trials.run('reportOf', swarm) };
     });
@@ -95,10 +95,11 @@ export class DoctorTab implements Tab {
       case 'cancel':
         return this.#running?.abort();
       case 'what-if':
-        return results && this.#work(async (signal) => ({ ...results, whatIf: await this.#whatIf(signal) }));
+        return results && this.#runExclusive(async (signal) => ({ ...results, whatIf: await this.#whatIf(signal) }));
       case 'probe':
         return (
-          results && this.#work(async (signal) => ({ ...results, probe: (await this.#probe(signal)) ?? results.probe }))
+          results &&
+          this.#runExclusive(async (signal) => ({ ...results, probe: (await this.#probe(signal)) ?? results.probe }))
         );
       case 'copy':
         return results && vscode.commands.executeCommand(remedyCommand, { copy: reportMarkdown(this.#report!) });
@@ -145,22 +146,22 @@ export class DoctorTab implements Tab {
     return this.app.real === undefined || !this.app.readOnly;
   }
 
-  async #work(act: (signal: AbortSignal) => Promise<Results>): Promise<void> {
+  async #runExclusive(act: (signal: AbortSignal) => Promise<Results>): Promise<void> {
     if (this.#running) return;
     this.#running = new AbortController();
     const { signal } = this.#running;
-    this.#say(t('Reading the swarm…'));
+    this.#setStatus(t('Reading the swarm…'));
     let failure = '';
     try {
       const results = await act(signal);
-      if (!signal.aborted) this.#keep(results);
+      if (!signal.aborted) this.#setResults(results);
     } catch (error) {
       // Show a notification, because the tab may be closed by now.
       if (error instanceof LeftBehind) void showError(this.app.log, error);
       if (!signal.aborted) failure = t("That didn't work: {0}", (error as Error).message);
     }
     this.#running = undefined;
-    this.#say(failure || (signal.aborted ? t('Cancelled.') : ''), failure !== '');
+    this.#setStatus(failure || (signal.aborted ? t('Cancelled.') : ''), failure !== '');
   }
 
   get #report(): Report | undefined {
@@ -170,14 +171,14 @@ export class DoctorTab implements Tab {
     return probe ? withProbe(report, probe) : report;
   }
 
-  #keep(results: Results | undefined): void {
+  #setResults(results: Results | undefined): void {
     this.#results = results;
     this.#shown = results && pageOf(this.app, this.#report!, results.swarm);
   }
 
-  readonly #progress = (step: Message): void => this.#say(`${words(step)}…`);
+  readonly #progress = (step: Message): void => this.#setStatus(`${words(step)}…`);
 
-  #say(status: string, hasFailed = false): void {
+  #setStatus(status: string, hasFailed = false): void {
     this.#status = { status, hasFailed };
     this.#draw();
   }

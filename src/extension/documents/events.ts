@@ -6,7 +6,7 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 
 /** Filters out most node-local events: each task start and health check emits several, which would bury the swarm's. */
-const matters = ({ scope, Type, Action }: EventMessage): boolean =>
+const isRelevant = ({ scope, Type, Action }: EventMessage): boolean =>
   scope === 'swarm' || /^(container (start|die|oom|health_status)|volume (create|destroy))/.test(`${Type} ${Action}`);
 
 /** Formats an event as one line, without credentials or a container's labels. */
@@ -55,7 +55,7 @@ export class EventChannel {
     try {
       // With `since`, the engine first replays its recent events.
       for await (const event of client.system.events({ since: '1', signal })) {
-        if (!signal.aborted && matters(event)) channel.appendLine(eventLine(event));
+        if (!signal.aborted && isRelevant(event)) channel.appendLine(eventLine(event));
       }
     } catch (error) {
       end = messageOf(error);

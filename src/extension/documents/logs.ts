@@ -6,9 +6,9 @@ import { nodeName, taskName } from '../../views/model/task-rows';
 import type { App } from '../app';
 
 /** The time after which an empty log shows why it is empty, in milliseconds. */
-const patience = 1_000;
+const emptyLogDelay = 1_000;
 
-interface Following {
+interface LogStream {
   readonly channel: vscode.OutputChannel;
   abort: AbortController;
   live: boolean;
@@ -17,7 +17,7 @@ interface Following {
 /** Follows the logs of services and tasks, each in its own output channel. */
 export class LogChannels implements vscode.Disposable {
   readonly #app: App;
-  readonly #following = new Map<string, Following>();
+  readonly #following = new Map<string, LogStream>();
 
   constructor(app: App) {
     this.#app = app;
@@ -27,7 +27,7 @@ export class LogChannels implements vscode.Disposable {
   async show(type: 'service' | 'task', id: string, name: string): Promise<void> {
     await this.#app.start();
     const known = this.#following.get(id);
-    const following: Following = known ?? {
+    const following: LogStream = known ?? {
       channel: vscode.window.createOutputChannel(`Swarmscope: ${name}`, 'log'),
       abort: new AbortController(),
       live: false,
@@ -37,7 +37,7 @@ export class LogChannels implements vscode.Disposable {
     if (!following.live) void this.#follow(following, type, id);
   }
 
-  async #follow(following: Following, type: 'service' | 'task', id: string): Promise<void> {
+  async #follow(following: LogStream, type: 'service' | 'task', id: string): Promise<void> {
     following.live = true;
     following.abort = new AbortController();
     following.channel.clear();
@@ -48,7 +48,7 @@ export class LogChannels implements vscode.Disposable {
       if (isBlank) note(whyNoLog(model, type, id));
       isBlank = false;
     };
-    const timer = setTimeout(explain, patience);
+    const timer = setTimeout(explain, emptyLogDelay);
     try {
       const options = {
         follow: true,

@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import type { Input } from '../commands/command';
+import type { CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';
 import type { StackDocuments } from '../stack-files/documents';
-import type { Deployed } from '../stacks/deploy';
+import type { DeployResult } from '../stacks/deploy';
 import { deploy } from '../stacks/deploy';
 import { showError } from '../ui/errors';
 import type { Example } from './catalogue';
@@ -16,11 +16,11 @@ import { registerStepLenses } from './step-lenses';
 /**
  * The clock's speed while an example starts, and when it applies, in wall-clock milliseconds. Most tasks start earlier.
  */
-const faster = { speed: 5, after: 2_000, until: 8_000 };
+const speedUp = { speed: 5, after: 2_000, until: 8_000 };
 
 export function registerExamples(app: App, documents: StackDocuments): void {
   app.context.subscriptions.push(registerExampleFiles(app.context), registerStepLenses(app));
-  const run = async (_app: App, input: Input) => {
+  const run = async (_app: App, input: CommandInput) => {
     const isProgram = input.text('example') !== undefined;
     const started = start(app, documents, input.text('example', 'id'), isProgram);
     return isProgram ? started : started.catch((error: unknown) => showError(app.log, error));
@@ -34,7 +34,7 @@ async function start(
   documents: StackDocuments,
   wanted: string | undefined,
   isProgram: boolean,
-): Promise<Deployed | undefined> {
+): Promise<DeployResult | undefined> {
   if (app.real !== undefined)
     throw new Error(t('Examples run on the simulated swarm. Disconnect from {0} first.', app.real));
   // Earlier releases called the `library` example `voting`.
@@ -59,13 +59,13 @@ async function run(
   documents: StackDocuments,
   example: Example,
   isProgram: boolean,
-): Promise<Deployed | undefined> {
+): Promise<DeployResult | undefined> {
   await app.start(true);
   if (app.travel.moment !== undefined) await app.travel.present();
   if (app.model.clock?.paused) await vscode.commands.executeCommand('swarmscope.resumeTime');
-  const calm = isProgram ? () => {} : hurry(app);
+  const restoreSpeed = isProgram ? () => {} : speedUpClock(app);
   return deploy(app, documents, { file: exampleUri(example.id), stack: example.id, isProgram, wait: true }, () => {
-    calm();
+    restoreSpeed();
     const text = t('"{0}" is running. Try one of these, and watch the topology:', example.title());
     void offerSteps(app, text, nextSteps(app, example));
   });
@@ -75,20 +75,20 @@ async function run(
  * Speeds up the clock for a while, so that the user doesn't wait for a large image. Returns a function that restores
  * the speed.
  */
-function hurry({ client, model }: App): () => void {
+function speedUpClock({ client, model }: App): () => void {
   const change = async (from: number, speed: number): Promise<void> => {
     // Leave the speed alone if the user has changed it.
     if (model.clock?.speed === from) model.setClock(await client.lab.setClock({ speed }));
   };
   const timers = [
-    setTimeout(() => void change(1, faster.speed).catch(() => {}), faster.after),
-    setTimeout(() => calm(), faster.until),
+    setTimeout(() => void change(1, speedUp.speed).catch(() => {}), speedUp.after),
+    setTimeout(() => restoreSpeed(), speedUp.until),
   ];
-  const calm = () => {
+  const restoreSpeed = () => {
     for (const timer of timers) clearTimeout(timer);
-    void change(faster.speed, 1).catch(() => {});
+    void change(speedUp.speed, 1).catch(() => {});
   };
-  return calm;
+  return restoreSpeed;
 }
 
 async function choose(): Promise<Example | undefined> {

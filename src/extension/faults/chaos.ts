@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import { nodeTimers } from '../../engine/listeners/host-timers';
-import type { TriedChaos } from '../../stack/chaos/stack-chaos';
+import type { ChaosResult } from '../../stack/chaos/stack-chaos';
 import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
 import { reasonOf, sickFirst } from '../../views/model/service-rows';
@@ -20,7 +20,7 @@ const minute = 60_000;
  * seed, or takes `{ seed, minutes }`.
  */
 export function chaosCommand(app: App): Command {
-  const reports = new Map<string, TriedChaos>();
+  const reports = new Map<string, ChaosResult>();
   const pages = new MarkdownPages(app, 'swarmscope-chaos', async (key) => {
     const report = reports.get(key);
     return report ? chaosPage(report) : t('This report no longer exists. Run it again with the same seed.');
@@ -64,14 +64,14 @@ async function askSeed(): Promise<string | undefined> {
 }
 
 /** A run with more tasks would keep the user waiting too long. */
-const mostTasks = 500;
+const maxTasks = 500;
 
 /** Returns all services or, in a large cluster, those that the user picks. */
 async function askServices(app: App): Promise<readonly Service[] | undefined> {
   const services = app.model.objects.services.values();
   const count = ({ ServiceStatus }: Service) => ServiceStatus?.DesiredTasks ?? 0;
   const sum = (some: readonly Service[]) => some.reduce((tasks, service) => tasks + count(service), 0);
-  if (sum(services) <= mostTasks) return services;
+  if (sum(services) <= maxTasks) return services;
   const items = sickFirst(app.model).map((service) => ({
     label: service.Spec.Name,
     description: describe(
@@ -82,13 +82,13 @@ async function askServices(app: App): Promise<readonly Service[] | undefined> {
     picked: false,
   }));
   const placeHolder = t('This swarm is too large to copy');
-  let title = t('Choose the services to copy, with up to {0} tasks in total', mostTasks);
+  let title = t('Choose the services to copy, with up to {0} tasks in total', maxTasks);
   for (;;) {
     const picked = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
     if (!picked || picked.length === 0) return undefined;
     const chosen = picked.map(({ service }) => service);
-    if (sum(chosen) <= mostTasks) return chosen;
-    title = t('These services have {0} tasks. Choose services with up to {1} tasks in total.', sum(chosen), mostTasks);
+    if (sum(chosen) <= maxTasks) return chosen;
+    title = t('These services have {0} tasks. Choose services with up to {1} tasks in total.', sum(chosen), maxTasks);
     for (const item of items) item.picked = picked.includes(item);
   }
 }
@@ -98,7 +98,7 @@ async function run(
   services: readonly Service[],
   seed: number,
   lasts: number,
-): Promise<TriedChaos | undefined> {
+): Promise<ChaosResult | undefined> {
   const { nodes, networks } = app.model.objects;
   const cluster = {
     nodes: nodes.values(),

@@ -21,8 +21,8 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
   constructor(app: App) {
     this.#app = app;
     this.#view = vscode.window.createTreeView('swarmscope.faults', { treeDataProvider: this });
-    const stop = app.model.onDidChange(() => this.#soon());
-    this.#disposables = [this.#changed, this.#view, { dispose: stop }, app.onDidChangeLab(() => this.#soon())];
+    const stop = app.model.onDidChange(() => this.#readSoon());
+    this.#disposables = [this.#changed, this.#view, { dispose: stop }, app.onDidChangeLab(() => this.#readSoon())];
   }
 
   get faults(): readonly LabFault[] {
@@ -53,11 +53,11 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
   /** Returns true if the fault affects a task's container, which the swarm manages. Also loads the container's name. */
   async isOfTask(fault: LabFault): Promise<boolean> {
     if (!('container' in fault)) return false;
-    await this.#learn([fault]);
+    await this.#loadNames([fault]);
     return /\.[0-9a-z]{25}$/.test(this.#names.get(fault.container) ?? '');
   }
 
-  async #learn(faults: readonly LabFault[]): Promise<void> {
+  async #loadNames(faults: readonly LabFault[]): Promise<void> {
     const unnamed = faults.some((fault) => 'container' in fault && !this.#names.has(fault.container));
     if (unnamed) for (const { id, name } of await this.#app.client.lab.containers()) this.#names.set(id, name);
   }
@@ -67,13 +67,13 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
     this.#reading = undefined;
     const faults = this.#app.real === undefined ? await this.#app.client.lab.faults() : [];
     if (JSON.stringify(faults) === JSON.stringify(this.#faults)) return;
-    await this.#learn(faults);
+    await this.#loadNames(faults);
     this.#faults = faults;
     await vscode.commands.executeCommand('setContext', 'swarmscope.faults', faults.length);
     this.#changed.fire();
   }
 
-  #soon(): void {
+  #readSoon(): void {
     if (this.#reading || this.#app.model.state !== 'running') return;
     this.#reading = setTimeout(() => {
       this.read().catch((error: unknown) => this.#app.log.warn(String(error)));

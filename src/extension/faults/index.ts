@@ -5,34 +5,34 @@ import { hostname } from '../../views/model/node-rows';
 import { byName } from '../../views/model/rows';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
-import type { Command, Input } from '../commands/command';
+import type { Command, CommandInput } from '../commands/command';
 import { registerAll, target } from '../commands/command';
 import { notify } from '../ui/notify';
 import { oneTab } from '../ui/one-tab';
-import { tellWithUndo } from '../ui/undo';
+import { notifyWithUndo } from '../ui/undo';
 import { chaosCommand } from './chaos';
 import { FaultList } from './fault-list';
 import { ExperimentsPanel } from './panel';
 import { askContainer, askImage, askNumber, askPlane, askSide } from './questions';
 
 /** Prompts for a fault's missing parameters and returns its request, or undefined if the user cancels. */
-type Ask = (app: App, input: Input) => Promise<LabFaultRequest | undefined>;
+type FaultPrompt = (app: App, input: CommandInput) => Promise<LabFaultRequest | undefined>;
 
 const times = (factor: number): string => t('{0} times as slow', factor);
 
-const cut: Ask = async (app, input) => {
+const cut: FaultPrompt = async (app, input) => {
   const node = await target(app, 'node', input);
   const plane = node && (await askPlane(t('Traffic that {0} loses', node.name)));
   return node && plane && { kind: 'cut', node: node.name, ...(plane.plane && { plane: plane.plane }) };
 };
 
-const closePort: Ask = async (app, input) => {
+const closePort: FaultPrompt = async (app, input) => {
   const node = await target(app, 'node', input);
   const { plane } = (node && (await askPlane(t('Traffic that {0} loses', node.name), ['data', 'gossip', 'esp']))) || {};
   return node && plane && { kind: 'cut', node: node.name, plane };
 };
 
-const dropLargePackets: Ask = async (app, input) => {
+const dropLargePackets: FaultPrompt = async (app, input) => {
   const node = await target(app, 'node', input);
   const largest =
     node &&
@@ -41,19 +41,19 @@ const dropLargePackets: Ask = async (app, input) => {
 };
 
 const ofNode =
-  (kind: 'checksum offload' | 'no ipvs'): Ask =>
+  (kind: 'checksum offload' | 'no ipvs'): FaultPrompt =>
   async (app, input) => {
     const node = await target(app, 'node', input);
     return node && { kind, node: node.name };
   };
 
-const slowNode: Ask = async (app, input) => {
+const slowNode: FaultPrompt = async (app, input) => {
   const node = await target(app, 'node', input);
   const factor = node && (await askNumber(t('Speed of {0}', node.name), [2, 5, 10, 60], times));
   return node && factor ? { kind: 'slow node', node: node.name, factor } : undefined;
 };
 
-const losePackets: Ask = async (app, input) => {
+const losePackets: FaultPrompt = async (app, input) => {
   const node = await target(app, 'node', input);
   const share = t('Share of lost packets');
   const percent = node && (await askNumber(share, [5, 20, 50, 80, 99], (value) => `${value} %`));
@@ -63,7 +63,7 @@ const losePackets: Ask = async (app, input) => {
   return { kind: 'packet loss', percent, node: node.name, ...lossy };
 };
 
-const split: Ask = async (app) => {
+const split: FaultPrompt = async (app) => {
   const side = await askSide(app);
   const plane = side && (await askPlane(t('Traffic that stops between the two sides')));
   if (!side || !plane) return undefined;
@@ -74,24 +74,24 @@ const split: Ask = async (app) => {
   return { kind: 'partition', groups: [rest.sort(byName), side], ...(plane.plane && { plane: plane.plane }) };
 };
 
-const slowPulls: Ask = async () => {
+const slowPulls: FaultPrompt = async () => {
   const factor = await askNumber(t('Speed of pulls'), [2, 10, 60], times);
   return factor ? { kind: 'slow pulls', factor } : undefined;
 };
 
-const failPull: Ask = async (app) => {
+const failPull: FaultPrompt = async (app) => {
   const image = await askImage(app);
   return image === undefined ? undefined : { kind: 'failing pull', image };
 };
 
 const ofContainer =
-  (kind: 'crash' | 'unhealthy' | 'stale record'): Ask =>
+  (kind: 'crash' | 'unhealthy' | 'stale record'): FaultPrompt =>
   async (app, { row }) => {
     const container = row?.containerID ?? (await askContainer(app))?.id;
     return container === undefined ? undefined : { kind, container };
   };
 
-const asks: Readonly<Record<string, { readonly kind: LabFault['kind']; readonly ask: Ask }>> = {
+const prompts: Readonly<Record<string, { readonly kind: LabFault['kind']; readonly ask: FaultPrompt }>> = {
   cutNode: { kind: 'cut', ask: cut },
   closePort: { kind: 'cut', ask: closePort },
   dropLargePackets: { kind: 'large packets', ask: dropLargePackets },
@@ -115,19 +115,19 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
   const list = new FaultList(app);
   app.context.subscriptions.push(list);
 
-  const add = async (request: LabFaultRequest, tell: boolean): Promise<LabFault> => {
+  const add = async (request: LabFaultRequest, notifies: boolean): Promise<LabFault> => {
     const fault = await app.client.lab.addFault(request);
     await list.read();
-    if (!tell) return fault;
+    if (!notifies) return fault;
     const ofTask = await list.isOfTask(fault);
     const { label, detail } = list.text(fault);
     const message = detail ? `${label}: ${detail}` : label;
     if (fault.kind === 'crash' && ofTask) {
       void notify('information', t('{0}: the swarm starts another task in its place', label));
-    } else tellWithUndo(app.log, message, () => app.client.lab.removeFault(fault.id));
+    } else notifyWithUndo(app.log, message, () => app.client.lab.removeFault(fault.id));
     return fault;
   };
-  const commands: Command[] = Object.entries(asks).map(([id, { kind, ask }]) => ({
+  const commands: Command[] = Object.entries(prompts).map(([id, { kind, ask }]) => ({
     id,
     async run(_app, input) {
       if (input.form) return add({ ...input.form, kind } as LabFaultRequest, false);
@@ -140,9 +140,9 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
     async run(_app, input) {
       if (input.form) return add(input.form as unknown as LabFaultRequest, false);
       const store = setting('era') !== '1.12';
-      const items = Object.keys(asks)
+      const items = Object.keys(prompts)
         .filter((id) => id !== 'storeDown' || store)
-        .map((id) => ({ label: askTitle(id), id }));
+        .map((id) => ({ label: promptTitle(id), id }));
       if (list.faults.length > 0) items.push({ label: t('Heal a fault…'), id: 'healFault' });
       const picked = await vscode.window.showQuickPick(items, { placeHolder: t('Choose a fault') });
       return picked && vscode.commands.executeCommand(`swarmscope.${picked.id}`);
@@ -191,7 +191,7 @@ function pickOf({ label, detail }: { readonly label: string; readonly detail: st
   return { label, description: detail };
 }
 
-function askTitle(id: string): string {
+function promptTitle(id: string): string {
   switch (id) {
     case 'cutNode':
       return t('Cut a node off…');

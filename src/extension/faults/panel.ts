@@ -8,13 +8,13 @@ import { showPage } from '../ui/webview-page';
 import { experiments } from './experiments/list';
 import { ExperimentRun } from './experiments/run';
 import { experimentsHtml } from './html';
-import type { FromPage, Shown, ToPage } from './protocol';
+import type { FromPage, LastExperiment, ToPage } from './protocol';
 import { readFromPage } from './protocol';
 
 /** The interval between checks of a running experiment, in wall-clock milliseconds. */
-const pace = 300;
+const pollInterval = 300;
 /** The clock speed that "Faster" sets, in virtual seconds per second. */
-const fast = 10;
+const fastSpeed = 10;
 
 /**
  * The tab of guided experiments. It injects an experiment's faults, compares the effects with the expectations, and
@@ -26,7 +26,7 @@ export class ExperimentsPanel implements vscode.Disposable {
   readonly #panel: vscode.WebviewPanel;
   readonly #disposables: vscode.Disposable[];
   #run: ExperimentRun | undefined;
-  #shown: Shown | undefined;
+  #shown: LastExperiment | undefined;
   #refusal: ToPage['refusal'];
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -73,7 +73,7 @@ export class ExperimentsPanel implements vscode.Disposable {
         if (!this.#blocked()) await this.#heal();
         break;
       case 'faster':
-        model.setClock(await client.lab.setClock({ paused: false, speed: fast }));
+        model.setClock(await client.lab.setClock({ paused: false, speed: fastSpeed }));
         break;
       case 'chaos':
         await vscode.commands.executeCommand('swarmscope.runChaos');
@@ -83,7 +83,7 @@ export class ExperimentsPanel implements vscode.Disposable {
   }
 
   async #break(id: string): Promise<void> {
-    const experiment = experiments().find((one) => one.id === id);
+    const experiment = experiments().find((candidate) => candidate.id === id);
     if (!experiment) return;
     await this.#heal();
     this.#shown = undefined;
@@ -103,12 +103,12 @@ export class ExperimentsPanel implements vscode.Disposable {
   async #follow(run: ExperimentRun): Promise<void> {
     while (this.#run === run && !run.decided) {
       // Skip the check while the editor shows another cluster or the past.
-      if (!this.#blocked()) await run.look().catch((error: unknown) => this.#app.log.warn(String(error)));
+      if (!this.#blocked()) await run.check().catch((error: unknown) => this.#app.log.warn(String(error)));
       if (this.#run !== run || !this.#shown) return;
       this.#shown = { ...this.#shown, outcomes: [...run.outcomes] };
       this.#show();
       await new Promise<void>((done) => {
-        this.#timer = setTimeout(done, pace);
+        this.#timer = setTimeout(done, pollInterval);
       });
     }
   }

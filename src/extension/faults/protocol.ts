@@ -9,7 +9,7 @@ interface Offer {
   readonly watch: string;
 }
 
-export interface Shown {
+export interface LastExperiment {
   readonly id: string;
   /** The text that names the targeted node and service. */
   readonly about: string;
@@ -21,7 +21,7 @@ export interface ToPage {
   readonly kind: 'state';
   readonly strings: Readonly<Record<string, string>>;
   readonly offers: readonly Offer[];
-  readonly shown?: Shown;
+  readonly shown?: LastExperiment;
   /** The reason why the last experiment couldn't start. */
   readonly refusal?: { readonly id: string; readonly text: string };
   /** The reason why no experiment can run now. */
@@ -39,7 +39,7 @@ export type FromPage =
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
   const { kind, id } = message as Record<string, unknown>;
-  const plain = (['ready', 'heal', 'faster', 'chaos'] as const).find((one) => one === kind);
+  const plain = (['ready', 'heal', 'faster', 'chaos'] as const).find((candidate) => candidate === kind);
   if (plain) return { kind: plain };
   return kind === 'break' && typeof id === 'string' && id.length < 50 ? { kind, id } : undefined;
 }

@@ -8,7 +8,7 @@ import type { WizardQuestion } from '../wizard/wizard';
 import type { DockerCommand, Flag } from './docker-command';
 import { dockerCommand, pairsOf } from './docker-command';
 
-export type Kept = 'secret' | 'config';
+export type ContentKind = 'secret' | 'config';
 
 export interface ContentForm {
   readonly name: string;
@@ -18,8 +18,11 @@ export interface ContentForm {
 }
 
 /** Builds the form from a program's fields: `name`, and `data` or `file`. */
-export function givenContent({ name, data, file }: Readonly<Record<string, unknown>>, usualName: string): ContentForm {
-  const form = { name: String(name ?? usualName), text: String(data ?? '') };
+export function contentFormOf(
+  { name, data, file }: Readonly<Record<string, unknown>>,
+  defaultName: string,
+): ContentForm {
+  const form = { name: String(name ?? defaultName), text: String(data ?? '') };
   return typeof file === 'string'
     ? { ...form, source: 'file', file: vscode.Uri.file(file) }
     : { ...form, source: 'typed' };
@@ -45,7 +48,7 @@ export function nameQuestion<S extends { readonly name: string }>(
   };
 }
 
-export function contentQuestions(kind: Kept): WizardQuestion<ContentForm>[] {
+export function contentQuestions(kind: ContentKind): WizardQuestion<ContentForm>[] {
   const open = vscode.window.activeTextEditor?.document;
   return [
     {
@@ -90,7 +93,7 @@ export function contentQuestions(kind: Kept): WizardQuestion<ContentForm>[] {
 const limits = { secret: 500, config: 1_000 };
 
 /** Returns the content in base64. Prompts for the file if the form names none. */
-export async function contentOf(kind: Kept, { source, text, file }: ContentForm): Promise<string> {
+export async function contentOf(kind: ContentKind, { source, text, file }: ContentForm): Promise<string> {
   const uri = source === 'file' ? (file ?? (await vscode.window.showOpenDialog())?.[0]) : undefined;
   if (source === 'file' && !uri) throw new Error(t('No file was chosen.'));
   const size = uri ? (await vscode.workspace.fs.stat(uri)).size : text.length;
@@ -100,7 +103,11 @@ export async function contentOf(kind: Kept, { source, text, file }: ContentForm)
 }
 
 /** Returns the `docker secret create` or `docker config create` command, with the labels and templating of `like`. */
-export function contentCommand(kind: Kept, { name, source, text }: ContentForm, like?: SecretSpec): DockerCommand {
+export function contentCommand(
+  kind: ContentKind,
+  { name, source, text }: ContentForm,
+  like?: SecretSpec,
+): DockerCommand {
   const flags = pairsOf(like?.Labels).map((label): Flag => ['label', label]);
   if (like?.Templating?.Name) flags.push(['template-driver', like.Templating.Name]);
   const create = dockerCommand(`${kind} create`, flags, name || 'NAME', text === '' ? 'FILE' : '-');

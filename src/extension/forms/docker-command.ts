@@ -24,7 +24,7 @@ export function shownValue(flag: string, value: string): string {
   return value.replace(/^([^=]*)=(.*)/s, (_, name, text) => `${name}=${shownOption(name, text)}`);
 }
 
-export const inTurn = (commands: readonly DockerCommand[]): DockerCommand => ({
+export const chainCommands = (commands: readonly DockerCommand[]): DockerCommand => ({
   text: commands.map(({ text }) => text).join(' && '),
   shown: commands.map(({ shown }) => shown).join(' && '),
 });
@@ -41,7 +41,7 @@ export const keyOf = (pair: string): string => pair.split('=', 1)[0]!;
 export function changedEntries(name: string, before: readonly string[], after: readonly string[], key = keyOf): Flag[] {
   const kept = new Set(after.map(key));
   return [
-    ...before.filter((one) => !kept.has(key(one))).map((one): Flag => [`${name}-rm`, key(one)]),
-    ...after.filter((one) => !before.includes(one)).map((one): Flag => [`${name}-add`, one]),
+    ...before.filter((entry) => !kept.has(key(entry))).map((entry): Flag => [`${name}-rm`, key(entry)]),
+    ...after.filter((entry) => !before.includes(entry)).map((entry): Flag => [`${name}-add`, entry]),
   ];
 }

@@ -3,7 +3,7 @@ import type { Service } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../engine/listeners/host-timers';
-import { meantSubnet } from '../../views/model/checks';
+import { suggestSubnet } from '../../views/model/checks';
 import { plainWords } from '../../views/model/plain-words';
 import type { Choice } from './service-choices';
 import { choiceItems, refusalOf } from './service-choices';
@@ -82,4 +82,4 @@ it.each([
   ['10.0.3', undefined],
   ['10.0.3.0/40', undefined],
   ['', undefined],
-])('TALK-9: the subnet %j means %s', (text, meant) => expect(meantSubnet(text)).toBe(meant));
+])('TALK-9: the subnet %j means %s', (text, meant) => expect(suggestSubnet(text)).toBe(meant));

@@ -5,23 +5,23 @@ import { formatCpus, formatSize, parseSize } from '../../formats/size';
 import { healthCommand } from '../../views/model/service-settings';
 import { joinWords } from '../../views/model/units';
 import type { DockerCommand, Flag } from './docker-command';
-import { changedEntries, dockerCommand, inTurn, pairsOf } from './docker-command';
+import { chainCommands, changedEntries, dockerCommand, pairsOf } from './docker-command';
 
 type Value = string | number | boolean | undefined | readonly string[];
 type NetworkName = (id: string) => string;
 
-const listed = (values: Readonly<Record<string, Value>>): Flag[] =>
+const toFlags = (values: Readonly<Record<string, Value>>): Flag[] =>
   Object.entries(values).flatMap(([name, value]) =>
     [value]
       .flat()
-      .flatMap((one): Flag[] =>
-        one === undefined || one === false || one === '' ? [] : [[name, one === true || String(one)]],
+      .flatMap((item): Flag[] =>
+        item === undefined || item === false || item === '' ? [] : [[name, item === true || String(item)]],
       ),
   );
 
 /** Formats a flag value's long form, such as `type=bind,source=/a,readonly`. */
-const fields = (values: Readonly<Record<string, Value>>): string =>
-  listed(values)
+const longForm = (values: Readonly<Record<string, Value>>): string =>
+  toFlags(values)
     .map(([name, value]) => (value === true ? name : `${name}=${value}`))
     .map((field) => (/[",\n]/.test(field) ? `"${field.replaceAll('"', '""')}"` : field))
     .join(',');
@@ -44,7 +44,7 @@ export function mountText({
   TmpfsOptions: tmpfs,
   ...mount
 }: Mount): string {
-  return fields({
+  return longForm({
     type: mount.Type,
     source: mount.Source,
     target: mount.Target,
@@ -70,7 +70,7 @@ export function mountText({
 export function referenceText(reference: SecretReference | ConfigReference): string {
   const source = 'SecretName' in reference ? reference.SecretName : reference.ConfigName;
   const { Name = source, UID = '0', GID = '0', Mode = 0o444 } = reference.File ?? {};
-  const rest = fields({
+  const rest = longForm({
     target: Name !== source && Name,
     uid: UID !== '0' && UID,
     gid: GID !== '0' && GID,
@@ -81,7 +81,7 @@ export function referenceText(reference: SecretReference | ConfigReference): str
 
 function portText({ PublishedPort, TargetPort, Protocol = 'tcp', PublishMode }: PortConfig): string {
   if (PublishMode === 'host')
-    return fields({ published: PublishedPort, target: TargetPort, protocol: Protocol, mode: 'host' });
+    return longForm({ published: PublishedPort, target: TargetPort, protocol: Protocol, mode: 'host' });
   return `${PublishedPort ? `${PublishedPort}:` : ''}${TargetPort}${Protocol === 'tcp' ? '' : `/${Protocol}`}`;
 }
 
@@ -111,7 +111,7 @@ function flagsOf(
     replicas: (replicas !== 1 || !Mode.Replicated) && replicas,
     'max-concurrent': Mode.ReplicatedJob?.MaxConcurrent,
     network: (task.Networks ?? spec.Networks ?? []).map(({ Target = '', Aliases, DriverOpts }) => {
-      const rest = fields({ alias: Aliases, 'driver-opt': pairsOf(DriverOpts) });
+      const rest = longForm({ alias: Aliases, 'driver-opt': pairsOf(DriverOpts) });
       return rest ? `name=${networkName(Target)},${rest}` : networkName(Target);
     }),
     publish: spec.EndpointSpec?.Ports?.map(portText),
@@ -139,8 +139,9 @@ function flagsOf(
     'limit-pids': resources?.Limits?.Pids,
     'memory-swap': resources?.SwapBytes,
     'memory-swappiness': resources?.MemorySwappiness,
-    'generic-resource': resources?.Reservations?.GenericResources?.map((one) => {
-      const { Kind, Value } = 'DiscreteResourceSpec' in one ? one.DiscreteResourceSpec : one.NamedResourceSpec;
+    'generic-resource': resources?.Reservations?.GenericResources?.map((resource) => {
+      const { Kind, Value } =
+        'DiscreteResourceSpec' in resource ? resource.DiscreteResourceSpec : resource.NamedResourceSpec;
       return `${Kind}=${Value}`;
     }),
     ...updateFlags('update', spec.UpdateConfig),
@@ -181,7 +182,7 @@ function flagsOf(
 
 export function createCommand(spec: ServiceSpec, networkName: NetworkName): DockerCommand {
   const { Image = '', Args = [] } = spec.TaskTemplate.ContainerSpec ?? {};
-  return dockerCommand('service create', listed(flagsOf(spec, networkName)), Image, ...Args);
+  return dockerCommand('service create', toFlags(flagsOf(spec, networkName)), Image, ...Args);
 }
 
 /** The values that reset a flag to its default. An empty string resets the other flags. */
@@ -208,9 +209,9 @@ const removedBy: Readonly<Record<string, (entry: string) => string>> = {
 function changedList(name: string, before: readonly string[], after: readonly string[]): Flag[] {
   const key = removedBy[name];
   if (!key) return changedEntries(name, before, after, name === 'mount' ? fieldOf('target') : undefined);
-  const gone = new Set(before.filter((one) => !after.includes(one)).map(key));
-  const added = after.filter((one) => !before.includes(one) || gone.has(key(one)));
-  return listed({ [`${name}-rm`]: [...gone], [`${name}-add`]: added });
+  const gone = new Set(before.filter((entry) => !after.includes(entry)).map(key));
+  const added = after.filter((entry) => !before.includes(entry) || gone.has(key(entry)));
+  return toFlags({ [`${name}-rm`]: [...gone], [`${name}-add`]: added });
 }
 
 /** Returns the `docker service update` command for the changes that a form can make. */
@@ -221,9 +222,9 @@ export function updateCommand(before: ServiceSpec, after: ServiceSpec, networkNa
   };
   const [old, now] = [valuesOf(before), valuesOf(after)];
   const flags = Object.entries(now).flatMap(([name, value]): Flag[] => {
-    const [from, to] = [listed({ [name]: old[name] }), listed({ [name]: value })];
+    const [from, to] = [toFlags({ [name]: old[name] }), toFlags({ [name]: value })];
     if (JSON.stringify(from) === JSON.stringify(to)) return [];
-    const texts = (some: readonly Flag[]) => some.map(([, one]) => String(one));
+    const texts = (some: readonly Flag[]) => some.map(([, flagValue]) => String(flagValue));
     if (Array.isArray(value ?? old[name])) return changedList(name, texts(from), texts(to));
     if (to.length > 0 || (name.startsWith('health') && now['no-healthcheck'])) return to;
     if (name === 'no-healthcheck') return now['health-cmd'] ? [] : [['health-cmd', '']];
@@ -234,5 +235,5 @@ export function updateCommand(before: ServiceSpec, after: ServiceSpec, networkNa
   // second command.
   const again = flags.filter(([name, port]) => name === 'publish-add' && [old.publish].flat().includes(port));
   const steps = again.length > 0 ? [flags.filter((flag) => !again.includes(flag)), again] : [flags];
-  return inTurn(steps.map((some) => dockerCommand('service update', some, before.Name)));
+  return chainCommands(steps.map((some) => dockerCommand('service update', some, before.Name)));
 }

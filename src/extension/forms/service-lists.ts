@@ -11,12 +11,12 @@ import { checkedPairs } from './list-question';
 import { mountText, referenceText } from './service-command';
 
 /** Parses only the changed entries: an unchanged one may have fields that no flag sets. */
-const reread = <T>(
+const parseChanged = <T>(
   entries: readonly string[],
   before: readonly T[] | undefined,
-  text: (one: T) => string,
+  text: (value: T) => string,
   read: (entry: string) => T,
-): T[] => entries.map((entry) => before?.find((one) => text(one) === entry) ?? read(entry));
+): T[] => entries.map((entry) => before?.find((value) => text(value) === entry) ?? read(entry));
 
 /** Parses the value of `--mount`, or `SOURCE:TARGET[:ro]`. */
 function readMount(text: string, folder: string): Mount {
@@ -32,7 +32,7 @@ function readMount(text: string, folder: string): Mount {
 export function serviceLists(data: DataListing, folder: string) {
   const reference = (kind: 'secret' | 'config', entry: string) => {
     const { name, file } = parseReference(kind, entry);
-    const id = data.named(kind).find((one) => one.name === name)?.id;
+    const id = data.named(kind).find((object) => object.name === name)?.id;
     if (id === undefined) throw new Error(data.failures[kind] ?? `${kind} not found: ${name}`);
     return { id, name, file };
   };
@@ -56,7 +56,7 @@ export function serviceLists(data: DataListing, folder: string) {
       read: (spec) => (container(spec).Secrets ?? []).map(referenceText),
       write: (entries, spec) =>
         inContainer(spec, {
-          Secrets: reread(entries, container(spec).Secrets, referenceText, (entry) => {
+          Secrets: parseChanged(entries, container(spec).Secrets, referenceText, (entry) => {
             const { id, name, file } = reference('secret', entry);
             return { File: file, SecretID: id, SecretName: name };
           }),
@@ -70,7 +70,7 @@ export function serviceLists(data: DataListing, folder: string) {
       read: (spec) => (container(spec).Configs ?? []).map(referenceText),
       write: (entries, spec) =>
         inContainer(spec, {
-          Configs: reread(entries, container(spec).Configs, referenceText, (entry) => {
+          Configs: parseChanged(entries, container(spec).Configs, referenceText, (entry) => {
             const { id, name, file } = reference('config', entry);
             return { File: file, ConfigID: id, ConfigName: name };
           }),
@@ -82,7 +82,7 @@ export function serviceLists(data: DataListing, folder: string) {
       prompt: t('One mount, such as data:/var/lib/data, /srv/site:/site:ro or type=tmpfs,target=/tmp'),
       read: (spec) => (container(spec).Mounts ?? []).map(mountText),
       write(entries, spec) {
-        const Mounts = reread(entries, container(spec).Mounts, mountText, (entry) => readMount(entry, folder));
+        const Mounts = parseChanged(entries, container(spec).Mounts, mountText, (entry) => readMount(entry, folder));
         if (new Set(Mounts.map(({ Target }) => Target)).size < Mounts.length) throw new Error('duplicate mount target');
         return inContainer(spec, { Mounts });
       },

@@ -4,7 +4,7 @@ import { parseUrl } from '../../unix/programs/http-client';
 import { t } from '../../views/model/l10n';
 import { byName } from '../../views/model/rows';
 import type { App } from '../app';
-import type { Input } from '../commands/command';
+import type { CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';
 import { MarkdownPages } from '../documents/pages';
 import { httpPage } from './model/page';
@@ -48,7 +48,7 @@ export function registerHttp(app: App): void {
   ]);
 }
 
-async function askSender(app: App, { row }: Input): Promise<Sender | undefined> {
+async function askSender(app: App, { row }: CommandInput): Promise<Sender | undefined> {
   if (row?.containerID !== undefined) return { id: row.containerID, name: row.name };
   const outside = { label: t('From outside the swarm'), description: '', id: '', name: '' };
   const containers = (await app.client.lab.containers())

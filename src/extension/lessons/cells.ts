@@ -58,7 +58,7 @@ export function toMarkdown(parts: readonly Part[]): string {
   const blocks = parts.flatMap(({ kind, text, language = 'sh', notes }) => {
     if (kind === 'text') return text.trim() === '' ? [] : [text.trim()];
     const ticks = (text.match(/^`{3,}/gm) ?? []).reduce(
-      (longest, one) => (one.length < longest.length ? longest : `${one}\``),
+      (longest, fence) => (fence.length < longest.length ? longest : `${fence}\``),
       '```',
     );
     const block = text.trim() === '' && language === 'sh' ? [] : [`${ticks}${language}\n${text.trimEnd()}\n${ticks}`];

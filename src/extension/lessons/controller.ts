@@ -8,7 +8,7 @@ import { machineFor } from '../terminals/swarm/machine';
 import { notebookType } from './notebook';
 
 /** The time for which output is buffered before the cell shows it, in milliseconds. */
-const gathering = 50;
+const outputDelay = 50;
 
 /** Registers the kernel that runs lesson cells on the simulated swarm. Each notebook has its own shell. */
 export function registerController(app: App): void {
@@ -77,7 +77,7 @@ async function runCell(
   };
   const write = (more: string): void => {
     shown.write(more);
-    timer ??= setTimeout(show, gathering);
+    timer ??= setTimeout(show, outputDelay);
   };
   let status = 1;
   try {

@@ -3,42 +3,42 @@ import { lessonEnding } from '../../stack/lesson/lesson';
 import { readLesson } from '../../stack/lesson/read-lesson';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import type { Input } from '../commands/command';
+import type { CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
+import { ActiveLesson } from './active-lesson';
 import { packagedLessons } from './catalogue';
 import { registerController } from './controller';
-import { Course } from './course';
 import { markdownOf, notebookType, serializer } from './notebook';
 import { registerStatus, stepOf } from './status';
 
 export function registerLessons(app: App): void {
-  const course = new Course(app, (lesson, branch) => void offerNext(app, lesson.title, branch));
+  const activeLesson = new ActiveLesson(app, (lesson, branch) => void offerNext(app, lesson.title, branch));
   const resume = (notebook: vscode.NotebookDocument): void => {
     if (notebook.notebookType !== notebookType) return;
-    course
+    activeLesson
       .resume(notebook.uri, readLesson(markdownOf(notebook)).lesson)
       .catch((error: unknown) => showError(app.log, error));
   };
   const leave = async (): Promise<void> => {
-    if (await course.leave()) void notify('information', t('You left the lesson. Your own swarm is back.'));
+    if (await activeLesson.leave()) void notify('information', t('You left the lesson. Your own swarm is back.'));
   };
   const isLesson = ({ input }: vscode.Tab) =>
-    input instanceof vscode.TabInputNotebook && input.uri.toString() === course.uri;
+    input instanceof vscode.TabInputNotebook && input.uri.toString() === activeLesson.uri;
   const { tabGroups } = vscode.window;
   app.context.subscriptions.push(
     tabGroups.onDidChangeTabs(({ closed }) => {
       if (!closed.some(isLesson) || tabGroups.all.some(({ tabs }) => tabs.some(isLesson))) return;
       leave().catch((error: unknown) => showError(app.log, error));
     }),
-    course,
+    activeLesson,
     vscode.workspace.registerNotebookSerializer(notebookType, serializer, { transientOutputs: true }),
-    registerStatus(course),
+    registerStatus(activeLesson),
     vscode.workspace.onDidOpenNotebookDocument(resume),
     app.onDidChangeLab((path) => {
       // Another swarm replaced the lesson's swarm.
-      if (/^\/lab\/(reset$|branches\/.*\/return$)/.test(path)) void course.end();
+      if (/^\/lab\/(reset$|branches\/.*\/return$)/.test(path)) void activeLesson.end();
     }),
   );
   registerController(app);
@@ -48,7 +48,7 @@ export function registerLessons(app: App): void {
       id: 'startLesson',
       opens: false,
       async run(_, input) {
-        const started = start(app, course, input);
+        const started = start(app, activeLesson, input);
         // Links and buttons pass an argument like programs do, but their user needs to see the error.
         return input.text('lesson') === undefined
           ? started.catch((error: unknown) => showError(app.log, error))
@@ -56,13 +56,13 @@ export function registerLessons(app: App): void {
       },
     },
     { id: 'leaveLesson', run: leave },
-    { id: 'doLessonStep', opens: false, run: (_, input) => doStep(course, input) },
+    { id: 'doLessonStep', opens: false, run: (_, input) => doStep(activeLesson, input) },
     {
       id: 'showLessonHint',
       opens: false,
       async run(_, input) {
         const cell = cellOf(input);
-        const hint = cell && course.progressOf(cell.notebook.uri)?.lesson.steps[stepOf(cell)]?.hint;
+        const hint = cell && activeLesson.progressOf(cell.notebook.uri)?.lesson.steps[stepOf(cell)]?.hint;
         if (hint !== undefined) void notify('information', hint.replace(/\s+/g, ' '));
       },
     },
@@ -70,7 +70,7 @@ export function registerLessons(app: App): void {
 }
 
 /** Starts the lesson that the user picks, or that a link (`'01-first-service'`) or the notebook's button names. */
-async function start(app: App, course: Course, input: Input): Promise<string | undefined> {
+async function start(app: App, activeLesson: ActiveLesson, input: CommandInput): Promise<string | undefined> {
   if (app.real !== undefined)
     throw new Error(t('Lessons run on the simulated swarm. Disconnect from {0} first.', app.real));
   const opened = (input.form?.notebookEditor as { readonly notebookUri?: vscode.Uri } | undefined)?.notebookUri;
@@ -81,13 +81,13 @@ async function start(app: App, course: Course, input: Input): Promise<string | u
   const [problem] = problems;
   if (problem) throw new Error(t('Line {0} of the lesson can’t be read: {1}', problem.line, problem.message));
   await vscode.window.showNotebookDocument(notebook, { viewColumn: vscode.ViewColumn.One, preview: false });
-  await course.begin(uri, lesson);
+  await activeLesson.begin(uri, lesson);
   await vscode.commands.executeCommand('swarmscope.showTopology', { beside: true });
   return uri.toString();
 }
 
 /** Returns a fresh copy of a bundled lesson, because the user types into it. */
-async function packagedCopy(app: App, input: Input): Promise<vscode.Uri | undefined> {
+async function packagedCopy(app: App, input: CommandInput): Promise<vscode.Uri | undefined> {
   const lessons = await packagedLessons(app.context);
   const wanted = input.text('lesson', 'id');
   const lesson = wanted === undefined ? await choose(lessons) : lessons.find(({ name }) => name === wanted);
@@ -97,7 +97,7 @@ async function packagedCopy(app: App, input: Input): Promise<vscode.Uri | undefi
   }
   const uri = vscode.Uri.joinPath(app.context.globalStorageUri, 'lessons', `${lesson.name}${lessonEnding}`);
   // Save earlier edits first, so that the editor reloads the overwritten file.
-  await vscode.workspace.notebookDocuments.find((one) => one.uri.toString() === uri.toString())?.save();
+  await vscode.workspace.notebookDocuments.find((notebook) => notebook.uri.toString() === uri.toString())?.save();
   await vscode.workspace.fs.copy(lesson.file, uri, { overwrite: true });
   return uri;
 }
@@ -122,18 +122,20 @@ async function offerNext(app: App, title: string, branch: string | undefined): P
   if (chosen === back) await vscode.commands.executeCommand('swarmscope.leaveLesson');
 }
 
-const cellOf = ({ form }: Input): vscode.NotebookCell | undefined =>
+const cellOf = ({ form }: CommandInput): vscode.NotebookCell | undefined =>
   form && 'notebook' in form && 'document' in form ? (form as unknown as vscode.NotebookCell) : undefined;
 
 /** Runs a step's cells. If their text differs from the step's commands, it writes those into the cell first. */
-async function doStep(course: Course, input: Input): Promise<void> {
+async function doStep(activeLesson: ActiveLesson, input: CommandInput): Promise<void> {
   const cell = cellOf(input);
   const at = cell && stepOf(cell);
-  const step = cell && course.progressOf(cell.notebook.uri)?.lesson.steps[at!];
+  const step = cell && activeLesson.progressOf(cell.notebook.uri)?.lesson.steps[at!];
   if (!step) return;
   const { document, notebook } = cell;
-  let cells = notebook.getCells().filter((one) => one.kind === vscode.NotebookCellKind.Code && stepOf(one) === at);
-  const typed = cells.map((one) => one.document.getText()).join('\n');
+  let cells = notebook
+    .getCells()
+    .filter((candidate) => candidate.kind === vscode.NotebookCellKind.Code && stepOf(candidate) === at);
+  const typed = cells.map((stepCell) => stepCell.document.getText()).join('\n');
   if (typed.trim() !== step.commands) {
     const edit = new vscode.WorkspaceEdit();
     edit.replace(document.uri, new vscode.Range(0, 0, document.lineCount, 0), step.commands);

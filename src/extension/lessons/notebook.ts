@@ -6,7 +6,7 @@ import { toMarkdown, toParts } from './cells';
 
 export const notebookType = 'swarmscope.lesson';
 
-type Kept = Pick<Part, 'language' | 'notes'>;
+type CellMetadata = Pick<Part, 'language' | 'notes'>;
 
 /** Reads and writes lessons as Markdown files. Cell outputs aren't saved. */
 export const serializer: vscode.NotebookSerializer = {
@@ -15,7 +15,7 @@ export const serializer: vscode.NotebookSerializer = {
     new TextEncoder().encode(
       toMarkdown(
         cells.map(({ kind, value, metadata }) => ({
-          ...(metadata as Kept | undefined),
+          ...(metadata as CellMetadata | undefined),
           kind: kind === vscode.NotebookCellKind.Code ? 'shell' : 'text',
           text: value,
         })),
@@ -23,12 +23,12 @@ export const serializer: vscode.NotebookSerializer = {
     ),
 };
 
-function toCell({ kind, text, ...kept }: Part): vscode.NotebookCellData {
+function toCell({ kind, text, ...metadata }: Part): vscode.NotebookCellData {
   const cell =
     kind === 'shell'
       ? new vscode.NotebookCellData(vscode.NotebookCellKind.Code, text, lessonLanguage)
       : new vscode.NotebookCellData(vscode.NotebookCellKind.Markup, text, 'markdown');
-  cell.metadata = kept satisfies Kept;
+  cell.metadata = metadata satisfies CellMetadata;
   return cell;
 }
 
@@ -36,7 +36,7 @@ function toCell({ kind, text, ...kept }: Part): vscode.NotebookCellData {
 export function markdownOf(notebook: vscode.NotebookDocument): string {
   return toMarkdown(
     notebook.getCells().map(({ kind, document, metadata }) => ({
-      ...(metadata as Kept),
+      ...(metadata as CellMetadata),
       kind: kind === vscode.NotebookCellKind.Code ? 'shell' : 'text',
       text: document.getText(),
     })),

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
+import type { ActiveLesson } from './active-lesson';
 import { stepsIn } from './cells';
-import type { Course } from './course';
 import { notebookType } from './notebook';
 
 /** Returns the zero-based index of a cell's step, or -1 before the first step. */
@@ -12,11 +12,11 @@ export function stepOf(cell: vscode.NotebookCell): number {
 }
 
 /** Registers the check marks, hints and *Do It for Me* below a lesson's cells. */
-export function registerStatus(course: Course): vscode.Disposable {
+export function registerStatus(activeLesson: ActiveLesson): vscode.Disposable {
   return vscode.notebooks.registerNotebookCellStatusBarItemProvider(notebookType, {
-    onDidChangeCellStatusBarItems: course.onDidChange,
+    onDidChangeCellStatusBarItems: activeLesson.onDidChange,
     provideCellStatusBarItems(cell) {
-      const progress = course.progressOf(cell.notebook.uri);
+      const progress = activeLesson.progressOf(cell.notebook.uri);
       const step = stepOf(cell);
       if (!progress || step < 0 || step > progress.done) return [];
       const item = (text: string, tooltip: string, command?: string) => {

@@ -14,13 +14,13 @@ import { walkthroughs } from './walkthrough';
 /** Builds `contributes` and `capabilities` of `package.json`, and their texts. `npm run manifest` writes them. */
 export function manifest() {
   const texts = new Texts();
-  const category = texts.keep('category', ['Swarmscope', 'Swarmscope']);
+  const category = texts.add('category', ['Swarmscope', 'Swarmscope']);
   const all = Object.entries<Command>(commands);
   const contributes = {
     ...viewContributions(texts),
     commands: all.map(([name, command]) => ({
       command: `swarmscope.${name}`,
-      title: texts.keep(`command.${name}`, command.title),
+      title: texts.add(`command.${name}`, command.title),
       category,
       ...(command.icon && { icon: `$(${command.icon})` }),
       ...(enablementOf(command) && { enablement: enablementOf(command) }),
@@ -37,7 +37,7 @@ export function manifest() {
     ),
     submenus: Object.entries(submenus).map(([name, label]) => ({
       id: `swarmscope.${name}`,
-      label: texts.keep(`submenu.${name}`, label),
+      label: texts.add(`submenu.${name}`, label),
     })),
     menus: Object.fromEntries(
       Object.entries({ ...menus, commandPalette: palette(all) }).map(([place, entries]) => [
@@ -52,7 +52,7 @@ export function manifest() {
       ]),
     ),
     configuration: Object.entries(groups).map(([group, title]) => ({
-      title: texts.keep(`settings.${group}`, title),
+      title: texts.add(`settings.${group}`, title),
       properties: Object.fromEntries(
         (Object.keys(settings) as SettingName[]).flatMap((name, index) =>
           settingTexts[name].group === group
@@ -65,7 +65,7 @@ export function manifest() {
     customEditors: [
       {
         viewType: 'swarmscope.shared',
-        displayName: texts.keep('editor.shared', ['Swarm with Its History', '带历史的集群']),
+        displayName: texts.add('editor.shared', ['Swarm with Its History', '带历史的集群']),
         selector: [{ filenamePattern: '*.swarmscope' }],
         priority: 'default',
       },
@@ -73,7 +73,7 @@ export function manifest() {
     notebooks: [
       {
         type: 'swarmscope.lesson',
-        displayName: texts.keep('notebook.lesson', ['Swarm Lesson', '集群课程']),
+        displayName: texts.add('notebook.lesson', ['Swarm Lesson', '集群课程']),
         selector: [{ filenamePattern: '*.swarmbook.md' }],
       },
     ],
@@ -81,7 +81,7 @@ export function manifest() {
       profiles: [
         {
           id: 'swarmscope.terminal',
-          title: texts.keep('terminal.title', ['Swarm', 'Swarm']),
+          title: texts.add('terminal.title', ['Swarm', 'Swarm']),
           icon: 'type-hierarchy-sub',
         },
       ],
@@ -109,7 +109,7 @@ export function manifest() {
   const capabilities = {
     untrustedWorkspaces: {
       supported: 'limited',
-      description: texts.keep('untrustedWorkspaces', [
+      description: texts.add('untrustedWorkspaces', [
         'Swarmscope ignores the workspace’s aliases, and its other settings that could cause a command, a write or a connection.',
         'Swarmscope 会忽略工作区的别名，以及其他可能引发命令、写入或连接的设置。',
       ]),
@@ -119,7 +119,7 @@ export function manifest() {
     },
     virtualWorkspaces: {
       supported: 'limited',
-      description: texts.keep('virtualWorkspaces', [
+      description: texts.add('virtualWorkspaces', [
         'In a desktop editor, the Swarm terminal and scripts use local files, not those of a virtual folder.',
         '在计算机上，Swarm 终端和脚本使用本机上的文件，而不是虚拟文件夹中的文件。',
       ]),
@@ -148,10 +148,10 @@ function property(name: SettingName, setting: Setting, texts: Texts) {
     scope: ('scope' in setting && setting.scope) || 'resource',
     ...(setting.type === 'choice' && {
       enumDescriptions: setting.choices.map((choice) =>
-        texts.keep(`setting.${name}.${choice}`, (choices as Readonly<Record<string, Text>>)[choice]!),
+        texts.add(`setting.${name}.${choice}`, (choices as Readonly<Record<string, Text>>)[choice]!),
       ),
     }),
-    markdownDescription: texts.keep(`setting.${name}`, description),
+    markdownDescription: texts.add(`setting.${name}`, description),
   };
 }
 

@@ -20,7 +20,7 @@ export type Setting = (
 };
 
 /** Requires a setting's default to have the type of its cluster configuration field. */
-type Fitting = {
+type ClusterFieldSetting = {
   [F in keyof ClusterConfig]-?: { readonly cluster: F; readonly default: ClusterConfig[F] };
 }[keyof ClusterConfig];
 
@@ -48,7 +48,7 @@ export const settings = {
   'stackFiles.patterns': { type: 'texts', default: [], isHarmless: true },
   saveCluster: { type: 'boolean', default: true },
   memoryLimit: { type: 'integer', default: null, minimum: 64, maximum: 65_536 },
-} as const satisfies Record<string, Setting & (Fitting | { readonly cluster?: never })>;
+} as const satisfies Record<string, Setting & (ClusterFieldSetting | { readonly cluster?: never })>;
 
 export type SettingName = keyof typeof settings;
 

@@ -6,7 +6,7 @@ export class Texts {
   readonly chinese: Record<string, string> = {};
 
   /** Stores a text, and returns its placeholder for `package.json`. */
-  keep(key: string, [english, chinese]: Text): string {
+  add(key: string, [english, chinese]: Text): string {
     this.english[key] = english;
     this.chinese[key] = chinese;
     return `%${key}%`;

@@ -176,7 +176,7 @@ export function viewContributions(texts: Texts) {
   const at = (place: Container['place']) =>
     all
       .filter(([, container]) => container.place === place)
-      .map(([id, { title }]) => ({ id, title: texts.keep(`container.${id}`, title), icon }));
+      .map(([id, { title }]) => ({ id, title: texts.add(`container.${id}`, title), icon }));
   return {
     viewsContainers: { activitybar: at('activitybar'), panel: at('panel') },
     views: Object.fromEntries(
@@ -185,7 +185,7 @@ export function viewContributions(texts: Texts) {
         Object.entries(views).map(([name, { title, type, when, visibility, initialSize, alone = 'Swarmscope' }]) => ({
           ...(type && { type }),
           id: `swarmscope.${name}`,
-          name: texts.keep(`view.${name}`, title),
+          name: texts.add(`view.${name}`, title),
           icon,
           contextualTitle: alone,
           ...(visibility && { visibility }),
@@ -197,7 +197,7 @@ export function viewContributions(texts: Texts) {
     viewsWelcome: welcomes.map(({ view, when, contents }, index) => ({
       view: `swarmscope.${view}`,
       when: view === 'services' && !when.includes(filtered) ? `${when} && !${filtered}` : when,
-      contents: texts.keep(`welcome.${index + 1}`, contents),
+      contents: texts.add(`welcome.${index + 1}`, contents),
     })),
   };
 }

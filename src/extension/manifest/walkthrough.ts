@@ -108,8 +108,8 @@ export function walkthroughs(texts: Texts) {
   return [
     {
       id: 'start',
-      title: texts.keep('walkthrough', ['Get Started with Swarmscope', 'Swarmscope 入门']),
-      description: texts.keep('walkthrough.description', [
+      title: texts.add('walkthrough', ['Get Started with Swarmscope', 'Swarmscope 入门']),
+      description: texts.add('walkthrough.description', [
         'Run a swarm in the editor, break it, and understand it.',
         '在编辑器中运行集群、制造故障并理解它。',
       ]),
@@ -120,9 +120,9 @@ export function walkthroughs(texts: Texts) {
           `${description[language]}\n[${button.label[language]}](command:${command}${argument})`;
         return {
           id,
-          title: texts.keep(`walkthrough.${id}`, title),
-          description: texts.keep(`walkthrough.${id}.description`, [withButton(0), withButton(1)]),
-          media: { svg: `media/walkthrough/${id}.svg`, altText: texts.keep(`walkthrough.${id}.picture`, alt) },
+          title: texts.add(`walkthrough.${id}`, title),
+          description: texts.add(`walkthrough.${id}.description`, [withButton(0), withButton(1)]),
+          media: { svg: `media/walkthrough/${id}.svg`, altText: texts.add(`walkthrough.${id}.picture`, alt) },
           completionEvents: done,
           ...(when !== undefined && { when }),
         };

@@ -4,14 +4,14 @@ import type { App } from '../app';
 import { registerAll, target } from '../commands/command';
 import { MarkdownPages } from '../documents/pages';
 import { networkDbPage } from './model/page';
-import type { NodeKnowledge } from './model/read';
+import type { NodeDatabase } from './model/read';
 
 export function registerNetworkDb(app: App): void {
-  const read = async (node: string, off = false): Promise<NodeKnowledge> =>
-    off ? { node, entries: [], failed: [], off } : ((await app.client.lab.networkdb(node)) as NodeKnowledge);
+  const read = async (node: string, off = false): Promise<NodeDatabase> =>
+    off ? { node, entries: [], failed: [], off } : ((await app.client.lab.networkdb(node)) as NodeDatabase);
 
   /** Reads the NetworkDB of one node, or of all swarm nodes if `only` is empty. */
-  const knowledge = async (only: string): Promise<NodeKnowledge[]> => {
+  const knowledge = async (only: string): Promise<NodeDatabase[]> => {
     const machines = await app.client.lab.nodes();
     const chosen = machines
       .filter(({ Hostname, ID }) => (only === '' ? ID !== undefined : Hostname === only))

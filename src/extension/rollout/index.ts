@@ -3,13 +3,13 @@ import type { App } from '../app';
 import { registerAll, target } from '../commands/command';
 import { oneTab } from '../ui/one-tab';
 import { RolloutPanel } from './panel';
-import { readKept } from './protocol';
-import { Updates } from './updates';
+import { readSavedState } from './protocol';
+import { UpdateTracker } from './update-tracker';
 
 export function registerRollout(app: App): void {
-  const updates = new Updates(app);
+  const updates = new UpdateTracker(app);
   const tab = oneTab(app, RolloutPanel.viewType, t('Rollout'), (panel, kept) => {
-    return new RolloutPanel(app, updates, panel, readKept(kept));
+    return new RolloutPanel(app, updates, panel, readSavedState(kept));
   });
   app.context.subscriptions.push(updates);
   registerAll(app, [

@@ -19,29 +19,29 @@ import { confirm } from '../ui/undo';
 import { showPage } from '../ui/webview-page';
 import { copyCommand } from '../wizard/quick-input';
 import { rolloutHtml } from './html';
-import { filmOf } from './model/film';
 import type { Knobs } from './model/knob-names';
 import { applyKnobs, checkKnobs, readKnobs, replaces } from './model/knobs';
-import { configOf, pastStory, specOf, updateStarts } from './model/past';
-import { tried } from './model/tried';
-import type { FromPage, Kept, ToPage, View } from './protocol';
+import { configOf, pastUpdate, specOf, updateStarts } from './model/past';
+import { chartOf } from './model/rollout-chart';
+import { historyOfTrial } from './model/trial-history';
+import type { FromPage, SavedState, ToPage, View } from './protocol';
 import { readFromPage } from './protocol';
 import { pageStrings } from './strings';
-import { surroundingsOf } from './surroundings';
-import type { Updates } from './updates';
+import { trialInputOf } from './trial-input';
+import type { UpdateTracker } from './update-tracker';
 
 /** The interval between redraws of a running update, in wall-clock milliseconds. */
-const frame = 250;
+const redrawInterval = 250;
 
 /** The rollout player of one service. It shows the running or last update, and previews the next one. */
 export class RolloutPanel implements vscode.Disposable {
   static readonly viewType = 'swarmscope.rollout';
   readonly #app: App;
-  readonly #updates: Updates;
+  readonly #updates: UpdateTracker;
   readonly #panel: vscode.WebviewPanel;
   readonly #disposables: vscode.Disposable[];
   readonly #trials: (AbortController | undefined)[] = [];
-  #trying: Promise<void> = Promise.resolve();
+  #trialQueue: Promise<void> = Promise.resolve();
   #service = '';
   #view: View = 'plan';
   #ready = false;
@@ -50,10 +50,10 @@ export class RolloutPanel implements vscode.Disposable {
   #starts: readonly string[] = [];
   #earlier: string | undefined;
   #readOnly = false;
-  #there = false;
+  #hasService = false;
 
   /** `kept` is the page's saved state from before the window was reloaded. */
-  constructor(app: App, updates: Updates, panel: vscode.WebviewPanel, kept?: Kept) {
+  constructor(app: App, updates: UpdateTracker, panel: vscode.WebviewPanel, kept?: SavedState) {
     this.#app = app;
     this.#updates = updates;
     this.#panel = panel;
@@ -66,15 +66,15 @@ export class RolloutPanel implements vscode.Disposable {
         const message = readFromPage(raw);
         if (message) this.#receive(message).catch((error: unknown) => showError(app.log, error));
       }),
-      panel.onDidChangeViewState(() => this.#soon()),
+      panel.onDidChangeViewState(() => this.#redrawSoon()),
       panel.onDidDispose(() => this.dispose()),
       {
         dispose: app.model.onDidChange((change) => {
           const { state } = app.model;
           // The service may disappear or reappear when the editor switches to another cluster or time.
-          const isOther = this.#there !== (this.#now !== undefined) || this.#readOnly !== app.readOnly;
+          const isOther = this.#hasService !== (this.#currentService !== undefined) || this.#readOnly !== app.readOnly;
           if (state === 'running' && isOther) this.#begin();
-          else if (change.services.has(this.#service)) this.#soon();
+          else if (change.services.has(this.#service)) this.#redrawSoon();
         }),
       },
     ];
@@ -100,15 +100,15 @@ export class RolloutPanel implements vscode.Disposable {
     if (this.#ready) void this.#panel.webview.postMessage(message);
   }
 
-  get #now(): Service | undefined {
+  get #currentService(): Service | undefined {
     return this.#app.model.objects.services.get(this.#service);
   }
 
   #begin(): void {
     this.#readOnly = this.#app.readOnly;
     this.#earlier = undefined;
-    const service = this.#now;
-    this.#there = service !== undefined;
+    const service = this.#currentService;
+    this.#hasService = service !== undefined;
     if (!service) {
       const message = t('The current swarm has no such service at this moment.');
       this.#post({ kind: 'gone', message });
@@ -131,24 +131,24 @@ export class RolloutPanel implements vscode.Disposable {
     this.#showPast();
   }
 
-  #soon(): void {
+  #redrawSoon(): void {
     if (!this.#ready || !this.#panel.visible) return;
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
       this.#showPast();
-    }, frame);
+    }, redrawInterval);
   }
 
   #showPast(): void {
-    const service = this.#now;
+    const service = this.#currentService;
     if (!service || this.#earlier !== undefined) return;
-    const story = this.#updates.story(service);
-    if (!story) return;
+    const history = this.#updates.history(service);
+    if (!history) return;
     const back = service.UpdateStatus?.State.startsWith('rollback') ? service.Spec.RollbackConfig : undefined;
-    const film = filmOf(story, back ?? service.Spec.UpdateConfig);
-    this.#post({ kind: 'past', film });
-    if (!film.sure && !story.live) void this.#showHistory(service.UpdateStatus?.StartedAt);
-    if (story.live && !this.#app.model.clock?.paused) this.#soon();
+    const rolloutChart = chartOf(history, back ?? service.Spec.UpdateConfig);
+    this.#post({ kind: 'past', rolloutChart });
+    if (!rolloutChart.sure && !history.live) void this.#showHistory(service.UpdateStatus?.StartedAt);
+    if (history.live && !this.#app.model.clock?.paused) this.#redrawSoon();
   }
 
   /** Shows an update from the simulation's history, which includes the states that no view observed. */
@@ -157,14 +157,14 @@ export class RolloutPanel implements vscode.Disposable {
     if (!past || started === undefined || past.id !== this.#service) return;
     const earlier = this.#earlier !== undefined;
     if (earlier && this.#earlier !== started) return;
-    const story = pastStory(past, started);
-    if (story) this.#post({ kind: 'past', film: filmOf(story, configOf(past, started)), earlier });
+    const history = pastUpdate(past, started);
+    if (history) this.#post({ kind: 'past', rolloutChart: chartOf(history, configOf(past, started)), earlier });
   }
 
   /** Returns the service's history through its last update, or undefined on a real swarm. */
   async #history(): Promise<LabServicePast | undefined> {
     const { client, model } = this.#app;
-    const service = this.#now;
+    const service = this.#currentService;
     if (!model.simulated || !service?.UpdateStatus?.StartedAt) return undefined;
     const { StartedAt, CompletedAt = StartedAt } = service.UpdateStatus;
     for (;;) {
@@ -174,7 +174,7 @@ export class RolloutPanel implements vscode.Disposable {
   }
 
   /** Shows the update that started at `at`. Without a time, sends the page the list of updates. */
-  async #look(at: string | undefined): Promise<void> {
+  async #selectUpdate(at: string | undefined): Promise<void> {
     if (at === undefined) {
       const past = await this.#history();
       const updates = past ? updateStarts(past).map((start) => ({ at: start, label: updateText(past, start) })) : [];
@@ -195,21 +195,21 @@ export class RolloutPanel implements vscode.Disposable {
         this.#begin();
         break;
       case 'past':
-        await this.#look(message.at);
+        await this.#selectUpdate(message.at);
         break;
       case 'try':
-        await this.#try(message);
+        await this.#runTrial(message);
         break;
       case 'apply':
       case 'keep':
         await this.#apply(message.knobs, message.kind === 'apply');
         break;
       case 'copy':
-        if (this.#now) await copyCommand(commandOf(message.knobs, this.#now));
+        if (this.#currentService) await copyCommand(commandOf(message.knobs, this.#currentService));
         break;
       case 'rollback': {
         // Call the command as a menu does, so that it asks for confirmation on a real swarm.
-        const row = { type: 'service', id: this.#service, name: this.#now?.Spec.Name ?? '' };
+        const row = { type: 'service', id: this.#service, name: this.#currentService?.Spec.Name ?? '' };
         await vscode.commands.executeCommand('swarmscope.rollbackService', { webview: 'rollout', row });
         break;
       }
@@ -217,8 +217,8 @@ export class RolloutPanel implements vscode.Disposable {
   }
 
   /** Tries a change on a copy. A later request from the same side cancels this one. */
-  async #try({ side, asked, knobs, fails }: Extract<FromPage, { readonly knobs: Knobs }>): Promise<void> {
-    const service = this.#now;
+  async #runTrial({ side, asked, knobs, fails }: Extract<FromPage, { readonly knobs: Knobs }>): Promise<void> {
+    const service = this.#currentService;
     if (!service) return;
     this.#trials[side]?.abort();
     const abort = new AbortController();
@@ -228,12 +228,12 @@ export class RolloutPanel implements vscode.Disposable {
       this.#post({ kind: 'wrong', side, asked, message: '', fields });
       return;
     }
-    const before = this.#trying;
-    this.#trying = (async () => {
+    const before = this.#trialQueue;
+    this.#trialQueue = (async () => {
       await before;
       if (abort.signal.aborted) return;
       const spec = planned(knobs, service.Spec);
-      const { notes, ...surroundings } = await surroundingsOf(this.#app, service);
+      const { notes, ...surroundings } = await trialInputOf(this.#app, service);
       const { Name } = service.Spec;
       const options = { ...surroundings, service: Name, spec, newTasksFail: fails };
       const trial = await trials.run('tryUpdate', { ...options, host: nodeTimers, signal: abort.signal });
@@ -243,20 +243,20 @@ export class RolloutPanel implements vscode.Disposable {
         this.#post({ kind: 'wrong', side, asked, message: why, fields: {} });
         return;
       }
-      const film = filmOf(tried(trial), spec.UpdateConfig);
+      const rolloutChart = chartOf(historyOfTrial(trial), spec.UpdateConfig);
       this.#post({
         kind: 'plan',
         command: commandOf(knobs, service).shown,
         side,
         asked,
-        film,
+        rolloutChart,
         notes: [...notes, ...trial.doubts],
       });
     })().catch((error: unknown) => {
       const text = error instanceof Error ? error.message : String(error);
       this.#post({ kind: 'wrong', side, asked, message: text, fields: {} });
     });
-    await this.#trying;
+    await this.#trialQueue;
   }
 
   /** Sends the planned change. Without `update`, it saves only the update settings, which replaces no task. */
@@ -281,14 +281,14 @@ export class RolloutPanel implements vscode.Disposable {
     }
     showConvergence(this.#app, service.ID, t('Updating {0}', Name));
     this.#view = 'past';
-    await this.#started(service);
+    await this.#waitForStart(service);
     this.#begin();
   }
 
   /** Waits up to two seconds until the model has the update that was just requested. */
-  async #started(before: Service): Promise<void> {
-    for (let look = 0; look < 20; look++) {
-      const started = this.#now?.UpdateStatus?.StartedAt;
+  async #waitForStart(before: Service): Promise<void> {
+    for (let attempt = 0; attempt < 20; attempt++) {
+      const started = this.#currentService?.UpdateStatus?.StartedAt;
       if (started !== undefined && started !== before.UpdateStatus?.StartedAt) return;
       await new Promise((done) => setTimeout(done, 100));
     }

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { knobNames } from './model/knob-names';
-import { readFromPage, readKept } from './protocol';
+import { readFromPage, readSavedState } from './protocol';
 
 const knobs = Object.fromEntries(knobNames.map((name) => [name, 'x']));
 const good = { kind: 'apply', side: 1, asked: 3, fails: false, knobs };
 
 it('comes back after a reload with what was on show, whatever was kept', () => {
   const kept = { service: 'abc', view: 'past', form: 'table' };
-  expect(readKept(kept)).toEqual(kept);
-  expect(readKept({ service: 'abc', view: 7 })).toEqual({ service: 'abc', view: 'plan', form: 'picture' });
+  expect(readSavedState(kept)).toEqual(kept);
+  expect(readSavedState({ service: 'abc', view: 7 })).toEqual({ service: 'abc', view: 'plan', form: 'picture' });
   for (const bad of [undefined, null, 'abc', {}, { service: 7 }, { service: 'x'.repeat(101) }])
-    expect(readKept(bad)).toBeUndefined();
+    expect(readSavedState(bad)).toBeUndefined();
 });
 
 it('takes what the page says, and nothing else', () => {

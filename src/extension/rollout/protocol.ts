@@ -1,6 +1,6 @@
-import type { Film } from './model/film';
 import type { KnobName, Knobs } from './model/knob-names';
 import { knobNames } from './model/knob-names';
+import type { RolloutChart } from './model/rollout-chart';
 
 /** Messages between the rollout player's page and the extension. The page's messages are untrusted. */
 
@@ -10,14 +10,14 @@ export type Side = 0 | 1;
 export type View = 'plan' | 'past';
 
 /** The page's state, which survives a reload. */
-export interface Kept {
+export interface SavedState {
   /** The service's ID. */
   readonly service: string;
   readonly view: View;
   readonly form: 'picture' | 'table';
 }
 
-export function readKept(value: unknown): Kept | undefined {
+export function readSavedState(value: unknown): SavedState | undefined {
   const { service, view, form } = (value ?? {}) as Record<string, unknown>;
   if (typeof service !== 'string' || service.length > 100) return undefined;
   return { service, view: view === 'past' ? 'past' : 'plan', form: form === 'table' ? 'table' : 'picture' };
@@ -46,7 +46,7 @@ export type ToPage =
       readonly kind: 'plan';
       readonly side: Side;
       readonly asked: number;
-      readonly film: Film;
+      readonly rolloutChart: RolloutChart;
       readonly command: string;
       readonly notes: readonly string[];
     }
@@ -58,7 +58,7 @@ export type ToPage =
       readonly fields: Partial<Record<KnobName, string>>;
     }
   /** The running or last update, or an older one if `earlier` is set. */
-  | { readonly kind: 'past'; readonly film: Film; readonly earlier?: boolean }
+  | { readonly kind: 'past'; readonly rolloutChart: RolloutChart; readonly earlier?: boolean }
   /** All recorded updates, newest first. Their start time `at` identifies them. */
   | { readonly kind: 'updates'; readonly updates: readonly PastUpdate[] }
   | { readonly kind: 'gone'; readonly message: string };

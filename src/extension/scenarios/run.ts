@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import { formatDuration } from '../../formats/duration';
-import type { ReadScenario } from '../../stack/scenario/read-scenario';
+import type { ParsedScenario } from '../../stack/scenario/read-scenario';
 import { readScenario } from '../../stack/scenario/read-scenario';
 import type { TestResult } from '../../stack/scenario/run-scenario';
 import { t } from '../../views/model/l10n';
@@ -47,7 +47,7 @@ async function runOne(
   run: vscode.TestRun,
   item: vscode.TestItem,
   document: vscode.TextDocument,
-  { cluster, tests, problems }: ReadScenario,
+  { cluster, tests, problems }: ParsedScenario,
   signal: AbortSignal,
 ): Promise<void> {
   const test = tests.find(({ name }) => name === item.id);
@@ -69,7 +69,7 @@ async function runOne(
     run.skipped(item);
     return;
   }
-  run.appendOutput(`${told(result)}\r\n`, undefined, item);
+  run.appendOutput(`${resultText(result)}\r\n`, undefined, item);
   const took = performance.now() - began;
   if (!result.failure) {
     run.passed(item, took);
@@ -80,7 +80,7 @@ async function runOne(
   run.failed(item, message, took);
 }
 
-function told({ name, took, failure }: TestResult): string {
+function resultText({ name, took, failure }: TestResult): string {
   const time = (milliseconds: number) => formatDuration(Math.round(milliseconds / 100) * 1e8);
   if (!failure) return t('{0}: passed after {1} (swarm time)', name, time(took));
   return t('{0}: failed at {1} (swarm time): {2}', name, time(failure.at), failure.message);

@@ -7,14 +7,14 @@ import { scriptContext, shellScripts, usesDocker } from './context';
 /** Loads the CLI, which supplies the completions. */
 const shell = () => import('../terminals/swarm/shell-bundle');
 
-const helped = /^docker(-compose|-machine)?$/;
+const dockerPrograms = /^docker(-compose|-machine)?$/;
 
 /** The number of lines to search backwards for a command's start. */
-const farthest = 100;
+const maxCommandLines = 100;
 
 /** Returns the text before a position that may contain its command. */
-function before(document: vscode.TextDocument, position: vscode.Position): string {
-  const start = new vscode.Position(Math.max(0, position.line - farthest), 0);
+function textBefore(document: vscode.TextDocument, position: vscode.Position): string {
+  const start = new vscode.Position(Math.max(0, position.line - maxCommandLines), 0);
   return document.getText(new vscode.Range(start, position));
 }
 
@@ -22,10 +22,10 @@ function before(document: vscode.TextDocument, position: vscode.Position): strin
 function completion(app: App): vscode.CompletionItemProvider {
   return {
     async provideCompletionItems(document, position) {
-      const text = before(document, position);
+      const text = textBefore(document, position);
       const { commandAt, completeAt } = await shell();
       const { words, word } = commandAt(text, text.length);
-      if (words.length === 0 ? !/^d/.test(word) : !helped.test(words[0]!)) return [];
+      if (words.length === 0 ? !/^d/.test(word) : !dockerPrograms.test(words[0]!)) return [];
       if (words.length === 0 && !word.startsWith('dock') && !usesDocker(document)) return [];
       const { from, choices, onlyListed } = await completeAt(text, text.length, scriptContext(app, document));
       if (onlyListed) return [];
@@ -54,7 +54,7 @@ const hover: vscode.HoverProvider = {
   async provideHover(document, position) {
     const range = document.getWordRangeAtPosition(position, /-{0,2}[\w-]+/);
     if (!range) return undefined;
-    const text = before(document, range.end);
+    const text = textBefore(document, range.end);
     const { commandAt, dockerPlace } = await shell();
     const { words, word } = commandAt(text, text.length);
     if (words[0] !== 'docker') return undefined;

@@ -5,7 +5,7 @@ import { shownPath } from '../../client/node/disk';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
-import type { Input } from '../commands/command';
+import type { CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';
 import type { SwarmTerminals } from '../terminals/swarm';
 import { bringFiles } from '../terminals/swarm/folder-files';
@@ -15,7 +15,7 @@ import { shellScripts, usesDocker } from './context';
 type Outcome = number | 'running';
 
 /** The number of a script's characters that the confirmation before its run shows. */
-const mostShown = 600;
+const maxPreviewLength = 600;
 
 /** Runs scripts and their blocks in the Swarm terminal, and shows each block's result in a code lens. */
 class Scripts implements vscode.CodeLensProvider {
@@ -84,18 +84,18 @@ class Scripts implements vscode.CodeLensProvider {
 
   async #run(name: string, text: string): Promise<number | undefined> {
     const { real } = this.#app;
-    const start = text.length > mostShown ? `${text.slice(0, mostShown)}…` : text;
+    const start = text.length > maxPreviewLength ? `${text.slice(0, maxPreviewLength)}…` : text;
     if (real && !(await confirm(t('Run this on the real swarm {0}?', real), t('Run'), start))) return undefined;
     const terminal = await this.#terminals.latest();
     // The editor may have switched swarms during the wait, so confirm again.
     if (terminal.real !== real) return this.#run(name, text);
-    const tell = (outcome: Outcome): void => {
+    const setOutcome = (outcome: Outcome): void => {
       if (name !== '') this.#outcomes.set(name, outcome);
       this.#changed.fire();
     };
-    tell('running');
+    setOutcome('running');
     const status = await terminal.run(text);
-    tell(status);
+    setOutcome(status);
     return status;
   }
 }
@@ -108,7 +108,7 @@ function outcomeText(outcome: Outcome): string {
 }
 
 /** Returns the document that a menu or a program names, or else the active one. */
-async function documentOf(input: Input): Promise<vscode.TextDocument> {
+async function documentOf(input: CommandInput): Promise<vscode.TextDocument> {
   const named = input.text('uri');
   const uri = input.form instanceof vscode.Uri ? input.form : named && vscode.Uri.parse(named);
   if (uri) return vscode.workspace.openTextDocument(uri);
@@ -135,18 +135,18 @@ export function registerScriptRuns(app: App, terminals: SwarmTerminals): void {
     },
     { id: 'runScript', run: async (_app, input) => scripts.file(await documentOf(input)) },
   ]);
-  let told = false;
-  const tellMenus = (): void => {
+  let sentValue = false;
+  const updateContextKey = (): void => {
     const document = vscode.window.activeTextEditor?.document;
     const isOurs = document?.languageId === shellScripts.language && document !== undefined && usesDocker(document);
-    if (isOurs !== told) void vscode.commands.executeCommand('setContext', 'swarmscope.dockerScript', isOurs);
-    told = isOurs;
+    if (isOurs !== sentValue) void vscode.commands.executeCommand('setContext', 'swarmscope.dockerScript', isOurs);
+    sentValue = isOurs;
   };
-  tellMenus();
+  updateContextKey();
   app.context.subscriptions.push(
     vscode.languages.registerCodeLensProvider(shellScripts, scripts),
-    vscode.window.onDidChangeActiveTextEditor(tellMenus),
-    vscode.workspace.onDidChangeTextDocument(tellMenus),
-    vscode.workspace.onDidOpenTextDocument(tellMenus),
+    vscode.window.onDidChangeActiveTextEditor(updateContextKey),
+    vscode.workspace.onDidChangeTextDocument(updateContextKey),
+    vscode.workspace.onDidOpenTextDocument(updateContextKey),
   );
 }

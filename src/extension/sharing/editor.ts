@@ -7,7 +7,7 @@ import { t } from '../../views/model/l10n';
 import { replicasOf } from '../../views/model/service-rows';
 import type { OpenCluster } from '../../views/session';
 import type { SharedCluster } from '../../views/sharing/file';
-import { fromFile, longest } from '../../views/sharing/file';
+import { fromFile, maxFileBytes } from '../../views/sharing/file';
 import type { App } from '../app';
 import { readOnly } from '../cluster/read-only';
 import { notifyProgress } from '../ui/notify';
@@ -56,7 +56,7 @@ export class SharedEditor implements vscode.CustomReadonlyEditorProvider<SharedD
     token.onCancellationRequested(() => abort.abort());
     try {
       const { size } = await vscode.workspace.fs.stat(uri);
-      if (size > longest) throw new Error(`the file is longer than ${longest / 2 ** 20} MB`);
+      if (size > maxFileBytes) throw new Error(`the file is longer than ${maxFileBytes / 2 ** 20} MB`);
       const file = fromFile(await vscode.workspace.fs.readFile(uri));
       const title = t('Reading {0}', name);
       const simulation = await notifyProgress({ title, cancellable: true }, (_, cancel) => {
@@ -95,8 +95,8 @@ export class SharedEditor implements vscode.CustomReadonlyEditorProvider<SharedD
     const services = listed.map((service) => ({ ...service, replicas: replicasOf(this.#app.model, service) }));
     const render = (): void => {
       const shown = this.#app.file === name;
-      const look = { style, cspSource, argument: document.uri.toString(), shown };
-      webview.html = summaryPage(name, { file, nodes, services, timeline }, look);
+      const options = { style, cspSource, argument: document.uri.toString(), shown };
+      webview.html = summaryPage(name, { file, nodes, services, timeline }, options);
     };
     render();
     let shown = true;

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import { toFileInSteps } from '../../views/sharing/file';
 import type { App } from '../app';
-import type { Command, Input } from '../commands/command';
+import type { Command, CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';
 import { inSlices } from '../slices';
 import { notify } from '../ui/notify';
@@ -22,7 +22,7 @@ export function registerSharing(app: App): void {
   );
   const commands: readonly Command[] = [
     { id: 'exportCluster', run: exportCluster },
-    { id: 'openShared', run: (_, input) => takeOver(app, editor, input) },
+    { id: 'openShared', run: (_, input) => openAsOwn(app, editor, input) },
     {
       id: 'showShared',
       async run(_, input) {
@@ -36,7 +36,7 @@ export function registerSharing(app: App): void {
 }
 
 /** Saves the cluster with its history, and returns the file's path. A program passes `{ path }`. */
-async function exportCluster(app: App, input: Input): Promise<string | undefined> {
+async function exportCluster(app: App, input: CommandInput): Promise<string | undefined> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(path.resolve());
   const given = input.text('path');
   const uri = given
@@ -52,25 +52,25 @@ async function exportCluster(app: App, input: Input): Promise<string | undefined
   const text = await inSlices(toFileInSteps(journal, { by: version, at: new Date().toISOString() }), () => true);
   await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(text));
   if (!input.form) {
-    const look = t('Open the File');
-    const told = t(
+    const openButton = t('Open the File');
+    const message = t(
       'Saved as {0}. Secrets, mounted files and the credentials that Swarmscope recognizes are left out. Configs, files of your images and the output of containers are included, and may contain other credentials.',
       path.posix.basename(uri.path),
     );
-    void notify('information', told, look).then((chosen) => {
-      if (chosen === look) void vscode.commands.executeCommand('vscode.openWith', uri, SharedEditor.viewType);
+    void notify('information', message, openButton).then((chosen) => {
+      if (chosen === openButton) void vscode.commands.executeCommand('vscode.openWith', uri, SharedEditor.viewType);
     });
   }
   return uri.fsPath;
 }
 
 /** Replaces the user's cluster with an open file's. The old cluster is kept as a history. */
-async function takeOver(app: App, editor: SharedEditor, input: Input): Promise<void> {
+async function openAsOwn(app: App, editor: SharedEditor, input: CommandInput): Promise<void> {
   const document = editor.get(input.text('id') ?? '');
   if (!document?.file) return;
   await app.showFile(undefined);
   const { branch } = await app.client.lab.loadJournal(document.file.lines.join('\n'), { keep: true });
-  await app.model.anew();
+  await app.model.reload();
   const back = t('Return to My Swarm');
   const text = t('{0} is your swarm now. Your previous swarm is kept: return to it from the timeline.', document.name);
   if ((await notify('information', text, back)) === back && branch) await app.travel.returnTo(branch);

@@ -45,9 +45,9 @@ ${body}
 export function summaryPage(
   title: string,
   { file, nodes, services, timeline }: Summary,
-  look: { readonly style: string; readonly cspSource: string; readonly argument: string; readonly shown: boolean },
+  options: { readonly style: string; readonly cspSource: string; readonly argument: string; readonly shown: boolean },
 ): string {
-  const { style, cspSource, argument, shown } = look;
+  const { style, cspSource, argument, shown } = options;
   const command = (id: string) => `command:swarmscope.${id}?${encodeURIComponent(JSON.stringify([argument]))}`;
   const [start, end] = [timeline.start, timeline.now].map((time) => time.replace('T', ' ').slice(0, 19));
   const { by, at } = file.origin;
@@ -86,8 +86,8 @@ ${timeline.events.map(
 export function failurePage(
   title: string,
   why: string,
-  look: { readonly style: string; readonly cspSource: string },
+  options: { readonly style: string; readonly cspSource: string },
 ): string {
   const text = t('Can’t read a swarm from this file: {0}.', why.replace(/\.$/, ''));
-  return page(title, look.style, look.cspSource, html`<p class="failure" role="alert">${text}</p>`);
+  return page(title, options.style, options.cspSource, html`<p class="failure" role="alert">${text}</p>`);
 }

@@ -47,7 +47,10 @@ export function registerSnippets(context: vscode.ExtensionContext, documents: St
   context.subscriptions.push(
     vscode.languages.registerCompletionItemProvider(
       ['yaml', 'dockercompose'],
-      { provideCompletionItems: (document, position) => inStackFile(document, position, documents.isMeant(document)) },
+      {
+        provideCompletionItems: (document, position) =>
+          inStackFile(document, position, documents.isStackDocument(document)),
+      },
       '-',
     ),
     vscode.languages.registerCompletionItemProvider(

@@ -1,21 +1,21 @@
 import * as vscode from 'vscode';
 import type { Diagnostic, Fix, Message } from '../../stack/checks';
-import { checkingStacks, grouped, inWords } from '../../stack/checks';
+import { checkStacksInSteps, formatMessage, groupDiagnostics } from '../../stack/checks';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import { inSlices } from '../slices';
+import { activeClusterView, contentsOf, dotEnvBeside } from './context';
 import type { StackDocuments } from './documents';
 import { severityOf } from './model/severity';
 import { pageLink } from './pages';
-import { clusterOnShow, contentsOf, dotEnvBeside } from './surroundings';
 
 /** The debounce delays before a file is checked, after a keystroke and after a cluster change, in milliseconds. */
-const TYPING = 250;
-const SETTLING = 1_500;
+const typingDelay = 250;
+const clusterChangeDelay = 1_500;
 
 /** The extensions that check the Compose format themselves. */
-const general = ['redhat.vscode-yaml', 'docker.docker'];
+const composeLinters = ['redhat.vscode-yaml', 'docker.docker'];
 
 const severities = {
   error: vscode.DiagnosticSeverity.Error,
@@ -24,11 +24,11 @@ const severities = {
 };
 
 export function say(message: Message): string {
-  return inWords(message, t);
+  return formatMessage(message, t);
 }
 
 /** A diagnostic's quick fixes, with the range in which they are offered. */
-export interface Offer {
+export interface FixOffer {
   readonly diagnostic: vscode.Diagnostic;
   /** The diagnostic's own range, or that of a repeated finding merged into it. */
   readonly range: vscode.Range;
@@ -41,7 +41,7 @@ export class StackDiagnostics implements vscode.Disposable {
   readonly #documents: StackDocuments;
   readonly #collection = vscode.languages.createDiagnosticCollection('swarmscope');
   readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
-  readonly #offers = new Map<string, { readonly version: number; readonly offers: readonly Offer[] }>();
+  readonly #offers = new Map<string, { readonly version: number; readonly offers: readonly FixOffer[] }>();
   readonly #subscriptions: vscode.Disposable[];
 
   constructor(app: App, documents: StackDocuments) {
@@ -49,25 +49,25 @@ export class StackDiagnostics implements vscode.Disposable {
     this.#documents = documents;
     this.#subscriptions = [
       this.#collection,
-      vscode.workspace.onDidOpenTextDocument((document) => this.#plan(document, 0)),
-      vscode.workspace.onDidChangeTextDocument(({ document }) => this.#plan(document, TYPING)),
+      vscode.workspace.onDidOpenTextDocument((document) => this.#schedule(document, 0)),
+      vscode.workspace.onDidChangeTextDocument(({ document }) => this.#schedule(document, typingDelay)),
       vscode.workspace.onDidCloseTextDocument((document) => this.#forget(document.uri)),
       vscode.workspace.onDidChangeConfiguration((event) => {
-        if (event.affectsConfiguration('swarmscope.stackFiles')) this.#planAll(0);
+        if (event.affectsConfiguration('swarmscope.stackFiles')) this.#scheduleAll(0);
       }),
-      vscode.extensions.onDidChange(() => this.#planAll(TYPING)),
-      documents.names.onDidChange(() => this.#planAll(TYPING)),
-      documents.variables.onDidChange(() => this.#planAll(0)),
+      vscode.extensions.onDidChange(() => this.#scheduleAll(typingDelay)),
+      documents.names.onDidChange(() => this.#scheduleAll(typingDelay)),
+      documents.variables.onDidChange(() => this.#scheduleAll(0)),
       new vscode.Disposable(
         app.model.onDidChange(({ nodes, services, networks }) => {
-          if (nodes.size + services.size + networks.size > 0) this.#planAll(SETTLING);
+          if (nodes.size + services.size + networks.size > 0) this.#scheduleAll(clusterChangeDelay);
         }),
       ),
     ];
-    this.#planAll(0);
+    this.#scheduleAll(0);
   }
 
-  offersIn(document: vscode.TextDocument, range: vscode.Range): readonly Offer[] {
+  offersIn(document: vscode.TextDocument, range: vscode.Range): readonly FixOffer[] {
     const known = this.#offers.get(document.uri.toString());
     // Fixes computed for another version of the text would edit the wrong offsets.
     if (known?.version !== document.version) return [];
@@ -79,11 +79,11 @@ export class StackDiagnostics implements vscode.Disposable {
     for (const subscription of this.#subscriptions) subscription.dispose();
   }
 
-  #planAll(delay: number): void {
-    for (const document of vscode.workspace.textDocuments) this.#plan(document, delay);
+  #scheduleAll(delay: number): void {
+    for (const document of vscode.workspace.textDocuments) this.#schedule(document, delay);
   }
 
-  #plan(document: vscode.TextDocument, delay: number): void {
+  #schedule(document: vscode.TextDocument, delay: number): void {
     if (document.languageId !== 'yaml' && document.languageId !== 'dockercompose') return;
     const key = document.uri.toString();
     clearTimeout(this.#timers.get(key));
@@ -102,7 +102,7 @@ export class StackDiagnostics implements vscode.Disposable {
   }
 
   async #check(document: vscode.TextDocument): Promise<void> {
-    if (document.isClosed || !setting('stackFiles.check', document) || !this.#documents.isMeant(document)) {
+    if (document.isClosed || !setting('stackFiles.check', document) || !this.#documents.isStackDocument(document)) {
       this.#forget(document.uri);
       return;
     }
@@ -114,25 +114,25 @@ export class StackDiagnostics implements vscode.Disposable {
     const dotEnv = await dotEnvBeside(document);
     const name = this.#documents.names.known(document.uri);
     const cluster = setting('stackFiles.compareWithCluster', document)
-      ? await clusterOnShow(this.#app, stack)
+      ? await activeClusterView(this.#app, stack)
       : undefined;
     const contents = await contentsOf(stack, document);
     const found = await inSlices(
-      checkingStacks([{ stack, name, isBaseAssumed: stack !== alone, ...(dotEnv && { dotEnv }) }], {
+      checkStacksInSteps([{ stack, name, isBaseAssumed: stack !== alone, ...(dotEnv && { dotEnv }) }], {
         cluster,
         contents,
         ignore: setting('stackFiles.ignore', document),
       }),
       isWanted,
     );
-    if (found && isWanted() && this.#documents.isMeant(document)) this.#show(document, found);
+    if (found && isWanted() && this.#documents.isStackDocument(document)) this.#show(document, found);
   }
 
   #show(document: vscode.TextDocument, found: readonly Diagnostic[]): void {
-    const isDoubled = general.some((id) => vscode.extensions.getExtension(id) !== undefined);
+    const isDoubled = composeLinters.some((id) => vscode.extensions.getExtension(id) !== undefined);
     // Omit a base file's findings, which appear when that file is open.
     const shown = found.filter(({ file, isGeneral }) => file === document.uri.toString() && !(isDoubled && isGeneral));
-    const offers = grouped(shown).flatMap((merged) => {
+    const offers = groupDiagnostics(shown).flatMap((merged) => {
       const diagnostic = this.#toEditor(document, merged);
       return [merged, ...merged.repeats].map(({ range, fixes }) => ({
         diagnostic,
@@ -144,13 +144,13 @@ export class StackDiagnostics implements vscode.Disposable {
     this.#collection.set(document.uri, [...new Set(offers.map(({ diagnostic }) => diagnostic))]);
   }
 
-  #toEditor(document: vscode.TextDocument, one: Diagnostic): vscode.Diagnostic {
-    const severity = severities[severityOf(one, this.#app.model.simulated)];
-    const diagnostic = new vscode.Diagnostic(rangeOf(document, one.range), say(one.message), severity);
+  #toEditor(document: vscode.TextDocument, finding: Diagnostic): vscode.Diagnostic {
+    const severity = severities[severityOf(finding, this.#app.model.simulated)];
+    const diagnostic = new vscode.Diagnostic(rangeOf(document, finding.range), say(finding.message), severity);
     diagnostic.source = 'swarmscope';
-    diagnostic.code = { value: one.code, target: pageLink(one.code) };
-    diagnostic.relatedInformation = one.related
-      .filter(({ file }) => file === one.file)
+    diagnostic.code = { value: finding.code, target: pageLink(finding.code) };
+    diagnostic.relatedInformation = finding.related
+      .filter(({ file }) => file === finding.file)
       .map(
         ({ range, message }) =>
           new vscode.DiagnosticRelatedInformation(
@@ -158,7 +158,7 @@ export class StackDiagnostics implements vscode.Disposable {
             say(message),
           ),
       );
-    if (one.code === 'ignored-key') diagnostic.tags = [vscode.DiagnosticTag.Unnecessary];
+    if (finding.code === 'ignored-key') diagnostic.tags = [vscode.DiagnosticTag.Unnecessary];
     return diagnostic;
   }
 }

@@ -9,16 +9,16 @@ import { StackSymbols } from '../../stack/language';
 import { setting } from '../cluster/settings';
 import { inSlices } from '../slices';
 import { readerFor } from '../stacks/files';
+import { folderOf } from './context';
 import { isStackFile } from './model/stack-file';
 import type { StackNames } from './stack-names';
-import { folderOf } from './surroundings';
 import type { StackVariables, Variables } from './variables';
 
 /** The URI scheme of documents that show a stack file with the deployed values. */
 export const runningScheme = 'swarmscope-running';
 
 /** One parsed version of a stack file, shared by all language features. */
-export class ReadStack {
+export class ParsedStack {
   #symbols: { readonly name: string; readonly of: StackSymbols } | undefined;
 
   constructor(
@@ -40,8 +40,11 @@ export class ReadStack {
 
 /** Parses the open stack files, and caches each version. */
 export class StackDocuments implements vscode.Disposable {
-  readonly #reading = new Map<string, { readonly version: number; readonly result: Promise<ReadStack | undefined> }>();
-  readonly #whole = new Map<string, ReadStack>();
+  readonly #reading = new Map<
+    string,
+    { readonly version: number; readonly result: Promise<ParsedStack | undefined> }
+  >();
+  readonly #lastValid = new Map<string, ParsedStack>();
   readonly #subscriptions: readonly vscode.Disposable[];
 
   constructor(
@@ -51,7 +54,7 @@ export class StackDocuments implements vscode.Disposable {
     this.#subscriptions = [
       vscode.workspace.onDidCloseTextDocument(({ uri }) => {
         this.#reading.delete(uri.toString());
-        this.#whole.delete(uri.toString());
+        this.#lastValid.delete(uri.toString());
       }),
       variables.onDidChange(() => this.#reading.clear()),
     ];
@@ -60,7 +63,7 @@ export class StackDocuments implements vscode.Disposable {
   /**
    * Returns true if a document is a stack file for a swarm. The diff view's document of deployed values never counts.
    */
-  isMeant(document: vscode.TextDocument): boolean {
+  isStackDocument(document: vscode.TextDocument): boolean {
     if (document.uri.scheme === runningScheme) return false;
     if (document.languageId !== 'yaml' && document.languageId !== 'dockercompose') return false;
     const choice = this.names.choiceFor(document.uri);
@@ -74,7 +77,7 @@ export class StackDocuments implements vscode.Disposable {
   }
 
   /** Returns the parsed current version, or undefined if the text changes meanwhile. */
-  read(document: vscode.TextDocument): Promise<ReadStack | undefined> {
+  read(document: vscode.TextDocument): Promise<ParsedStack | undefined> {
     const key = document.uri.toString();
     const known = this.#reading.get(key);
     if (known?.version === document.version) return known.result;
@@ -84,9 +87,9 @@ export class StackDocuments implements vscode.Disposable {
   }
 
   /** Returns the last version without syntax errors, for help while the user types. */
-  async readable(document: vscode.TextDocument): Promise<ReadStack | undefined> {
+  async readable(document: vscode.TextDocument): Promise<ParsedStack | undefined> {
     const now = await this.read(document);
-    return now?.isReadable ? now : (this.#whole.get(document.uri.toString()) ?? now);
+    return now?.isReadable ? now : (this.#lastValid.get(document.uri.toString()) ?? now);
   }
 
   /** Loads an override file's stack together with the base file beside it. Returns undefined for other files. */
@@ -105,18 +108,18 @@ export class StackDocuments implements vscode.Disposable {
     );
   }
 
-  async #read(document: vscode.TextDocument): Promise<ReadStack | undefined> {
+  async #read(document: vscode.TextDocument): Promise<ParsedStack | undefined> {
     const { version } = document;
     const text = document.getText();
     const source = await inSlices(
-      SourceDocument.reading(text),
+      SourceDocument.parseInSteps(text),
       () => document.version === version && !document.isClosed,
     );
     if (!source) return undefined;
     const variables = await this.variables.of(document.uri);
     const stack = this.#load(document, variables, [{ name: document.uri.toString(), text, document: source }]);
-    const read = new ReadStack(version, stack, variables);
-    if (read.isReadable) this.#whole.set(document.uri.toString(), read);
+    const read = new ParsedStack(version, stack, variables);
+    if (read.isReadable) this.#lastValid.set(document.uri.toString(), read);
     return read;
   }
 

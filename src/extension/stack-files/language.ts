@@ -1,6 +1,16 @@
 import * as vscode from 'vscode';
 import type { LiveCluster, Occurrence, OutlineEntry, Proposal, StackSymbols } from '../../stack/language';
-import { complete, hints, hover, imageAt, imageKeys, outline, rename, stackKeys, whyFixed } from '../../stack/language';
+import {
+  complete,
+  hints,
+  hover,
+  imageAt,
+  imageKeys,
+  outline,
+  rename,
+  stackKeys,
+  whyNotRenamable,
+} from '../../stack/language';
 import { assumedImageAdvice } from '../../views/model/assumed-images';
 import { t } from '../../views/model/l10n';
 import { code, escapeMarkdown } from '../../views/model/markdown';
@@ -8,9 +18,9 @@ import { isHistory } from '../../views/model/task-group';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import { eachSecond } from '../ui/each-second';
+import { activeClusterView } from './context';
 import { rangeOf, say } from './diagnostics';
 import type { StackDocuments } from './documents';
-import { clusterOnShow } from './surroundings';
 
 const selector = [{ language: 'yaml' }, { language: 'dockercompose' }];
 
@@ -66,7 +76,7 @@ export class StackLanguage
     const symbols = await this.#symbols(document);
     if (!symbols) return undefined;
     const offset = document.offsetAt(position);
-    const found = hover(symbols, offset, await this.#wholeCluster(symbols));
+    const found = hover(symbols, offset, await this.#clusterWithData(symbols));
     if (!found) return this.#hoverImage(document, symbols, offset);
     const lines = found.lines.map((line) => escapeMarkdown(say(line)));
     const text = found.title === undefined ? lines.join('\n\n') : `${code(found.title)}\n\n- ${lines.join('\n- ')}`;
@@ -87,11 +97,16 @@ export class StackLanguage
     document: vscode.TextDocument,
     position: vscode.Position,
   ): Promise<vscode.CompletionItem[]> {
-    if (!this.documents.isMeant(document)) return [];
+    if (!this.documents.isStackDocument(document)) return [];
     const read = await this.documents.readable(document);
     if (!read) return [];
     const symbols = read.symbols(this.documents.names.of(document.uri));
-    const found = complete(document.getText(), document.offsetAt(position), symbols, await this.#wholeCluster(symbols));
+    const found = complete(
+      document.getText(),
+      document.offsetAt(position),
+      symbols,
+      await this.#clusterWithData(symbols),
+    );
     // Omit the format's keys if a YAML extension already completes them.
     const place = [document.getText(), document.offsetAt(position)] as const;
     const keys = hasExtension('redhat.vscode-yaml', 'docker.docker') ? [] : stackKeys(...place);
@@ -115,7 +130,7 @@ export class StackLanguage
     { includeDeclaration }: vscode.ReferenceContext,
   ): Promise<vscode.Location[]> {
     return this.#places(document, position, (symbols, found) =>
-      symbols.same(found).filter(({ isDefinition }) => includeDeclaration || !isDefinition),
+      symbols.occurrencesOf(found).filter(({ isDefinition }) => includeDeclaration || !isDefinition),
     );
   }
 
@@ -129,7 +144,7 @@ export class StackLanguage
     // Without a result, the editor highlights equal words itself.
     return (
       found &&
-      symbols?.same(found).map(({ range, isDefinition }) => {
+      symbols?.occurrencesOf(found).map(({ range, isDefinition }) => {
         return new vscode.DocumentHighlight(rangeOf(document, range), isDefinition ? Write : Read);
       })
     );
@@ -139,7 +154,7 @@ export class StackLanguage
     const symbols = await this.#symbols(document);
     const found = symbols?.at(document.offsetAt(position));
     if (!symbols || !found) throw new Error(t('You can’t rename this.'));
-    const fixed = whyFixed(symbols, found);
+    const fixed = whyNotRenamable(symbols, found);
     if (fixed) throw new Error(say(fixed));
     return { range: rangeOf(document, found.range), placeholder: found.name };
   }
@@ -179,7 +194,7 @@ export class StackLanguage
   }
 
   async #symbols(document: vscode.TextDocument): Promise<StackSymbols | undefined> {
-    if (!this.documents.isMeant(document)) return undefined;
+    if (!this.documents.isStackDocument(document)) return undefined;
     return (await this.documents.read(document))?.symbols(this.documents.names.of(document.uri));
   }
 
@@ -195,9 +210,9 @@ export class StackLanguage
   }
 
   /** Returns the active cluster, and fetches its secrets and configs if the file has any. */
-  async #wholeCluster({ view }: StackSymbols): Promise<LiveCluster | undefined> {
+  async #clusterWithData({ view }: StackSymbols): Promise<LiveCluster | undefined> {
     const cluster = this.#cluster();
-    return cluster && { ...cluster, ...(await clusterOnShow(this.app, view.loaded)) };
+    return cluster && { ...cluster, ...(await activeClusterView(this.app, view.loaded)) };
   }
 
   /** Returns the active cluster if it is already open. Viewing a file never starts one. */

@@ -4,7 +4,7 @@ import { guessStackName } from '../../stack/language';
 const KEY = 'swarmscope.stackNames';
 const CHOICES = 'swarmscope.stackFileChoices';
 /** The number of files whose stack name is remembered. The least recently used is dropped first. */
-const MOST = 200;
+const maxFiles = 200;
 
 /** Remembers in the workspace the stack name that each file was deployed under, so that the user is asked only once. */
 export class StackNames implements vscode.Disposable {
@@ -30,7 +30,7 @@ export class StackNames implements vscode.Disposable {
 
   async remember(file: vscode.Uri, stack: string): Promise<void> {
     const others = this.#all().filter(([uri]) => uri !== file.toString());
-    await this.state.update(KEY, [...others.slice(1 - MOST), [file.toString(), stack]]);
+    await this.state.update(KEY, [...others.slice(1 - maxFiles), [file.toString(), stack]]);
     this.#changed.fire();
   }
 

@@ -11,15 +11,15 @@ import { nameOf, readerFor } from '../stacks/files';
 type Environment = Readonly<Record<string, string>>;
 
 /** Identifies a swarm. A stack file has separate variables for each. */
-export interface Swarm {
+export interface SwarmIdentity {
   readonly key: string;
   /** The real swarm's name; undefined for the simulation. */
   readonly name?: string;
 }
 
-export const simulation: Swarm = { key: 'simulation' };
-export const realSwarm = (label: string, name = label): Swarm => ({ key: `real ${label}`, name });
-export const swarmOnShow = ({ real, realLabel = real }: App): Swarm =>
+export const simulation: SwarmIdentity = { key: 'simulation' };
+export const realSwarm = (label: string, name = label): SwarmIdentity => ({ key: `real ${label}`, name });
+export const currentSwarm = ({ real, realLabel = real }: App): SwarmIdentity =>
   realLabel === undefined ? simulation : realSwarm(realLabel, real);
 
 export interface Variables {
@@ -41,16 +41,16 @@ export class StackVariables implements vscode.Disposable {
   readonly #subscriptions: vscode.Disposable[] = [this.#changed];
 
   constructor(private readonly app: App) {
-    let shown = swarmOnShow(app).key;
+    let shown = currentSwarm(app).key;
     const noteSwitch = () => {
-      if (shown === swarmOnShow(app).key) return;
-      shown = swarmOnShow(app).key;
+      if (shown === currentSwarm(app).key) return;
+      shown = currentSwarm(app).key;
       this.#changed.fire();
     };
     this.#subscriptions.push({ dispose: app.model.onDidChange(noteSwitch) });
   }
 
-  async of(stackFile: vscode.Uri, swarm = swarmOnShow(this.app)): Promise<Variables> {
+  async of(stackFile: vscode.Uri, swarm = currentSwarm(this.app)): Promise<Variables> {
     const { sources, variables } = await readAnswers(this.app.context);
     const dotEnv = vscode.Uri.joinPath(stackFile, '..', '.env').toString();
     const isSimulated = swarm.name === undefined;
@@ -84,13 +84,13 @@ export class StackVariables implements vscode.Disposable {
   }
 
   /** Returns the variables for a plan or a deployment. Throws if the chosen file can't be used. */
-  async usable(stackFile: vscode.Uri, swarm?: Swarm): Promise<Variables> {
+  async usable(stackFile: vscode.Uri, swarm?: SwarmIdentity): Promise<Variables> {
     const variables = await this.of(stackFile, swarm);
     if (variables.problem) throw new Error(variables.problem);
     return variables;
   }
 
-  async choose(stackFile: vscode.Uri, swarm: Swarm, source: VariableSource): Promise<void> {
+  async choose(stackFile: vscode.Uri, swarm: SwarmIdentity, source: VariableSource): Promise<void> {
     await rememberAnswers(this.app.context, { sources: { [keyOf(stackFile, swarm)]: source } });
     this.#changed.fire();
   }
@@ -110,4 +110,4 @@ export class StackVariables implements vscode.Disposable {
   }
 }
 
-const keyOf = (stackFile: vscode.Uri, { key }: Swarm): string => JSON.stringify([key, stackFile.toString()]);
+const keyOf = (stackFile: vscode.Uri, { key }: SwarmIdentity): string => JSON.stringify([key, stackFile.toString()]);

@@ -1,14 +1,14 @@
 import * as vscode from 'vscode';
 import { unsetVariables } from '../../stack/plan/unset-variables';
 import { t } from '../../views/model/l10n';
-import type { StackVariables, Swarm, Variables } from '../stack-files/variables';
+import type { StackVariables, SwarmIdentity, Variables } from '../stack-files/variables';
 import { baseName, loadFile } from './files';
 
 /** Prompts for the source of a stack file's variables on one swarm. Returns false if the user cancels. */
 export async function chooseVariables(
   store: StackVariables,
   file: vscode.Uri,
-  swarm: Swarm,
+  swarm: SwarmIdentity,
   { onlyFiles = false } = {},
 ): Promise<boolean> {
   const { source } = await store.of(file, swarm);
@@ -48,14 +48,14 @@ export async function chooseVariables(
   return picked?.run() ?? false;
 }
 
-const titleOf = (file: vscode.Uri, { name = t('the simulated swarm') }: Swarm): string =>
+const titleOf = (file: vscode.Uri, { name = t('the simulated swarm') }: SwarmIdentity): string =>
   t('Variables of {0} for {1}', baseName(file), name);
 
 /** Prompts for each unset variable, and again for those in `typed`. Returns false if the user cancels. */
 async function enterValues(
   store: StackVariables,
   file: vscode.Uri,
-  swarm: Swarm,
+  swarm: SwarmIdentity,
   typed: readonly string[] = [],
 ): Promise<boolean> {
   const { source, env } = await store.of(file, swarm);
@@ -88,7 +88,7 @@ export const isSecretName = (name: string): boolean => /pass|pwd?\b|secret|token
 export async function settleVariables(
   store: StackVariables,
   file: vscode.Uri,
-  swarm: Swarm,
+  swarm: SwarmIdentity,
 ): Promise<Variables | undefined> {
   for (;;) {
     const variables = await store.of(file, swarm);

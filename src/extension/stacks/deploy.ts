@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { inWords } from '../../formats/message';
+import { formatMessage } from '../../formats/message';
 import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy, deployStack, shortName } from '../../stack';
 import { emptiedValues, unsetVariables } from '../../stack/plan/unset-variables';
@@ -10,21 +10,21 @@ import { userFilesFor } from '../cluster/user-files';
 import { deploymentEffects, effectsText } from '../commands/effects';
 import type { StackDocuments } from '../stack-files/documents';
 import type { Variables } from '../stack-files/variables';
-import { swarmOnShow } from '../stack-files/variables';
+import { currentSwarm } from '../stack-files/variables';
 import { converge, showProgress } from '../ui/convergence';
 import { notifyProgress } from '../ui/notify';
-import { confirm, tellWithUndo } from '../ui/undo';
+import { confirm, notifyWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
 import { settleVariables } from './choose-variables';
 import { baseName, chooseFile, loadFile, nameStack, readerFor, throwRefusal, usesVariables } from './files';
 import { restore, snapshot } from './restore';
 
-export interface Deployed {
+export interface DeployResult {
   readonly stack: string;
   readonly services: readonly string[];
 }
 
-export interface Prepared {
+export interface PreparedStack {
   readonly loaded: LoadedStack;
   readonly env: Variables['env'];
   readonly read: StackHost['read'];
@@ -42,8 +42,8 @@ export async function deploy(
   documents: StackDocuments,
   call: StackCall,
   ready?: () => void,
-  prepared?: Prepared,
-): Promise<Deployed | undefined> {
+  prepared?: PreparedStack,
+): Promise<DeployResult | undefined> {
   const file = await chooseFile(documents, call);
   if (!file) return undefined;
   await save(file);
@@ -52,7 +52,7 @@ export async function deploy(
   if (stack === undefined) return undefined;
   // Bind the client, and so Undo, to this swarm: another one that is active later may run a stack of the same name.
   const plain = app.session.clientForCommand();
-  const swarm = swarmOnShow(app);
+  const swarm = currentSwarm(app);
   const asks = swarm.name !== undefined && !call.isProgram;
   const store = documents.variables;
   const variables = await (asks ? settleVariables(store, file, swarm) : store.usable(file, swarm));
@@ -73,7 +73,7 @@ export async function deploy(
   if (prune === undefined) return undefined;
   if (asks) {
     const cluster = { ...before, networks: app.model.objects.networks.values() };
-    const emptied = emptiedValues(cluster, loaded, stack, env).map((message) => inWords(message, t));
+    const emptied = emptiedValues(cluster, loaded, stack, env).map((message) => formatMessage(message, t));
     const source = usesVariables(loaded) ? [variables.title] : [];
     const effects = deploymentEffects(app.model.objects, cluster, loaded.config, stack, prune);
     const detail = effectsText(app.real, effects, [...source, ...emptied]);
@@ -118,13 +118,13 @@ function showDeployment(
   stack: string,
   isNew: boolean,
   run: Run,
-  takeBack: () => Promise<void>,
+  revert: () => Promise<void>,
   ready?: () => void,
-): Promise<Deployed> {
+): Promise<DeployResult> {
   const undo = async () => {
     const title = t('Undoing the deployment of {0}', stack);
     const where = { location: vscode.ProgressLocation.Window, title };
-    await vscode.window.withProgress(where, takeBack);
+    await vscode.window.withProgress(where, revert);
     app.model.touchAll();
   };
   let isBegun = false;
@@ -143,7 +143,7 @@ function showDeployment(
         if (!isBegun && !isCancelled) return reject(services);
         if (!isCancelled) app.log.error(services.message);
         if (isBegun)
-          tellWithUndo(
+          notifyWithUndo(
             app.log,
             isCancelled ? text : `${services.message}. ${text}`,
             undo,

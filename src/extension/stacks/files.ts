@@ -1,6 +1,6 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { inWords } from '../../formats/message';
+import { formatMessage } from '../../formats/message';
 import type { LoadedStack } from '../../stack';
 import { beforeDeploy, checkStackName, readStack } from '../../stack';
 import { variablesIn } from '../../stack/compose/template';
@@ -22,7 +22,7 @@ export async function chooseFile(documents: StackDocuments, call: StackCall): Pr
   if (call.isProgram) throw new Error('"file" is missing: the path of a stack file');
   const { activeTextEditor, visibleTextEditors } = vscode.window;
   const shown = new Set((activeTextEditor ? [activeTextEditor] : visibleTextEditors).map(({ document }) => document));
-  const [meant, another] = [...shown].filter((document) => documents.isMeant(document));
+  const [meant, another] = [...shown].filter((document) => documents.isStackDocument(document));
   if (call.stack === undefined && meant && !another) return meant.uri;
   const found = await vscode.workspace.findFiles('**/*.{yml,yaml}', '**/node_modules/**', 2_000);
   const items = found
@@ -110,5 +110,5 @@ export async function throwRefusal(loaded: LoadedStack, env: Readonly<Record<str
   const { refusal } = beforeDeploy(loaded);
   if (refusal === undefined) return;
   const cause = await variablesBehind(refusal, loaded, env);
-  throw new Error([refusal.trimEnd(), ...(cause ? [inWords(cause, t)] : [])].join('\n'));
+  throw new Error([refusal.trimEnd(), ...(cause ? [formatMessage(cause, t)] : [])].join('\n'));
 }

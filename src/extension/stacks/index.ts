@@ -6,9 +6,9 @@ import { stackOf } from '../../views/model/stack-rows';
 import type { App } from '../app';
 import { isExample } from '../examples/files';
 import type { StackDocuments } from '../stack-files/documents';
-import { swarmOnShow } from '../stack-files/variables';
+import { currentSwarm } from '../stack-files/variables';
 import { showError } from '../ui/errors';
-import { tellWithUndo } from '../ui/undo';
+import { notifyWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
 import { readCall } from './call';
 import { chooseVariables } from './choose-variables';
@@ -45,7 +45,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
   };
   const choose = async (call: StackCall) => {
     const file = await chooseFile(documents, call);
-    return file && chooseVariables(documents.variables, file, swarmOnShow(app));
+    return file && chooseVariables(documents.variables, file, currentSwarm(app));
   };
   const open = async (call: StackCall) => {
     const file = await chooseFile(documents, call);
@@ -62,11 +62,11 @@ export function registerStacks(app: App, documents: StackDocuments): void {
         'Swarmscope leaves {0} alone in this workspace. "Treat as a Stack File" changes that.',
         baseName(file),
       );
-      tellWithUndo(app.log, text, () => documents.names.choose(file, before));
+      notifyWithUndo(app.log, text, () => documents.names.choose(file, before));
     };
   /** The context key `swarmscope.stacks` enables the Stacks view while there are stacks. */
   let had = false;
-  const tellMenus = () => {
+  const updateStacksKey = () => {
     const has = app.model.objects.services.values().some(({ Spec }) => Spec.Labels?.[stackLabel]);
     if (has !== had) void vscode.commands.executeCommand('setContext', 'swarmscope.stacks', has);
     had = has;
@@ -92,19 +92,19 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     }),
     command('ignoreStackFile', treat(false), false),
     command('treatAsStackFile', treat(true), false),
-    documents.names.onDidChange(() => tellEditor(documents, vscode.window.activeTextEditor)),
+    documents.names.onDidChange(() => updateStackFileKey(documents, vscode.window.activeTextEditor)),
     command('nameStack', rename, false),
     command('openStackFile', open, false),
-    new vscode.Disposable(app.model.onDidChange(({ services }) => services.size > 0 && tellMenus())),
-    vscode.window.onDidChangeActiveTextEditor((editor) => tellEditor(documents, editor)),
-    vscode.workspace.onDidSaveTextDocument(() => tellEditor(documents, vscode.window.activeTextEditor)),
+    new vscode.Disposable(app.model.onDidChange(({ services }) => services.size > 0 && updateStacksKey())),
+    vscode.window.onDidChangeActiveTextEditor((editor) => updateStackFileKey(documents, editor)),
+    vscode.workspace.onDidSaveTextDocument(() => updateStackFileKey(documents, vscode.window.activeTextEditor)),
   );
-  tellEditor(documents, vscode.window.activeTextEditor);
+  updateStackFileKey(documents, vscode.window.activeTextEditor);
 }
 
 /** Sets the context key that shows the editor's buttons for a stack file. */
-function tellEditor(documents: StackDocuments, editor: vscode.TextEditor | undefined): void {
-  const isStack = editor !== undefined && documents.isMeant(editor.document);
+function updateStackFileKey(documents: StackDocuments, editor: vscode.TextEditor | undefined): void {
+  const isStack = editor !== undefined && documents.isStackDocument(editor.document);
   const kind = isStack && (isExample(editor.document.uri) ? 'example' : 'own');
   void vscode.commands.executeCommand('setContext', 'swarmscope.stackFile', kind);
 }

@@ -9,7 +9,7 @@ import { isGlobal } from '../../views/model/spec';
 import { stackCount } from '../../views/model/stack-rows';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
-import type { ReadStack, StackDocuments } from '../stack-files/documents';
+import type { ParsedStack, StackDocuments } from '../stack-files/documents';
 import { eachSecond } from '../ui/each-second';
 import { usesVariables } from './files';
 
@@ -35,7 +35,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
   }
 
   async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
-    if (!this.documents.isMeant(document)) return [];
+    if (!this.documents.isStackDocument(document)) return [];
     const read = await this.documents.readable(document);
     if (!read) return [];
     const { view } = read.symbols(this.documents.names.of(document.uri));
@@ -48,7 +48,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
     });
   }
 
-  #forFile({ uri }: vscode.TextDocument, view: StackView, read: ReadStack): vscode.CodeLens[] {
+  #forFile({ uri }: vscode.TextDocument, view: StackView, read: ParsedStack): vscode.CodeLens[] {
     const range = this.#lineOf(view, ['services']);
     if (!range) return [];
     const stack = view.name!;

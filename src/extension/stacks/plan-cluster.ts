@@ -11,14 +11,14 @@ import type { ClusterView } from '../../stack/checks';
 import { readCluster as readDescription } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
 import type { RegistryAnswers } from '../../stack/plan/registry';
-import { askRegistries } from '../../stack/plan/registry';
+import { queryRegistries } from '../../stack/plan/registry';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import { openReal } from '../cluster/real';
-import type { Swarm } from '../stack-files/variables';
-import { realSwarm, swarmOnShow } from '../stack-files/variables';
+import type { SwarmIdentity } from '../stack-files/variables';
+import { currentSwarm, realSwarm } from '../stack-files/variables';
 
 /** The cluster to plan against: the active one, a Docker context's, or a saved snapshot. */
 type Choice = { readonly kind: 'shown' } | { readonly kind: 'context' | 'file'; readonly name: string };
@@ -27,7 +27,7 @@ export interface PlanCluster {
   /** The display name; undefined for the active cluster. */
   readonly name?: string;
   /** The swarm whose variables the plan uses. */
-  readonly swarm: Swarm;
+  readonly swarm: SwarmIdentity;
   readonly cluster: ClusterView;
   readonly profile?: ProfileName;
   /** The full state, which only a simulation has. */
@@ -79,17 +79,17 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
     choice = await choosePlanCluster(app);
     if (!choice) return undefined;
   }
-  if (!choice || choice.kind === 'shown' || !asks) return shown(app);
+  if (!choice || choice.kind === 'shown' || !asks) return activeCluster(app);
   const { name } = choice;
   if (choice.kind === 'file') {
     const text = textOf(await vscode.workspace.fs.readFile(vscode.Uri.file(name)));
     const swarm = { key: `snapshot ${name}`, name: path.basename(name) };
     return { name: swarm.name, swarm, cluster: readDescription(text) };
   }
-  const context = (await listDockerContexts()).find((one) => one.name === name);
+  const context = (await listDockerContexts()).find((candidate) => candidate.name === name);
   if (!context)
     throw new Error(t('The Docker context {0} doesn’t exist any more. Choose another swarm for plans.', name));
-  const reading = async <T>(act: (client: EngineClient) => Promise<T>): Promise<T> => {
+  const withReadOnlyClient = async <T>(act: (client: EngineClient) => Promise<T>): Promise<T> => {
     const open = await openReal({ label: name, endpoint: context.endpoint });
     try {
       return await act(new EngineClient(new ReadOnlyTransport(open.transportFor())));
@@ -97,22 +97,24 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
       await open.close();
     }
   };
-  const [cluster, profile] = await reading((client) => Promise.all([readCluster(client), profileOf(client)]));
+  const [cluster, profile] = await withReadOnlyClient((client) =>
+    Promise.all([readCluster(client), profileOf(client)]),
+  );
   return {
     name,
     swarm: realSwarm(name),
     cluster,
     profile,
-    ask: (config) => reading((client) => askRegistries(client, config, cluster)),
+    ask: (config) => withReadOnlyClient((client) => queryRegistries(client, config, cluster)),
   };
 }
 
-async function shown(app: App): Promise<PlanCluster> {
+async function activeCluster(app: App): Promise<PlanCluster> {
   const { client, real } = app;
-  const swarm = swarmOnShow(app);
+  const swarm = currentSwarm(app);
   const [cluster, profile] = [await readCluster(client), await profileOf(client)];
   if (real === undefined) return { swarm, cluster, profile, state: await client.lab.state() };
-  return { swarm, cluster, profile, ask: (config) => askRegistries(client, config, cluster) };
+  return { swarm, cluster, profile, ask: (config) => queryRegistries(client, config, cluster) };
 }
 
 function readChoice(app: App): Choice | undefined {

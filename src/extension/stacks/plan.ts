@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { LoadedStack } from '../../stack';
-import { checkingStacks, inWords, readContents } from '../../stack/checks';
+import { checkStacksInSteps, formatMessage, readContents } from '../../stack/checks';
 import { withFlaws } from '../../stack/plan/flaws';
 import type { Plan } from '../../stack/plan/plan';
 import { t } from '../../views/model/l10n';
@@ -9,7 +9,7 @@ import { setting } from '../cluster/settings';
 import { timers } from '../cluster/simulation';
 import { inSlices } from '../slices';
 import type { StackDocuments } from '../stack-files/documents';
-import type { Swarm, Variables } from '../stack-files/variables';
+import type { SwarmIdentity, Variables } from '../stack-files/variables';
 import { trials } from '../thread/trials';
 import { notifyProgress } from '../ui/notify';
 import { setTabIcon } from '../ui/older-editors';
@@ -26,7 +26,7 @@ export class StackPlans implements vscode.Disposable {
   static readonly viewType = 'swarmscope.plan';
   readonly #panels = new Map<string, vscode.WebviewPanel>();
   /** The swarm of each file's last plan. */
-  readonly #swarms = new Map<string, Swarm>();
+  readonly #swarms = new Map<string, SwarmIdentity>();
 
   constructor(
     private readonly app: App,
@@ -93,8 +93,11 @@ export class StackPlans implements vscode.Disposable {
     });
     const contents = await readContents(loaded, readerFor(file));
     const surroundings = { cluster: target.cluster, contents, ignore: setting('stackFiles.ignore', file) };
-    const found = await inSlices(checkingStacks([{ stack: loaded, name: stack }], surroundings), () => !signal.aborted);
-    return withFlaws(plan, loaded, found ?? [], (message) => inWords(message, t));
+    const found = await inSlices(
+      checkStacksInSteps([{ stack: loaded, name: stack }], surroundings),
+      () => !signal.aborted,
+    );
+    return withFlaws(plan, loaded, found ?? [], (message) => formatMessage(message, t));
   }
 
   #show(file: vscode.Uri, plan: Plan, cluster: string | undefined, variables: string | undefined): void {

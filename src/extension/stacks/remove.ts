@@ -55,12 +55,17 @@ export async function remove(
   return { stack };
 }
 
-async function removeAll(app: App, client: EngineClient, stack: string, tell: (line: string) => void): Promise<void> {
+async function removeAll(
+  app: App,
+  client: EngineClient,
+  stack: string,
+  onProgress: (line: string) => void,
+): Promise<void> {
   for (let tries = retries.most; ; tries--) {
     const failures: string[] = [];
     const out = (text: string) => {
       app.log.info(text.trimEnd());
-      tell(text.trimEnd());
+      onProgress(text.trimEnd());
     };
     if (await removeStack(client, stack, { out, err: (text) => failures.push(text) })) return;
     app.model.touchAll();

@@ -44,19 +44,20 @@ export async function restore(
   for (const { ID } of now.secrets) if (!kept.has(ID)) await client.secrets.remove(ID);
   for (const { ID } of now.configs) if (!kept.has(ID)) await client.configs.remove(ID);
   const networks = new Set(before.networks.map(({ Id }) => Id));
-  for (const { Id } of now.networks) if (!networks.has(Id)) await onceFree(() => client.networks.remove(Id), wait);
+  for (const { Id } of now.networks)
+    if (!networks.has(Id)) await removeWithRetry(() => client.networks.remove(Id), wait);
 }
 
 const halfSecond = () => new Promise((done) => setTimeout(done, 500));
 
-const tries = 20;
+const maxRetries = 20;
 
 /** Retries a removal while the object is in use, such as a network whose last container hasn't left yet. */
-export async function onceFree(
+export async function removeWithRetry(
   remove: () => Promise<unknown>,
   wait: () => Promise<unknown> = halfSecond,
 ): Promise<void> {
-  for (let left = tries; ; left--) {
+  for (let left = maxRetries; ; left--) {
     try {
       await remove();
       return;

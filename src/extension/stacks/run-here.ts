@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
 import type { CompleteStack } from '../../stack/fitting/complete-stack';
 import { completeStack, isMissing, missingText } from '../../stack/fitting/complete-stack';
-import { lackingFor } from '../../stack/fitting/lacking';
+import { missingPrerequisites } from '../../stack/fitting/prerequisites';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
@@ -11,10 +11,10 @@ import { simulation } from '../stack-files/variables';
 import { readAnswers, rememberAnswers } from './answers';
 import type { StackCall } from './call';
 import { isSecretName } from './choose-variables';
-import type { Deployed } from './deploy';
+import type { DeployResult } from './deploy';
 import { deploy } from './deploy';
 import { baseName, chooseFile, nameOf, readerFor, throwRefusal } from './files';
-import { onceFree } from './restore';
+import { removeWithRetry } from './restore';
 import { askInForm } from './run-form/panel';
 
 /**
@@ -22,7 +22,7 @@ import { askInForm } from './run-form/panel';
  * the stack's name and the missing parts, with an example for each variable. For a running stack, it asks only about
  * new ones.
  */
-export async function runHere(app: App, documents: StackDocuments, call: StackCall): Promise<Deployed | undefined> {
+export async function runHere(app: App, documents: StackDocuments, call: StackCall): Promise<DeployResult | undefined> {
   if (app.real !== undefined)
     throw new Error(t('Run It Here uses the simulated swarm. Disconnect from {0} first.', app.real));
   // Bind the client now, because the editor may connect to a real swarm while the form is open.
@@ -34,15 +34,15 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
   const known = await readAnswers(context);
   const again = known.stacks.includes(stack) && isRunning(app, stack);
   const { source, env } = await documents.variables.usable(file, simulation);
-  let complete = await complement(file, env, !call.isProgram);
+  let complete = await loadCompleted(file, env, !call.isProgram);
   if (isMissing(complete.missing)) throw new Error(missingText(complete.missing));
   await throwRefusal(complete.loaded, complete.env);
-  let lacking = await lackingFor(client, complete.loaded.config, stack);
+  let lacking = await missingPrerequisites(client, complete.loaded.config, stack);
   let values = Object.fromEntries(complete.gaps.variables.map(({ name, example }) => [name, example]));
   if (!call.isProgram) {
     // The user may change values typed earlier, unless the variables file overrides them.
     const untyped = Object.fromEntries(Object.entries(env).filter(([name, value]) => source.values[name] !== value));
-    const { variables, files } = (again ? complete : await complement(file, untyped, true)).gaps;
+    const { variables, files } = (again ? complete : await loadCompleted(file, untyped, true)).gaps;
     const form = {
       title: t('Run {0}', baseName(file)),
       ...(!again && { stack }),
@@ -61,8 +61,8 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
       stack = answer.stack ?? stack;
       values = answer.values;
       await rememberAnswers(context, { files: form.files });
-      complete = await complement(file, { ...env, ...values }, true);
-      lacking = await lackingFor(client, complete.loaded.config, stack);
+      complete = await loadCompleted(file, { ...env, ...values }, true);
+      lacking = await missingPrerequisites(client, complete.loaded.config, stack);
     }
   }
   if (Object.keys(values).length > 0)
@@ -70,7 +70,7 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
   const added: (() => Promise<unknown>)[] = [];
   for (const { add } of lacking) added.unshift(await add());
   const undo = async () => {
-    for (const remove of added) await onceFree(remove);
+    for (const remove of added) await removeWithRetry(remove);
   };
   await rememberAnswers(context, { stacks: [stack] });
   if (!call.isProgram) {
@@ -88,7 +88,7 @@ export async function deployOrUpdate(
   app: App,
   documents: StackDocuments,
   call: StackCall,
-): Promise<Deployed | undefined> {
+): Promise<DeployResult | undefined> {
   const file = await chooseFile(documents, call);
   if (!file) return undefined;
   const stack = call.stack ?? documents.names.of(file);
@@ -98,7 +98,7 @@ export async function deployOrUpdate(
 }
 
 /** Loads a stack file and fills its gaps. With `fillsAll`, examples replace everything that is missing. */
-function complement(file: vscode.Uri, env: CompleteStack['env'], fillsAll: boolean): Promise<CompleteStack> {
+function loadCompleted(file: vscode.Uri, env: CompleteStack['env'], fillsAll: boolean): Promise<CompleteStack> {
   const name = nameOf(file);
   return completeStack(
     [name],

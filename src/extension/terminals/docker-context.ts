@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { configuredContext, ownContextHost, removeContext, writeContext } from '../../client/node/docker-contexts';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import type { Input } from '../commands/command';
+import type { CommandInput } from '../commands/command';
 import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import type { Terminals } from './terminals';
@@ -14,7 +14,7 @@ import { contextName } from './terminals';
  */
 export async function createDockerContext(
   terminals: Terminals,
-  input: Input,
+  input: CommandInput,
   node: string,
 ): Promise<{ context: string; host: string } | undefined> {
   if (await terminals.contextTaken()) {
@@ -37,7 +37,7 @@ export async function createDockerContext(
 }
 
 /** Removes the Docker context, but only if this extension created it. */
-export async function removeDockerContext(terminals: Terminals, input: Input): Promise<boolean> {
+export async function removeDockerContext(terminals: Terminals, input: CommandInput): Promise<boolean> {
   const ours = (await ownContextHost(contextName)) !== undefined;
   const removed = ours && (await removeContext(contextName));
   if (removed) await terminals.contextRemoved();

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import { hostname } from '../../views/model/node-rows';
 import type { App } from '../app';
-import type { Input } from '../commands/command';
+import type { CommandInput } from '../commands/command';
 import { registerAll, target } from '../commands/command';
 import { registerScripts } from '../scripts';
 import { setStatusPart } from '../status-bar';
@@ -90,7 +90,7 @@ async function firstNode(app: App): Promise<string> {
   return first;
 }
 
-async function use(app: App, terminals: Terminals, input: Input, node: string): Promise<string> {
+async function use(app: App, terminals: Terminals, input: CommandInput, node: string): Promise<string> {
   if (!(await app.session.simulation()).nodeNames().includes(node)) throw new Error(`node ${node} not found`);
   const host = await terminals.use(node);
   if (!input.form) {
@@ -104,7 +104,7 @@ async function use(app: App, terminals: Terminals, input: Input, node: string): 
 
 async function openTerminal(terminals: Terminals, node: string): Promise<string> {
   const host = await terminals.open(node);
-  terminals.asked();
+  terminals.markOffered();
   const env = { DOCKER_HOST: host, DOCKER_TLS_VERIFY: null, DOCKER_TLS: null };
   // This terminal's `DOCKER_HOST` must override the one that is set for all terminals.
   const terminal = vscode.window.createTerminal({

@@ -1,24 +1,24 @@
 import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
-import type { RawLine } from '../../client/transport';
+import type { RawConnection } from '../../client/transport';
 import { isRefusal } from '../../client/transport';
 import { t } from '../../views/model/l10n';
 import type { RowObject } from '../../views/model/rows';
 import { nodeName, taskName } from '../../views/model/task-rows';
 import type { App } from '../app';
-import type { Input } from '../commands/command';
+import type { CommandInput } from '../commands/command';
 import { target } from '../commands/command';
 import { notify } from '../ui/notify';
 
-interface Place {
+interface ShellTarget {
   readonly container: string;
   readonly name: string;
   readonly node: string | undefined;
 }
 
 /** Opens a terminal with a shell in a container, over the exec stream of the container's engine. */
-export async function openShell(app: App, input: Input): Promise<{ container: string } | undefined> {
-  const place = await placeOf(app, input);
+export async function openShell(app: App, input: CommandInput): Promise<{ container: string } | undefined> {
+  const place = await shellTargetOf(app, input);
   if (!place) return undefined;
   if (app.real && place.node && place.node !== app.model.nodeName) {
     throw new Error(
@@ -36,7 +36,7 @@ export async function openShell(app: App, input: Input): Promise<{ container: st
   return { container: place.container };
 }
 
-async function placeOf(app: App, input: Input): Promise<Place | undefined> {
+async function shellTargetOf(app: App, input: CommandInput): Promise<ShellTarget | undefined> {
   const container = input.text('container');
   if (container) return { container, name: container.slice(0, 12), node: input.text('node') };
   const row = input.row?.containerID ? input.row : await pickTask(app, input);
@@ -44,7 +44,7 @@ async function placeOf(app: App, input: Input): Promise<Place | undefined> {
 }
 
 /** Returns a task with a running container: the one that a program names, or the user's pick. */
-async function pickTask(app: App, input: Input): Promise<RowObject | undefined> {
+async function pickTask(app: App, input: CommandInput): Promise<RowObject | undefined> {
   const { model } = app;
   const running = model.objects.tasks.values().filter((task) => task.Status.State === 'running');
   const rows = running.flatMap((task): RowObject[] => {
@@ -84,9 +84,9 @@ class ContainerShell implements vscode.Pseudoterminal {
   readonly onDidClose = this.#close.event;
   #size: vscode.TerminalDimensions | undefined;
   #exec: string | undefined;
-  #line: RawLine | undefined;
+  #stream: RawConnection | undefined;
   /** The input that was typed before the exec session started. */
-  #held = '';
+  #pendingInput = '';
 
   constructor(client: EngineClient, container: string, command: string) {
     this.#client = client;
@@ -108,8 +108,8 @@ class ContainerShell implements vscode.Pseudoterminal {
   }
 
   handleInput(text: string): void {
-    if (this.#line) this.#line.write(text);
-    else this.#held += text;
+    if (this.#stream) this.#stream.write(text);
+    else this.#pendingInput += text;
   }
 
   setDimensions(size: vscode.TerminalDimensions): void {
@@ -118,7 +118,7 @@ class ContainerShell implements vscode.Pseudoterminal {
   }
 
   close(): void {
-    this.#line?.close();
+    this.#stream?.close();
   }
 
   async #run(): Promise<void> {
@@ -131,9 +131,9 @@ class ContainerShell implements vscode.Pseudoterminal {
     });
     this.#exec = Id;
     const line = await this.#client.execs.start(Id, { Tty: true });
-    this.#line = line;
+    this.#stream = line;
     await this.#resize();
-    if (this.#held !== '') line.write(this.#held);
+    if (this.#pendingInput !== '') line.write(this.#pendingInput);
     const decoder = new TextDecoder();
     for await (const chunk of line.output) this.#write.fire(decoder.decode(chunk, { stream: true }));
     const { ExitCode } = await this.#client.execs.inspect(Id).catch(() => ({ ExitCode: null }));

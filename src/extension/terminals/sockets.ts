@@ -9,9 +9,9 @@ import { lock } from '../../engine/listeners/lock';
 import { makeFolder } from '../../engine/listeners/make-folder';
 
 /** The number of windows that may have the same workspace open at once. */
-const windows = 20;
+const maxWindows = 20;
 
-const short = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 10);
+const shortHash = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 10);
 
 /**
  * The sockets through which local programs reach simulated nodes, in a folder private to the user. A workspace gets the
@@ -21,11 +21,11 @@ export class NodeSockets {
   readonly #key: string;
   readonly #handler: (node: string) => RequestHandler;
   readonly #open = new Map<string, Promise<HttpListener>>();
-  #place: Promise<{ readonly folder: string; release(): Promise<void> }> | undefined;
+  #claim: Promise<{ readonly folder: string; release(): Promise<void> }> | undefined;
 
   /** `key` identifies the workspace, and `handler` returns a node's request handler. */
   constructor(key: string, handler: (node: string) => RequestHandler) {
-    this.#key = short(key);
+    this.#key = shortHash(key);
     this.#handler = handler;
   }
 
@@ -51,19 +51,19 @@ export class NodeSockets {
       await (await listener.catch(() => undefined))?.close();
     }
     if (this.#open.size > 0) return;
-    const place = this.#place;
-    this.#place = undefined;
+    const place = this.#claim;
+    this.#claim = undefined;
     await (await place?.catch(() => undefined))?.release();
   }
 
   async #listen(node: string): Promise<HttpListener> {
-    this.#place ??= process.platform === 'win32' ? this.#pipes() : this.#folder();
-    const place = this.#place;
+    this.#claim ??= process.platform === 'win32' ? this.#pipes() : this.#folder();
+    const place = this.#claim;
     place.catch(() => {
-      if (this.#place === place) this.#place = undefined;
+      if (this.#claim === place) this.#claim = undefined;
     });
     const { folder } = await place;
-    const name = /^[\w.-]{1,20}$/.test(node) ? node : short(node);
+    const name = /^[\w.-]{1,20}$/.test(node) ? node : shortHash(node);
     const address =
       process.platform === 'win32' ? `npipe:////./pipe/${folder}-${name}` : `unix://${folder}/${name}.sock`;
     return listenHttp(parseListenAddress(address), this.#handler(node));
@@ -72,7 +72,7 @@ export class NodeSockets {
   /** Locks the first socket folder that no other window holds. */
   async #folder(): Promise<{ folder: string; release(): Promise<void> }> {
     const base = await privateFolder();
-    for (let window = 1; window <= windows; window++) {
+    for (let window = 1; window <= maxWindows; window++) {
       const folder = path.join(base, window === 1 ? this.#key : `${this.#key}-${window}`);
       makeFolder(folder, 0o700);
       const release = await lock(path.join(folder, 'lock'));
@@ -82,7 +82,7 @@ export class NodeSockets {
   }
 
   async #pipes(): Promise<{ folder: string; release(): Promise<void> }> {
-    for (let window = 1; window <= windows; window++) {
+    for (let window = 1; window <= maxWindows; window++) {
       const name = `swarmscope-${this.#key}${window === 1 ? '' : `-${window}`}`;
       const release = await lock(path.join(os.tmpdir(), `${name}.lock`));
       if (release) return { folder: name, release };

@@ -57,7 +57,7 @@ export class Terminals implements vscode.Disposable {
     const { node, open } = this.#state;
     for (const name of open) await this.#sockets.open(name);
     if (node === undefined) this.#app.context.environmentVariableCollection.clear();
-    else this.#tell(node, await this.#sockets.open(node));
+    else this.#exportHost(node, await this.#sockets.open(node));
     this.#changed.fire();
   }
 
@@ -65,8 +65,8 @@ export class Terminals implements vscode.Disposable {
   async use(node: string): Promise<string> {
     const host = await this.open(node);
     await this.#set({ ...this.#state, node });
-    this.#tell(node, host);
-    this.asked();
+    this.#exportHost(node, host);
+    this.markOffered();
     return host;
   }
 
@@ -95,7 +95,7 @@ export class Terminals implements vscode.Disposable {
   async offer(): Promise<void> {
     const { globalState } = this.#app.context;
     if (globalState.get(ASKED) || this.node !== undefined) return;
-    this.asked();
+    this.markOffered();
     const use = t('Use in Terminals');
     const text = t('Use the simulated swarm with the docker command in new terminals?');
     if ((await notify('information', text, use, t('Not Now'))) === use) {
@@ -103,7 +103,7 @@ export class Terminals implements vscode.Disposable {
     }
   }
 
-  asked(): void {
+  markOffered(): void {
     void this.#app.context.globalState.update(ASKED, true);
   }
 
@@ -120,7 +120,7 @@ export class Terminals implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  #tell(node: string, host: string): void {
+  #exportHost(node: string, host: string): void {
     const { environmentVariableCollection: collection } = this.#app.context;
     collection.persistent = true;
     collection.description = t('The docker command uses {0} of the simulated swarm.', node);

@@ -21,7 +21,7 @@ export class Terminals implements Omit<machine.Terminals, never> {
   async offer(): Promise<void> {}
   async contextRemoved(): Promise<void> {}
   contextTaken = async (): Promise<boolean> => false;
-  asked(): void {}
+  markOffered(): void {}
   async close(): Promise<void> {}
   dispose(): void {}
 }

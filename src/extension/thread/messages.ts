@@ -1,4 +1,4 @@
-import type { HostTimers } from '../../engine/pacer';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
 
 /** A placeholder for an argument that can't be copied to another thread, with its path in the arguments. */
 export interface Stub {
@@ -40,10 +40,10 @@ export type FromTrials =
   | { readonly kind: 'failed'; readonly id: number; readonly message: string };
 
 /** The depth to which arguments are searched for functions. They occur only in options, never in stacks or clusters. */
-const deepest = 3;
+const maxDepth = 3;
 
 /** Removes the values that can't be copied from the arguments. `found` holds them, in the order of the stubs. */
-export function takeOut(args: readonly unknown[]): { args: unknown[]; stubs: Stub[]; found: unknown[] } {
+export function extractStubs(args: readonly unknown[]): { args: unknown[]; stubs: Stub[]; found: unknown[] } {
   const stubs: Stub[] = [];
   const found: unknown[] = [];
   const copy = (value: unknown, path: readonly (string | number)[]): unknown => {
@@ -53,14 +53,14 @@ export function takeOut(args: readonly unknown[]): { args: unknown[]; stubs: Stu
       found.push(value);
       return undefined;
     }
-    if (path.length > deepest || !isPlain(value)) return value;
+    if (path.length > maxDepth || !isPlain(value)) return value;
     return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, copy(member, [...path, name])]));
   };
   return { args: args.map((arg, index) => copy(arg, [index])), stubs, found };
 }
 
 /** Replaces each stub in the arguments with the result of `make`. */
-export function putBack(
+export function restoreStubs(
   args: readonly unknown[],
   stubs: readonly Stub[],
   make: (stub: Stub, index: number) => unknown,

@@ -5,23 +5,23 @@ import '../../client/background/simulation-worker';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import { useShellLibrary } from '../../engine/listeners/shell-library';
 import type { FromTrials, Stub, ToTrials } from './messages';
-import { putBack } from './messages';
-import type { Trials } from './tried';
-import { tried } from './tried';
+import { restoreStubs } from './messages';
+import type { Trials } from './trial-functions';
+import { trialFunctions } from './trial-functions';
 
 const port = parentPort!;
 const running = new Map<number, AbortController>();
 const calls = new Map<number, (answer: Extract<ToTrials, { kind: 'returned' }>) => void>();
 let lastCall = 0;
 
-const say = (message: FromTrials): void => port.postMessage(message);
+const post = (message: FromTrials): void => port.postMessage(message);
 
 function begin(): void {
   useShellLibrary();
-  port.on('message', take);
+  port.on('message', handleMessage);
 }
 
-function take(message: ToTrials): void {
+function handleMessage(message: ToTrials): void {
   if (message.kind === 'run') void run(message);
   else if (message.kind === 'abort') running.get(message.id)?.abort();
   else {
@@ -33,29 +33,29 @@ function take(message: ToTrials): void {
 async function run({ id, trial, args, stubs }: Extract<ToTrials, { kind: 'run' }>): Promise<void> {
   const abort = new AbortController();
   running.set(id, abort);
-  putBack(args, stubs, ({ kind }: Stub, stub) => {
+  restoreStubs(args, stubs, ({ kind }: Stub, stub) => {
     if (kind === 'host') return nodeTimers;
-    return kind === 'signal' ? abort.signal : (...given: unknown[]) => ask(id, stub, given);
+    return kind === 'signal' ? abort.signal : (...given: unknown[]) => callMainThread(id, stub, given);
   });
   try {
-    const act = tried[trial as keyof Trials] as (...args: readonly unknown[]) => Promise<unknown>;
-    say({ kind: 'done', id, value: await act(...args) });
+    const act = trialFunctions[trial as keyof Trials] as (...args: readonly unknown[]) => Promise<unknown>;
+    post({ kind: 'done', id, value: await act(...args) });
   } catch (error) {
-    say({ kind: 'failed', id, message: error instanceof Error ? error.message : String(error) });
+    post({ kind: 'failed', id, message: error instanceof Error ? error.message : String(error) });
   } finally {
     running.delete(id);
   }
 }
 
 /** Calls a function in the extension host's thread. */
-function ask(id: number, stub: number, args: readonly unknown[]): Promise<unknown> {
+function callMainThread(id: number, stub: number, args: readonly unknown[]): Promise<unknown> {
   const call = ++lastCall;
   return new Promise((resolve, reject) => {
     calls.set(call, ({ value, failure }) => {
       if (failure) reject(Object.assign(new Error(failure.message), failure.code && { code: failure.code }));
       else resolve(value);
     });
-    say({ kind: 'call', id, stub, call, args });
+    post({ kind: 'call', id, stub, call, args });
   });
 }
 

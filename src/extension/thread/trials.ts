@@ -1,18 +1,18 @@
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { FromTrials, ToTrials } from './messages';
-import { takeOut } from './messages';
-import type { Trials } from './tried';
+import { extractStubs } from './messages';
+import type { Trials } from './trial-functions';
 
 /**
  * The time for which an idle thread waits for the next trial, in milliseconds. A user who edits one setting usually
  * edits another.
  */
-const patience = 30_000;
+const idleTimeout = 30_000;
 
 type Outcome<N extends keyof Trials> = Awaited<ReturnType<Trials[N]>>;
 
-interface Run {
+interface PendingTrial {
   readonly found: readonly unknown[];
   readonly done: (value: never) => void;
   readonly failed: (error: Error) => void;
@@ -25,24 +25,24 @@ interface Run {
 export class TrialThread {
   readonly #program: string;
   #worker: Worker | undefined;
-  readonly #runs = new Map<number, Run>();
+  readonly #runs = new Map<number, PendingTrial>();
   #last = 0;
-  #end: ReturnType<typeof setTimeout> | undefined;
+  #idleTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(program = path.join(__dirname, 'simulation-worker.js')) {
     this.#program = program;
   }
 
   async run<N extends keyof Trials>(trial: N, ...given: Parameters<Trials[N]>): Promise<Outcome<N>> {
-    const { args, stubs, found } = takeOut(given);
+    const { args, stubs, found } = extractStubs(given);
     const id = ++this.#last;
     const abort = (): void => this.#worker?.postMessage({ kind: 'abort', id } satisfies ToTrials);
-    const signals = found.filter((one) => one instanceof AbortSignal);
-    clearTimeout(this.#end);
+    const signals = found.filter((value) => value instanceof AbortSignal);
+    clearTimeout(this.#idleTimer);
     try {
       return await new Promise<Outcome<N>>((done, failed) => {
         this.#runs.set(id, { found, done, failed });
-        this.#say({ kind: 'run', id, trial, args, stubs });
+        this.#post({ kind: 'run', id, trial, args, stubs });
         for (const signal of signals) {
           if (signal.aborted) abort();
           else signal.addEventListener('abort', abort, { once: true });
@@ -57,25 +57,25 @@ export class TrialThread {
 
   /** Terminates the thread, which fails the running trials. */
   async close(): Promise<void> {
-    clearTimeout(this.#end);
+    clearTimeout(this.#idleTimer);
     await this.#worker?.terminate();
   }
 
   #endLater(): void {
-    clearTimeout(this.#end);
-    this.#end = setTimeout(() => void this.close(), patience);
-    this.#end.unref();
+    clearTimeout(this.#idleTimer);
+    this.#idleTimer = setTimeout(() => void this.close(), idleTimeout);
+    this.#idleTimer.unref();
   }
 
-  #say(message: ToTrials): void {
-    this.#worker ??= this.#begin();
+  #post(message: ToTrials): void {
+    this.#worker ??= this.#startWorker();
     this.#worker.postMessage(message);
   }
 
-  #begin(): Worker {
+  #startWorker(): Worker {
     const worker = new Worker(this.#program);
     let why = new Error('the trial was ended');
-    worker.on('message', (message: FromTrials) => void this.#take(message));
+    worker.on('message', (message: FromTrials) => void this.#handleMessage(message));
     worker.on('error', (error) => {
       why = error;
     });
@@ -86,7 +86,7 @@ export class TrialThread {
     return worker;
   }
 
-  async #take(message: FromTrials): Promise<void> {
+  async #handleMessage(message: FromTrials): Promise<void> {
     const run = this.#runs.get(message.id);
     if (message.kind === 'done') run?.done(message.value as never);
     else if (message.kind === 'failed') run?.failed(new Error(message.message));
@@ -94,10 +94,10 @@ export class TrialThread {
       const { call, stub, args } = message;
       try {
         const act = run?.found[stub] as ((...args: readonly unknown[]) => unknown) | undefined;
-        this.#say({ kind: 'returned', call, value: await act?.(...args) });
+        this.#post({ kind: 'returned', call, value: await act?.(...args) });
       } catch (error) {
         const { message: why, code } = error as NodeJS.ErrnoException;
-        this.#say({ kind: 'returned', call, failure: { message: why, ...(code !== undefined && { code }) } });
+        this.#post({ kind: 'returned', call, failure: { message: why, ...(code !== undefined && { code }) } });
       }
     }
   }

@@ -1,11 +1,11 @@
+import type { Trials } from './trial-functions';
+import { trialFunctions } from './trial-functions';
 import type { TrialThread } from './trials';
-import type { Trials } from './tried';
-import { tried } from './tried';
 
 /** In a browser, trials run in the extension host's thread, in time slices. */
 export const trials: Pick<TrialThread, 'run' | 'close'> = {
   run<N extends keyof Trials>(trial: N, ...given: Parameters<Trials[N]>) {
-    const act = tried[trial] as (...args: readonly unknown[]) => Promise<Awaited<ReturnType<Trials[N]>>>;
+    const act = trialFunctions[trial] as (...args: readonly unknown[]) => Promise<Awaited<ReturnType<Trials[N]>>>;
     return act(...given);
   },
   async close() {},

@@ -2,12 +2,12 @@ import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import { historyText } from '../../views/timeline/model/texts';
 import type { App } from '../app';
-import type { Input } from '../commands/command';
+import type { CommandInput } from '../commands/command';
 import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
 
 /** Removes the saved histories that the user picks, or the one that a program names. Returns their IDs. */
-export async function removeHistories(app: App, input: Input): Promise<readonly string[] | undefined> {
+export async function removeHistories(app: App, input: CommandInput): Promise<readonly string[] | undefined> {
   const { lab } = app.client;
   const id = input.text('branch', 'id');
   if (input.form) {
@@ -32,6 +32,6 @@ export async function removeHistories(app: App, input: Input): Promise<readonly 
     !(await confirm(question, t('Remove'), t('You can’t return to them after this. The current swarm stays as it is.')))
   )
     return undefined;
-  for (const one of picked) await lab.removeBranch(one.id);
-  return picked.map((one) => one.id);
+  for (const item of picked) await lab.removeBranch(item.id);
+  return picked.map((item) => item.id);
 }

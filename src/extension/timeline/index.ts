@@ -6,17 +6,17 @@ import { eventText, whyText } from '../../views/timeline/model/texts';
 import type { App } from '../app';
 import type { Command } from '../commands/command';
 import { registerAll, target } from '../commands/command';
-import { anyTarget } from '../commands/look';
+import { anyTarget } from '../commands/inspect';
 import { notify } from '../ui/notify';
-import { tellArrivals } from './arrival';
 import { removeHistories } from './histories';
 import { TimelinePanel } from './panel';
+import { showTravelProgress } from './travel-progress';
 
 export function registerTimeline(app: App): void {
   const panel = new TimelinePanel(app);
   app.context.subscriptions.push(
     panel,
-    tellArrivals(app),
+    showTravelProgress(app),
     vscode.window.registerWebviewViewProvider(TimelinePanel.viewType, panel, {
       webviewOptions: { retainContextWhenHidden: false },
     }),

@@ -26,7 +26,7 @@ export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposa
       },
       post: (message) => void this.#view?.webview.postMessage(message),
     });
-    this.#stop = app.onDidChangeLab(() => this.#host.soon());
+    this.#stop = app.onDidChangeLab(() => this.#host.refreshSoon());
   }
 
   dispose(): void {
@@ -42,7 +42,7 @@ export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposa
       const read = readFromPage(message);
       if (read) void this.#receive(read).catch((error: unknown) => showError(this.#app.log, error));
     });
-    view.onDidChangeVisibility(() => this.#host.soon(0));
+    view.onDidChangeVisibility(() => this.#host.refreshSoon(0));
     view.onDidDispose(() => {
       this.#view = undefined;
       this.#host.end();
@@ -54,7 +54,7 @@ export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposa
   async open(only?: { readonly id: string; readonly name: string }): Promise<void> {
     this.#host.show(only);
     await vscode.commands.executeCommand(`${TimelinePanel.viewType}.focus`);
-    this.#host.soon(0);
+    this.#host.refreshSoon(0);
   }
 
   async #receive(message: FromPage): Promise<void> {
@@ -84,7 +84,7 @@ export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposa
         await this.#host.answer(message);
         return;
     }
-    this.#host.soon(0);
+    this.#host.refreshSoon(0);
   }
 
   async #show(id: number): Promise<void> {

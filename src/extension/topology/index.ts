@@ -6,7 +6,7 @@ import { oneTab } from '../ui/one-tab';
 import { TopologyPanel } from './panel';
 
 /** The longest wait for a topology that opens beside a file, in wall-clock milliseconds. */
-const PATIENCE = 3_000;
+const showTimeout = 3_000;
 
 export function registerTopology(app: App): void {
   const tab = oneTab(app, TopologyPanel.viewType, t('Topology'), (panel) => new TopologyPanel(app, panel));
@@ -19,7 +19,7 @@ export function registerTopology(app: App): void {
         if (isBeside) await splitEditors();
         const panel = tab.show(isBeside);
         if (input.row) panel.select(input.row.id);
-        if (isBeside) await Promise.race([panel.shown, new Promise((late) => setTimeout(late, PATIENCE))]);
+        if (isBeside) await Promise.race([panel.shown, new Promise((late) => setTimeout(late, showTimeout))]);
       },
     },
   ]);

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import { TreeElement } from '../../views/model/row-tree';
 import { markText } from '../../views/model/status';
-import { dropCommands, emptiness, TopologyHost } from '../../views/topology/host';
+import { dropCommands, emptyStateOf, TopologyHost } from '../../views/topology/host';
 import { topologyHtml } from '../../views/topology/html';
 import type { Action, FromPage, ToPage } from '../../views/topology/protocol';
 import { readFromPage } from '../../views/topology/protocol';
@@ -14,7 +14,7 @@ import { showPage } from '../ui/webview-page';
 import { attachNetwork } from './attach';
 import { savePicture } from './save';
 
-const liveriesKey = 'swarmscope.topology.liveries';
+const colorSchemesKey = 'swarmscope.topology.liveries';
 
 /** The topology's editor tab. It follows the cluster, and runs the actions that the page requests. */
 export class TopologyPanel implements vscode.Disposable {
@@ -42,8 +42,8 @@ export class TopologyPanel implements vscode.Disposable {
       },
       post: (message) => this.post(message),
       offer: (actions) => this.#offer(actions),
-      liveries: workspaceState.get(liveriesKey),
-      keepLiveries: (liveries) => void workspaceState.update(liveriesKey, liveries),
+      colorSchemes: workspaceState.get(colorSchemesKey),
+      saveColorSchemes: (colorSchemes) => void workspaceState.update(colorSchemesKey, colorSchemes),
     });
     const { webview } = panel;
     void showPage(webview, extensionUri, 'topology', topologyHtml);
@@ -51,9 +51,9 @@ export class TopologyPanel implements vscode.Disposable {
     this.#disposables = [
       this.#host,
       webview.onDidReceiveMessage((message) => this.#receive(message)),
-      panel.onDidChangeViewState(() => this.#host.soon()),
+      panel.onDidChangeViewState(() => this.#host.sendSoon()),
       panel.onDidDispose(() => this.dispose()),
-      { dispose: app.model.onDidChange(() => this.#name()) },
+      { dispose: app.model.onDidChange(() => this.#updateTitle()) },
     ];
     this.#host.begin();
   }
@@ -75,7 +75,7 @@ export class TopologyPanel implements vscode.Disposable {
   }
 
   /** Names the displayed swarm in the tab's title, which stays visible behind other tabs. */
-  #name(): void {
+  #updateTitle(): void {
     const title = [t('Topology'), markText(this.#app)].filter(Boolean).join(' · ');
     if (this.#panel.title !== title) this.#panel.title = title;
   }
@@ -96,11 +96,11 @@ export class TopologyPanel implements vscode.Disposable {
     switch (message.kind) {
       case 'ready':
         this.#isShown();
-        this.#name();
+        this.#updateTitle();
         if (!this.#isSent) this.#host.begin();
         this.#isSent = false;
         await this.#app.start().catch(() => {}); // `start` reports its own failure.
-        this.#host.soon();
+        this.#host.sendSoon();
         break;
       case 'run': {
         const offered = this.#host.offered(message.key, message.action);
@@ -108,7 +108,7 @@ export class TopologyPanel implements vscode.Disposable {
         break;
       }
       case 'empty': {
-        const action = emptiness(this.#app)?.action;
+        const action = emptyStateOf(this.#app)?.action;
         if (action) await vscode.commands.executeCommand(`swarmscope.${action.id}`);
         break;
       }

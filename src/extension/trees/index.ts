@@ -48,7 +48,7 @@ export function registerTrees(app: App, { names }: StackDocuments): (view: TreeN
       id: 'refresh',
       async run() {
         // For a past moment, only the lists may be loaded.
-        await (session.glance ? model.glance() : model.refresh());
+        await (session.listsOnly ? model.refreshLists() : model.refresh());
         services.tidy();
       },
     },

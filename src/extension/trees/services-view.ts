@@ -4,7 +4,7 @@ import { describe } from '../../views/model/rows';
 import type { ServiceFilter } from '../../views/model/service-tree';
 import { filterText, ServiceTree } from '../../views/model/service-tree';
 import type { App } from '../app';
-import type { Command, Input } from '../commands/command';
+import type { Command, CommandInput } from '../commands/command';
 import { target } from '../commands/command';
 import { onProgress } from '../ui/convergence';
 import { askFilter, searchService } from './service-pickers';
@@ -96,7 +96,7 @@ export class ServicesView implements vscode.Disposable {
     for (const disposable of this.#disposables) disposable.dispose();
   }
 
-  async #goTo(input: Input): Promise<{ service: string } | undefined> {
+  async #goTo(input: CommandInput): Promise<{ service: string } | undefined> {
     const object = await (input.form || this.app.model.objects.services.size === 0
       ? target(this.app, 'service', input)
       : searchService(this.app));

@@ -10,12 +10,12 @@ import type { App } from '../app';
 import { remedyButtons, remedyCommand } from '../commands/remedies';
 
 /** The shortest interval between two refreshes of a tree, in milliseconds. */
-const pace = 120;
+const refreshInterval = 120;
 /**
  * The longest wait for VS Code to fetch the last refresh, in milliseconds. It handles refreshes in sequence, so later
  * changes are merged here meanwhile.
  */
-const patience = 1_000;
+const fetchTimeout = 1_000;
 /** The number of attempts to select a row, and the milliseconds between them. VS Code batches changes for 200 ms. */
 const reveals = { most: 5, pause: 250 };
 
@@ -34,7 +34,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   #refreshed = 0;
   #note = '';
   /** True if VS Code has fetched the rows of the last refresh. */
-  #isTaken = true;
+  #isFetched = true;
 
   constructor(
     app: App,
@@ -48,21 +48,21 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
       showCollapseAll: true,
       canSelectMany: true,
     });
-    const stop = app.model.onDidChange(() => this.#soon());
+    const stop = app.model.onDidChange(() => this.#refreshSoon());
     this.#disposables = [
       this.view,
       this.#changed,
       { dispose: stop },
       this.view.onDidChangeVisibility(() => {
         if (this.view.visible) this.refresh();
-        this.#keepAges();
+        this.#scheduleAgeRefresh();
       }),
     ];
-    this.#keepAges();
+    this.#scheduleAgeRefresh();
   }
 
   async getChildren(element?: TreeElement): Promise<TreeElement[]> {
-    this.#take();
+    this.#markFetched();
     try {
       if (!element) await this.#app.start().then(() => this.source.prepare?.());
     } catch {
@@ -76,7 +76,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   }
 
   getTreeItem(element: TreeElement): vscode.TreeItem {
-    this.#take();
+    this.#markFetched();
     const { row } = element;
     const item = new vscode.TreeItem(
       row.label,
@@ -148,26 +148,26 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     this.#refreshed = Date.now();
     this.showNote(this.#note);
     const changed = this.rows.refresh();
-    this.#isTaken = changed.length === 0;
+    this.#isFetched = changed.length === 0;
     if (changed === 'all') this.#changed.fire(undefined);
     else if (changed.length > 0) this.#changed.fire(changed);
   }
 
   /** Refreshes at once if the tree was idle, and otherwise throttles. A hidden tree waits until it is visible. */
-  #soon(): void {
+  #refreshSoon(): void {
     if (this.#refreshTimer || (!this.view.visible && this.#refreshed > 0)) return;
-    const wait = this.#refreshed + (this.#isTaken ? pace : patience) - Date.now();
+    const wait = this.#refreshed + (this.#isFetched ? refreshInterval : fetchTimeout) - Date.now();
     if (wait <= 0) this.refresh();
     else this.#refreshTimer = setTimeout(() => this.refresh(), wait);
   }
 
-  #take(): void {
-    if (this.#isTaken) return;
-    this.#isTaken = true;
+  #markFetched(): void {
+    if (this.#isFetched) return;
+    this.#isFetched = true;
     if (!this.#refreshTimer) return;
     clearTimeout(this.#refreshTimer);
     this.#refreshTimer = undefined;
-    this.#soon();
+    this.#refreshSoon();
   }
 
   dispose(): void {
@@ -177,7 +177,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   }
 
   /** Refreshes a visible tree about once per cluster minute, because ages change without events. */
-  #keepAges(): void {
+  #scheduleAgeRefresh(): void {
     clearTimeout(this.#ageTimer);
     if (!this.view.visible) return;
     const { clock } = this.#app.model;
@@ -185,7 +185,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     this.#ageTimer = setTimeout(
       () => {
         if (!clock?.paused) this.refresh();
-        this.#keepAges();
+        this.#scheduleAgeRefresh();
       },
       Math.max(5_000, 60_000 / speed),
     );

@@ -1,23 +1,23 @@
 import * as vscode from 'vscode';
 import { EngineApiError, isRefusal } from '../../client/transport';
-import type { Ending } from '../../views/model/follow';
+import type { FollowResult } from '../../views/model/follow';
 import { followServices } from '../../views/model/follow';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { showError } from './errors';
 import { notify } from './notify';
-import { tellWithUndo } from './undo';
+import { notifyWithUndo } from './undo';
 
 /**
  * The time to wait for a sick service, in cluster milliseconds. A user waits less, as the service's row still shows its
  * state.
  */
-const patience = { person: 10_000, program: 120_000 };
+const sickTimeouts = { person: 10_000, program: 120_000 };
 
 /** Waits until the services have converged, for a program's call. Rejects with the reason if they can't. */
 export async function converge(app: App, ids: readonly string[]): Promise<void> {
   const client = app.session.clientForCommand();
-  const follow = () => followServices(client, app.model, ids, { patience: patience.program });
+  const follow = () => followServices(client, app.model, ids, { sickTimeout: sickTimeouts.program });
   let ending = await follow();
   // Keep waiting, because a job may take hours.
   while (ending.outcome === 'unknown') ending = await follow();
@@ -31,7 +31,7 @@ export interface Undo {
   readonly run: () => Promise<unknown>;
 }
 
-export interface Following {
+export interface ProgressOptions {
   readonly undo?: Undo | undefined;
   /** True if the user requested the rollback, so that it doesn't count as a failure. */
   readonly isRollback?: boolean;
@@ -39,7 +39,7 @@ export interface Following {
   readonly ready?: (() => void) | undefined;
 }
 
-const followed = new Set<{ readonly ids: readonly string[]; readonly abort: AbortController; text: string }>();
+const activeChanges = new Set<{ readonly ids: readonly string[]; readonly abort: AbortController; text: string }>();
 let showInView = (_text: string): void => {};
 
 /** Sets the callback that shows progress text in the Services view. */
@@ -52,18 +52,18 @@ export function showConvergence(app: App, id: string, title: string, undo?: Undo
 }
 
 /** Shows a change's progress in the Services view and the status bar. Only its outcome may cause a notification. */
-export function showProgress(app: App, ids: readonly string[], title: string, how: Following = {}): void {
+export function showProgress(app: App, ids: readonly string[], title: string, options: ProgressOptions = {}): void {
   // A new change to the same services supersedes the earlier one.
-  for (const other of followed) if (other.ids.every((id) => ids.includes(id))) other.abort.abort();
+  for (const other of activeChanges) if (other.ids.every((id) => ids.includes(id))) other.abort.abort();
   const own = { ids, abort: new AbortController(), text: title };
   const { signal } = own.abort;
-  const show = () => showInView([...followed].map(({ text }) => text).join('; '));
+  const show = () => showInView([...activeChanges].map(({ text }) => text).join('; '));
   const stop = app.model.onDidChange(() => app.model.state !== 'running' && own.abort.abort());
-  followed.add(own);
+  activeChanges.add(own);
   const ended = vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, (progress) =>
     followServices(app.session.clientForCommand(), app.model, ids, {
-      patience: patience.person,
-      untilRunning: how.ready !== undefined,
+      sickTimeout: sickTimeouts.person,
+      untilRunning: options.ready !== undefined,
       signal,
       report(message) {
         if (own.text === `${title}: ${message}`) return;
@@ -76,11 +76,11 @@ export function showProgress(app: App, ids: readonly string[], title: string, ho
   Promise.resolve(vscode.window.withProgress({ location: { viewId: 'swarmscope.services' } }, () => ended))
     .finally(() => {
       stop();
-      followed.delete(own);
+      activeChanges.delete(own);
       show();
     })
     .then(
-      (ending) => (signal.aborted ? undefined : tell(app, ending, how)),
+      (ending) => (signal.aborted ? undefined : reportOutcome(app, ending, options)),
       (error: unknown) => {
         // Ignore the error if the service was removed or the editor switched swarms.
         if (!signal.aborted && !(isRefusal(error) && error.status === 404)) throw error;
@@ -89,14 +89,14 @@ export function showProgress(app: App, ids: readonly string[], title: string, ho
     .catch((error: unknown) => showError(app.log, error));
 }
 
-async function tell(
+async function reportOutcome(
   app: App,
-  { outcome, text = '', service }: Ending,
-  { undo, isRollback, ready }: Following,
+  { outcome, text = '', service }: FollowResult,
+  { undo, isRollback, ready }: ProgressOptions,
 ): Promise<void> {
   if (outcome === 'ready' || (outcome === 'rolled back' && isRollback)) {
     if (ready) ready();
-    else if (undo) tellWithUndo(app.log, undo.text, undo.run);
+    else if (undo) notifyWithUndo(app.log, undo.text, undo.run);
     return;
   }
   if (!service) return;

@@ -1,5 +1,5 @@
 /** The shortest interval between two calls, in wall-clock milliseconds. */
-const PACE = 1_000;
+const interval = 1_000;
 
 /**
  * Throttles `run` to once a second; the first call is immediate. VS Code requests code lenses and inlay hints only
@@ -15,7 +15,7 @@ export function eachSecond(run: () => void): () => void {
   };
   return () => {
     if (timer) return;
-    const wait = ran + PACE - Date.now();
+    const wait = ran + interval - Date.now();
     if (wait <= 0) now();
     else timer = setTimeout(now, wait);
   };

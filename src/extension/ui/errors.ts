@@ -2,19 +2,19 @@ import * as vscode from 'vscode';
 import { SimulationEnded } from '../../client/background/simulation-ended';
 import { adviceFor } from '../../views/model/advice';
 import { t } from '../../views/model/l10n';
-import { tellEnded } from './ended';
 import { notify } from './notify';
+import { notifySimulationEnded } from './simulation-ended';
 
 let isReal = (): boolean => false;
 
 /** Sets the check for a real swarm, on which advice for the simulation doesn't apply. Called once at activation. */
-export function adviseOn(real: () => boolean): void {
+export function setIsReal(real: () => boolean): void {
   isReal = real;
 }
 
 /** Shows and logs an error: Docker's own message, followed by advice. All errors go through this function. */
 export async function showError(log: vscode.LogOutputChannel, error: unknown): Promise<void> {
-  if (error instanceof SimulationEnded) return tellEnded(log, error);
+  if (error instanceof SimulationEnded) return notifySimulationEnded(log, error);
   const message = error instanceof Error ? error.message : String(error);
   log.error(error instanceof Error ? (error.stack ?? message) : message);
   const advice = adviceFor(message, isReal());

@@ -2,9 +2,9 @@ import * as vscode from 'vscode';
 import { plainText } from '../../views/model/markdown';
 
 /** The time after which the editor hides a notification, except an error with buttons, in milliseconds. */
-const onScreen = 20_000;
+const hideTime = 20_000;
 /** The shortest time for which a warning or an error stays visible, in milliseconds. */
-const toRead = 4_000;
+const minReadingTime = 4_000;
 
 const methods = {
   information: 'showInformationMessage',
@@ -16,7 +16,7 @@ type Severity = keyof typeof methods;
 type Progress = vscode.Progress<{ message?: string; increment?: number }>;
 
 let last: { readonly severity: Severity; readonly since: number } | undefined;
-let turn: Promise<unknown> = Promise.resolve();
+let queue: Promise<unknown> = Promise.resolve();
 
 /**
  * Shows one notification at a time, and returns the pressed button. The previous one stays usable in the notification
@@ -32,7 +32,7 @@ export function notify(severity: Severity, text: string, ...buttons: string[]): 
         resolve(chosen);
       });
     };
-    turn = turn.then(makeRoom).then(show, show);
+    queue = queue.then(hidePrevious).then(show, show);
   });
 }
 
@@ -66,15 +66,16 @@ export function notifyProgress<T>(
       },
     );
   };
-  turn = turn.then(makeRoom).then(show, show);
+  queue = queue.then(hidePrevious).then(show, show);
   return result;
 }
 
-async function makeRoom(): Promise<void> {
+async function hidePrevious(): Promise<void> {
   if (!last) return;
   const age = Date.now() - last.since;
-  if (age > onScreen && last.severity !== 'error') return;
-  if (age < toRead && last.severity !== 'information') await new Promise((done) => setTimeout(done, toRead - age));
+  if (age > hideTime && last.severity !== 'error') return;
+  if (age < minReadingTime && last.severity !== 'information')
+    await new Promise((done) => setTimeout(done, minReadingTime - age));
   // Hide all toasts, because an extension can't close a single notification.
   if (last) await vscode.commands.executeCommand('notifications.hideToasts');
   last = undefined;

@@ -19,11 +19,11 @@ export function oneTab<T extends Tab>(
   app: App,
   viewType: string,
   title: string,
-  make: (panel: vscode.WebviewPanel, kept?: unknown) => T,
+  make: (panel: vscode.WebviewPanel, savedState?: unknown) => T,
 ): OneTab<T> {
   let open: { readonly tab: T; readonly panel: vscode.WebviewPanel } | undefined;
-  const take = (panel: vscode.WebviewPanel, kept?: unknown): T => {
-    const tab = make(panel, kept);
+  const attach = (panel: vscode.WebviewPanel, savedState?: unknown): T => {
+    const tab = make(panel, savedState);
     tab.onDispose = () => {
       if (open?.tab === tab) open = undefined;
     };
@@ -34,15 +34,15 @@ export function oneTab<T extends Tab>(
   app.context.subscriptions.push(
     { dispose: () => open?.tab.dispose() },
     vscode.window.registerWebviewPanelSerializer(viewType, {
-      async deserializeWebviewPanel(panel, kept) {
-        take(panel, kept);
+      async deserializeWebviewPanel(panel, savedState) {
+        attach(panel, savedState);
       },
     }),
   );
   return {
     show(beside = false) {
       const column = beside ? vscode.ViewColumn.Two : vscode.ViewColumn.Active;
-      if (!open) return take(vscode.window.createWebviewPanel(viewType, title, column, options));
+      if (!open) return attach(vscode.window.createWebviewPanel(viewType, title, column, options));
       const { tab, panel } = open;
       panel.reveal(beside && panel.viewColumn === vscode.ViewColumn.One ? column : undefined);
       return tab;

@@ -4,7 +4,7 @@ import { showError } from './errors';
 import { notify } from './notify';
 
 /** Shows a notification with an Undo button, without waiting for an answer. */
-export function tellWithUndo(
+export function notifyWithUndo(
   log: vscode.LogOutputChannel,
   message: string,
   undo: () => Promise<unknown>,

@@ -6,47 +6,56 @@ import { plainWords } from '../../views/model/plain-words';
 import type { DockerCommand } from '../forms/docker-command';
 import { notify } from '../ui/notify';
 import { showPickError, showPickPrompt } from '../ui/older-editors';
-import type { Answer, Asking, InputAsking, PickAsking, PickItem, TypeAsking, Typed, WizardUi } from './wizard';
+import type {
+  Answer,
+  InputRequest,
+  PickItem,
+  PickRequest,
+  TypedChoice,
+  TypeRequest,
+  UiRequest,
+  WizardUi,
+} from './wizard';
 
 type Item = vscode.QuickPickItem & Partial<Pick<PickItem, 'value' | 'hint' | 'isFix'>>;
 
 /** Shows a wizard's questions in the editor's quick input, which stays open when it loses the focus. */
 export const quickInput: WizardUi = {
-  input(asking: InputAsking): Promise<Answer<string>> {
+  input(request: InputRequest): Promise<Answer<string>> {
     const box = vscode.window.createInputBox();
-    const correction = () => asking.correct?.(box.value.trim());
-    const text = () => (asking.password ? box.value : (correction()?.text ?? box.value.trim()));
-    const command = () => asking.command?.(asking.check(text()) === undefined ? text() : undefined);
-    dress(box, asking, asking.command && command);
-    if (asking.password) hide(box);
+    const correction = () => request.correct?.(box.value.trim());
+    const text = () => (request.password ? box.value : (correction()?.text ?? box.value.trim()));
+    const command = () => request.command?.(request.check(text()) === undefined ? text() : undefined);
+    configure(box, request, request.command && command);
+    if (request.password) maskInput(box);
     const explain = (): void => {
-      box.prompt = [asking.prompt, commandLine(command())].filter(Boolean).join(' — ');
+      box.prompt = [request.prompt, commandLine(command())].filter(Boolean).join(' — ');
     };
-    box.placeholder = asking.placeholder;
-    box.value = asking.value;
+    box.placeholder = request.placeholder;
+    box.value = request.value;
     explain();
     box.onDidChangeValue(explain);
-    const complain = (): boolean => {
-      const error = asking.check(text());
-      const problem = error ?? (box.value === asking.value ? asking.refusal : undefined);
-      const meant = correction();
-      const offer = meant && {
-        message: `${meant.why} ${t('Press Enter to use {0}.', meant.text)}`,
+    const validate = (): boolean => {
+      const error = request.check(text());
+      const problem = error ?? (box.value === request.value ? request.refusal : undefined);
+      const corrected = correction();
+      const offer = corrected && {
+        message: `${corrected.why} ${t('Press Enter to use {0}.', corrected.text)}`,
         severity: vscode.InputBoxValidationSeverity.Info,
       };
       box.validationMessage = problem ? plainWords(problem) : offer;
       return error === undefined;
     };
     // Don't validate an empty box yet, so that its prompt shows first.
-    if (asking.value !== '' || asking.refusal) complain();
+    if (request.value !== '' || request.refusal) validate();
     return new Promise((resolve) => {
       const end = (answer: Answer<string>): void => {
         resolve(answer);
         box.dispose();
       };
-      box.onDidChangeValue(complain);
+      box.onDidChangeValue(validate);
       box.onDidAccept(() => {
-        if (complain()) end({ go: 'on', value: text() });
+        if (validate()) end({ go: 'on', value: text() });
       });
       onBack(box, () => end({ go: 'back', draft: box.value }));
       box.onDidHide(() => end({ go: 'away' }));
@@ -54,26 +63,26 @@ export const quickInput: WizardUi = {
     });
   },
 
-  pick(asking: PickAsking): Promise<Answer<readonly string[]>> {
+  pick(request: PickRequest): Promise<Answer<readonly string[]>> {
     const list = vscode.window.createQuickPick<Item>();
     const command = () => {
-      const values = (asking.many ? list.selectedItems : list.activeItems).flatMap(({ value }) => value ?? []);
-      return asking.command?.(asking.many || values.length > 0 ? values : undefined);
+      const values = (request.many ? list.selectedItems : list.activeItems).flatMap(({ value }) => value ?? []);
+      return request.command?.(request.many || values.length > 0 ? values : undefined);
     };
-    dress(list, asking, asking.command && command);
-    list.placeholder = asking.prompt;
-    list.canSelectMany = asking.many;
+    configure(list, request, request.command && command);
+    list.placeholder = request.prompt;
+    list.canSelectMany = request.many;
     list.matchOnDescription = true;
-    list.items = quickItems(asking.items);
-    const picked = list.items.filter(({ value }) => value !== undefined && asking.picked.includes(value));
-    if (asking.many) list.selectedItems = picked;
+    list.items = quickItems(request.items);
+    const picked = list.items.filter(({ value }) => value !== undefined && request.picked.includes(value));
+    if (request.many) list.selectedItems = picked;
     // Empty `activeItems` would take the focus from the first row, and Enter would do nothing.
     else if (picked.length > 0) list.activeItems = picked;
-    if (asking.refusal) showPickError(list, asking.title, plainWords(asking.refusal));
-    else if (asking.command) {
-      const explain = () => showPickPrompt(list, asking.title, commandLine(command()));
+    if (request.refusal) showPickError(list, request.title, plainWords(request.refusal));
+    else if (request.command) {
+      const explain = () => showPickPrompt(list, request.title, commandLine(command()));
       explain();
-      (asking.many ? list.onDidChangeSelection : list.onDidChangeActive)(explain);
+      (request.many ? list.onDidChangeSelection : list.onDidChangeActive)(explain);
     }
     return new Promise((resolve) => {
       const end = (answer: Answer<readonly string[]>): void => {
@@ -82,9 +91,9 @@ export const quickInput: WizardUi = {
       };
       list.onDidAccept(() => {
         const values = list.selectedItems.flatMap(({ value }) => value ?? []);
-        if (!asking.many && values.length === 0) return;
-        const error = asking.check(values);
-        if (error) showPickError(list, asking.title, plainWords(error));
+        if (!request.many && values.length === 0) return;
+        const error = request.check(values);
+        if (error) showPickError(list, request.title, plainWords(error));
         else end({ go: 'on', value: values });
       });
       onBack(list, () => end({ go: 'back' }));
@@ -93,31 +102,31 @@ export const quickInput: WizardUi = {
     });
   },
 
-  type(asking: TypeAsking): Promise<Answer<Typed>> {
+  type(request: TypeRequest): Promise<Answer<TypedChoice>> {
     const list = vscode.window.createQuickPick<Item>();
     /** Returns the row that Enter accepts. The active row may still belong to an earlier text. */
     const chosen = (rows = list.activeItems) =>
       list.items.find(({ label }) => label === rows[0]?.label) ?? list.items[0];
     const command = () => {
       const picked = chosen()?.value;
-      return picked === undefined ? undefined : asking.command?.({ text: list.value, picked });
+      return picked === undefined ? undefined : request.command?.({ text: list.value, picked });
     };
-    dress(list, asking, asking.command && command);
-    list.placeholder = asking.placeholder;
-    list.value = asking.value;
+    configure(list, request, request.command && command);
+    list.placeholder = request.placeholder;
+    list.value = request.value;
     let problem: string | undefined;
     const explain = (): void => {
-      if (problem !== undefined) showPickError(list, asking.title, plainWords(problem));
+      if (problem !== undefined) showPickError(list, request.title, plainWords(problem));
       else {
-        const parts = [plainText(chosen()?.hint ?? asking.prompt), list.value && commandLine(command())];
-        showPickPrompt(list, asking.title, parts.filter(Boolean).join(' — '));
+        const parts = [plainText(chosen()?.hint ?? request.prompt), list.value && commandLine(command())];
+        showPickPrompt(list, request.title, parts.filter(Boolean).join(' — '));
       }
     };
     const fill = async (): Promise<void> => {
       const text = list.value;
-      const items = await Promise.resolve(asking.items(text)).catch(messageOf);
+      const items = await Promise.resolve(request.items(text)).catch(messageOf);
       if (text !== list.value) return;
-      problem = typeof items === 'string' ? items : text === asking.value ? asking.refusal : undefined;
+      problem = typeof items === 'string' ? items : text === request.value ? request.refusal : undefined;
       // The items already match the text, so the list must not filter them again.
       list.items = typeof items === 'string' ? [] : quickItems(items).map((item) => ({ ...item, alwaysShow: true }));
       explain();
@@ -125,7 +134,7 @@ export const quickInput: WizardUi = {
     let filled = fill();
     list.onDidChangeActive(explain);
     return new Promise((resolve) => {
-      const end = (answer: Answer<Typed>): void => {
+      const end = (answer: Answer<TypedChoice>): void => {
         resolve(answer);
         list.dispose();
       };
@@ -137,8 +146,8 @@ export const quickInput: WizardUi = {
         await filled;
         const { value: picked, label, isFix } = chosen(selected) ?? {};
         if (picked === undefined || (isFix && label !== selected[0]?.label)) return;
-        const error = asking.check(list.value, picked);
-        if (error) showPickError(list, asking.title, plainWords(error));
+        const error = request.check(list.value, picked);
+        if (error) showPickError(list, request.title, plainWords(error));
         else end({ go: 'on', value: { text: list.value, picked } });
       });
       onBack(list, () => end({ go: 'back', draft: { text: list.value, picked: '' } }));
@@ -179,7 +188,7 @@ function addButton(input: Box, icon: string, tooltip: string, press: () => unkno
   input.onDidTriggerButton((pressed) => pressed === button && press());
 }
 
-function hide(box: vscode.InputBox): void {
+function maskInput(box: vscode.InputBox): void {
   box.password = true;
   addButton(box, 'eye', t('Show or Hide the Value'), () => {
     box.password = !box.password;
@@ -187,11 +196,11 @@ function hide(box: vscode.InputBox): void {
 }
 
 /** The number of a command's characters that a form shows. Copying takes the whole command. */
-const mostShown = 320;
+const maxCommandLength = 320;
 
 function commandLine(command: DockerCommand | undefined): string {
   const shown = command?.shown ?? '';
-  return shown && `$ ${plainText(shown.length > mostShown ? `${shown.slice(0, mostShown)}…` : shown)}`;
+  return shown && `$ ${plainText(shown.length > maxCommandLength ? `${shown.slice(0, maxCommandLength)}…` : shown)}`;
 }
 
 export async function copyCommand({ text, shown }: DockerCommand): Promise<void> {
@@ -202,14 +211,14 @@ export async function copyCommand({ text, shown }: DockerCommand): Promise<void>
   );
 }
 
-function dress(input: Box, asking: Asking, command?: () => DockerCommand | undefined): void {
-  input.title = asking.title;
+function configure(input: Box, request: UiRequest, command?: () => DockerCommand | undefined): void {
+  input.title = request.title;
   input.ignoreFocusOut = true;
-  if (asking.steps > 1) {
-    input.step = asking.step;
-    input.totalSteps = asking.steps;
+  if (request.steps > 1) {
+    input.step = request.step;
+    input.totalSteps = request.steps;
   }
-  if (asking.canGoBack) input.buttons = [vscode.QuickInputButtons.Back];
+  if (request.canGoBack) input.buttons = [vscode.QuickInputButtons.Back];
   if (!command) return;
   addButton(input, 'copy', t('Copy the docker Command'), async () => {
     const made = command();

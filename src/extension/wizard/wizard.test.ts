@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Answer, InputAsking, PickAsking, TypeAsking, WizardQuestion, WizardUi } from './wizard';
+import type { Answer, InputRequest, PickRequest, TypeRequest, WizardQuestion, WizardUi } from './wizard';
 import { runWizard } from './wizard';
 
 interface Form {
@@ -40,11 +40,11 @@ const questions: readonly WizardQuestion<Form>[] = [
   },
 ];
 
-type Step = (asking: InputAsking | PickAsking) => Answer<string> | Answer<readonly string[]>;
+type Step = (asking: InputRequest | PickRequest) => Answer<string> | Answer<readonly string[]>;
 
 /** A mock UI that answers with the steps in order. Each step may inspect its question. */
 function script(steps: Step[]): WizardUi & { readonly left: () => number } {
-  const answer = async (asking: InputAsking | PickAsking) => {
+  const answer = async (asking: InputRequest | PickRequest) => {
     const step = steps.shift();
     if (!step) throw new Error(`not expected: ${asking.title}`);
     return step(asking);
@@ -95,15 +95,15 @@ describe('the wizard', () => {
       () => ({ go: 'back', draft: '10.0' }),
       () => ({ go: 'back' }),
       (asking) => {
-        expect((asking as InputAsking).value).toBe('a');
+        expect((asking as InputRequest).value).toBe('a');
         return { go: 'on', value: 'b' };
       },
       (asking) => {
-        expect((asking as PickAsking).picked).toEqual(['overlay']);
+        expect((asking as PickRequest).picked).toEqual(['overlay']);
         return { go: 'on', value: ['overlay'] };
       },
       (asking) => {
-        expect((asking as InputAsking).value).toBe('10.0');
+        expect((asking as InputRequest).value).toBe('10.0');
         return { go: 'on', value: '10.0.3.0/24' };
       },
     ]);
@@ -123,12 +123,12 @@ describe('the wizard', () => {
     };
     const ui = script([
       (asking) => {
-        const [item] = (asking as unknown as TypeAsking).items('a') as readonly { value: string }[];
+        const [item] = (asking as unknown as TypeRequest).items('a') as readonly { value: string }[];
         return { go: 'on', value: { text: 'a', picked: item!.value } } as never;
       },
       () => ({ go: 'back' }),
       (asking) => {
-        expect((asking as InputAsking).value).toBe('a-1');
+        expect((asking as InputRequest).value).toBe('a-1');
         return { go: 'on', value: { text: 'b', picked: 'b-1' } } as never;
       },
       choose('none'),
@@ -172,12 +172,12 @@ describe('the wizard', () => {
       say('10.0.3.0/24'),
       (asking) => {
         expect(asking.refusal).toBe('name taken already exists');
-        expect((asking as InputAsking).value).toBe('taken');
+        expect((asking as InputRequest).value).toBe('taken');
         return { go: 'on', value: 'free' };
       },
       choose('overlay'),
       (asking) => {
-        expect((asking as InputAsking).value).toBe('10.0.3.0/24');
+        expect((asking as InputRequest).value).toBe('10.0.3.0/24');
         expect(asking.refusal).toBeUndefined();
         return { go: 'on', value: '10.0.3.0/24' };
       },
@@ -224,7 +224,7 @@ describe('the wizard', () => {
       choose('subnet'),
       say('10.0.3.0/24'),
       (asking) => {
-        expect((asking as PickAsking).items[1]?.description).toBe('10.0.3.0/24');
+        expect((asking as PickRequest).items[1]?.description).toBe('10.0.3.0/24');
         return { go: 'on', value: ['subnet'] };
       },
       () => ({ go: 'back' }),

@@ -36,12 +36,12 @@ interface InputQuestion<S> extends Question<S> {
   readonly value: (state: S) => string;
   /** Returns the text's error, if any. Called on every keystroke. */
   readonly check: (text: string, state: S) => string | undefined;
-  readonly correct?: Correct;
+  readonly correct?: Corrector;
   readonly write: (text: string, state: S) => S;
 }
 
 /** Returns the text that the user probably means, which Enter accepts in place of the typed text. */
-type Correct = (text: string) => { readonly text: string; readonly why: string } | undefined;
+type Corrector = (text: string) => { readonly text: string; readonly why: string } | undefined;
 
 interface PickQuestion<S> extends Question<S> {
   readonly kind: 'pick';
@@ -76,7 +76,7 @@ export interface MenuQuestion<S> extends Question<S> {
 export type WizardQuestion<S> = InputQuestion<S> | PickQuestion<S> | TypeQuestion<S> | MenuQuestion<S>;
 
 /** A question as the `WizardUi` receives it. */
-export interface Asking {
+export interface UiRequest {
   readonly title: string;
   readonly prompt: string;
   readonly step: number;
@@ -91,29 +91,29 @@ interface WithCommand<T> {
   readonly command?: ((answer: T | undefined) => DockerCommand) | undefined;
 }
 
-export interface InputAsking extends Asking, WithCommand<string> {
+export interface InputRequest extends UiRequest, WithCommand<string> {
   readonly password?: boolean;
   readonly placeholder?: string;
   readonly value: string;
   readonly check: (text: string) => string | undefined;
-  readonly correct?: Correct;
+  readonly correct?: Corrector;
 }
 
-export interface PickAsking extends Asking, WithCommand<readonly string[]> {
+export interface PickRequest extends UiRequest, WithCommand<readonly string[]> {
   readonly items: readonly PickItem[];
   readonly picked: readonly string[];
   readonly many: boolean;
   readonly check: (values: readonly string[]) => string | undefined;
 }
 
-export interface TypeAsking extends Asking, WithCommand<Typed> {
+export interface TypeRequest extends UiRequest, WithCommand<TypedChoice> {
   readonly placeholder: string;
   readonly value: string;
   readonly items: (text: string) => readonly PickItem[] | Promise<readonly PickItem[]>;
   readonly check: (text: string, picked: string) => string | undefined;
 }
 
-export interface Typed {
+export interface TypedChoice {
   readonly text: string;
   readonly picked: string;
 }
@@ -125,9 +125,9 @@ export type Answer<T> =
   | { readonly go: 'away' };
 
 export interface WizardUi {
-  input(asking: InputAsking): Promise<Answer<string>>;
-  pick(asking: PickAsking): Promise<Answer<readonly string[]>>;
-  type(asking: TypeAsking): Promise<Answer<Typed>>;
+  input(request: InputRequest): Promise<Answer<string>>;
+  pick(request: PickRequest): Promise<Answer<readonly string[]>>;
+  type(request: TypeRequest): Promise<Answer<TypedChoice>>;
   /** Shows a busy indicator while the wizard's final work runs. */
   busy<T>(title: string, work: () => Promise<T>): Promise<T>;
 }
@@ -160,7 +160,7 @@ export async function runWizard<S, R>(ui: WizardUi, options: WizardOptions<S, R>
     }
     const question = questions[at] as WizardQuestion<S>;
     const back = previous(questions, state, at);
-    const asked: Asking = {
+    const asked: UiRequest = {
       ...position(options.title, questions, state, at),
       canGoBack: back >= 0,
       ...(refusal && { refusal }),
@@ -187,7 +187,7 @@ type Outcome<S> =
 async function ask<S>(
   ui: WizardUi,
   question: WizardQuestion<S>,
-  asking: Asking,
+  request: UiRequest,
   state: S,
   draft: string | undefined,
   command: WizardOptions<S, unknown>['command'],
@@ -196,7 +196,7 @@ async function ask<S>(
     command && ((answer: T | undefined) => command(answer === undefined ? state : write(answer)));
   if (question.kind === 'input') {
     const answer = await ui.input({
-      ...asking,
+      ...request,
       ...(question.placeholder !== undefined && { placeholder: question.placeholder }),
       value: draft ?? question.value(state),
       check: (text) => question.check(text, state),
@@ -208,7 +208,7 @@ async function ask<S>(
   }
   if (question.kind === 'pick') {
     const answer = await ui.pick({
-      ...asking,
+      ...request,
       items: await question.items(state),
       picked: question.value(state),
       many: question.many ?? false,
@@ -219,21 +219,21 @@ async function ask<S>(
   }
   if (question.kind === 'type') {
     const answer = await ui.type({
-      ...asking,
+      ...request,
       placeholder: question.placeholder,
       value: draft ?? question.value(state),
       items: (text) => question.items(text, state),
       check: question.check,
-      command: commandAfter(({ text, picked }: Typed) => question.write(text, picked, state)),
+      command: commandAfter(({ text, picked }: TypedChoice) => question.write(text, picked, state)),
     });
     if (answer.go === 'back') return { go: 'back', draft: answer.draft?.text };
     if (answer.go === 'away') return answer;
     const { text, picked } = answer.value;
     return { go: 'on', state: question.write(text, picked, state), done: true };
   }
-  const blamed = asking.refusal === undefined ? undefined : question.blamed?.(asking.refusal);
+  const blamed = request.refusal === undefined ? undefined : question.blamed?.(request.refusal);
   const answer = await ui.pick({
-    ...asking,
+    ...request,
     items: question.items(state),
     picked: blamed === undefined ? [] : [blamed],
     many: false,
@@ -243,26 +243,26 @@ async function ask<S>(
   if (answer.go !== 'on') return answer;
   const below = question.choose(answer.value[0] ?? '', state);
   if (below.length === 0) return { go: 'on', state, done: true };
-  return { go: 'on', state: await askBelow(ui, below, asking, state, command), done: false };
+  return { go: 'on', state: await askSubmenu(ui, below, request, state, command), done: false };
 }
 
 /** Asks the questions of a menu's item. Going back or cancelling returns to the menu. */
-async function askBelow<S>(
+async function askSubmenu<S>(
   ui: WizardUi,
   questions: readonly WizardQuestion<S>[],
-  menu: Asking,
+  menu: UiRequest,
   state: S,
   command: WizardOptions<S, unknown>['command'],
 ): Promise<S> {
   let changed = state;
   for (const question of questions) {
-    const asking = {
+    const request = {
       ...menu,
       prompt: textOf(question.prompt, changed),
       title: `${menu.title}: ${question.title}`,
       canGoBack: true,
     };
-    const { refusal: _settled, ...clean } = asking;
+    const { refusal: _settled, ...clean } = request;
     for (let done = false; !done; ) {
       const answer = await ask(ui, question, clean, changed, undefined, command);
       // A submenu keeps its edits even if the user leaves it; other questions discard theirs.
@@ -302,8 +302,8 @@ function previous<S>(questions: readonly WizardQuestion<S>[], state: S, from: nu
 
 /** Returns the index of the question that an error is about, or the last question's if that is unknown. */
 function blamed<S>(questions: readonly WizardQuestion<S>[], state: S, refusal: string): number {
-  const guilty = questions.findIndex(
+  const index = questions.findIndex(
     (question) => question.when?.(state) !== false && question.blame?.test(refusal) === true,
   );
-  return guilty >= 0 ? guilty : previous(questions, state, questions.length);
+  return index >= 0 ? index : previous(questions, state, questions.length);
 }

@@ -22,7 +22,7 @@ const part =
  * Returns true if a name consists of words and small numbers, such as `db1`, `MyShop` or `app-2.conf`, unlike a
  * generated token.
  */
-export const isWordy = (name: string): boolean => name.split(/[-_.]/).every((one) => part.test(one));
+export const isWordy = (name: string): boolean => name.split(/[-_.]/).every((word) => part.test(word));
 
 const isPath = (value: string): boolean =>
   /^(?:~|\.{0,2})\//.test(value) && value.replace('~', '').split(/:?\//).every(isWordy);
@@ -47,4 +47,4 @@ export const isHarmless = (value: string): boolean =>
   value.length <= 500 &&
   (simple.some((form) => form.test(value)) ||
     isPath(value) ||
-    value.split(',').every((one) => isAddress(one) || isPlainUrl(one)));
+    value.split(',').every((item) => isAddress(item) || isPlainUrl(item)));

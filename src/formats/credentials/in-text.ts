@@ -2,11 +2,11 @@
 
 import { generatedWords } from './generated';
 import { isHarmless, isWordy } from './harmless';
-import type { Known } from './known';
+import type { CredentialContext } from './known';
 import { isInName, knownValues } from './known';
 import { isCredentialOption } from './names';
 import type { Span } from './span';
-import { joined } from './span';
+import { mergeSpans } from './span';
 
 /** Patterns whose first capture group is a credential. */
 const shapes = [
@@ -96,7 +96,7 @@ const prose = new RegExp(
 /**
  * Returns true if the text after a credential's name and a colon describes the credential instead of being its value.
  */
-function isAbout(text: string, name: string, span: Span, known: Known): boolean {
+function isAbout(text: string, name: string, span: Span, known: CredentialContext): boolean {
   const value = text.slice(...span).replace(/[:.]$/, '');
   if (/^\W{0,2}$/.test(value) || (value.startsWith('/') && isHarmless(value))) return true;
   const isName =
@@ -106,7 +106,7 @@ function isAbout(text: string, name: string, span: Span, known: Known): boolean 
   return text[span[0] - 1] === ' ' && prose.test(text);
 }
 
-function* namedValues(text: string, known: Known): Generator<Span> {
+function* namedValues(text: string, known: CredentialContext): Generator<Span> {
   let end = 0;
   for (const { 0: all, 1: key, 2: sign = '', 3: flag, index } of text.matchAll(named)) {
     const name = key ?? flag!;
@@ -130,7 +130,7 @@ function* namedValues(text: string, known: Known): Generator<Span> {
  * Yields values that follow a credential's name after only a space. They must mix letters and digits to differ from
  * prose.
  */
-function* spacedValues(text: string, known: Known): Generator<Span> {
+function* spacedValues(text: string, known: CredentialContext): Generator<Span> {
   for (const { 0: all, 1: name, index } of text.matchAll(spaced)) {
     const span = valueAt(text, index + all.length, bare);
     const value = text.slice(...span);
@@ -147,14 +147,14 @@ function* urlTokens(text: string): Generator<Span> {
 }
 
 /** Returns the spans of all credentials in a text, sorted and not overlapping. */
-export function credentialsIn(text: string, known: Known, findsGenerated = true): Span[] {
+export function credentialsIn(text: string, known: CredentialContext, findsGenerated = true): Span[] {
   const found = [...namedValues(text, known), ...spacedValues(text, known), ...urlTokens(text)];
   for (const shape of shapes) for (const { indices } of text.matchAll(shape)) found.push(indices![1]!);
   for (const cue of cues)
     for (const { 0: all, index } of text.matchAll(cue))
       found.push(valueAt(text, index + all.length, /\0(?:-p)?$/.test(all) ? wholeWord : bare));
   const unnamed = [...knownValues(text, known), ...(findsGenerated ? generatedWords(text) : [])];
-  return joined([
+  return mergeSpans([
     ...found.filter((span) => !isComputed(text.slice(...span))),
     ...unnamed.filter((span) => !isInName(text, span, known)),
   ]);

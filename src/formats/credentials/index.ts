@@ -3,12 +3,12 @@
 
 import { isHarmless, isWordy } from './harmless';
 import { credentialsIn } from './in-text';
-import type { Known } from './known';
+import type { CredentialContext } from './known';
 import { namesIn, nothingKnown, spellingsOf } from './known';
 import { isCredentialOption, isNamedCredential } from './names';
 import type { Span } from './span';
 
-export type { Known };
+export type { CredentialContext };
 export { namesIn };
 
 export const hiddenValue = '(hidden)';
@@ -60,7 +60,7 @@ export function runnableValue(name: string, value: string, hide: Hide): string {
   );
 }
 
-function without(text: string, credentials: readonly Span[], hide: Hide): string {
+function replaceSpans(text: string, credentials: readonly Span[], hide: Hide): string {
   let shown = '';
   let at = 0;
   for (const [start, end] of credentials) {
@@ -72,7 +72,7 @@ function without(text: string, credentials: readonly Span[], hide: Hide): string
 
 /** Returns a command line or message with its credentials hidden. */
 export const shownText = (text: string, hide = hidden, known = nothingKnown): string =>
-  without(text, credentialsIn(text, known), hide);
+  replaceSpans(text, credentialsIn(text, known), hide);
 
 /** Matches terminal control sequences, also as escaped by JSON and Go. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern removes control sequences
@@ -105,11 +105,11 @@ export function shownOption(name: string, value: string, hide = hidden, known = 
   if (isCredentialOption(name, value)) return hide(value);
   const identifies =
     /^(?:com\.docker\.|image$)|(?:\b|_)(?:id|name|revision|commit|sha|hash|digest|checksum|version)$/i.test(name);
-  return without(value, credentialsIn(value, identifies ? nothingKnown : known, !identifies), hide);
+  return replaceSpans(value, credentialsIn(value, identifies ? nothingKnown : known, !identifies), hide);
 }
 
 const isWords = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.every((one) => typeof one === 'string');
+  Array.isArray(value) && value.every((item) => typeof item === 'string');
 
 type Owner = Readonly<Record<string, unknown>>;
 
@@ -142,27 +142,32 @@ export function shownMember(owner: Owner, key: string, hide = hidden, known = no
  * Copies data with credentials hidden. `knownOf` returns the context for an object and its children, or undefined to
  * inherit the outer one.
  */
-function mapped<T>(data: T, hide: Hide, outer: Known, knownOf?: (owner: Owner) => Known | undefined): T {
-  if (Array.isArray(data)) return data.map((item) => mapped(item, hide, outer, knownOf)) as T;
+function hideInData<T>(
+  data: T,
+  hide: Hide,
+  outer: CredentialContext,
+  knownOf?: (owner: Owner) => CredentialContext | undefined,
+): T {
+  if (Array.isArray(data)) return data.map((item) => hideInData(item, hide, outer, knownOf)) as T;
   if (typeof data !== 'object' || data === null) return data;
   const known = knownOf?.(data as Owner) ?? outer;
   const shown = (key: string, value: unknown): unknown => {
     if (key === 'Env' && isWords(value)) return value.map((variable) => shownVariable(variable, hide, known));
     if (key === 'Err' && typeof value === 'string') return shownText(value, hide, known);
-    return shownMember(data as Owner, key, hide, known) ?? mapped(value, hide, known, knownOf);
+    return shownMember(data as Owner, key, hide, known) ?? hideInData(value, hide, known, knownOf);
   };
   return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, shown(key, value)])) as T;
 }
 
 /** Collects the hidden values and the names in specs, and adds those of `others`. */
-export function knownFrom(specs: unknown, others = nothingKnown): Known {
+export function knownFrom(specs: unknown, others = nothingKnown): CredentialContext {
   const found = new Set(others.values);
   const note = (credential: string): string => {
     found.add(credential);
     return credential;
   };
   const names = namesIn(specs, new Set(others.names));
-  mapped(specs, note, { ...nothingKnown, names });
+  hideInData(specs, note, { ...nothingKnown, names });
   // A hidden variable may be a URL, whose password can appear alone.
   for (const value of [...found]) shownText(value, note);
   found.delete(hiddenValue);
@@ -174,7 +179,7 @@ export function knownFrom(specs: unknown, others = nothingKnown): Known {
  */
 export const withoutCredentials = <T>(data: T, hide = hidden): T =>
   // Task specs and service templates each get their own context, so that equal specs stay equal.
-  mapped(data, hide, nothingKnown, (owner) =>
+  hideInData(data, hide, nothingKnown, (owner) =>
     'ContainerSpec' in owner || 'TaskTemplate' in owner || (owner.Status as Owner | undefined)?.Err
       ? knownFrom(owner)
       : undefined,

@@ -1,14 +1,14 @@
 import type { Span } from './span';
 
 /** The facts about a service that decide which parts of a text about it are hidden. */
-export interface Known {
+export interface CredentialContext {
   /** The hidden values of the service's spec. */
   readonly values: ReadonlySet<string>;
   /** Names of objects, images and variables, which stay readable. */
   readonly names: ReadonlySet<string>;
 }
 
-export const nothingKnown: Known = { values: new Set(), names: new Set() };
+export const nothingKnown: CredentialContext = { values: new Set(), names: new Set() };
 
 /** The minimum length of a known value. Shorter values would also match ordinary words. */
 const shortest = 4;
@@ -36,7 +36,7 @@ export function namesIn(data: unknown, names = new Set<string>(), key = ''): Set
 }
 
 /** Returns true if a span is a known name or lies within one. */
-export function isInName(text: string, [start, end]: Span, { names }: Known): boolean {
+export function isInName(text: string, [start, end]: Span, { names }: CredentialContext): boolean {
   const [before, after] = [text.slice(Math.max(0, start - 200), start), text.slice(end, end + 200)];
   const part = text.slice(start, end);
   return [
@@ -47,7 +47,7 @@ export function isInName(text: string, [start, end]: Span, { names }: Known): bo
 }
 
 /** Yields the spans of known values. A short value of only letters doesn't match inside a longer word. */
-export function* knownValues(text: string, { values }: Known): Generator<Span> {
+export function* knownValues(text: string, { values }: CredentialContext): Generator<Span> {
   for (const value of values)
     for (let start = text.indexOf(value); start >= 0; start = text.indexOf(value, start + 1)) {
       const end = start + value.length;

@@ -1,7 +1,7 @@
 export type Span = readonly [start: number, end: number];
 
 /** Sorts spans and merges those that touch or overlap. */
-export function joined(found: readonly Span[]): Span[] {
+export function mergeSpans(found: readonly Span[]): Span[] {
   const spans: [number, number][] = [];
   for (const [start, end] of found.toSorted((a, b) => a[0] - b[0])) {
     const last = spans.at(-1);

@@ -1,6 +1,6 @@
 // Folders that simulated machines share by NFS or GlusterFS. The engine of a machine shows those that its mount table names.
 
-import { saysReadOnly } from '../../api';
+import { hasReadOnlyOption } from '../../api';
 import { bringOver, diskOf } from '../../cli/tools/disks';
 import { machineOf, rowsOf } from '../../cli/tools/login';
 import { ownMachine } from '../../cli/tools/own-machine';
@@ -102,7 +102,10 @@ export const mount: Program = function* (process) {
   const place = normalizePath(second ?? first ?? '/', cwd);
   const again = /\bremount\b/.test(options) && readShares(fs.read(mountTable)).find(({ target }) => target === place);
   if (again)
-    return yield* addShare(process, { ...again, readOnly: saysReadOnly(`${again.readOnly ? 'ro' : ''},${options}`) });
+    return yield* addShare(process, {
+      ...again,
+      readOnly: hasReadOnlyOption(`${again.readOnly ? 'ro' : ''},${options}`),
+    });
   const wanted =
     second === undefined
       ? rowsOf(fs, '/etc/fstab').filter(
@@ -111,7 +114,7 @@ export const mount: Program = function* (process) {
       : [[first!, second]];
   let status = 0;
   for (const [device = '', target = '', type, listed] of wanted) {
-    const readOnly = saysReadOnly(`${listed},${options}`);
+    const readOnly = hasReadOnlyOption(`${listed},${options}`);
     // The disk may have the engine's data, so the engine doesn't find its folder empty.
     if (normalizePath(target, cwd) === '/var/lib/docker' && (yield* ownMachine(process)))
       fs.makeFolder('/var/lib/docker/image');

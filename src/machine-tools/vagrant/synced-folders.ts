@@ -1,14 +1,14 @@
 // The shell's own machine has copies of the synced folders, and shares them with the machines of Vagrant.
 
-import type { LabFiles, LabPrints } from '../../api';
+import type { LabFiles, LabFingerprints } from '../../api';
 import { waitFor } from '../../cli/shell/wait-for';
 import { diskOf } from '../../cli/tools/disks';
 import { keep } from '../../cli/tools/login';
 import { isPast } from '../../cli/tools/own-login';
 import { labOf, outsideOf } from '../../cli/tools/own-machine';
-import { DiskWatch, newName } from '../../client/disk-watch';
+import { DiskWatch, randomName } from '../../client/disk-watch';
 import type { EngineClient } from '../../client/engine-client';
-import type { Ask } from '../../client/user-files';
+import type { SendRequest } from '../../client/user-files';
 import { TooManyFiles, UserFiles } from '../../client/user-files';
 import { hasPrint, printOf } from '../../daemon/copies';
 import { syncedFile } from '../../formats/paths';
@@ -51,7 +51,7 @@ class Copier {
   }
 
   async copy(source: string, real: Files | undefined): Promise<void> {
-    if (this.#disk.isAnother(await this.#client.lab.diskMark(this.host, newName()))) this.#files = undefined;
+    if (this.#disk.hasChanged(await this.#client.lab.diskMark(this.host, randomName()))) this.#files = undefined;
     this.#real = real;
     this.#files ??= new UserFiles(this.process.fs, ['/'], this.#put, {
       machine: this.host,
@@ -61,10 +61,10 @@ class Copier {
   }
 
   /** Sends only real files that differ from their last copies. Machines may have changed the others, also before this shell began. */
-  readonly #put: Ask = async (method, path, body) => {
+  readonly #put: SendRequest = async (method, path, body) => {
     const [real, { transport }] = [this.#real, this.#client];
     if (!real) return transport.request({ method, path, body });
-    const prints = (await transport.request({ method: 'GET', path: `${path}/copies` })).body as LabPrints;
+    const prints = (await transport.request({ method: 'GET', path: `${path}/copies` })).body as LabFingerprints;
     let [changes, size]: [[string, LabFiles[string]][], number] = [[], 0];
     const send = async (): Promise<void> => {
       if (changes.length === 0) return;

@@ -3,6 +3,7 @@ import type { Micros, Random } from '../../sim';
 import { hostOf } from '../address';
 import { formatPrefix, parsePrefix } from '../ipam/prefix';
 import type {
+  BackendAffinity,
   BridgeSettings,
   LocalNetwork,
   NetworkController,
@@ -10,27 +11,26 @@ import type {
   Sandbox,
   SandboxEndpoint,
   SandboxOptions,
-  Stay,
 } from '../libnetwork';
-import { isOfOneNode, NetworkError } from '../libnetwork';
+import { isNodeLocal, NetworkError } from '../libnetwork';
 import type { StoredMarks } from '../loadbalancer/firewall-marks';
-import type { Sight } from '../records/endpoint-record';
+import type { NodeTableView } from '../records/endpoint-record';
 import type { EndpointTable } from '../records/endpoint-table';
 import { ServiceRecords } from '../records/service-records';
 import { checkDrivers } from './driver-checks';
-import { mtuOf, shown } from './endpoint';
+import { mtuOf, toSandboxEndpoint } from './endpoint';
 import { Endpoints } from './endpoints';
+import type { FabricContext, FabricNode } from './fabric-context';
 import { findNetwork } from './find-network';
 import { GatewayBridge } from './gateway-bridge';
 import type { StoredLocalNetwork } from './local-networks';
-import { LocalNetworks, localSight } from './local-networks';
+import { LocalNetworks, localTableView } from './local-networks';
 import type { StoredOverlays } from './overlays';
 import { Overlays } from './overlays';
 import { ownUsage } from './own-usage';
 import { defaultBridgeOptions, localNetwork, predefinedNames } from './predefined';
 import type { SandboxHost, StoredSandbox } from './sandbox';
 import { ContainerSandbox } from './sandbox';
-import type { FabricNode, Surroundings } from './surroundings';
 
 const idLength = 64;
 
@@ -45,7 +45,7 @@ export interface StoredController extends StoredOverlays {
 }
 
 export class Controller implements NetworkController, SandboxHost {
-  readonly surroundings: Surroundings;
+  readonly surroundings: FabricContext;
   readonly #node: FabricNode;
   readonly #random: Random;
   readonly #local: LocalNetworks;
@@ -54,16 +54,16 @@ export class Controller implements NetworkController, SandboxHost {
   readonly #overlays: Overlays;
   readonly #sandboxes = new Map<string, ContainerSandbox>();
 
-  constructor(surroundings: Surroundings, node: FabricNode, random: Random) {
+  constructor(surroundings: FabricContext, node: FabricNode, random: Random) {
     this.surroundings = surroundings;
     this.#node = node;
     this.#random = random;
     const [, a, b, c] = /^(..)(....)(....)/.exec(node.gossipName)!;
     this.#local = new LocalNetworks(surroundings.profile, `fd${a}:${b}:${c}::/48`, node.address);
     this.nodeEndpoints = new Endpoints(surroundings, node.number, this.#local, () => this.#newId());
-    this.gateway = new GatewayBridge(this.#local, this.nodeEndpoints, () => this.#fresh());
+    this.gateway = new GatewayBridge(this.#local, this.nodeEndpoints, () => this.#newIdentity());
     this.#overlays = new Overlays(surroundings, node, this.nodeEndpoints, this.gateway);
-    const fresh = (name: string, driver: string) => localNetwork({ ...this.#fresh(), name, driver });
+    const fresh = (name: string, driver: string) => localNetwork({ ...this.#newIdentity(), name, driver });
     this.#local.add({ ...fresh('bridge', 'bridge'), options: defaultBridgeOptions }, [{}]);
     this.#local.add(fresh('host', 'host'), []);
     this.#local.add(fresh('none', 'null'), []);
@@ -110,7 +110,7 @@ export class Controller implements NetworkController, SandboxHost {
   /** Completes the restore, after all sandboxes are restored. */
   finishRestoring({ interfaces }: StoredController): void {
     this.nodeEndpoints.interfaces = interfaces;
-    this.nodeEndpoints.arrange();
+    this.nodeEndpoints.sortByCreation();
   }
 
   get nodeName(): string {
@@ -145,7 +145,7 @@ export class Controller implements NetworkController, SandboxHost {
       throw new NetworkError('forbidden', `only one instance of "${request.driver}" network is allowed`);
     }
     const { subnets, sameName: _, ...rest } = request;
-    const network = localNetwork({ ...rest, ...this.#fresh() });
+    const network = localNetwork({ ...rest, ...this.#newIdentity() });
     const { old } = this.surroundings;
     const wanted = subnets.length > 0 ? subnets : [{}];
     if (!network.configOnly) {
@@ -174,7 +174,9 @@ export class Controller implements NetworkController, SandboxHost {
     }
     const there = [...this.nodeEndpoints.on(id).values()];
     if (there.length > 0) {
-      const endpoints = there.map((one) => `name:"${one.listedName}" id:"${one.id.slice(0, 12)}"`).join(', ');
+      const endpoints = there
+        .map((endpoint) => `name:"${endpoint.listedName}" id:"${endpoint.id.slice(0, 12)}"`)
+        .join(', ');
       const who = this.surroundings.profile.oldWords
         ? `${network.name} id ${id} has active endpoints`
         : `${network.name} has active endpoints (${endpoints})`;
@@ -186,14 +188,14 @@ export class Controller implements NetworkController, SandboxHost {
         `error while removing network: configuration network ${JSON.stringify(network.name)} is in use`,
       );
     }
-    for (const { key } of this.surroundings.old?.staleOn(id) ?? []) this.surroundings.old?.cleaned(key);
+    for (const { key } of this.surroundings.old?.staleOn(id) ?? []) this.surroundings.old?.removeStale(key);
     this.#local.remove(id);
     this.gateway.removed(network);
   }
 
   joinOverlay(network: LocalNetwork, loadBalancer: string): void {
-    if (isOfOneNode(network)) {
-      this.#bringOwn(network);
+    if (isNodeLocal(network)) {
+      this.#addNodeLocalNetwork(network);
       return;
     }
     if (!this.#overlays.get(network.id)) this.#local.refuseOverlap(network.subnets);
@@ -239,19 +241,19 @@ export class Controller implements NetworkController, SandboxHost {
     return this.#overlays.details(networkID, verbose);
   }
 
-  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: Stay): Route | undefined {
+  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: BackendAffinity): Route | undefined {
     return this.#overlays.routePort(protocol, port, stays);
   }
 
-  routeAddress(sandboxID: string, address: string, stays?: Stay): Route | undefined {
+  routeAddress(sandboxID: string, address: string, stays?: BackendAffinity): Route | undefined {
     for (const sandbox of this.#sandboxes.values()) {
       if (sandbox.id !== sandboxID) continue;
       for (const network of sandbox.networks) {
-        const route = isOfOneNode(network)
+        const route = isNodeLocal(network)
           ? this.#localAddress(network, sandbox.containerName, address)
           : network.scope === 'swarm'
             ? this.#overlays.router.overlayAddress(network, sandbox.containerName, address, stays)
-            : this.#overlays.router.straight(network, sandbox.containerName, address);
+            : this.#overlays.router.routeDirect(network, sandbox.containerName, address);
         if (route) return route;
       }
     }
@@ -260,21 +262,21 @@ export class Controller implements NetworkController, SandboxHost {
 
   isVirtualIP(networkID: string, address: string): boolean {
     const network = this.findNetwork(networkID);
-    return network?.scope === 'swarm' && !isOfOneNode(network) && this.#overlays.router.isVirtualIP(network, address);
+    return network?.scope === 'swarm' && !isNodeLocal(network) && this.#overlays.router.isVirtualIP(network, address);
   }
 
   /** Finds the endpoint of a local container by its network and address. */
   endpointAt(networkID: string, address: string): SandboxEndpoint | undefined {
     for (const resource of this.nodeEndpoints.on(networkID).keys()) {
       const endpoint = this.#sandboxes.get(resource)?.endpointOn(networkID);
-      if (endpoint && hostOf(endpoint.address) === address) return shown(endpoint, []);
+      if (endpoint && hostOf(endpoint.address) === address) return toSandboxEndpoint(endpoint, []);
     }
     return undefined;
   }
 
   /** Drops the sandboxes and overlays on power loss. Local networks survive on disk. */
   powerOff(): void {
-    for (const sandbox of this.#sandboxes.values()) sandbox.vanish();
+    for (const sandbox of this.#sandboxes.values()) sandbox.powerOff();
     this.#sandboxes.clear();
     this.#overlays.powerOff();
     this.surroundings.old?.store.forgetNode(this.#node.number);
@@ -308,7 +310,7 @@ export class Controller implements NetworkController, SandboxHost {
   records(network: LocalNetwork): ServiceRecords | undefined {
     if (network.ingress) return undefined;
     const view = this.#view(network);
-    return view && new ServiceRecords(view.table, view.sight, this.surroundings.profile);
+    return view && new ServiceRecords(view.table, view.tableView, this.surroundings.profile);
   }
 
   table({ id }: LocalNetwork): EndpointTable | undefined {
@@ -316,7 +318,7 @@ export class Controller implements NetworkController, SandboxHost {
   }
 
   steadyUntil(network: LocalNetwork): Micros {
-    if (network.scope !== 'swarm' || isOfOneNode(network)) return Number.POSITIVE_INFINITY;
+    if (network.scope !== 'swarm' || isNodeLocal(network)) return Number.POSITIVE_INFINITY;
     return this.surroundings.db.steadyUntil(network.id, this.#node.number);
   }
 
@@ -324,11 +326,11 @@ export class Controller implements NetworkController, SandboxHost {
     if (this.#sandboxes.get(sandbox.containerID) === sandbox) this.#sandboxes.delete(sandbox.containerID);
   }
 
-  #view(network: LocalNetwork): { readonly table: EndpointTable; readonly sight: Sight } | undefined {
+  #view(network: LocalNetwork): { readonly table: EndpointTable; readonly tableView: NodeTableView } | undefined {
     const table = this.table(network);
-    if (table) return { table, sight: localSight };
+    if (table) return { table, tableView: localTableView };
     const { db } = this.surroundings;
-    return { table: db.table(network.id), sight: db.sight(network.id, this.#node.number) };
+    return { table: db.table(network.id), tableView: db.viewOf(network.id, this.#node.number) };
   }
 
   #localAddress(network: LocalNetwork, from: string, address: string): Route | undefined {
@@ -340,13 +342,15 @@ export class Controller implements NetworkController, SandboxHost {
   }
 
   /** Creates this node's copy of a swarm-scoped network that isn't an overlay (ALLOC-12, recorded). */
-  #bringOwn(network: LocalNetwork): void {
+  #addNodeLocalNetwork(network: LocalNetwork): void {
     if (this.#local.get(network.id)) return;
     if (network.driver === 'host' || network.driver === 'null') {
       throw new NetworkError('forbidden', `only one instance of "${network.driver}" network is allowed`);
     }
     const { configFrom } = network;
-    const from = configFrom ? this.list().find((one) => one.configOnly && one.name === configFrom) : undefined;
+    const from = configFrom
+      ? this.list().find((candidate) => candidate.configOnly && candidate.name === configFrom)
+      : undefined;
     if (configFrom && !from) {
       throw new NetworkError('not found', `configuration network ${JSON.stringify(configFrom)} does not exist`);
     }
@@ -362,7 +366,7 @@ export class Controller implements NetworkController, SandboxHost {
     return [...this.#local.all(), ...this.#overlays.all(), ...(this.surroundings.old?.store.networks() ?? [])];
   }
 
-  #fresh(): Pick<LocalNetwork, 'id' | 'created'> {
+  #newIdentity(): Pick<LocalNetwork, 'id' | 'created'> {
     return { id: this.#random.newHexId('network', idLength), created: this.surroundings.sim.timestamp };
   }
 

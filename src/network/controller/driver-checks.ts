@@ -1,7 +1,7 @@
 import type { Host, Profile } from '../../api';
 import { cardName } from '../../api';
 import { parseAddress } from '../ipam';
-import type { LocalNetwork, WantedSubnet } from '../libnetwork';
+import type { LocalNetwork, SubnetRequest } from '../libnetwork';
 import { NetworkError } from '../libnetwork';
 
 const hostBinding = 'com.docker.network.bridge.host_binding_ipv4';
@@ -10,7 +10,7 @@ const bridgeName = 'com.docker.network.bridge.name';
 /** Validates a network as the node's drivers do, and throws NetworkError with their messages (API-37). */
 export function checkDrivers(
   network: LocalNetwork,
-  subnets: readonly WantedSubnet[],
+  subnets: readonly SubnetRequest[],
   networks: readonly LocalNetwork[],
   { host, checksNetworks }: Profile,
   interfaces: readonly string[],
@@ -26,7 +26,7 @@ export function checkDrivers(
 
 function checkBridge(
   { id, options }: LocalNetwork,
-  subnets: readonly WantedSubnet[],
+  subnets: readonly SubnetRequest[],
   networks: readonly LocalNetwork[],
 ): void {
   if (subnets.filter(({ subnet, ipv6 }) => !ipv6 && !subnet?.includes(':')).length > 1) {
@@ -37,7 +37,7 @@ function checkBridge(
     throw new NetworkError('system', `failed to parse ${hostBinding} value: ${binding} (nil ip)`);
   }
   const name = options[bridgeName];
-  const other = networks.find((one) => one.options[bridgeName] === name);
+  const other = networks.find((network) => network.options[bridgeName] === name);
   if (!name || !other) return;
   throw new NetworkError(
     'forbidden',
@@ -61,14 +61,14 @@ function checkParented(
   const { parent } = options;
   if (!parent && !dummyInterfaces) throw new NetworkError('system', 'operation not supported');
   if (!parent) return;
-  const other = networks.find((one) => one.driver === driver && one.options.parent === parent);
+  const other = networks.find((network) => network.driver === driver && network.options.parent === parent);
   if (other) {
     const prefix = driver === 'macvlan' ? 'dm' : 'di';
     const fault = `network ${prefix}-${other.id.slice(0, 12)} is already using parent interface ${parent}`;
     throw new NetworkError('system', fault);
   }
   const card = parent.replace(/\.\d+$/, '');
-  const isBridge = networks.some((one) => one.options['com.docker.network.bridge.name'] === card);
+  const isBridge = networks.some((network) => network.options['com.docker.network.bridge.name'] === card);
   if (interfaces.includes(card) || cardName.test(card) || isBridge) return;
   throw new NetworkError('system', `invalid subinterface vlan name ${parent}, example formatting is eth0.10`);
 }

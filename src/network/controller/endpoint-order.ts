@@ -1,6 +1,6 @@
 import type { LocalNetwork } from '../libnetwork';
 
-export interface Ordered {
+export interface EndpointSortKey {
   readonly network: LocalNetwork;
   readonly priority: number;
   readonly gateway: string;
@@ -10,7 +10,7 @@ export interface Ordered {
  * Orders endpoints by priority, then internal networks last, then networks with a gateway first, then by name
  * (DISC-38).
  */
-export function byPlace(a: Ordered, b: Ordered): number {
+export function compareEndpoints(a: EndpointSortKey, b: EndpointSortKey): number {
   return (
     b.priority - a.priority ||
     Number(a.network.internal) - Number(b.network.internal) ||
@@ -20,12 +20,12 @@ export function byPlace(a: Ordered, b: Ordered): number {
 }
 
 /** Sorts endpoints into DNS lookup order: overlays, ingress, local networks. Ties keep their order (DISC-38). */
-export function byNetworkType<T extends Ordered>(endpoints: readonly T[]): T[] {
+export function byNetworkType<T extends EndpointSortKey>(endpoints: readonly T[]): T[] {
   return [...endpoints].sort((a, b) => typeOf(a.network) - typeOf(b.network));
 }
 
 /** Explains an endpoint's position in the DNS lookup order. */
-export function placeOf({ network, priority, gateway }: Ordered): string {
+export function explainOrder({ network, priority, gateway }: EndpointSortKey): string {
   const reasons = [];
   if (network.scope === 'swarm')
     reasons.push(network.ingress ? 'ingress, after other overlays' : 'overlay of the swarm, first');

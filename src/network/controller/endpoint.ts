@@ -46,7 +46,7 @@ export interface StoredEndpoint {
 }
 
 /** True if containers find each other by name on the network: on all but the default bridge, host and none (DISC-1). */
-export function hasNames(network: LocalNetwork): boolean {
+export function hasDiscovery(network: LocalNetwork): boolean {
   if (network.driver === 'host' || network.driver === 'null') return false;
   return network.options['com.docker.network.bridge.default_bridge'] !== 'true';
 }
@@ -112,7 +112,7 @@ export function macAddressOf({ address, id, macAddress }: Endpoint): string {
   return address === '' ? '' : (macAddress ?? macOf(hostOf(address), id));
 }
 
-export function shown(endpoint: Endpoint, dnsNames: readonly string[]): SandboxEndpoint {
+export function toSandboxEndpoint(endpoint: Endpoint, dnsNames: readonly string[]): SandboxEndpoint {
   return {
     id: endpoint.id,
     networkID: endpoint.network.id,

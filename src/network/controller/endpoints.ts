@@ -1,13 +1,13 @@
 import type { EndpointResource } from '../../api';
 import { inKeyOrder } from '../../api';
 import type { EndpointOptions, LocalNetwork } from '../libnetwork';
-import { isOfOneNode } from '../libnetwork';
+import { isNodeLocal } from '../libnetwork';
 import type { EndpointRecord } from '../records/endpoint-record';
 import type { EndpointTable } from '../records/endpoint-table';
 import type { Endpoint, StoredEndpoint } from './endpoint';
 import { gatewayOf, macAddressOf } from './endpoint';
+import type { FabricContext } from './fabric-context';
 import type { LocalNetworks } from './local-networks';
-import type { Surroundings } from './surroundings';
 
 const noAliases: readonly string[] = [];
 const noLinks: Readonly<Record<string, string>> = {};
@@ -22,7 +22,7 @@ export interface EndpointOwner {
 
 /** Manages one node's endpoints: their addresses, their listing in networks, and their records. */
 export class Endpoints {
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: FabricContext;
   readonly #node: number;
   readonly #local: LocalNetworks;
   readonly #newId: () => string;
@@ -31,7 +31,7 @@ export class Endpoints {
   /** The last interface index. The first indexes belong to the machine's own interfaces. */
   #interfaces = 4;
 
-  constructor(surroundings: Surroundings, node: number, local: LocalNetworks, newId: () => string) {
+  constructor(surroundings: FabricContext, node: number, local: LocalNetworks, newId: () => string) {
     this.#surroundings = surroundings;
     this.#node = node;
     this.#local = local;
@@ -97,7 +97,7 @@ export class Endpoints {
       published: undefined,
     };
     this.rename(endpoint, { ...owner, name: stored.listedName ?? owner.name });
-    if (isOfOneNode(network))
+    if (isNodeLocal(network))
       for (const address of [stored.address, stored.address6])
         if (address) this.#local.takeAddress(network.id, address);
     if (stored.address && network.scope === 'global')
@@ -108,7 +108,7 @@ export class Endpoints {
   }
 
   /** Sorts each network's endpoints into creation order. */
-  arrange(): void {
+  sortByCreation(): void {
     for (const [id, listed] of this.#listed) {
       const inOrder = [...listed].sort(([, a], [, b]) => a.interfaceIndex - b.interfaceIndex);
       this.#listed.set(id, new Map(inOrder));
@@ -117,7 +117,7 @@ export class Endpoints {
 
   /** Returns a network's endpoint table, or undefined for a network in the key-value store. */
   #tableOf(network: LocalNetwork): EndpointTable | undefined {
-    if (isOfOneNode(network)) return this.#local.table(network.id);
+    if (isNodeLocal(network)) return this.#local.table(network.id);
     return network.scope === 'global' ? undefined : this.#surroundings.db.table(network.id);
   }
 
@@ -134,7 +134,7 @@ export class Endpoints {
     const address6 = this.#local.get(network.id) ? this.#local.takeSecondAddress(network.id, options.address6) : '';
     const id = this.#newId();
     // Overlays route by docker_gwbridge, never by their own gateway.
-    const gateway = isOfOneNode(network) ? gatewayOf(network, address.includes(':')) : '';
+    const gateway = isNodeLocal(network) ? gatewayOf(network, address.includes(':')) : '';
     const endpoint: Endpoint = {
       id,
       network,
@@ -168,10 +168,10 @@ export class Endpoints {
 
   delete({ network, address, address6 }: Endpoint, owner: EndpointOwner): void {
     this.unlist(network.id, owner.key);
-    if (address6) this.#local.giveAddress(network.id, address6);
+    if (address6) this.#local.releaseAddress(network.id, address6);
     if (address === '') return;
-    if (network.scope === 'global') this.#surroundings.old?.store.giveAddress(network.id, address);
-    else this.#local.giveAddress(network.id, address);
+    if (network.scope === 'global') this.#surroundings.old?.store.releaseAddress(network.id, address);
+    else this.#local.releaseAddress(network.id, address);
   }
 
   /** Drops an endpoint whose engine died without notifying other nodes. */
@@ -180,19 +180,19 @@ export class Endpoints {
     const { id: key, network, address, published } = endpoint;
     if (!old || !published) {
       // Swarm-mode engines keep names in memory only, so nothing stale remains.
-      if (published && isOfOneNode(network)) this.#local.write(network.id, key, this.#node, undefined, sim.now);
+      if (published && isNodeLocal(network)) this.#local.write(network.id, key, this.#node, undefined, sim.now);
       this.delete(endpoint, owner);
       return;
     }
     this.unlist(network.id, owner.key);
     const { containerID, name: containerName } = published;
-    old.leave({ key, network, address, node: this.#node, containerID, containerName });
+    old.addStale({ key, network, address, node: this.#node, containerID, containerName });
   }
 
   /** Writes the endpoint's record, or deletes it. */
   publish({ network, published, id }: Endpoint): void {
     const { db, sim, old } = this.#surroundings;
-    if (isOfOneNode(network)) this.#local.write(network.id, id, this.#node, published, sim.now);
+    if (isNodeLocal(network)) this.#local.write(network.id, id, this.#node, published, sim.now);
     else if (network.scope === 'global') old?.store.write(network.id, id, this.#node, published);
     else db.write(network.id, id, this.#node, published);
   }
@@ -214,13 +214,13 @@ export class Endpoints {
     for (const { key, network, node, address } of old?.staleOn(networkID, container) ?? []) {
       if (network.scope === 'global') {
         if (!old!.store.erase(networkID, key, this.#node)) continue;
-        old!.store.giveAddress(networkID, address);
+        old!.store.releaseAddress(networkID, address);
       } else {
         if (node !== this.#node) continue;
         this.#local.write(networkID, key, node, undefined, sim.now);
-        this.#local.giveAddress(networkID, address);
+        this.#local.releaseAddress(networkID, address);
       }
-      old!.cleaned(key);
+      old!.removeStale(key);
       cleaned = true;
     }
     return cleaned;

@@ -41,8 +41,8 @@ export class GatewayBridge {
   }
 
   /** Reserves a subnet for docker_gwbridge, which is about to be created. */
-  promise(): void {
-    if (!this.#network && !this.#ofUser()) this.#local.promise();
+  reserveSubnet(): void {
+    if (!this.#network && !this.#userCreated()) this.#local.reserveSubnet();
   }
 
   /** Releases an owner's address on docker_gwbridge, for callers that don't hold the endpoint. */
@@ -50,7 +50,7 @@ export class GatewayBridge {
     if (!this.#network) return;
     const { id } = this.#network;
     const endpoint = this.#endpoints.on(id).get(owner.key);
-    if (endpoint) this.#local.giveAddress(id, endpoint.address);
+    if (endpoint) this.#local.releaseAddress(id, endpoint.address);
     this.#endpoints.unlist(id, owner.key);
   }
 
@@ -59,12 +59,12 @@ export class GatewayBridge {
     if (network === this.#network) this.#network = undefined;
   }
 
-  #ofUser(): LocalNetwork | undefined {
+  #userCreated(): LocalNetwork | undefined {
     return [...this.#local.all()].find(({ name, configOnly }) => name === gatewayBridgeName && !configOnly);
   }
 
   #ensure(): LocalNetwork {
-    this.#network ??= this.#ofUser();
+    this.#network ??= this.#userCreated();
     if (!this.#network) {
       const network = localNetwork({ ...this.#make(), name: gatewayBridgeName, driver: 'bridge' });
       this.#network = this.#local.add({ ...network, options: gatewayBridgeOptions }, [{}], true);

@@ -4,14 +4,14 @@ import type { Micros } from '../../sim';
 import { once } from '../../sim/once';
 import { hostOf } from '../address';
 import type { AssignedPool, Prefix } from '../ipam';
-import { Ipam, localDefaultPools, overlap, overlaps, parsePrefix, prefixesOverlap } from '../ipam';
-import type { LocalNetwork, LocalSubnet, WantedSubnet } from '../libnetwork';
+import { Ipam, localDefaultPools, overlapError, overlaps, parsePrefix, prefixesOverlap } from '../ipam';
+import type { LocalNetwork, LocalSubnet, SubnetRequest } from '../libnetwork';
 import { NetworkError } from '../libnetwork';
-import type { EndpointRecord, Sight } from '../records/endpoint-record';
+import type { EndpointRecord, NodeTableView } from '../records/endpoint-record';
 import type { StoredTable } from '../records/endpoint-table';
 import { EndpointTable } from '../records/endpoint-table';
 
-interface Local {
+interface LocalEntry {
   network: LocalNetwork;
   /** The IPAM pool ID of each subnet. */
   readonly pools: readonly string[];
@@ -27,7 +27,7 @@ export interface StoredLocalNetwork {
   readonly table?: StoredTable;
 }
 
-const prefixesOf = once((subnets: readonly WantedSubnet[]): Prefix[] =>
+const prefixesOf = once((subnets: readonly SubnetRequest[]): Prefix[] =>
   subnets.map(({ subnet = '' }) => parsePrefix(subnet)).filter((prefix) => prefix !== undefined),
 );
 
@@ -36,7 +36,7 @@ export class LocalNetworks {
   readonly #ipam: Ipam;
   /** The subnet reserved for a network that is about to be created. */
   #promised: AssignedPool | undefined;
-  readonly #networks = new Map<string, Local>();
+  readonly #networks = new Map<string, LocalEntry>();
   readonly #profile: Profile;
 
   /** `ownPrefix` is this engine's IPv6 /48, from which each network gets a /64. `address` is the machine's address. */
@@ -88,7 +88,7 @@ export class LocalNetworks {
   }
 
   /** Reserves the next default subnet for a network that will be added with `promised` set. */
-  promise(): void {
+  reserveSubnet(): void {
     this.#promised ??= this.#ipam.requestPool();
   }
 
@@ -96,7 +96,7 @@ export class LocalNetworks {
    * Adds a network, and chooses subnets and gateways that aren't specified. Throws NetworkError and keeps nothing on
    * failure.
    */
-  add(network: LocalNetwork, subnets: readonly WantedSubnet[], promised = false): LocalNetwork {
+  add(network: LocalNetwork, subnets: readonly SubnetRequest[], promised = false): LocalNetwork {
     if (network.configOnly) {
       // A config-only network claims no subnets.
       const kept = subnets.flatMap((wanted) =>
@@ -112,7 +112,7 @@ export class LocalNetworks {
       for (const wanted of subnets) {
         const kept = promised && !wanted.ipv6 ? this.#promised : undefined;
         if (kept) this.#promised = undefined;
-        else if (wanted.subnet) this.#breakPromise(wanted.subnet);
+        else if (wanted.subnet) this.#cancelReservation(wanted.subnet);
         const pool =
           kept ??
           this.#ipam.requestPool({
@@ -161,7 +161,7 @@ export class LocalNetworks {
   }
 
   /** Cancels the reservation if an explicitly requested subnet overlaps it. */
-  #breakPromise(subnet: string): void {
+  #cancelReservation(subnet: string): void {
     if (!this.#promised || !overlaps(subnet, this.#promised.subnet)) return;
     this.#ipam.releasePool(this.#promised.id);
     this.#promised = undefined;
@@ -184,12 +184,12 @@ export class LocalNetworks {
   }
 
   /** Throws if a subnet is already in use, which also keeps an overlay off the node (recorded). */
-  refuseOverlap(wanted: readonly WantedSubnet[]): void {
+  refuseOverlap(wanted: readonly SubnetRequest[]): void {
     const given = prefixesOf(wanted);
-    for (const [index, one] of given.entries()) {
-      const collides = (other: Prefix) => prefixesOverlap(one, other);
-      if (given.slice(index + 1).some(collides)) throw overlap(this.#profile);
-      for (const { claimed } of this.#networks.values()) if (claimed.some(collides)) throw overlap(this.#profile);
+    for (const [index, prefix] of given.entries()) {
+      const collides = (other: Prefix) => prefixesOverlap(prefix, other);
+      if (given.slice(index + 1).some(collides)) throw overlapError(this.#profile);
+      for (const { claimed } of this.#networks.values()) if (claimed.some(collides)) throw overlapError(this.#profile);
     }
   }
 
@@ -224,7 +224,7 @@ export class LocalNetworks {
     return this.#ipam.requestAddress(pools[place]!, wanted);
   }
 
-  giveAddress(id: string, address: string): void {
+  releaseAddress(id: string, address: string): void {
     for (const pool of this.#networks.get(id)?.pools ?? []) this.#ipam.releaseAddress(pool, address);
   }
 
@@ -258,7 +258,7 @@ export class LocalNetworks {
 }
 
 /** The table view for node-local networks, where every write is visible at once. */
-export const localSight: Sight = {
+export const localTableView: NodeTableView = {
   joinedAt: Number.NEGATIVE_INFINITY,
   see: (entry) => {
     const { record, lamport, at } = entry.head;

@@ -1,5 +1,5 @@
 import type { NetworkServiceInfo } from '../../api';
-import type { Seen, Sight } from '../records/endpoint-record';
+import type { NodeTableView, VisibleEntry } from '../records/endpoint-record';
 import type { EndpointTable } from '../records/endpoint-table';
 
 /**
@@ -8,14 +8,14 @@ import type { EndpointTable } from '../records/endpoint-table';
  */
 export function servicesOf(
   table: EndpointTable,
-  sight: Sight,
+  tableView: NodeTableView,
   addressOf: (node: number) => string,
   markOf: (serviceID: string) => number,
   noAddress: string,
 ): Record<string, NetworkServiceInfo> {
-  const groups = new Map<string, Seen[]>();
+  const groups = new Map<string, VisibleEntry[]>();
   for (const entry of table.entries.values()) {
-    const seen = sight.see(entry);
+    const seen = tableView.see(entry);
     if (!seen) continue;
     const group = groups.get(seen.record.serviceName);
     if (group) group.push(seen);

@@ -3,17 +3,17 @@ import type { Micros, Timer } from '../../sim';
 import { second } from '../../sim';
 import { once } from '../../sim/once';
 import { hostOf } from '../address';
-import { overlap, overlaps } from '../ipam';
-import type { LocalNetwork, Route, Stay, WantedSubnet } from '../libnetwork';
+import { overlapError, overlaps } from '../ipam';
+import type { BackendAffinity, LocalNetwork, Route, SubnetRequest } from '../libnetwork';
 import type { StoredMarks } from '../loadbalancer/firewall-marks';
 import { FirewallMarks } from '../loadbalancer/firewall-marks';
 import type { EndpointRecord } from '../records/endpoint-record';
 import type { Endpoint, StoredEndpoint } from './endpoint';
 import type { EndpointOwner, Endpoints } from './endpoints';
+import type { FabricContext, FabricNode } from './fabric-context';
 import type { GatewayBridge } from './gateway-bridge';
 import { servicesOf } from './overlay-details';
 import { Router } from './router';
-import type { FabricNode, Surroundings } from './surroundings';
 
 /**
  * The delay until the ingress sandbox joins docker_gwbridge. A busy machine took 2 to 5 s; a typical machine is faster.
@@ -41,7 +41,7 @@ export interface StoredOverlays {
 
 /** Manages the swarm's overlays that are present on one node, each with its load balancer. */
 export class Overlays {
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: FabricContext;
   readonly #node: FabricNode;
   readonly #endpoints: Endpoints;
   readonly #gateway: GatewayBridge;
@@ -51,7 +51,7 @@ export class Overlays {
   /** The timer that connects the ingress sandbox to docker_gwbridge. */
   #ingressGateway: Timer | undefined;
 
-  constructor(surroundings: Surroundings, node: FabricNode, endpoints: Endpoints, gateway: GatewayBridge) {
+  constructor(surroundings: FabricContext, node: FabricNode, endpoints: Endpoints, gateway: GatewayBridge) {
     this.#surroundings = surroundings;
     this.#node = node;
     this.#endpoints = endpoints;
@@ -66,7 +66,7 @@ export class Overlays {
   get state(): Omit<StoredOverlays, 'marks'> {
     const overlays = [...this.#overlays.values()].map(({ network, balancer }) => {
       const owner = balancerOwner(network);
-      const gateway = network.ingress ? this.#wayOut(network) : undefined;
+      const gateway = network.ingress ? this.#gatewayEndpoint(network) : undefined;
       const way = gateway ? this.#endpoints.state(gateway, '') : this.#ingressGateway?.at;
       return {
         network,
@@ -147,11 +147,11 @@ export class Overlays {
   }
 
   /** Throws if a subnet overlaps an overlay on this node. */
-  refuseOverlap(wanted: readonly WantedSubnet[]): void {
+  refuseOverlap(wanted: readonly SubnetRequest[]): void {
     for (const { subnets } of this.all())
       for (const { subnet } of subnets)
         if (wanted.some((other) => other.subnet && overlaps(other.subnet, subnet)))
-          throw overlap(this.#surroundings.profile);
+          throw overlapError(this.#surroundings.profile);
   }
 
   /** Returns an overlay's peers for `docker network inspect`, and with `verbose` its services. */
@@ -167,7 +167,7 @@ export class Overlays {
       Peers,
       Services: servicesOf(
         db.table(networkID),
-        db.sight(networkID, this.#node.number),
+        db.viewOf(networkID, this.#node.number),
         (number) => node(number).address,
         (serviceID) => this.#marks.markOf(networkID, serviceID),
         this.#surroundings.profile.summarizesNetworks ? '' : '<nil>',
@@ -176,9 +176,9 @@ export class Overlays {
   }
 
   /** Routes a connection to a published port through the routing mesh. */
-  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: Stay): Route | undefined {
+  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: BackendAffinity): Route | undefined {
     const ingress = this.#ingress();
-    if (!ingress || !(this.#ingressGateway ?? this.#wayOut(ingress.network))) return undefined;
+    if (!ingress || !(this.#ingressGateway ?? this.#gatewayEndpoint(ingress.network))) return undefined;
     return this.router.port(ingress.network, hostOf(ingress.balancer.address), protocol, port, stays);
   }
 
@@ -193,12 +193,13 @@ export class Overlays {
    */
   cutIngress(networkID: string, name: string): boolean {
     const ingress = this.all().find((network) => network.ingress);
-    if (!ingress || networkID !== this.#gateway.network?.id || this.#wayOut(ingress)?.listedName !== name) return false;
+    if (!ingress || networkID !== this.#gateway.network?.id || this.#gatewayEndpoint(ingress)?.listedName !== name)
+      return false;
     this.#freeGateway(balancerOwner(ingress));
     return true;
   }
 
-  #wayOut(ingress: LocalNetwork): Endpoint | undefined {
+  #gatewayEndpoint(ingress: LocalNetwork): Endpoint | undefined {
     return this.#endpoints.on(this.#gateway.network?.id ?? '').get(balancerOwner(ingress).key);
   }
 
@@ -210,7 +211,7 @@ export class Overlays {
     const endpoint = this.#endpoints.create(network, owner, { networkID: network.id, address });
     if (!network.ingress) return endpoint;
     this.#freeGateway(owner);
-    this.#gateway.promise();
+    this.#gateway.reserveSubnet();
     this.#openIngressAt(this.#surroundings.sim.now + ingressGatewayDelay, owner);
     if (this.#surroundings.profile.announcesIngress) {
       endpoint.published = balancerRecord(owner, address);

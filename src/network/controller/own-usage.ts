@@ -1,7 +1,7 @@
 import type { EndpointResource, Profile, SubnetStatus } from '../../api';
 import { hostOf } from '../address';
 import { Ipam } from '../ipam/ipam';
-import { holds, parseAddress, parsePrefix } from '../ipam/prefix';
+import { containsAddress, parseAddress, parsePrefix } from '../ipam/prefix';
 import type { LocalNetwork } from '../libnetwork';
 
 /**
@@ -19,7 +19,7 @@ export function ownUsage(
     const pool = ipam.requestPool({ subnet, range });
     const prefix = parsePrefix(pool.subnet)!;
     for (const address of new Set([gateway, ...used].map(hostOf)))
-      if (holds(prefix, parseAddress(address))) ipam.requestAddress(pool.id, address);
+      if (containsAddress(prefix, parseAddress(address))) ipam.requestAddress(pool.id, address);
     return ipam.usage(pool.id);
   });
   return Object.assign({}, ...usages);

@@ -1,31 +1,37 @@
 import { balancerNamespace } from '../../api';
 import type { Micros } from '../../sim';
 import { second } from '../../sim';
-import type { LocalNetwork, Route, Stay } from '../libnetwork';
+import type { BackendAffinity, LocalNetwork, Route } from '../libnetwork';
 import type { FirewallMarks } from '../loadbalancer/firewall-marks';
 import { destinations, RoundRobin, serviceOfPort, serviceOfVip } from '../loadbalancer/virtual-server';
 import { noteTroubles } from '../troubles';
-import type { FabricNode, Surroundings } from './surroundings';
+import type { FabricContext, FabricNode } from './fabric-context';
 import { OverlayTunnel } from './tunnel';
 
 /** Routes one node's overlay connections through virtual servers and the ingress routing mesh (DISC-70 … DISC-73). */
 export class Router {
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: FabricContext;
   readonly #node: FabricNode;
   readonly #marks: FirewallMarks;
   readonly pointers = new RoundRobin();
   #refusedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(surroundings: Surroundings, node: FabricNode, marks: FirewallMarks) {
+  constructor(surroundings: FabricContext, node: FabricNode, marks: FirewallMarks) {
     this.#surroundings = surroundings;
     this.#node = node;
     this.#marks = marks;
   }
 
   /** Routes a request to a published port of this node (ALLOC-58, DISC-71). Local backends are not preferred. */
-  port(network: LocalNetwork, balancer: string, protocol: string, port: number, stays?: Stay): Route | undefined {
-    const { table, sight } = this.#view(network);
-    const service = serviceOfPort(table, sight, protocol, port);
+  port(
+    network: LocalNetwork,
+    balancer: string,
+    protocol: string,
+    port: number,
+    stays?: BackendAffinity,
+  ): Route | undefined {
+    const { table, tableView } = this.#view(network);
+    const service = serviceOfPort(table, tableView, protocol, port);
     if (!service) return undefined;
     const way = [
       `${this.#node.name} port ${port}/${protocol}`,
@@ -36,35 +42,41 @@ export class Router {
   }
 
   /** Routes a local container's connection: by round robin to a virtual IP, or directly to a container's address. */
-  overlayAddress(network: LocalNetwork, from: string, address: string, stays?: Stay): Route | undefined {
-    const { table, sight } = this.#view(network);
+  overlayAddress(network: LocalNetwork, from: string, address: string, stays?: BackendAffinity): Route | undefined {
+    const { table, tableView } = this.#view(network);
     const way = [`${from} on ${this.#node.name}`];
-    const service = serviceOfVip(table, sight, address);
+    const service = serviceOfVip(table, tableView, address);
     if (service && network.ingress) {
       const hops = [...way, `no answer: the virtual IP on ${network.name} serves only published ports`];
       return { containerAddress: address, reached: false, hops };
     }
     if (service) return this.#balance(network, service.record.serviceID, address, way, stays);
     const found = this.#surroundings.locate(network.id, address);
-    return found && this.#arrive(network, found.node, address, way);
+    return found && this.#deliver(network, found.node, address, way);
   }
 
   /** Routes a connection on a multi-host network from before swarm mode, which has no services. */
-  straight(network: LocalNetwork, from: string, address: string): Route | undefined {
+  routeDirect(network: LocalNetwork, from: string, address: string): Route | undefined {
     const found = this.#surroundings.locate(network.id, address);
-    return found && this.#arrive(network, found.node, address, [`${from} on ${this.#node.name}`]);
+    return found && this.#deliver(network, found.node, address, [`${from} on ${this.#node.name}`]);
   }
 
   isVirtualIP(network: LocalNetwork, address: string): boolean {
-    const { table, sight } = this.#view(network);
-    return serviceOfVip(table, sight, address) !== undefined;
+    const { table, tableView } = this.#view(network);
+    return serviceOfVip(table, tableView, address) !== undefined;
   }
 
   forget(networkID: string): void {
     this.pointers.forget(networkID);
   }
 
-  #balance(network: LocalNetwork, serviceID: string, address: string, way: readonly string[], stays?: Stay): Route {
+  #balance(
+    network: LocalNetwork,
+    serviceID: string,
+    address: string,
+    way: readonly string[],
+    stays?: BackendAffinity,
+  ): Route {
     const { name: node } = this.#node;
     const refusal = (why: string, refusedAfter = 0) => ({
       containerAddress: address,
@@ -77,9 +89,9 @@ export class Router {
       noteTroubles(() => ({ kind: 'no-ipvs', node }));
       return refusal(`connection refused: ${node} has no IPVS`);
     }
-    const { table, sight } = this.#view(network);
+    const { table, tableView } = this.#view(network);
     // A task that has ended has closed its connections, even before its node has reported that.
-    const backends = destinations(table, sight, serviceID).filter(
+    const backends = destinations(table, tableView, serviceID).filter(
       ({ record }) => !record.serviceDisabled || this.#surroundings.locate(network.id, record.endpointIP),
     );
     const chosen = this.pointers.next(network.id, serviceID, backends, stays);
@@ -94,7 +106,7 @@ export class Router {
     const idleLimit = () => dataPlane.underlay.idleLimitOf(node, balancerNamespace(network.id, network.ingress));
     if (staleFrom === undefined)
       return {
-        ...this.#arrive(network, chosen.entry.owner, endpointIP, hops, name),
+        ...this.#deliver(network, chosen.entry.owner, endpointIP, hops, name),
         service,
         idleLimit,
         hasOthers: backends.some((other) => other !== chosen && !other.record.serviceDisabled),
@@ -102,7 +114,7 @@ export class Router {
     noteTroubles(() => ({ kind: 'stale-record', node: this.#node.name, service, address: endpointIP }));
     // Another task may have reused the stale address.
     const heir = this.#surroundings.locate(network.id, endpointIP);
-    if (heir) return { ...this.#arrive(network, heir.node, endpointIP, hops), service, idleLimit };
+    if (heir) return { ...this.#deliver(network, heir.node, endpointIP, hops), service, idleLimit };
     hops.push('no answer: no container has this address');
     return { containerAddress: endpointIP, reached: false, isAbsent: true, hops };
   }
@@ -119,7 +131,7 @@ export class Router {
   }
 
   /** Routes to a container: over the overlay's bridge on the same node, or else by VXLAN. */
-  #arrive(network: LocalNetwork, target: number, address: string, way: readonly string[], name?: string): Route {
+  #deliver(network: LocalNetwork, target: number, address: string, way: readonly string[], name?: string): Route {
     const { dataPlane, membership, node } = this.#surroundings;
     const there = node(target);
     const end = `${name ? `${name} ` : ''}${address} on ${there.name}`;
@@ -143,6 +155,6 @@ export class Router {
 
   #view(network: LocalNetwork) {
     const { db } = this.#surroundings;
-    return { table: db.table(network.id), sight: db.sight(network.id, this.#node.number) };
+    return { table: db.table(network.id), tableView: db.viewOf(network.id, this.#node.number) };
   }
 }

@@ -6,38 +6,38 @@ import type { HostsView } from '../eras/ask';
 import { ask, hostsRecord } from '../eras/ask';
 import { neighbourLines } from '../eras/hosts-lines';
 import type {
-  Connected,
   EndpointOptions,
   LocalNetwork,
   Lookup,
   LookupOptions,
+  NewEndpoint,
   QueryOptions,
   Sandbox,
   SandboxEndpoint,
   SandboxOptions,
 } from '../libnetwork';
-import { isOfOneNode, NetworkError } from '../libnetwork';
+import { isNodeLocal, NetworkError } from '../libnetwork';
 import type { EndpointTable } from '../records/endpoint-table';
 import type { ServiceRecords } from '../records/service-records';
-import { Outstanding } from '../resolver/outstanding';
+import { PendingQueries } from '../resolver/pending-queries';
 import type { ResolverContext } from '../resolver/query';
 import type { HostResolvConf, ResolvConf } from '../resolver/resolv-conf';
 import { breaksResolver, hostResolvConf, internalResolvConf } from '../resolver/resolv-conf';
 import { lookup, resolve } from '../resolver/resolver';
 import type { Endpoint, StoredEndpoint } from './endpoint';
-import { alreadyConnected, hasNames, interfacePrefix, recordOf, shown, taskAliases } from './endpoint';
-import { byNetworkType, byPlace, placeOf } from './endpoint-order';
+import { alreadyConnected, hasDiscovery, interfacePrefix, recordOf, taskAliases, toSandboxEndpoint } from './endpoint';
+import { byNetworkType, compareEndpoints, explainOrder } from './endpoint-order';
 import type { EndpointOwner, Endpoints } from './endpoints';
+import type { FabricContext } from './fabric-context';
 import type { GatewayBridge } from './gateway-bridge';
 import { gatewayName } from './gateway-bridge';
 import { hostsFile, machineHostsFile, ownLines, withoutNames } from './hosts-file';
 import { NeighbourCache } from './neighbour-cache';
-import type { Surroundings } from './surroundings';
 
 export interface SandboxHost {
   readonly nodeName: string;
   readonly nodeNumber: number;
-  readonly surroundings: Surroundings;
+  readonly surroundings: FabricContext;
   findNetwork(id: string): LocalNetwork | undefined;
   readonly nodeEndpoints: Endpoints;
   readonly gateway: GatewayBridge;
@@ -51,7 +51,7 @@ export interface SandboxHost {
 }
 
 /** A cached resolver context with its inputs. `quiet` is a variant for lookups without side effects. */
-interface KnownContext extends ResolverContext {
+interface CachedContext extends ResolverContext {
   readonly quiet: ResolverContext;
   readonly endpoints: readonly Endpoint[];
   readonly options: SandboxOptions;
@@ -117,10 +117,10 @@ export class ContainerSandbox implements Sandbox {
   readonly id: string;
   #options: SandboxOptions;
   readonly #host: SandboxHost;
-  #outstanding: Outstanding | undefined;
+  #outstanding: PendingQueries | undefined;
   /** The pending forwarded queries of side-effect-free lookups. */
-  #outstandingQuietly: Outstanding | undefined;
-  #known: KnownContext | undefined;
+  #outstandingQuietly: PendingQueries | undefined;
+  #cachedContext: CachedContext | undefined;
   /** The endpoints, in the order in which they were connected. */
   #endpoints: Endpoint[] = [];
   #gateway: Endpoint | undefined;
@@ -166,13 +166,13 @@ export class ContainerSandbox implements Sandbox {
   /** Restores the stored state. Call it after the node's networks are restored. */
   restore(stored: StoredSandbox): void {
     const owner = this.#owner();
-    const connect = (one: StoredEndpoint, name = owner.name): Endpoint => {
-      const network = this.#host.findNetwork(one.network);
-      if (!network) throw new Error(`network ${one.network} isn't on ${this.#host.nodeName}`);
+    const connect = (saved: StoredEndpoint, name = owner.name): Endpoint => {
+      const network = this.#host.findNetwork(saved.network);
+      if (!network) throw new Error(`network ${saved.network} isn't on ${this.#host.nodeName}`);
       const record = (endpoint: Endpoint) => recordOf(this.#options, endpoint, hostOf(endpoint.address));
-      return this.#host.nodeEndpoints.restore(one, network, { ...owner, name }, record);
+      return this.#host.nodeEndpoints.restore(saved, network, { ...owner, name }, record);
     };
-    this.#endpoints = stored.endpoints.map((one) => connect(one));
+    this.#endpoints = stored.endpoints.map((saved) => connect(saved));
     this.#gateway = stored.gateway && connect(stored.gateway, gatewayName(this.id));
     this.#started = stored.started ?? false;
     this.#active = stored.active ?? false;
@@ -187,7 +187,7 @@ export class ContainerSandbox implements Sandbox {
   }
 
   get endpoints(): readonly SandboxEndpoint[] {
-    return this.#placed().map((endpoint) => this.#show(endpoint));
+    return this.#sortedEndpoints().map((endpoint) => this.#describe(endpoint));
   }
 
   get arp(): NeighbourCache {
@@ -200,15 +200,15 @@ export class ContainerSandbox implements Sandbox {
   }
 
   get gatewayEndpoint(): SandboxEndpoint | undefined {
-    return this.#gateway && this.#show(this.#gateway);
+    return this.#gateway && this.#describe(this.#gateway);
   }
 
   get defaultRoute(): SandboxEndpoint | undefined {
-    const own = this.#placed().find((endpoint) => endpoint.gateway !== '' && !endpoint.network.internal);
-    return own ? this.#show(own) : this.gatewayEndpoint;
+    const own = this.#sortedEndpoints().find((endpoint) => endpoint.gateway !== '' && !endpoint.network.internal);
+    return own ? this.#describe(own) : this.gatewayEndpoint;
   }
 
-  connect(options: EndpointOptions): Connected {
+  connect(options: EndpointOptions): NewEndpoint {
     const network = this.#host.findNetwork(options.networkID);
     if (!network) throw new NetworkError('not found', `network ${options.networkID} not found`);
     if (this.#endpoints.some((endpoint) => endpoint.network.id === network.id)) {
@@ -221,26 +221,26 @@ export class ContainerSandbox implements Sandbox {
     // `concat` saves memory: a spread would allocate 16 spare slots.
     this.#endpoints = this.#endpoints.concat(endpoint);
     if (this.#hostsLeft !== undefined) this.#hostsLeft += this.#ownHosts([endpoint]);
-    this.#nameInterfaces(this.#arrangeGateway());
+    this.#nameInterfaces(this.#updateGateway());
     if (this.#active) this.#publish(endpoint);
     const { id, address, interfaceName } = endpoint;
     return { id, address, interfaceName, networkID: network.id, networkName: network.name };
   }
 
   disconnect(networkID: string): void {
-    const endpoint = this.#endpoints.find((one) => one.network.id === networkID);
+    const endpoint = this.#endpoints.find((candidate) => candidate.network.id === networkID);
     if (!endpoint) {
       const name = this.#host.findNetwork(networkID)?.name ?? networkID;
       throw new NetworkError('forbidden', `container ${this.containerID} is not connected to network ${name}`);
     }
     this.#keepsResolver = this.#started && this.#embedded();
     if (this.#started) this.#names ??= this.#presentNames();
-    if (endpoint.network.scope === 'local') this.#loseHosts(endpoint.network);
+    if (endpoint.network.scope === 'local') this.#pruneHosts(endpoint.network);
     this.#withdraw(endpoint);
-    if (endpoint.network.scope !== 'local') this.#loseHosts(endpoint.network);
-    this.#endpoints = this.#endpoints.filter((one) => one !== endpoint);
+    if (endpoint.network.scope !== 'local') this.#pruneHosts(endpoint.network);
+    this.#endpoints = this.#endpoints.filter((other) => other !== endpoint);
     this.#host.nodeEndpoints.delete(endpoint, this.#owner());
-    this.#nameInterfaces(this.#arrangeGateway());
+    this.#nameInterfaces(this.#updateGateway());
   }
 
   start(): void {
@@ -250,7 +250,7 @@ export class ContainerSandbox implements Sandbox {
   activate(): void {
     this.#started = true;
     this.#active = true;
-    for (const endpoint of this.#placed()) this.#publish(endpoint);
+    for (const endpoint of this.#sortedEndpoints()) this.#publish(endpoint);
   }
 
   deactivate(): void {
@@ -269,7 +269,7 @@ export class ContainerSandbox implements Sandbox {
   rename(containerName: string): void {
     // Real engines fail to rename a running container on an overlay, and it loses its DNS names (recorded).
     const endpoint = this.#active
-      ? this.#endpoints.find(({ network }) => network.scope === 'swarm' && !isOfOneNode(network))
+      ? this.#endpoints.find(({ network }) => network.scope === 'swarm' && !isNodeLocal(network))
       : undefined;
     if (endpoint) {
       this.#withdraw(endpoint);
@@ -290,23 +290,23 @@ export class ContainerSandbox implements Sandbox {
     // Keep /etc/hosts for plain containers, which can be inspected and restarted. Tasks can't.
     const lasting = this.#options.service === undefined;
     const hosts = lasting ? this.hosts() : undefined;
-    if (lasting) for (const { network } of this.#endpoints) this.#loseHosts(network);
+    if (lasting) for (const { network } of this.#endpoints) this.#pruneHosts(network);
     this.#hostsLeft ??= hosts;
     for (const endpoint of this.#endpoints) {
       this.#withdraw(endpoint);
       this.#host.nodeEndpoints.delete(endpoint, this.#owner());
     }
     this.#endpoints = [];
-    this.#arrangeGateway();
+    this.#updateGateway();
     this.#host.closed(this);
   }
 
   /** Drops all endpoints on power loss, without notifying other nodes. */
-  vanish(): void {
+  powerOff(): void {
     this.#active = false;
     for (const endpoint of this.#endpoints) this.#host.nodeEndpoints.abandon(endpoint, this.#owner());
     this.#endpoints = [];
-    this.#arrangeGateway();
+    this.#updateGateway();
   }
 
   ask(name: string, type: string): { reply: DnsReply; trace: readonly DnsHop[] } {
@@ -337,7 +337,7 @@ export class ContainerSandbox implements Sandbox {
     const own =
       network === undefined
         ? context.quiet
-        : { ...context.quiet, networks: context.networks.filter((one) => one.name === network) };
+        : { ...context.quiet, networks: context.networks.filter((candidate) => candidate.name === network) };
     return lookup(own, question, type, { transport, ...(edns && { ednsSize: 0 }) });
   }
 
@@ -372,7 +372,7 @@ export class ContainerSandbox implements Sandbox {
    * Removes the /etc/hosts lines that end in a name on the network being left, except the container's own name. On a
    * local network its other names, such as the short ID, resolve until it has left.
    */
-  #loseHosts(network: LocalNetwork): void {
+  #pruneHosts(network: LocalNetwork): void {
     const { profile, old } = this.#host.surroundings;
     if (!this.#started || !profile.losesHostsByName || old) return;
     const records = this.#host.records(network);
@@ -391,7 +391,7 @@ export class ContainerSandbox implements Sandbox {
   /** Returns the hosts lines that Docker 1.9 writes for other containers (TALK-3). */
   #neighbours() {
     return this.#endpoints.flatMap((endpoint) => {
-      const table = hasNames(endpoint.network) ? this.#host.table(endpoint.network) : undefined;
+      const table = hasDiscovery(endpoint.network) ? this.#host.table(endpoint.network) : undefined;
       return table ? neighbourLines(endpoint.network, table, endpoint.id) : [];
     });
   }
@@ -402,22 +402,22 @@ export class ContainerSandbox implements Sandbox {
 
   /** The networks in DNS lookup order. */
   get networks(): readonly LocalNetwork[] {
-    return byNetworkType(this.#placed()).map((endpoint) => endpoint.network);
+    return byNetworkType(this.#sortedEndpoints()).map((endpoint) => endpoint.network);
   }
 
   get containerName(): string {
     return this.#options.containerName;
   }
 
-  #placed(): readonly Endpoint[] {
-    return this.#endpoints.length < 2 ? this.#endpoints : [...this.#endpoints].sort(byPlace);
+  #sortedEndpoints(): readonly Endpoint[] {
+    return this.#endpoints.length < 2 ? this.#endpoints : [...this.#endpoints].sort(compareEndpoints);
   }
 
-  #show(endpoint: Endpoint): SandboxEndpoint {
-    const names = hasNames(endpoint.network) && endpoint !== this.#gateway;
+  #describe(endpoint: Endpoint): SandboxEndpoint {
+    const names = hasDiscovery(endpoint.network) && endpoint !== this.#gateway;
     // `concat` saves memory: a spread would allocate 16 spare slots, which ended containers would keep.
     const dnsNames = names ? [this.#options.containerName].concat(taskAliases(this.#options, endpoint.aliases)) : [];
-    return shown(endpoint, dnsNames);
+    return toSandboxEndpoint(endpoint, dnsNames);
   }
 
   #owner(): EndpointOwner {
@@ -425,7 +425,7 @@ export class ContainerSandbox implements Sandbox {
   }
 
   #publish(endpoint: Endpoint): void {
-    if (!hasNames(endpoint.network) || endpoint.address === '') return;
+    if (!hasDiscovery(endpoint.network) || endpoint.address === '') return;
     endpoint.published = recordOf(this.#options, endpoint, hostOf(endpoint.address));
     this.#host.nodeEndpoints.publish(endpoint);
   }
@@ -440,9 +440,9 @@ export class ContainerSandbox implements Sandbox {
    * Adds or removes the docker_gwbridge endpoint, and returns it if removed. A sandbox needs it if it is on a
    * non-internal overlay and has no other gateway (DISC-29).
    */
-  #arrangeGateway(): Endpoint | undefined {
+  #updateGateway(): Endpoint | undefined {
     const needed =
-      this.#endpoints.some((endpoint) => !isOfOneNode(endpoint.network) && !endpoint.network.internal) &&
+      this.#endpoints.some((endpoint) => !isNodeLocal(endpoint.network) && !endpoint.network.internal) &&
       !this.#endpoints.some((endpoint) => endpoint.gateway !== '' && !endpoint.network.internal);
     if (needed && !this.#gateway) {
       this.#gateway = this.#host.gateway.createEndpoint(this.#owner());
@@ -489,7 +489,7 @@ export class ContainerSandbox implements Sandbox {
 
   /** Returns the endpoints that have an interface, with docker_gwbridge last. */
   #interfaces(): readonly Endpoint[] {
-    const all = this.#gateway ? [...this.#placed(), this.#gateway] : this.#placed();
+    const all = this.#gateway ? [...this.#sortedEndpoints(), this.#gateway] : this.#sortedEndpoints();
     return all.filter((endpoint) => endpoint.address !== '');
   }
 
@@ -503,7 +503,7 @@ export class ContainerSandbox implements Sandbox {
   #embedded(): boolean {
     const { old, profile } = this.#host.surroundings;
     if (old?.era === '1.9' || breaksResolver(profile, this.#options.dnsOptions ?? [])) return false;
-    return this.#keepsResolver || this.#endpoints.some((endpoint) => hasNames(endpoint.network));
+    return this.#keepsResolver || this.#endpoints.some((endpoint) => hasDiscovery(endpoint.network));
   }
 
   #conf(): ResolvConf {
@@ -521,23 +521,23 @@ export class ContainerSandbox implements Sandbox {
   }
 
   /** Returns the resolver's context, which is cached until its inputs change. */
-  #context(): KnownContext {
+  #context(): CachedContext {
     const host = this.#host.surroundings.hostResolvConf;
-    const known = this.#known;
+    const known = this.#cachedContext;
     if (known && known.endpoints === this.#endpoints && known.options === this.#options && known.host === host) {
       return known;
     }
     const context = this.#newContext();
-    this.#outstandingQuietly ??= new Outstanding();
+    this.#outstandingQuietly ??= new PendingQueries();
     const quiet = { ...context, shuffle: same, outstanding: this.#outstandingQuietly };
-    this.#known = { ...context, quiet, endpoints: this.#endpoints, options: this.#options, host };
-    return this.#known;
+    this.#cachedContext = { ...context, quiet, endpoints: this.#endpoints, options: this.#options, host };
+    return this.#cachedContext;
   }
 
   #newContext(): ResolverContext {
     const { profile, upstream, dnsRandom, node, sim } = this.#host.surroundings;
     const here = this.#host;
-    this.#outstanding ??= new Outstanding();
+    this.#outstanding ??= new PendingQueries();
     const socket = Number.parseInt(this.id.slice(0, 4), 16);
     return {
       profile,
@@ -547,13 +547,13 @@ export class ContainerSandbox implements Sandbox {
       embedded: this.#embedded(),
       // The kernel would choose these two ports. Here they are derived from the sandbox's ID.
       socket: { udp: 32_768 + (socket % 28_000), tcp: 32_768 + ((socket * 7 + 1) % 28_000) },
-      networks: byNetworkType(this.#placed())
-        .filter((endpoint) => hasNames(endpoint.network))
+      networks: byNetworkType(this.#sortedEndpoints())
+        .filter((endpoint) => hasDiscovery(endpoint.network))
         .map((endpoint) => ({
           name: endpoint.network.name,
           ipv6: endpoint.network.ipv6,
           links: endpoint.links,
-          place: placeOf(endpoint),
+          place: explainOrder(endpoint),
           // A getter, so that each lookup sees the current records.
           get records() {
             return here.records(endpoint.network);

@@ -2,12 +2,12 @@ import type { LabPlane, Trouble } from '../../api';
 import { isBetween } from '../../api';
 import type { LocalNetwork, Tunnel } from '../libnetwork';
 import { mtuOf, overheadOf } from './endpoint';
-import type { FabricNode, Surroundings } from './surroundings';
+import type { FabricContext, FabricNode } from './fabric-context';
 
 /** The link of an overlay between two different nodes (DISC-77, DISC-78). */
 export class OverlayTunnel implements Tunnel {
   constructor(
-    private readonly surroundings: Surroundings,
+    private readonly surroundings: FabricContext,
     private readonly network: LocalNetwork,
     private readonly from: FabricNode,
     private readonly to: FabricNode,
@@ -47,9 +47,11 @@ export class OverlayTunnel implements Tunnel {
   drops(way: 'there' | 'back', bytes: () => number): Trouble | undefined {
     const { limits, underlay } = this.surroundings.dataPlane;
     const [from, to] = way === 'there' ? [this.from.name, this.to.name] : [this.to.name, this.from.name];
-    const met = limits.filter((one) => isBetween(one, from, to) && one.way !== (one.node === from ? 'in' : 'out'));
+    const met = limits.filter(
+      (limit) => isBetween(limit, from, to) && limit.way !== (limit.node === from ? 'in' : 'out'),
+    );
     if (met.length === 0) return undefined;
-    const largest = Math.min(...met.map((one) => one.largest));
+    const largest = Math.min(...met.map((limit) => limit.largest));
     const packet = Math.min(bytes(), mtuOf(this.network)) + overheadOf(this.network);
     // A sender that knows of the small MTU makes smaller packets.
     const sent = Math.min(packet, underlay.cardOf(from).mtu ?? packet);

@@ -3,7 +3,7 @@ import { timestamp } from '../../sim';
 import type { LocalNetwork } from '../libnetwork';
 import type { NeighbourLine } from './hosts-lines';
 import { lineWith } from './hosts-lines';
-import type { OldDiscovery } from './old-discovery';
+import type { LegacyDiscovery } from './legacy-discovery';
 
 /** A container's hosts file, and its lines for other containers. */
 export interface HostsView {
@@ -12,8 +12,8 @@ export interface HostsView {
 }
 
 /** The context of a name lookup on an engine before swarm mode. */
-export interface OldSurroundings {
-  readonly old: OldDiscovery;
+export interface LegacyQueryContext {
+  readonly old: LegacyDiscovery;
   readonly file: HostsView;
   /** The container's multi-host networks. */
   readonly networks: readonly LocalNetwork[];
@@ -23,7 +23,7 @@ export interface OldSurroundings {
   readonly nodeName: (node: number) => string;
 }
 
-type Told = { readonly reply: DnsReply; readonly trace: readonly DnsHop[] };
+type TracedReply = { readonly reply: DnsReply; readonly trace: readonly DnsHop[] };
 
 /**
  * Returns the record for a name from the first matching line of /etc/hosts, if the address family fits the query type.
@@ -39,17 +39,17 @@ export function hostsRecord(file: HostsView, name: string, type: string): DnsRec
  * Resolves a name as the C library does: first in the hosts file, then through DNS by calling `usual`. The trace shows
  * which line answered, whether it is stale (TALK-3), and the key-value store's state (TALK-4).
  */
-export function ask(from: OldSurroundings, name: string, type: string, usual: () => Told): Told {
+export function ask(from: LegacyQueryContext, name: string, type: string, usual: () => TracedReply): TracedReply {
   const node = from.nodeName(from.node);
   const record = hostsRecord(from.file, name, type);
   const hosts = hostsHop(from, name, record !== undefined);
   if (record) {
     const network = neighbour(from.file, name)?.network;
-    const networks = from.networks.filter((one) => one === network);
+    const networks = from.networks.filter((candidate) => candidate === network);
     const trace: DnsHop[] = [
       { hop: 'ask', container: from.container, node, name, type },
       hosts,
-      ...networks.map((one) => storeHop(from, node, one, name)),
+      ...networks.map((matching) => storeHop(from, node, matching, name)),
       { hop: 'answer', rcode: 'NOERROR', addresses: [record.data] },
     ];
     return { reply: fileReply(record), trace };
@@ -57,12 +57,12 @@ export function ask(from: OldSurroundings, name: string, type: string, usual: ()
   const { reply, trace } = usual();
   const [asked, ...others] = trace;
   // A 1.9 trace has no network hops, so the store's hops come first. In 1.10 each follows its network's hop.
-  const first = from.old.era === '1.9' ? from.networks.map((one) => storeHop(from, node, one, name)) : [];
+  const first = from.old.era === '1.9' ? from.networks.map((network) => storeHop(from, node, network, name)) : [];
   return { reply, trace: [asked!, hosts, ...first, ...others.flatMap((hop) => withStore(from, node, hop))] };
 }
 
-function withStore(from: OldSurroundings, node: string, hop: DnsHop): DnsHop[] {
-  const network = hop.hop === 'network' ? from.networks.find((one) => one.name === hop.network) : undefined;
+function withStore(from: LegacyQueryContext, node: string, hop: DnsHop): DnsHop[] {
+  const network = hop.hop === 'network' ? from.networks.find((candidate) => candidate.name === hop.network) : undefined;
   return network && hop.hop === 'network' ? [hop, storeHop(from, node, network, hop.name)] : [hop];
 }
 
@@ -86,7 +86,7 @@ function neighbour(file: HostsView, name: string): NeighbourLine | undefined {
   return line && file.neighbours.find(({ text }) => text === line.text);
 }
 
-function hostsHop(from: OldSurroundings, name: string, hit: boolean): DnsHop {
+function hostsHop(from: LegacyQueryContext, name: string, hit: boolean): DnsHop {
   const { old, file, nodeName } = from;
   const line = lineWith(file.text, name);
   const base = { hop: 'hosts-file', name, hit, stale: false, era: old.era } as const;
@@ -125,7 +125,7 @@ function nameOf({ entry }: NeighbourLine): string {
   return entry.head.record?.name ?? '';
 }
 
-function storeHop(from: OldSurroundings, node: string, network: LocalNetwork, name: string): DnsHop {
+function storeHop(from: LegacyQueryContext, node: string, network: LocalNetwork, name: string): DnsHop {
   const { store } = from.old;
   const host = nameIn(network, name);
   const status = store.status(network.id, host);
@@ -146,10 +146,10 @@ function storeHop(from: OldSurroundings, node: string, network: LocalNetwork, na
     reachable,
     stored: status.found,
   } as const;
-  return { ...base, ...(waiting && { waiting }), why: whyStored(base, waiting, node) };
+  return { ...base, ...(waiting && { waiting }), why: explainStoreState(base, waiting, node) };
 }
 
-function whyStored(
+function explainStoreState(
   hop: { readonly running: boolean; readonly since: string; readonly reachable: boolean; readonly stored: boolean },
   waiting: { readonly node: string; readonly since: string } | undefined,
   node: string,

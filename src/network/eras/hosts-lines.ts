@@ -28,7 +28,7 @@ export function lineWith(text: string, name: string): { readonly number: number;
   const wanted = name.toLowerCase().replace(/\.$/, '');
   for (const [index, line] of text.split('\n').entries()) {
     const [, ...names] = line.split(/\s+/);
-    if (names.some((one) => one.toLowerCase() === wanted)) return { number: index + 1, text: line };
+    if (names.some((candidate) => candidate.toLowerCase() === wanted)) return { number: index + 1, text: line };
   }
   return undefined;
 }

@@ -8,7 +8,7 @@ import type { EndpointRecord } from '../records/endpoint-record';
 import type { StoredTable } from '../records/endpoint-table';
 import { EndpointTable } from '../records/endpoint-table';
 
-interface Stored {
+interface StoreEntry {
   readonly owner: number;
   readonly record: EndpointRecord;
 }
@@ -23,7 +23,7 @@ interface View {
 interface GlobalNetwork {
   readonly network: LocalNetwork;
   readonly pools: readonly string[];
-  readonly stored: Map<string, Stored>;
+  readonly stored: Map<string, StoreEntry>;
   readonly views: Map<number, View>;
 }
 
@@ -34,7 +34,7 @@ export interface StoredKeyValues {
   readonly since: Micros;
   readonly networks: readonly {
     readonly network: LocalNetwork;
-    readonly stored: readonly (Stored & { readonly key: string })[];
+    readonly stored: readonly (StoreEntry & { readonly key: string })[];
     readonly views: readonly { readonly node: number; readonly loaded: boolean; readonly table: StoredTable }[];
   }[];
 }
@@ -74,7 +74,7 @@ export class KeyValueStore {
   get state(): StoredKeyValues {
     const networks = [...this.#networks.values()].map(({ network, stored, views }) => ({
       network,
-      stored: [...stored].map(([key, one]) => ({ key, ...one })),
+      stored: [...stored].map(([key, entry]) => ({ key, ...entry })),
       views: [...views].map(([node, { table, loaded }]) => ({ node, loaded, table: table.state })),
     }));
     return { running: this.#running, cut: [...this.#cut], since: this.#since, networks };
@@ -99,7 +99,7 @@ export class KeyValueStore {
       this.#networks.set(network.id, {
         network,
         pools,
-        stored: new Map(stored.map(({ key, ...one }) => [key, one])),
+        stored: new Map(stored.map(({ key, ...entry }) => [key, entry])),
         views: new Map(known),
       });
     }
@@ -167,7 +167,7 @@ export class KeyValueStore {
 
   /** Removes a network. Throws NetworkError if the store is unreachable or the network has endpoints. */
   remove(node: number, id: string): void {
-    const { network, stored, views, pools } = this.#known(id);
+    const { network, stored, views, pools } = this.#requireNetwork(id);
     this.#mustReach(node, 'failed to get network from store: Get', `network/${id}`);
     if (stored.size > 0 || [...views.values()].some(({ table }) => table.entries.size > 0)) {
       throw new NetworkError('forbidden', `network ${network.name} has active endpoints`);
@@ -177,10 +177,10 @@ export class KeyValueStore {
   }
 
   takeAddress(id: string, wanted: string | undefined): string {
-    return this.#ipam.requestAddress(this.#known(id).pools[0]!, wanted);
+    return this.#ipam.requestAddress(this.#requireNetwork(id).pools[0]!, wanted);
   }
 
-  giveAddress(id: string, address: string): void {
+  releaseAddress(id: string, address: string): void {
     for (const pool of this.#networks.get(id)?.pools ?? []) this.#ipam.releaseAddress(pool, address);
   }
 
@@ -214,7 +214,7 @@ export class KeyValueStore {
 
   /** Returns whether a name is in the store and, if not, which node is waiting to write it. */
   status(id: string, name: string): StoreStatus {
-    const { stored, views } = this.#known(id);
+    const { stored, views } = this.#requireNetwork(id);
     for (const { record } of stored.values()) if (isNamed(record, name)) return { found: true };
     for (const [node, { table }] of views) {
       for (const { owner, head } of table.entries.values()) {
@@ -226,7 +226,7 @@ export class KeyValueStore {
     return { found: false };
   }
 
-  #known(id: string): GlobalNetwork {
+  #requireNetwork(id: string): GlobalNetwork {
     const global = this.#networks.get(id);
     if (!global) throw new NetworkError('not found', `network ${id} not found`);
     return global;

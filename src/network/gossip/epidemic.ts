@@ -1,5 +1,5 @@
-import { fractionOf } from './chance';
 import { gossipInterval, gossipNodes, packetTime, retransmissions, syncInterval } from './parameters';
+import { fractionOf } from './stateless-random';
 
 /**
  * Computes the mean spread of a message when each node that has it sends it to three random members every 200 ms

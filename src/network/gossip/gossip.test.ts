@@ -203,7 +203,7 @@ describe('H: NetworkDB', () => {
       bed.fabric.cut('swarm-3', 'gossip');
       bed.sim.runFor(hours * 60 * minute);
       const known = bed.fabric.failed('swarm-1').map(({ node }) => node);
-      bed.fabric.mend('swarm-3', 'gossip');
+      bed.fabric.reconnect('swarm-3', 'gossip');
       const back = () => addressesOf(clients[0]!, 'tasks.web').includes(addressOf(web[2]!));
       return { known, found: waitFor(bed, back, 62) };
     };
@@ -265,7 +265,7 @@ describe('H: NetworkDB', () => {
     bed.fabric.cut('swarm-3', 'data');
     bed.sim.runFor(60 * second);
     expect(addressesOf(clients[0]!, 'tasks.web')).toHaveLength(3);
-    bed.fabric.mend('swarm-3', 'data');
+    bed.fabric.reconnect('swarm-3', 'data');
     bed.fabric.cut('swarm-3', 'gossip');
     bed.sim.runFor(60 * second);
     expect(bed.fabric.reaches('swarm-1', 'swarm-3')).toBe(true);
@@ -353,7 +353,7 @@ describe('I: memberlist', () => {
     const { bed, clients, web } = cluster();
     bed.fabric.cut('swarm-3');
     bed.sim.runFor(3 * second);
-    bed.fabric.mend('swarm-3');
+    bed.fabric.reconnect('swarm-3');
     for (let step = 0; step < 40; step++) {
       bed.sim.runFor(second);
       expect(addressesOf(clients[0]!, 'tasks.web')).toContain(addressOf(web[2]!));

@@ -1,10 +1,10 @@
 import type { Micros } from '../../sim';
-import { fractionOf } from './chance';
 import { spreadArrival } from './epidemic';
 import { Links } from './links';
 import type { StoredLoss } from './loss';
 import { Loss } from './loss';
 import { nodeReapInterval, nodeReapPeriod, packetTime, reconnectInterval, rejoinInterval } from './parameters';
+import { fractionOf } from './stateless-random';
 import { detectionTime } from './suspicion';
 
 /** A period in which the cluster's connected components didn't change. */
@@ -17,7 +17,7 @@ interface Era {
 }
 
 /** The period in which one node considers another dead. */
-interface Judgement {
+interface DeadInterval {
   from: Micros;
   until: Micros;
 }
@@ -51,7 +51,7 @@ export class Membership {
   readonly #seed: number;
   readonly #alive: boolean[] = [];
   readonly #retired = new Set<number>();
-  readonly #judgements: Map<number, Judgement>[] = [];
+  readonly #judgements: Map<number, DeadInterval>[] = [];
   #eras: Era[] = [{ start: Number.NEGATIVE_INFINITY, component: undefined, whole: true }];
 
   constructor(seed: number) {
@@ -155,9 +155,10 @@ export class Membership {
     for (let target = 0; target < count; target++) {
       if (this.#retired.has(target)) continue;
       for (const [number, observers] of groups) {
-        if ((component?.[target] ?? 0) !== number) this.#lose(observers, target, before, now);
+        if ((component?.[target] ?? 0) !== number) this.#scheduleFailure(observers, target, before, now);
       }
-      for (let other = 0; other < count; other++) if (this.connected(other, target)) this.#find(other, target, now);
+      for (let other = 0; other < count; other++)
+        if (this.connected(other, target)) this.#scheduleReconnect(other, target, now);
     }
   }
 
@@ -174,7 +175,7 @@ export class Membership {
   }
 
   /** Returns when a node will next consider a peer dead or alive again, barring new faults. Usually infinity. */
-  nextJudgement(node: number, now: Micros): Micros {
+  nextLivenessChange(node: number, now: Micros): Micros {
     let next = Number.POSITIVE_INFINITY;
     for (const { from, until } of this.#judgements[node]!.values()) {
       if (from > now) next = Math.min(next, from);
@@ -220,7 +221,7 @@ export class Membership {
     return groups;
   }
 
-  #lose(observers: readonly number[], target: number, before: number, now: Micros): void {
+  #scheduleFailure(observers: readonly number[], target: number, before: number, now: Micros): void {
     const losing = observers.filter((observer) => {
       const known = this.#judgements[observer]!.get(target);
       if (!this.connected(observer, target, before)) {
@@ -245,7 +246,7 @@ export class Membership {
     }
   }
 
-  #find(observer: number, target: number, now: Micros): void {
+  #scheduleReconnect(observer: number, target: number, now: Micros): void {
     const judgement = this.#judgements[observer]!.get(target);
     if (!judgement || judgement.until !== Number.POSITIVE_INFINITY) return;
     // The target was only suspected so far, so it refutes the suspicion without consequences (DISC-104).

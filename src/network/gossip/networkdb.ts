@@ -1,12 +1,12 @@
 import type { Micros } from '../../sim';
 import { hashText } from '../../sim/hash';
-import type { EndpointRecord, Seen, Sight, TableEntry, Version } from '../records/endpoint-record';
-import type { NotedTable, StoredTable } from '../records/endpoint-table';
+import type { EndpointRecord, NodeTableView, TableEntry, Version, VisibleEntry } from '../records/endpoint-record';
+import type { StoredTable, TableSnapshot } from '../records/endpoint-table';
 import { EndpointTable } from '../records/endpoint-table';
-import { fractionOf } from './chance';
 import { settledBy, spreadArrival } from './epidemic';
 import type { Membership } from './membership';
 import { reapEntryInterval, reconnectInterval } from './parameters';
+import { fractionOf } from './stateless-random';
 
 /** A node's membership in a network. */
 interface Member {
@@ -22,7 +22,7 @@ interface Member {
   live: number;
 }
 
-interface Pending {
+interface PendingWrite {
   readonly entry: TableEntry;
   readonly version: Version;
 }
@@ -40,9 +40,9 @@ interface NetworkState {
   readonly table: EndpointTable;
   readonly members: Map<number, Member>;
   /** The writes in order. The first `settled` of them have reached all members. */
-  recent: Pending[];
+  recent: PendingWrite[];
   settled: number;
-  readonly tombstones: Pending[];
+  readonly tombstones: PendingWrite[];
   reaped: number;
   /** The Lamport time that every member has seen by now. */
   witnessed: number;
@@ -69,7 +69,7 @@ export interface StoredNetworkNames extends StoredTable {
 }
 
 /** A snapshot of a network's gossip state, with entries that are serialized lazily. */
-export type NotedNetworkNames = Omit<StoredNetworkNames, 'entries'> & NotedTable;
+export type NetworkNamesSnapshot = Omit<StoredNetworkNames, 'entries'> & TableSnapshot;
 
 /**
  * A model of NetworkDB: each network has a table that the entries' owners write and gossip to its members (DISC-80 …
@@ -102,14 +102,14 @@ export class NetworkDb {
     return Array.from(this.#lamport, (time) => time ?? 0);
   }
 
-  get state(): NotedNetworkNames[] {
+  get state(): NetworkNamesSnapshot[] {
     return [...this.#all()].map(({ id, table, members, witnessed }) => ({
       id,
       members: [...members.values()].map(
         ({ node, joinedAt, era, fullAt }) => [node, joinedAt, era, Number.isFinite(fullAt) ? fullAt : null] as const,
       ),
       witnessed,
-      ...table.note(),
+      ...table.snapshot(),
     }));
   }
 
@@ -120,7 +120,7 @@ export class NetworkDb {
     table.restore(stored);
     for (const [node, joinedAt, era, fullAt] of stored.members)
       members.set(node, { node, joinedAt, era, fullAt: fullAt ?? Number.POSITIVE_INFINITY, live: 0 });
-    const pending: Pending[] = [];
+    const pending: PendingWrite[] = [];
     for (const entry of table.entries.values()) {
       const member = members.get(entry.owner);
       if (member && entry.head.record) member.live++;
@@ -128,7 +128,7 @@ export class NetworkDb {
       for (let version: Version | undefined = entry.head; version; version = version.previous)
         if (!version.settled) pending.push({ entry, version });
     }
-    const inOrder = (a: Pending, b: Pending) => a.version.sequence - b.version.sequence;
+    const inOrder = (a: PendingWrite, b: PendingWrite) => a.version.sequence - b.version.sequence;
     network.recent = pending.sort(inOrder);
     network.tombstones.sort(inOrder);
   }
@@ -155,15 +155,15 @@ export class NetworkDb {
 
   /** Yields the nodes that own entries with an address on a network. */
   *ownersOf(networkID: string, address: string): Generator<number> {
-    for (const { owner } of this.#known(networkID)?.table.index.addresses(address) ?? []) yield owner;
+    for (const { owner } of this.#load(networkID)?.table.index.addresses(address) ?? []) yield owner;
   }
 
   isMember(networkID: string, node: number): boolean {
-    return this.#known(networkID)?.members.has(node) ?? false;
+    return this.#load(networkID)?.members.has(node) ?? false;
   }
 
   joinedAt(networkID: string, node: number): Micros | undefined {
-    return this.#known(networkID)?.members.get(node)?.joinedAt;
+    return this.#load(networkID)?.members.get(node)?.joinedAt;
   }
 
   /**
@@ -181,7 +181,7 @@ export class NetworkDb {
 
   /** Removes a node from a network, and deletes its entries and its view of the table (DISC-80). */
   leave(networkID: string, node: number): void {
-    const network = this.#known(networkID);
+    const network = this.#load(networkID);
     const member = network?.members.get(node);
     if (!network || !member) return;
     if (member.live > 0) {
@@ -248,7 +248,7 @@ export class NetworkDb {
   }
 
   /** Returns a node's current view of a network's table. The view is empty if the node isn't a member. */
-  sight(networkID: string, node: number): Sight {
+  viewOf(networkID: string, node: number): NodeTableView {
     const network = this.#network(networkID);
     const member = network.members.get(node);
     const now = this.#now();
@@ -259,12 +259,12 @@ export class NetworkDb {
   /** Returns the time until which a node's view of a network stays unchanged, barring writes and faults. */
   steadyUntil(networkID: string, node: number): Micros {
     const now = this.#now();
-    const network = this.#known(networkID);
+    const network = this.#load(networkID);
     const member = network?.members.get(node);
     if (!network || !member) return Number.POSITIVE_INFINITY;
     this.#settle(network, now);
     if (network.settled < network.recent.length) return now;
-    let until = this.#membership.nextJudgement(node, now);
+    let until = this.#membership.nextLivenessChange(node, now);
     if (member.fullAt > now) until = Math.min(until, member.fullAt);
     return until;
   }
@@ -326,7 +326,7 @@ export class NetworkDb {
       this.#syncLateJoiners(network, now);
       const parts = this.#partsOf(network);
       for (let index = network.settled; index < network.recent.length; index++) {
-        this.#carryOn(network, network.recent[index]!, parts, now);
+        this.#continueSpreading(network, network.recent[index]!, parts, now);
       }
     }
   }
@@ -348,7 +348,7 @@ export class NetworkDb {
   }
 
   /** Returns a network by ID, restoring it first if necessary. */
-  #known(id: string): NetworkState | undefined {
+  #load(id: string): NetworkState | undefined {
     const make = this.#stored.get(id);
     if (make) {
       this.#stored.delete(id);
@@ -358,12 +358,12 @@ export class NetworkDb {
   }
 
   #all(): Iterable<NetworkState> {
-    for (const id of [...this.#stored.keys()]) this.#known(id);
+    for (const id of [...this.#stored.keys()]) this.#load(id);
     return this.#networks.values();
   }
 
   #network(id: string): NetworkState {
-    let network = this.#known(id);
+    let network = this.#load(id);
     if (!network) {
       network = {
         id,
@@ -381,7 +381,7 @@ export class NetworkDb {
     return network;
   }
 
-  #see(network: NetworkState, member: Member, entry: TableEntry, now: Micros): Seen | undefined {
+  #see(network: NetworkState, member: Member, entry: TableEntry, now: Micros): VisibleEntry | undefined {
     for (let version: Version | undefined = entry.head; version; version = version.previous) {
       let since = this.#arrival(network, member, entry, version);
       if (since > now) continue;
@@ -410,15 +410,18 @@ export class NetworkDb {
     if (node === entry.owner) return version.at;
     const bySync = version.at <= member.joinedAt;
     if (this.#membership.undisturbed) {
-      return bySync ? member.joinedAt : this.#gossiped(network, entry.owner, node, version.members, version.at);
+      return bySync ? member.joinedAt : this.#gossipArrival(network, entry.owner, node, version.members, version.at);
     }
-    return Math.min(this.#firstHand(network, member, entry, version, bySync), this.#relayed(network, member, version));
+    return Math.min(
+      this.#directArrival(network, member, entry, version, bySync),
+      this.#relayedArrival(network, member, version),
+    );
   }
 
   /**
    * Returns when a version arrives within the connected component that it was written in, while that component lasted.
    */
-  #firstHand(network: NetworkState, member: Member, entry: TableEntry, version: Version, bySync: boolean): Micros {
+  #directArrival(network: NetworkState, member: Member, entry: TableEntry, version: Version, bySync: boolean): Micros {
     const { node } = member;
     const membership = this.#membership;
     if (bySync && version.era !== member.era) {
@@ -426,12 +429,12 @@ export class NetworkDb {
       return version.settled || version.spreads === undefined ? member.fullAt : Number.POSITIVE_INFINITY;
     }
     if (!membership.connected(node, entry.owner, version.era)) return Number.POSITIVE_INFINITY;
-    const at = bySync ? member.joinedAt : this.#gossiped(network, entry.owner, node, version.members, version.at);
+    const at = bySync ? member.joinedAt : this.#gossipArrival(network, entry.owner, node, version.members, version.at);
     return at < membership.endOf(version.era) || version.spreads === undefined ? at : Number.POSITIVE_INFINITY;
   }
 
   /** Returns when a version arrives from the nodes that had it when the connected components changed. */
-  #relayed(network: NetworkState, member: Member, version: Version): Micros {
+  #relayedArrival(network: NetworkState, member: Member, version: Version): Micros {
     let first = Number.POSITIVE_INFINITY;
     for (const spread of version.spreads ?? []) {
       if (this.#membership.componentOf(member.node, spread.era) !== spread.component) continue;
@@ -439,7 +442,7 @@ export class NetworkDb {
       const at =
         spread.at <= member.joinedAt
           ? member.joinedAt
-          : this.#gossiped(network, spread.component + 1, member.node, version.members, spread.at, true);
+          : this.#gossipArrival(network, spread.component + 1, member.node, version.members, spread.at, true);
       if (at < first && at < this.#membership.endOf(spread.era)) first = at;
     }
     return first;
@@ -449,7 +452,14 @@ export class NetworkDb {
    * Returns a gossip arrival time. If `relayed`, the version spreads from a whole component, which `origin` merely
    * identifies.
    */
-  #gossiped(network: NetworkState, origin: number, node: number, members: number, at: Micros, relayed = false): Micros {
+  #gossipArrival(
+    network: NetworkState,
+    origin: number,
+    node: number,
+    members: number,
+    at: Micros,
+    relayed = false,
+  ): Micros {
     const { loss } = this.#membership;
     const lost = loss.never ? 0 : loss.between(relayed ? node : origin, node, at);
     return spreadArrival(this.#seed, network.salt, origin, node, members, at, lost);
@@ -474,7 +484,12 @@ export class NetworkDb {
   }
 
   /** Keeps a version spreading in each component where a member has it. Merged components first wait to reconnect. */
-  #carryOn(network: NetworkState, { entry, version }: Pending, parts: Map<number, Part>, now: Micros): void {
+  #continueSpreading(
+    network: NetworkState,
+    { entry, version }: PendingWrite,
+    parts: Map<number, Part>,
+    now: Micros,
+  ): void {
     const { era } = this.#membership;
     version.spreads ??= [];
     for (const [component, part] of parts) {

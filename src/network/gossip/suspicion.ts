@@ -1,5 +1,5 @@
-import { fractionOf } from './chance';
 import { awarenessMax, probeInterval, suspicionMaxMultiplier, suspicionMultiplier } from './parameters';
+import { fractionOf } from './stateless-random';
 
 /**
  * Returns the microseconds that a suspected node has to refute (DISC-102). Independent confirmations shrink the timeout
@@ -31,9 +31,9 @@ export function detectionTime(
 ): number {
   const probed = observers
     .map((observer) => {
-      const place = placeInOrder(seed, at, observer, target, nodes);
+      const place = probePosition(seed, at, observer, target, nodes);
       const phase = fractionOf(seed, observer, 0x71) * probeInterval;
-      return at + phase + (observers.length === 1 ? slowed(place) : place * probeInterval);
+      return at + phase + (observers.length === 1 ? slowedProbeTime(place) : place * probeInterval);
     })
     .sort((a, b) => a - b);
   const suspected = probed[0]! + probeInterval;
@@ -51,12 +51,12 @@ export function detectionTime(
 }
 
 /** Returns how many other nodes `observer` probes after `at` before it probes `target` (DISC-101). */
-export function placeInOrder(seed: number, at: number, observer: number, target: number, nodes: number): number {
+export function probePosition(seed: number, at: number, observer: number, target: number, nodes: number): number {
   return Math.floor(fractionOf(seed, observer * 65_536 + target, Math.floor(at / 1_000_000), 2) * (nodes - 1));
 }
 
 /** Returns the duration of `places` failed probes, each of which raises the health score (DISC-104). */
-function slowed(places: number): number {
+function slowedProbeTime(places: number): number {
   let time = 0;
   for (let place = 0; place < places; place++) time += (1 + Math.min(place, awarenessMax)) * probeInterval;
   return time;

@@ -27,11 +27,11 @@ interface Block {
 }
 
 /** Caches the parsed blocks, since all machines share one list of pools. */
-const known = new WeakMap<readonly DefaultPool[], readonly Block[]>();
+const blockCache = new WeakMap<readonly DefaultPool[], readonly Block[]>();
 
 /** Parses pools, and drops any that an earlier pool covers (ALLOC-14). Throws if a base isn't valid CIDR. */
 function blocksOf(pools: readonly DefaultPool[]): readonly Block[] {
-  const made = known.get(pools);
+  const made = blockCache.get(pools);
   if (made) return made;
   const blocks: Block[] = [];
   for (const pool of pools) {
@@ -40,7 +40,7 @@ function blocksOf(pools: readonly DefaultPool[]): readonly Block[] {
     if (blocks.some((block) => covers(block.base, base))) continue;
     blocks.push({ base, size: pool.size, count: 2 ** (pool.size - base.length) });
   }
-  known.set(pools, blocks);
+  blockCache.set(pools, blocks);
   return blocks;
 }
 

@@ -127,7 +127,7 @@ export class Ipam {
   /** Releases an address, with or without prefix length. Does nothing if it isn't allocated. */
   releaseAddress(poolID: string, address: string): void {
     const parsed = parseAddress(hostOf(address));
-    if (parsed) this.#claims.get(poolID)?.pool.give(parsed);
+    if (parsed) this.#claims.get(poolID)?.pool.release(parsed);
   }
 
   #poolFor(prefix: Prefix, subnet: string, rangeKey: string): Pool {
@@ -137,11 +137,11 @@ export class Ipam {
     if (existing) {
       // Claiming the whole subnet or the same range twice is an overlap.
       if (rangeKey === '' || (existing.ranges.has('') && !mayOverlap) || existing.ranges.has(rangeKey))
-        throw overlap(profile);
+        throw overlapError(profile);
       return existing;
     }
     const isFree = !this.#assigned[prefix.family].overlapping(prefix);
-    if (!isFree && !mayOverlap) throw overlap(profile);
+    if (!isFree && !mayOverlap) throw overlapError(profile);
     const pool = new Pool(prefix, !profile.usesSmallSubnets);
     this.#pools.set(subnet, pool);
     if (isFree) this.#assigned[prefix.family].add(prefix);
@@ -169,7 +169,10 @@ export class Ipam {
       (candidate) =>
         this.#assigned[candidate.family].overlapping(candidate) ??
         this.#reserved.find(
-          (one) => one.family === candidate.family && one.first <= candidate.last && candidate.first <= one.last,
+          (reserved) =>
+            reserved.family === candidate.family &&
+            reserved.first <= candidate.last &&
+            candidate.first <= reserved.last,
         ),
     );
     if (!prefix) throw new NetworkError('exhausted', this.#options.profile.poolsExhausted);
@@ -177,13 +180,13 @@ export class Ipam {
   }
 }
 
-export function overlaps(one: string, other: string): boolean {
-  const [a, b] = [parsePrefix(one), parsePrefix(other)];
+export function overlaps(cidr: string, other: string): boolean {
+  const [a, b] = [parsePrefix(cidr), parsePrefix(other)];
   return a !== undefined && b !== undefined && a.family === b.family && a.first <= b.last && b.first <= a.last;
 }
 
 /** Builds the error for a subnet that is fully or partly in use (ALLOC-15). */
-export function overlap({ checksNetworks }: Pick<Profile, 'checksNetworks'>): NetworkError {
+export function overlapError({ checksNetworks }: Pick<Profile, 'checksNetworks'>): NetworkError {
   const words = 'Pool overlaps with other one on this address space';
   return new NetworkError('forbidden', checksNetworks ? `invalid pool request: ${words}` : words);
 }

@@ -1,6 +1,6 @@
 import type { SubnetStatus } from '../../api';
 import { NetworkError } from '../libnetwork';
-import { Bits } from './bits';
+import { BitSet } from './bit-set';
 import type { Address, Prefix } from './prefix';
 import { formatAddress } from './prefix';
 
@@ -8,11 +8,11 @@ import { formatAddress } from './prefix';
 const dynamicLimit = 2n ** 32n;
 
 /** The largest count that clients can parse into 64 bits. An IPv6 subnet may have more addresses. */
-const mostAddresses = 2 ** 64 - 2 ** 11;
+const maxReportedAddresses = 2 ** 64 - 2 ** 11;
 
 /** Tracks one subnet's allocated addresses, and the cursor for serial allocation (ALLOC-21 … ALLOC-25). */
 export class Pool {
-  readonly #given = new Bits();
+  readonly #allocated = new BitSet();
   /** The allocated IPv6 offsets beyond `dynamicLimit`. */
   readonly #far = new Set<bigint>();
   /** The offset after the last automatically allocated address. */
@@ -34,8 +34,8 @@ export class Pool {
     this.#last = this.#offset(prefix.last);
     const small = family === 4 && length >= 31;
     if (small && !reserveSmall) return;
-    this.#given.add(0);
-    if (family === 4) this.#given.add(this.#last);
+    this.#allocated.add(0);
+    if (family === 4) this.#allocated.add(this.#last);
   }
 
   /**
@@ -48,10 +48,10 @@ export class Pool {
     const from = isWhole ? 0 : this.#offset(range.first);
     const to = isWhole ? this.#last : this.#offset(range.last);
     let offset: number | undefined;
-    if (serial && this.#cursor > from) offset = this.#given.nextFree(this.#cursor, to);
-    offset ??= this.#given.nextFree(from, to);
+    if (serial && this.#cursor > from) offset = this.#allocated.nextFree(this.#cursor, to);
+    offset ??= this.#allocated.nextFree(from, to);
     if (offset === undefined) throw new NetworkError('exhausted', 'no available addresses on this pool');
-    this.#given.add(offset);
+    this.#allocated.add(offset);
     this.#cursor = offset + 1;
     return formatAddress(this.prefix.family, this.prefix.first + BigInt(offset));
   }
@@ -60,23 +60,26 @@ export class Pool {
   usage(range: Prefix): SubnetStatus {
     const [from, to] = [this.#offset(range.first), this.#offset(range.last)];
     return {
-      IPsInUse: this.#given.count(0, Number(dynamicLimit)) + this.#far.size,
-      DynamicIPsAvailable: Math.min(Number(range.last - range.first + 1n) - this.#given.count(from, to), mostAddresses),
+      IPsInUse: this.#allocated.count(0, Number(dynamicLimit)) + this.#far.size,
+      DynamicIPsAvailable: Math.min(
+        Number(range.last - range.first + 1n) - this.#allocated.count(from, to),
+        maxReportedAddresses,
+      ),
     };
   }
 
   /** Releases an address without moving the cursor (ALLOC-22). */
-  give(address: Address): void {
+  release(address: Address): void {
     if (!this.#contains(address)) return;
     const offset = address.value - this.prefix.first;
-    if (offset < dynamicLimit) this.#given.delete(Number(offset));
+    if (offset < dynamicLimit) this.#allocated.delete(Number(offset));
     else this.#far.delete(offset);
   }
 
   #takeExactly(wanted: Address): string {
     if (!this.#contains(wanted)) throw new NetworkError('invalid', 'requested address is out of range');
     const offset = wanted.value - this.prefix.first;
-    const taken = offset < dynamicLimit ? !this.#given.add(Number(offset)) : this.#far.has(offset);
+    const taken = offset < dynamicLimit ? !this.#allocated.add(Number(offset)) : this.#far.has(offset);
     if (taken) throw new NetworkError('forbidden', 'Address already in use');
     if (offset >= dynamicLimit) this.#far.add(offset);
     return formatAddress(wanted.family, wanted.value);

@@ -75,8 +75,8 @@ export function formatPrefix(prefix: Prefix): string {
   return `${formatAddress(prefix.family, prefix.first)}/${prefix.length}`;
 }
 
-export function overlaps(one: Prefix, other: Prefix): boolean {
-  return one.family === other.family && one.first <= other.last && other.first <= one.last;
+export function overlaps(prefix: Prefix, other: Prefix): boolean {
+  return prefix.family === other.family && prefix.first <= other.last && other.first <= prefix.last;
 }
 
 /** True if all of `inner` lies in `outer`. */
@@ -84,6 +84,6 @@ export function covers(outer: Prefix, inner: Prefix): boolean {
   return outer.family === inner.family && outer.first <= inner.first && inner.last <= outer.last;
 }
 
-export function holds({ family, first, last }: Prefix, address: Address | undefined): boolean {
+export function containsAddress({ family, first, last }: Prefix, address: Address | undefined): boolean {
   return address !== undefined && family === address.family && first <= address.value && address.value <= last;
 }

@@ -5,7 +5,7 @@ import type { BindingReader } from '../records/endpoint-table';
 import { EndpointTable } from '../records/endpoint-table';
 
 /** The period from a node's joining a network to its leaving. */
-interface Stay {
+interface NetworkSession {
   readonly name: string;
   readonly table: EndpointTable;
   readonly joinedAt: Micros;
@@ -29,16 +29,16 @@ export interface StoredMarks {
 
 const firstMark = 256;
 /** The number of left networks that may wait for their marks, unless the node is on even more networks. */
-const mostLeft = 64;
+const maxPendingNetworks = 64;
 
 /**
  * One node's firewall marks. Each service on each network gets the next mark, from 256, when the node first sees it
  * (DISC-70). Marks are assigned lazily, in an order that doesn't depend on when they are read.
  */
 export class FirewallMarks implements BindingReader {
-  readonly #joined = new Map<string, Stay>();
+  readonly #joined = new Map<string, NetworkSession>();
   /** The sessions that are current or still have unmarked bindings, in join order. */
-  readonly #stays = new Set<Stay>();
+  readonly #sessions = new Set<NetworkSession>();
   /** The marks of open bindings, and of some that have closed since. */
   readonly #marks = new Map<Binding, number>();
   #next = firstMark;
@@ -51,7 +51,7 @@ export class FirewallMarks implements BindingReader {
       read: table.readBy(this),
       marks: this.#marks.size === 0 ? [] : this.#openMarks(table),
     }));
-    const left = [...this.#stays].flatMap(({ joinedAt, unread = [] }) =>
+    const left = [...this.#sessions].flatMap(({ joinedAt, unread = [] }) =>
       unread.filter(({ closedAt }) => closedAt >= joinedAt).map(({ openedAt }) => Math.max(openedAt, joinedAt)),
     );
     return { next: this.#next, networks, left };
@@ -71,7 +71,7 @@ export class FirewallMarks implements BindingReader {
       const table = tableOf(id);
       const stay = { name, table, joinedAt };
       this.#joined.set(id, stay);
-      this.#stays.add(stay);
+      this.#sessions.add(stay);
       table.attach(this, read);
       for (const [serviceID, mark] of marks) {
         const binding = table.binding(serviceID);
@@ -80,14 +80,14 @@ export class FirewallMarks implements BindingReader {
     }
     const unread = left.map((openedAt) => ({ serviceID: '', openedAt, faces: [], backends: 0, closedAt: openedAt }));
     if (unread.length > 0)
-      this.#stays.add({ name: '', table: new EndpointTable(), joinedAt: Number.NEGATIVE_INFINITY, unread });
+      this.#sessions.add({ name: '', table: new EndpointTable(), joinedAt: Number.NEGATIVE_INFINITY, unread });
   }
 
   join({ id: networkID, name }: Pick<LocalNetwork, 'id' | 'name'>, table: EndpointTable, joinedAt: Micros): void {
     this.leave(networkID);
     const stay = { name, table, joinedAt };
     this.#joined.set(networkID, stay);
-    this.#stays.add(stay);
+    this.#sessions.add(stay);
     table.attach(this);
   }
 
@@ -97,33 +97,34 @@ export class FirewallMarks implements BindingReader {
     stay.unread = stay.table.unread(this);
     for (const binding of stay.table.detach(this)) this.#marks.delete(binding);
     this.#joined.delete(networkID);
-    if (stay.unread.length === 0) this.#stays.delete(stay);
-    else if (this.#stays.size - this.#joined.size > Math.max(mostLeft, this.#joined.size)) this.#number();
+    if (stay.unread.length === 0) this.#sessions.delete(stay);
+    else if (this.#sessions.size - this.#joined.size > Math.max(maxPendingNetworks, this.#joined.size))
+      this.#assignMarks();
   }
 
   /** Returns a service's mark on a network, or 0 if it has none. */
   markOf(networkID: string, serviceID: string): number {
-    this.#number();
+    this.#assignMarks();
     const binding = this.#joined.get(networkID)?.table.binding(serviceID);
     return (binding && this.#marks.get(binding)) ?? 0;
   }
 
   read(): void {
-    this.#number();
+    this.#assignMarks();
     for (const binding of this.#marks.keys()) if (isClosed(binding)) this.#marks.delete(binding);
   }
 
-  #number(): void {
+  #assignMarks(): void {
     const fresh: { readonly binding: Binding; readonly at: Micros; readonly name: string; readonly here: boolean }[] =
       [];
-    for (const stay of this.#stays) {
+    for (const stay of this.#sessions) {
       const { name, table, joinedAt, unread } = stay;
       for (const binding of unread ?? table.unread(this)) {
         // Skip services that ended before the node joined.
         if (binding.closedAt < joinedAt) continue;
         fresh.push({ binding, at: Math.max(binding.openedAt, joinedAt), name, here: !unread });
       }
-      if (unread) this.#stays.delete(stay);
+      if (unread) this.#sessions.delete(stay);
     }
     // Break ties by network name, the order in which a container joins its networks.
     fresh.sort((a, b) => a.at - b.at || (a.name < b.name ? -1 : Number(a.name > b.name)));

@@ -1,16 +1,16 @@
-import type { Stay } from '../libnetwork';
-import { openEarlier } from '../libnetwork';
-import type { Seen, Sight } from '../records/endpoint-record';
+import type { BackendAffinity } from '../libnetwork';
+import { unknownBackend } from '../libnetwork';
+import type { NodeTableView, VisibleEntry } from '../records/endpoint-record';
 import type { EndpointTable } from '../records/endpoint-table';
 
 /**
  * Returns a service's backends, most recently seen first (DISC-72). Stopping backends are included but take no new
  * connections.
  */
-export function destinations(table: EndpointTable, sight: Sight, serviceID: string): Seen[] {
-  const result: Seen[] = [];
+export function destinations(table: EndpointTable, tableView: NodeTableView, serviceID: string): VisibleEntry[] {
+  const result: VisibleEntry[] = [];
   for (const entry of table.index.service(serviceID)?.entries ?? []) {
-    const seen = sight.see(entry);
+    const seen = tableView.see(entry);
     if (seen) result.push(seen);
   }
   return result.sort((a, b) => b.since - a.since || b.entry.head.sequence - a.entry.head.sequence);
@@ -33,7 +33,12 @@ export class RoundRobin {
    * Picks a backend. An open connection keeps its backend, even while that stops (DISC-110). A new connection gets the
    * backend after the last one picked, or the first if that is gone.
    */
-  next(networkID: string, serviceID: string, list: readonly Seen[], stays: Stay = false): Seen | undefined {
+  next(
+    networkID: string,
+    serviceID: string,
+    list: readonly VisibleEntry[],
+    stays: BackendAffinity = false,
+  ): VisibleEntry | undefined {
     const kept = stays && list.find(({ record }) => record.endpointIP === stays);
     if (kept) return kept;
     const key = `${networkID} ${serviceID}`;
@@ -46,7 +51,7 @@ export class RoundRobin {
       this.#last.set(key, chosen.entry.key);
       return chosen;
     }
-    return stays === openEarlier ? list[0] : undefined;
+    return stays === unknownBackend ? list[0] : undefined;
   }
 
   forget(networkID: string): void {
@@ -58,14 +63,18 @@ export class RoundRobin {
  * Finds the service with a virtual IP in a node's view. A virtual IP is served until its last backend is gone
  * (DISC-53).
  */
-export function serviceOfVip(table: EndpointTable, sight: Sight, address: string): Seen | undefined {
-  let former: Seen | undefined;
+export function serviceOfVip(
+  table: EndpointTable,
+  tableView: NodeTableView,
+  address: string,
+): VisibleEntry | undefined {
+  let former: VisibleEntry | undefined;
   for (const backends of table.index.allServices()) {
     for (const entry of backends.entries) {
-      const seen = sight.see(entry);
+      const seen = tableView.see(entry);
       if (!seen) continue;
       if (seen.record.virtualIP === address) return seen;
-      if (table.faceOf(backends.serviceID, sight.joinedAt)?.record.virtualIP === address) former ??= seen;
+      if (table.identityOf(backends.serviceID, tableView.joinedAt)?.record.virtualIP === address) former ??= seen;
       // A service's backends share one virtual IP, so the first that isn't dnsrr decides.
       if (seen.record.virtualIP !== '') break;
     }
@@ -76,16 +85,16 @@ export function serviceOfVip(table: EndpointTable, sight: Sight, address: string
 /** Finds the service that publishes an ingress port, in a node's view (DISC-71, ALLOC-58). */
 export function serviceOfPort(
   table: EndpointTable,
-  sight: Sight,
+  tableView: NodeTableView,
   protocol: string,
   port: number,
-): { readonly seen: Seen; readonly targetPort: number } | undefined {
+): { readonly seen: VisibleEntry; readonly targetPort: number } | undefined {
   for (const backends of table.index.allServices()) {
     for (const entry of backends.entries) {
-      const seen = sight.see(entry);
+      const seen = tableView.see(entry);
       if (!seen) continue;
       const config = seen.record.ingressPorts.find(
-        (one) => (one.Protocol ?? 'tcp') === protocol && one.PublishedPort === port,
+        (candidate) => (candidate.Protocol ?? 'tcp') === protocol && candidate.PublishedPort === port,
       );
       if (config) return { seen, targetPort: config.TargetPort ?? port };
     }

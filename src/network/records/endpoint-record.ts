@@ -88,7 +88,7 @@ export interface TableEntry {
 }
 
 /** The version of an entry that one node sees. */
-export interface Seen {
+export interface VisibleEntry {
   readonly entry: TableEntry;
   readonly record: EndpointRecord;
   readonly lamport: number;
@@ -96,15 +96,15 @@ export interface Seen {
 }
 
 /** One node's current view of an endpoint table. */
-export interface Sight {
+export interface NodeTableView {
   /** Returns the node's version of an entry, or undefined if it has none. */
-  see(entry: TableEntry): Seen | undefined;
+  see(entry: TableEntry): VisibleEntry | undefined;
   /** The time at which the node joined the network. */
   readonly joinedAt: Micros;
 }
 
 /** The virtual IP and aliases that a group of a service's backends share. */
-export interface Face {
+export interface ServiceIdentity {
   readonly record: EndpointRecord;
   /** The node that wrote the first such backend, and the time of that write. */
   readonly owner: number;
@@ -115,14 +115,17 @@ export interface Face {
 }
 
 /** A stored service identity. `until` is omitted while it has backends. */
-export type StoredFace = Omit<Face, 'until'> & { readonly until?: Micros };
+export type StoredServiceIdentity = Omit<ServiceIdentity, 'until'> & { readonly until?: Micros };
 
-export function storedFace({ until, ...face }: Face): StoredFace {
-  return Number.isFinite(until) ? { ...face, until } : face;
+export function storedIdentity({ until, ...identity }: ServiceIdentity): StoredServiceIdentity {
+  return Number.isFinite(until) ? { ...identity, until } : identity;
 }
 
-export function restoredFace({ until = Number.POSITIVE_INFINITY, ...face }: StoredFace): Face {
-  return { ...face, until };
+export function restoredIdentity({
+  until = Number.POSITIVE_INFINITY,
+  ...identity
+}: StoredServiceIdentity): ServiceIdentity {
+  return { ...identity, until };
 }
 
 /**
@@ -136,13 +139,13 @@ export interface Binding {
    * The service's identities in write order. Cleared on closing, because a crash-looping service leaves many closed
    * bindings.
    */
-  faces: Face[];
+  faces: ServiceIdentity[];
   backends: number;
   /** Infinity while the binding is open. */
   closedAt: Micros;
 }
 
 /** Returns the identity that a node adopts: the oldest that still had backends when the node joined. */
-export function faceMetBy(faces: readonly Face[], joinedAt: Micros): Face | undefined {
-  return faces.find((face) => face.until > joinedAt);
+export function identityAtJoin(faces: readonly ServiceIdentity[], joinedAt: Micros): ServiceIdentity | undefined {
+  return faces.find((identity) => identity.until > joinedAt);
 }

@@ -1,6 +1,14 @@
 import type { Micros } from '../../sim';
-import type { Binding, EndpointRecord, Face, StoredFace, StoredVersion, TableEntry, Version } from './endpoint-record';
-import { faceMetBy, restoredFace, restoredVersion, storedFace, storedVersion } from './endpoint-record';
+import type {
+  Binding,
+  EndpointRecord,
+  ServiceIdentity,
+  StoredServiceIdentity,
+  StoredVersion,
+  TableEntry,
+  Version,
+} from './endpoint-record';
+import { identityAtJoin, restoredIdentity, restoredVersion, storedIdentity, storedVersion } from './endpoint-record';
 import type { Leftover, StoredLeftover } from './leftovers';
 import { Leftovers } from './leftovers';
 import type { Backends } from './name-index';
@@ -26,17 +34,17 @@ export interface StoredTable {
   readonly entries: readonly StoredEntry[];
   /** The log of bindings. Closed bindings have no identities. */
   readonly bindings: readonly (Omit<Binding, 'faces' | 'closedAt'> & {
-    readonly faces: readonly StoredFace[];
+    readonly faces: readonly StoredServiceIdentity[];
     readonly closedAt?: Micros;
   })[];
   readonly leftovers: readonly StoredLeftover[];
 }
 
 /** A snapshot of a table, with entries that are serialized lazily. */
-export type NotedTable = Omit<StoredTable, 'entries'> & { readonly entries: Iterable<StoredEntry> };
+export type TableSnapshot = Omit<StoredTable, 'entries'> & { readonly entries: Iterable<StoredEntry> };
 
 /** True if a version will never be modified again. */
-const isLasting = ({ settled, previous }: Version): boolean => settled && previous === undefined;
+const isImmutable = ({ settled, previous }: Version): boolean => settled && previous === undefined;
 
 /**
  * Copies a version chain, which later writes may truncate. It runs for all entries at once, so it copies as little as
@@ -95,17 +103,17 @@ export class EndpointTable {
   #dropped = 0;
 
   get state(): StoredTable {
-    const noted = this.note();
+    const noted = this.snapshot();
     return { ...noted, entries: [...noted.entries] };
   }
 
   /** Takes a snapshot of the table. Entries are serialized during iteration, as there may be very many. */
-  note(): NotedTable {
+  snapshot(): TableSnapshot {
     const entries = [...this.entries.values()];
-    const heads = entries.map(({ head }) => (isLasting(head) ? head : noted(head)));
+    const heads = entries.map(({ head }) => (isImmutable(head) ? head : noted(head)));
     const bindings = this.#log.map(({ faces, closedAt, ...rest }) => ({
       ...rest,
-      faces: faces.map(storedFace),
+      faces: faces.map(storedIdentity),
       ...(Number.isFinite(closedAt) && { closedAt }),
     }));
     return {
@@ -126,7 +134,7 @@ export class EndpointTable {
     }
     this.#sequence = sequence;
     for (const { faces, closedAt = Number.POSITIVE_INFINITY, ...rest } of bindings) {
-      const binding: Binding = { ...rest, faces: faces.map(restoredFace), closedAt };
+      const binding: Binding = { ...rest, faces: faces.map(restoredIdentity), closedAt };
       this.#log.push(binding);
       if (Number.isFinite(closedAt)) continue;
       this.#bindings.set(binding.serviceID, binding);
@@ -159,12 +167,12 @@ export class EndpointTable {
     const entry: TableEntry = known ?? { key, owner, first: version.sequence, head: version, indexed: undefined };
     if (known) {
       known.head = version;
-      if (known.indexed) this.#enter(known, record);
+      if (known.indexed) this.#addToIndex(known, record);
     } else {
       this.entries.set(key, entry);
       this.#unindexed.push(entry);
     }
-    this.#count(version.previous?.record, record, at, owner);
+    this.#updateBinding(version.previous?.record, record, at, owner);
     return entry;
   }
 
@@ -179,7 +187,7 @@ export class EndpointTable {
     // The index may never be built, so prune dropped entries from its queue to avoid a leak.
     this.#dropped++;
     if (this.#dropped < 64 || this.#dropped * 2 < this.#unindexed.length) return;
-    this.#unindexed = this.#unindexed.filter((one) => !one.indexed);
+    this.#unindexed = this.#unindexed.filter((queued) => !queued.indexed);
     this.#dropped = 0;
   }
 
@@ -189,7 +197,7 @@ export class EndpointTable {
 
   /** Removes a backend from its service's binding, for an entry that was dropped without a tombstone. */
   forget(record: EndpointRecord): void {
-    this.#count(record, undefined, 0, 0);
+    this.#updateBinding(record, undefined, 0, 0);
   }
 
   /** Registers a reader of bindings, starting at position `read` of the log. */
@@ -232,8 +240,8 @@ export class EndpointTable {
   }
 
   /** Returns a service's identity for a node that joined at `joinedAt`, or undefined if no backend is left. */
-  faceOf(serviceID: string, joinedAt: Micros): Face | undefined {
-    return faceMetBy(this.#bindings.get(serviceID)?.faces ?? [], joinedAt);
+  identityOf(serviceID: string, joinedAt: Micros): ServiceIdentity | undefined {
+    return identityAtJoin(this.#bindings.get(serviceID)?.faces ?? [], joinedAt);
   }
 
   /** Returns the virtual IPs without backends that a name still resolves to, on a node that joined at `joinedAt`. */
@@ -258,7 +266,7 @@ export class EndpointTable {
         if (entry.indexed) continue;
         entry.indexed = [];
         for (let version: Version | undefined = entry.head; version; version = version.previous) {
-          this.#enter(entry, version.record);
+          this.#addToIndex(entry, version.record);
         }
       }
       this.#unindexed = [];
@@ -267,20 +275,25 @@ export class EndpointTable {
   }
 
   /** Indexes a record, unless an earlier version of its entry has the same names. */
-  #enter(entry: TableEntry, record: EndpointRecord | undefined): void {
+  #addToIndex(entry: TableEntry, record: EndpointRecord | undefined): void {
     if (!record || entry.indexed!.some((other) => sameNames(other, record))) return;
     entry.indexed!.push(record);
     this.#index.add(entry, record);
   }
 
   /** Opens a service's binding with its first backend, and closes it with its last. */
-  #count(before: EndpointRecord | undefined, after: EndpointRecord | undefined, at: Micros, owner: number): void {
+  #updateBinding(
+    before: EndpointRecord | undefined,
+    after: EndpointRecord | undefined,
+    at: Micros,
+    owner: number,
+  ): void {
     if (before && after && before.serviceID === after.serviceID) return;
-    if (before && before.serviceID !== '') this.#leave(before, at);
-    if (after && after.serviceID !== '') this.#enlist(after, at, owner);
+    if (before && before.serviceID !== '') this.#removeBackend(before, at);
+    if (after && after.serviceID !== '') this.#addBackend(after, at, owner);
   }
 
-  #enlist(record: EndpointRecord, at: Micros, owner: number): void {
+  #addBackend(record: EndpointRecord, at: Micros, owner: number): void {
     const { serviceID } = record;
     let binding = this.#bindings.get(serviceID);
     if (!binding) {
@@ -290,20 +303,20 @@ export class EndpointTable {
       this.#forgetClosed();
     }
     binding.backends++;
-    const face = faceLike(binding.faces, record);
-    if (face) {
-      face.backends++;
+    const identity = findIdentity(binding.faces, record);
+    if (identity) {
+      identity.backends++;
       return;
     }
     binding.faces.push({ record, owner, since: at, backends: 1, until: Number.POSITIVE_INFINITY });
     for (const alias of record.aliases) this.#aliased.add(alias.toLowerCase(), binding);
   }
 
-  #leave(record: EndpointRecord, at: Micros): void {
+  #removeBackend(record: EndpointRecord, at: Micros): void {
     const binding = this.#bindings.get(record.serviceID);
     if (!binding) return;
-    const face = faceLike(binding.faces, record);
-    if (face && --face.backends === 0) face.until = at;
+    const identity = findIdentity(binding.faces, record);
+    if (identity && --identity.backends === 0) identity.until = at;
     if (--binding.backends > 0) return;
     binding.closedAt = at;
     for (const { record: had } of binding.faces) {
@@ -316,9 +329,13 @@ export class EndpointTable {
 }
 
 /** Finds the identity that has backends and matches a record's virtual IP and aliases. */
-function faceLike(faces: readonly Face[], { virtualIP, aliases }: EndpointRecord): Face | undefined {
+function findIdentity(
+  faces: readonly ServiceIdentity[],
+  { virtualIP, aliases }: EndpointRecord,
+): ServiceIdentity | undefined {
   return faces.find(
-    (face) => face.backends > 0 && face.record.virtualIP === virtualIP && sameTexts(face.record.aliases, aliases),
+    (identity) =>
+      identity.backends > 0 && identity.record.virtualIP === virtualIP && sameTexts(identity.record.aliases, aliases),
   );
 }
 

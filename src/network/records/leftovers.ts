@@ -1,17 +1,17 @@
 import type { Micros } from '../../sim';
-import type { EndpointRecord, Face, StoredFace } from './endpoint-record';
-import { faceMetBy, restoredFace, storedFace } from './endpoint-record';
+import type { EndpointRecord, ServiceIdentity, StoredServiceIdentity } from './endpoint-record';
+import { identityAtJoin, restoredIdentity, storedIdentity } from './endpoint-record';
 import { MultiMap, serviceNames } from './name-index';
 
 /** A virtual IP that a name still resolves to, although its service has no backends left. */
 export interface Leftover {
   readonly serviceID: string;
-  readonly face: Face;
+  readonly identity: ServiceIdentity;
 }
 
-interface Closed {
+interface ClosedBinding {
   readonly serviceID: string;
-  readonly faces: readonly Face[];
+  readonly faces: readonly ServiceIdentity[];
   readonly closedAt: Micros;
   /** The deleted records, each as "name address". */
   readonly deleted: Set<string>;
@@ -20,7 +20,7 @@ interface Closed {
 /** The stored form of an ended service whose names may outlive it. */
 export interface StoredLeftover {
   readonly serviceID: string;
-  readonly faces: readonly StoredFace[];
+  readonly faces: readonly StoredServiceIdentity[];
   readonly closedAt: Micros;
   readonly deleted: readonly string[];
 }
@@ -31,10 +31,10 @@ export interface StoredLeftover {
  * the old names stay on each node until it leaves the network.
  */
 export class Leftovers {
-  readonly #closed = new MultiMap<Closed>();
+  readonly #closed = new MultiMap<ClosedBinding>();
 
   /** Records that a service's last backend was removed. */
-  close(serviceID: string, faces: readonly Face[], last: EndpointRecord, closedAt: Micros): void {
+  close(serviceID: string, faces: readonly ServiceIdentity[], last: EndpointRecord, closedAt: Micros): void {
     const lastNames = serviceNames(last);
     for (const name of lastNames) {
       for (const older of this.#closed.get(name)) {
@@ -46,7 +46,7 @@ export class Leftovers {
     this.#keep({ serviceID, faces, closedAt, deleted });
   }
 
-  #keep(closed: Closed): void {
+  #keep(closed: ClosedBinding): void {
     const { faces, deleted } = closed;
     for (const { record } of faces) {
       if (record.virtualIP === '') continue;
@@ -59,22 +59,22 @@ export class Leftovers {
   get state(): readonly StoredLeftover[] {
     return [...new Set(this.#closed.values())].map(({ faces, deleted, ...rest }) => ({
       ...rest,
-      faces: faces.map(storedFace),
+      faces: faces.map(storedIdentity),
       deleted: [...deleted],
     }));
   }
 
   restore(leftovers: readonly StoredLeftover[]): void {
     for (const { faces, deleted, ...rest } of leftovers)
-      this.#keep({ ...rest, faces: faces.map(restoredFace), deleted: new Set(deleted) });
+      this.#keep({ ...rest, faces: faces.map(restoredIdentity), deleted: new Set(deleted) });
   }
 
   /** Yields a name's leftovers on a node that joined the network at `joinedAt`. */
   *of(name: string, joinedAt: Micros): Generator<Leftover> {
     for (const { serviceID, faces, closedAt, deleted } of this.#closed.get(name)) {
-      const face = closedAt > joinedAt ? faceMetBy(faces, joinedAt) : undefined;
-      if (!face || !serviceNames(face.record).includes(name)) continue;
-      if (!deleted.has(`${name} ${face.record.virtualIP}`)) yield { serviceID, face };
+      const identity = closedAt > joinedAt ? identityAtJoin(faces, joinedAt) : undefined;
+      if (!identity || !serviceNames(identity.record).includes(name)) continue;
+      if (!deleted.has(`${name} ${identity.record.virtualIP}`)) yield { serviceID, identity };
     }
   }
 }

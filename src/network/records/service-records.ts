@@ -1,7 +1,7 @@
 import type { Profile } from '../../api';
 import type { Micros } from '../../sim';
 import { familyOf } from '../address';
-import type { EndpointRecord, Seen, Sight, TableEntry } from './endpoint-record';
+import type { EndpointRecord, NodeTableView, TableEntry, VisibleEntry } from './endpoint-record';
 import type { EndpointTable } from './endpoint-table';
 import type { Backends } from './name-index';
 import { addressesOf, containerNames } from './name-index';
@@ -32,13 +32,17 @@ const tasksPrefix = 'tasks.';
 /** One node's view of a network's service records (DISC-50 … DISC-59). */
 export class ServiceRecords {
   readonly #table: EndpointTable;
-  readonly #sight: Sight;
+  readonly #tableView: NodeTableView;
 
   readonly #keepsFirstAliases: boolean;
 
-  constructor(table: EndpointTable, sight: Sight, { keepsFirstAliases }: Pick<Profile, 'keepsFirstAliases'>) {
+  constructor(
+    table: EndpointTable,
+    tableView: NodeTableView,
+    { keepsFirstAliases }: Pick<Profile, 'keepsFirstAliases'>,
+  ) {
     this.#table = table;
-    this.#sight = sight;
+    this.#tableView = tableView;
     this.#keepsFirstAliases = keepsFirstAliases;
   }
 
@@ -50,8 +54,8 @@ export class ServiceRecords {
       if (record.address !== '' && !found.has(record.address)) found.set(record.address, record);
     };
     for (const backends of this.#table.servicesNamed(wanted)) this.#service(backends, wanted, put);
-    for (const { serviceID, face } of this.#table.leftovers(wanted, this.#sight.joinedAt)) {
-      const { record, owner: learnedFrom, since } = face;
+    for (const { serviceID, identity } of this.#table.leftovers(wanted, this.#tableView.joinedAt)) {
+      const { record, owner: learnedFrom, since } = identity;
       const kind = vipKind(record, wanted);
       if (kind === 'service VIP' || this.#keepsFirstAliases)
         put({ address: record.virtualIP, owner: serviceID, kind, learnedFrom, since });
@@ -68,7 +72,7 @@ export class ServiceRecords {
 
   /** Returns the name of the first container with an address (DISC-56). Virtual IPs have no reverse record. */
   reverse(address: string): PointerRecord | undefined {
-    let first: Seen | undefined;
+    let first: VisibleEntry | undefined;
     for (const entry of this.#table.index.addresses(address)) {
       const seen = this.#enabled(entry);
       if (seen && addressesOf(seen.record).includes(address) && (!first || seen.since < first.since)) first = seen;
@@ -82,10 +86,10 @@ export class ServiceRecords {
    * backend is left, even if disabled (DISC-61).
    */
   #service(backends: Backends, wanted: string, put: (record: AddressRecord) => void): void {
-    let first: Seen | undefined;
+    let first: VisibleEntry | undefined;
     let isNamed = false;
     for (const entry of backends.entries) {
-      const seen = this.#sight.see(entry);
+      const seen = this.#tableView.see(entry);
       if (!seen) continue;
       if (!first || seen.since < first.since) first = seen;
       const { record } = seen;
@@ -98,10 +102,10 @@ export class ServiceRecords {
       } else if (backends.entries.size > 64 && (isNamed || this.#keepsFirstAliases)) break;
     }
     if (!first) return;
-    const face = this.#table.faceOf(backends.serviceID, this.#sight.joinedAt)?.record ?? first.record;
+    const identity = this.#table.identityOf(backends.serviceID, this.#tableView.joinedAt)?.record ?? first.record;
     // A service that started without a virtual IP doesn't resolve to a later one while old backends remain (recorded).
-    if (face.virtualIP === '' || !(this.#keepsFirstAliases ? namesService(face, wanted) : isNamed)) return;
-    put(addressOf(first, face.virtualIP, vipKind(face, wanted), backends.serviceID));
+    if (identity.virtualIP === '' || !(this.#keepsFirstAliases ? namesService(identity, wanted) : isNamed)) return;
+    put(addressOf(first, identity.virtualIP, vipKind(identity, wanted), backends.serviceID));
   }
 
   /** Adds the addresses of all enabled tasks, for `tasks.<service>` and `tasks.<alias>` (DISC-51). */
@@ -115,8 +119,8 @@ export class ServiceRecords {
     }
   }
 
-  #enabled(entry: TableEntry): Seen | undefined {
-    const seen = this.#sight.see(entry);
+  #enabled(entry: TableEntry): VisibleEntry | undefined {
+    const seen = this.#tableView.see(entry);
     return seen && !seen.record.serviceDisabled ? seen : undefined;
   }
 }
@@ -133,6 +137,6 @@ function vipKind(record: EndpointRecord, wanted: string): RecordKind {
   return record.serviceName.toLowerCase() === wanted ? 'service VIP' : 'alias';
 }
 
-function addressOf(seen: Seen, address: string, kind: RecordKind, owner: string): AddressRecord {
+function addressOf(seen: VisibleEntry, address: string, kind: RecordKind, owner: string): AddressRecord {
   return { address, owner, kind, learnedFrom: seen.entry.owner, since: seen.since };
 }

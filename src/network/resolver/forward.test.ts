@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { DnsHop, ProfileName } from '../../api';
 import { second } from '../../sim';
 import { Testbed } from '../testing/testbed';
-import { maxOutstanding, Outstanding } from './outstanding';
+import { maxOutstanding, PendingQueries } from './pending-queries';
 import { Upstream } from './upstream';
 
 const bridge = {
@@ -109,7 +109,7 @@ describe('questions under way', () => {
   });
 
   it('DISC-26: places free up in the order of their ends, not of their beginnings', () => {
-    const places = new Outstanding();
+    const places = new PendingQueries();
     for (let count = 0; count < maxOutstanding; count++) places.add(2_000 - count);
     expect(places.roomAt(0)).toBe(2_000 - maxOutstanding + 1);
     expect(places.count(1_500)).toBe(500);

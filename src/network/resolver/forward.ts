@@ -1,9 +1,9 @@
 import type { DnsForwardAttempt } from '../../api';
 import type { Micros } from '../../sim';
 import { millisecond, second } from '../../sim';
-import { maxOutstanding } from './outstanding';
-import type { Link, Outcome, Query, ResolverContext } from './query';
-import { failure, noWayOut } from './query';
+import { maxOutstanding } from './pending-queries';
+import type { Outcome, Query, QueryHandler, ResolverContext } from './query';
+import { failure, noRouteReason } from './query';
 import type { ExternalServer } from './resolv-conf';
 import type { UpstreamAnswer } from './upstream';
 
@@ -13,10 +13,10 @@ const maxServers = 3;
 const exchangeTimeout: Micros = 4 * second;
 
 /** Forwards a query to the external servers in order (DISC-20, DISC-25 … DISC-30). */
-export const forward: Link = (query) => {
+export const forward: QueryHandler = (query) => {
   const { context } = query;
   const begun = context.now();
-  const room = roomFor(query, begun);
+  const room = nextFreeSlot(query, begun);
   if (room === undefined) {
     query.trace?.note(() => ({
       hop: 'forward',
@@ -37,7 +37,7 @@ export const forward: Link = (query) => {
     servers: course.attempts.filter((attempt) => attempt.outcome !== 'skipped').map((attempt) => attempt.server),
     outcome: course.last ? course.last.rcode : 'silence',
     ...(!course.last && {
-      why: context.internalOnly ? noWayOut(context) : 'no server answered',
+      why: context.internalOnly ? noRouteReason(context) : 'no server answered',
     }),
     attempts: course.attempts,
     tookMilliseconds: took / millisecond,
@@ -52,23 +52,23 @@ export function forwarders({ conf, internalOnly, profile }: ResolverContext): re
 }
 
 /** Returns when the query may be sent. Newer engines wait for a free slot, and get undefined on timeout (DISC-26). */
-function roomFor({ context }: Query, now: Micros): Micros | undefined {
+function nextFreeSlot({ context }: Query, now: Micros): Micros | undefined {
   if (context.profile.overflow === 'next server') return now;
   const room = context.outstanding.roomAt(now);
   return room - now <= exchangeTimeout ? room : undefined;
 }
 
-interface Course {
+interface ForwardResult {
   /** The time at which forwarding ended. */
   readonly at: Micros;
   readonly last: UpstreamAnswer | undefined;
   readonly attempts: readonly DnsForwardAttempt[];
 }
 
-function askServers(query: Query, from: Micros): Course {
+function askServers(query: Query, from: Micros): ForwardResult {
   const { context } = query;
   const attempts: DnsForwardAttempt[] = [];
-  const tell = (server: ExternalServer, outcome: DnsForwardAttempt['outcome'], took: Micros, why?: string) => {
+  const recordAttempt = (server: ExternalServer, outcome: DnsForwardAttempt['outcome'], took: Micros, why?: string) => {
     const asked = server.hostLoopback ? 'host' : 'container';
     const attempt = { server: server.address, from: asked, outcome, tookMilliseconds: took / millisecond } as const;
     if (query.trace) attempts.push(why === undefined ? attempt : { ...attempt, why });
@@ -78,28 +78,28 @@ function askServers(query: Query, from: Micros): Course {
   for (const server of context.conf.servers.slice(0, maxServers)) {
     // Servers on the host's loopback are out of reach for a sandbox with internal networks only (DISC-29).
     if (context.internalOnly && server.hostLoopback) {
-      tell(server, 'skipped', 0, noWayOut(context));
+      recordAttempt(server, 'skipped', 0, noRouteReason(context));
       continue;
     }
     if (context.outstanding.count(at) >= maxOutstanding && context.profile.overflow === 'next server') {
-      tell(server, 'skipped', 0, `${maxOutstanding} questions are under way`);
+      recordAttempt(server, 'skipped', 0, `${maxOutstanding} questions are under way`);
       continue;
     }
     // Internal networks have no gateway, so the kernel reports "no route" at once.
     if (context.internalOnly) {
-      tell(server, 'unreachable', 0, 'no route');
+      recordAttempt(server, 'unreachable', 0, 'no route');
       continue;
     }
     const { answer, took } = context.upstream.ask(context.node, server.address, query.question, query.type);
     const waited = Math.min(took, exchangeTimeout);
     at += waited;
     if (!answer || took > exchangeTimeout) {
-      tell(server, waited === 0 ? 'unreachable' : 'silent', waited);
+      recordAttempt(server, waited === 0 ? 'unreachable' : 'silent', waited);
       // The last server queried decides the outcome, even if it stays silent (recorded).
       if (query.transport === 'udp') last = undefined;
       continue;
     }
-    tell(server, answer.rcode, waited);
+    recordAttempt(server, answer.rcode, waited);
     last = answer;
     if (isFinal(answer, context.profile.nextServerOnNxdomain)) break;
   }

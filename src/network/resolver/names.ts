@@ -1,7 +1,7 @@
 import type { DnsHop } from '../../api';
 import type { AddressRecord } from '../records/service-records';
 import { ofFamily } from '../records/service-records';
-import type { Link, Outcome, Query, ResolverNetwork } from './query';
+import type { Outcome, Query, QueryHandler, ResolverNetwork } from './query';
 import { local, localTtl } from './query';
 
 interface Candidate {
@@ -26,7 +26,7 @@ function candidatesOf(name: string): Candidate[] {
 const passes = [aliasPass, namePass];
 
 /** Answers A, AAAA and MX queries for names on the container's networks (DISC-12 … DISC-14, DISC-35 … DISC-40). */
-export const names: Link = (query) => {
+export const names: QueryHandler = (query) => {
   if (query.type !== 'A' && query.type !== 'AAAA' && query.type !== 'MX') return undefined;
   for (const candidate of candidatesOf(query.name)) {
     const networks = query.context.networks.filter(
@@ -95,14 +95,14 @@ function search(
       network: network.name,
       name,
       hit: false,
-      why: whyMissed(all.length, empty),
+      why: missReason(all.length, empty),
     }));
     if (empty && query.context.profile.emptyForMissingFamily === 'always') break;
   }
   return missed ? 'other family' : 'nothing';
 }
 
-function whyMissed(known: number, empty: boolean): string {
+function missReason(known: number, empty: boolean): string {
   if (known === 0) return 'no such name';
   return empty ? 'the name has no address of this family' : 'no address of this family: forwarded on an IPv6 network';
 }

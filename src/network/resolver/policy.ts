@@ -1,8 +1,8 @@
-import type { Link } from './query';
-import { failure, local, noWayOut } from './query';
+import type { QueryHandler } from './query';
+import { failure, local, noRouteReason } from './query';
 
 /** With an ndots option, an unknown single-label name gets an empty answer and isn't forwarded (DISC-19). */
-const ndots: Link = (query) => {
+const ndots: QueryHandler = (query) => {
   if (query.type !== 'A' && query.type !== 'AAAA') return undefined;
   if (!query.context.conf.ndotsSet || query.name.includes('.')) return undefined;
   query.trace?.note(() => ({
@@ -15,14 +15,14 @@ const ndots: Link = (query) => {
 };
 
 /** A sandbox without external access forwards nothing (DISC-29). */
-const closedIn: Link = (query) => {
+const internalOnlyPolicy: QueryHandler = (query) => {
   const { profile, internalOnly } = query.context;
   if (!internalOnly || profile.internalOnlyForwards) return undefined;
   query.trace?.note(() => ({
     hop: 'forward',
     servers: [],
     outcome: 'skipped',
-    why: noWayOut(query.context),
+    why: noRouteReason(query.context),
   }));
   return failure(profile.noUpstreamAnswer);
 };
@@ -30,5 +30,7 @@ const closedIn: Link = (query) => {
 /**
  * Decides whether a query may be forwarded. Engine 20.10 checks for external access before it checks ndots (DISC-19).
  */
-export const policy: Link = (query) =>
-  query.context.profile.internalOnlyForwards ? (ndots(query) ?? closedIn(query)) : (closedIn(query) ?? ndots(query));
+export const policy: QueryHandler = (query) =>
+  query.context.profile.internalOnlyForwards
+    ? (ndots(query) ?? internalOnlyPolicy(query))
+    : (internalOnlyPolicy(query) ?? ndots(query));

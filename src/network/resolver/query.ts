@@ -1,7 +1,7 @@
 import type { DnsRcode, DnsRecord, Profile, Timestamp } from '../../api';
 import type { Micros } from '../../sim';
 import type { ServiceRecords } from '../records/service-records';
-import type { Outstanding } from './outstanding';
+import type { PendingQueries } from './pending-queries';
 import type { ResolvConf } from './resolv-conf';
 import type { Trace } from './trace';
 import type { Upstream } from './upstream';
@@ -34,7 +34,7 @@ export interface ResolverContext {
   readonly upstream: Upstream;
   readonly now: () => Micros;
   /** The forwarded queries that wait for their answers (DISC-26). */
-  readonly outstanding: Outstanding;
+  readonly outstanding: PendingQueries;
   readonly nodeName: (node: number) => string;
   readonly timestamp: (time: Micros) => Timestamp;
   /** `shuffle` and `freshId` draw from a random stream reserved for DNS. */
@@ -69,7 +69,7 @@ export interface Outcome {
 }
 
 /** One step of the resolver chain. It returns an outcome, or undefined to pass the query on. */
-export type Link = (query: Query) => Outcome | undefined;
+export type QueryHandler = (query: Query) => Outcome | undefined;
 
 /** The TTL of local answers, in seconds (DISC-11). */
 export const localTtl = 600;
@@ -84,6 +84,6 @@ export function failure(rcode: DnsRcode | 'silence', took: Micros = 0): Outcome 
 }
 
 /** Explains why the container can't reach external servers. */
-export function noWayOut({ networks }: ResolverContext): string {
+export function noRouteReason({ networks }: ResolverContext): string {
   return networks.length === 0 ? 'the container is on no network' : 'the container has internal networks only';
 }

@@ -3,17 +3,17 @@ import type { QueryOptions } from '../libnetwork';
 import { forward, forwarders } from './forward';
 import { names } from './names';
 import { policy } from './policy';
-import type { Link, Outcome, Query, ResolverContext } from './query';
+import type { Outcome, Query, QueryHandler, ResolverContext } from './query';
 import { embeddedServer } from './resolv-conf';
 import { reverse } from './reverse';
 import { Trace } from './trace';
 import { compressedSize, questionSize, recordSize, soaSaving } from './wire-size';
 
 /** The resolver's handlers in order. The first to return an outcome ends the query (DISC-10). */
-const links: readonly Link[] = [names, reverse, policy, forward];
+const handlers: readonly QueryHandler[] = [names, reverse, policy, forward];
 
 /** Without the embedded resolver, queries go directly to the node's servers. */
-const withoutEmbedded: readonly Link[] = [forward];
+const withoutEmbedded: readonly QueryHandler[] = [forward];
 
 const smallestUdp = 512;
 const largestTcp = 65_535;
@@ -26,7 +26,7 @@ export function lookup(context: ResolverContext, question: string, type: string,
 }
 
 function outcomeOf(query: Query): Outcome {
-  for (const link of query.context.embedded ? links : withoutEmbedded) {
+  for (const link of query.context.embedded ? handlers : withoutEmbedded) {
     const outcome = link(query);
     if (outcome) return outcome;
   }
@@ -34,7 +34,7 @@ function outcomeOf(query: Query): Outcome {
 }
 
 /** A DNS reply with its trace, whose hops are built on first read. */
-export class Resolved {
+export class Resolution {
   readonly #trace: Trace;
 
   constructor(
@@ -50,7 +50,7 @@ export class Resolved {
 }
 
 /** Resolves a container's query and traces its hops (TALK-8). It changes no cluster state. */
-export function resolve(context: ResolverContext, asked: string, type: string, options: QueryOptions = {}): Resolved {
+export function resolve(context: ResolverContext, asked: string, type: string, options: QueryOptions = {}): Resolution {
   const question = asked.endsWith('.') ? asked : `${asked}.`;
   const trace = new Trace();
   const query: Query = {
@@ -62,7 +62,7 @@ export function resolve(context: ResolverContext, asked: string, type: string, o
     context,
     trace,
   };
-  trace.note(() => wayOf(query, asked));
+  trace.note(() => initialHops(query, asked));
   const outcome = outcomeOf(query);
   const reply = replyTo(query, outcome, options);
   trace.note(() => ({
@@ -70,11 +70,11 @@ export function resolve(context: ResolverContext, asked: string, type: string, o
     rcode: outcome.rcode,
     addresses: reply.answers.map((record) => record.data),
   }));
-  return new Resolved(reply, trace);
+  return new Resolution(reply, trace);
 }
 
 /** Builds a trace's first hops: from the container, through resolv.conf, to the resolver (TALK-8). */
-function wayOf({ context, transport, type }: Query, name: string): readonly DnsHop[] {
+function initialHops({ context, transport, type }: Query, name: string): readonly DnsHop[] {
   const { nameservers, search, options } = context.conf;
   const way: DnsHop[] = [
     { hop: 'ask', container: context.container, node: context.node, name, type },
@@ -100,7 +100,9 @@ function replyTo(query: Query, outcome: Outcome, options: QueryOptions): DnsRepl
   const { context, question } = query;
   const silent = outcome.rcode === 'silence';
   const limit = options.transport === 'tcp' ? largestTcp : Math.max(smallestUdp, options.ednsSize ?? 0);
-  const fitted = outcome.forwarded ? forwardedPart(query, outcome, limit) : localPart(query, outcome.answers, limit);
+  const fitted = outcome.forwarded
+    ? fitForwardedAnswers(query, outcome, limit)
+    : fitLocalAnswers(query, outcome.answers, limit);
   return {
     id: options.id ?? context.freshId(),
     silent,
@@ -128,7 +130,7 @@ function isOwnFailure({ forwarded, rcode }: Outcome): boolean {
 
 const upstreamUdpSize = 8_192;
 
-interface Fitted {
+interface FittedAnswers {
   readonly answers: readonly DnsRecord[];
   readonly size: number;
   readonly truncated: boolean;
@@ -138,7 +140,11 @@ interface Fitted {
  * Keeps as many whole records as fit. Newer engines compress them first if needed. Over TCP, where a retry wouldn't
  * help, older engines drop the rest without setting the TC flag (DISC-18).
  */
-function localPart({ question, transport, context }: Query, answers: readonly DnsRecord[], limit: number): Fitted {
+function fitLocalAnswers(
+  { question, transport, context }: Query,
+  answers: readonly DnsRecord[],
+  limit: number,
+): FittedAnswers {
   const { compressesAnswers } = context.profile;
   const sizes = answers.map((record) => recordSize(record));
   const whole = questionSize(question) + sizes.reduce((sum, size) => sum + size, 0);
@@ -154,7 +160,7 @@ function localPart({ question, transport, context }: Query, answers: readonly Dn
 }
 
 /** Returns a forwarded answer whole, or empty and truncated if it doesn't fit (DISC-28). */
-function forwardedPart(query: Query, outcome: Outcome, limit: number): Fitted {
+function fitForwardedAnswers(query: Query, outcome: Outcome, limit: number): FittedAnswers {
   const records = [...outcome.answers, ...outcome.authority];
   // The embedded resolver re-encodes the answer, less compactly in older engines.
   const { embedded, profile } = query.context;

@@ -1,5 +1,5 @@
 import { addressOfReverse, isReverseName } from '../address';
-import type { Link } from './query';
+import type { QueryHandler } from './query';
 import { failure, local, localTtl } from './query';
 
 const longestLabel = 63;
@@ -8,7 +8,7 @@ const longestLabel = 63;
  * Answers a PTR query for an address on one of the container's networks with `<container>.<network>.` (DISC-15,
  * DISC-56).
  */
-export const reverse: Link = (query) => {
+export const reverse: QueryHandler = (query) => {
   if (query.type !== 'PTR') return undefined;
   const { profile, networks } = query.context;
   if (!isReverseName(query.question)) return profile.silentOnForeignPtr ? failure('silence') : undefined;

@@ -78,7 +78,7 @@ const usualServer = '192.168.99.1';
 /**
  * Matches the public resolvers that users pass to `--dns`. They answer unless custom upstream servers are configured.
  */
-export const ofWorld =
+export const publicResolvers =
   /^(?:8\.8\.(?:8\.8|4\.4)|1\.(?:1\.1|0\.0)\.1|9\.9\.9\.9|114\.114\.114\.114|223\.5\.5\.5|208\.67\.222\.222)$/;
 
 /** The maximum length of a CNAME chain within the zone. */
@@ -160,7 +160,7 @@ export class Upstream {
     if (!this.on || this.mode === 'off' || this.#unreachableFrom.has(node)) return { answer: undefined, took: 0 };
     const isThere =
       this.servers.includes(server) ||
-      (this.hasPublicServers && this.servers.join() === usualServer && ofWorld.test(server));
+      (this.hasPublicServers && this.servers.join() === usualServer && publicResolvers.test(server));
     if (this.mode === 'silent' || !isThere) return lost;
     const answer = this.#answer(name, type);
     return answer ? { answer, took: this.latency } : lost;

@@ -2,7 +2,7 @@ import type { DnsRecord } from '../../api';
 
 const header = 12;
 /** The bytes of a record's type, class, TTL and length fields. */
-const fixed = 10;
+const recordHeaderSize = 10;
 const pointer = 2;
 /** The size of an OPT record without options. */
 const optSize = 11;
@@ -19,7 +19,7 @@ export function questionSize(name: string): number {
 
 /** Returns a record's uncompressed size, as the embedded DNS writes it. */
 export function recordSize(record: DnsRecord): number {
-  return nameSize(record.name) + fixed + dataSize(record);
+  return nameSize(record.name) + recordHeaderSize + dataSize(record);
 }
 
 function dataSize({ type, data }: DnsRecord): number {

@@ -1,18 +1,18 @@
 /** Provides VS Code's webview API to a view in an iframe, and connects it to the worker. */
-import type { FromPicture, ToPicture } from '../protocol';
+import type { FromView, ToView } from '../protocol';
 import './theme.css';
 
 const light = matchMedia('(prefers-color-scheme: light)');
 
-function dress(): void {
+function applyTheme(): void {
   document.body.classList.toggle('vscode-light', light.matches);
   document.body.classList.toggle('vscode-dark', !light.matches);
 }
-light.addEventListener('change', dress);
-dress();
+light.addEventListener('change', applyTheme);
+applyTheme();
 
 /** Messages that the view sent before the worker's port arrived. */
-const held: FromPicture[] = [];
+const queued: FromView[] = [];
 let port: MessagePort | undefined;
 let state: unknown;
 
@@ -23,8 +23,8 @@ window.addEventListener('message', (event) => {
   const [given] = event.ports;
   if (!given || event.source !== parent || event.origin !== location.origin) return;
   port = given;
-  port.onmessage = ({ data }: MessageEvent<ToPicture>) => window.dispatchEvent(new MessageEvent('message', { data }));
-  for (const message of held.splice(0)) port.postMessage(message);
+  port.onmessage = ({ data }: MessageEvent<ToView>) => window.dispatchEvent(new MessageEvent('message', { data }));
+  for (const message of queued.splice(0)) port.postMessage(message);
 });
 
 document.addEventListener('keydown', (event) => {
@@ -35,9 +35,9 @@ document.addEventListener('keydown', (event) => {
 
 Object.assign(globalThis, {
   acquireVsCodeApi: () => ({
-    postMessage(message: FromPicture) {
+    postMessage(message: FromView) {
       if (port) port.postMessage(message);
-      else held.push(message);
+      else queued.push(message);
     },
     getState: () => state,
     setState(next: unknown) {

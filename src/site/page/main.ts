@@ -1,9 +1,9 @@
 /** The site's page: terminals, views and a lesson. The swarm runs in a web worker. */
-import { element, say, speak } from '../../views/webview/dom';
-import type { FromWorker, Picture, PicturePort, ToWorker } from '../protocol';
-import { pictures, tries } from '../protocol';
-import * as kept from './kept';
+import { applyStrings, element, say } from '../../views/webview/dom';
+import type { FramePort, FromWorker, ToWorker, ViewName } from '../protocol';
+import { demoActions, viewNames } from '../protocol';
 import { LessonPane } from './lesson';
+import * as kept from './session-store';
 import { Terminals } from './terminals';
 import './theme.css';
 import '../../views/webview/page.css';
@@ -32,11 +32,11 @@ const file = element<HTMLInputElement>('file');
 let text = '';
 
 /** Connects a view's iframe to the worker. */
-function connect(picture: Picture): void {
+function connect(picture: ViewName): void {
   const frame = element<HTMLIFrameElement>(picture);
   const join = (): void => {
     const { port1, port2 } = new MessageChannel();
-    send({ kind: 'picture', picture, port: port1 as unknown as PicturePort }, [port1]);
+    send({ kind: 'picture', picture, port: port1 as unknown as FramePort }, [port1]);
     frame.contentWindow?.postMessage('port', location.origin, [port2]);
   };
   if (frame.contentDocument?.readyState === 'complete' && frame.contentWindow?.location.href !== 'about:blank') join();
@@ -51,16 +51,16 @@ function save(name: string, type: string, data: string | Uint8Array): void {
   setTimeout(() => URL.revokeObjectURL(made.href), 10_000);
 }
 
-function take(message: FromWorker): void {
+function handleMessage(message: FromWorker): void {
   switch (message.kind) {
     case 'strings':
-      speak(message.strings);
+      applyStrings(message.strings);
       if (navigator.language.startsWith('zh')) document.documentElement.lang = 'zh-CN';
-      for (const picture of pictures) element<HTMLIFrameElement>(picture).title = say(picture);
+      for (const picture of viewNames) element<HTMLIFrameElement>(picture).title = say(picture);
       lesson.list(message.lessons);
       break;
     case 'nodes':
-      terminals.nodes(message.names);
+      terminals.setNodes(message.names);
       break;
     case 'output':
       keepOffline();
@@ -80,7 +80,7 @@ function take(message: FromWorker): void {
     case 'shared':
       text = message.file;
       link.value = message.link === undefined ? '' : location.href.replace(/#.*/, '') + message.link;
-      for (const one of [link, element('copy')]) one.hidden = message.link === undefined;
+      for (const control of [link, element('copy')]) control.hidden = message.link === undefined;
       element('shared-large').hidden = message.link !== undefined;
       element('copied').textContent = '';
       shared.showModal();
@@ -102,8 +102,8 @@ function take(message: FromWorker): void {
 }
 
 /** Moves the focus to the next part of the page (F6), even from a terminal or iframe. */
-function leave(from: Element | null, step: number): void {
-  const parts = ['lessons', 'lesson', 'shell', ...pictures].map((id) => element(id)).filter(({ hidden }) => !hidden);
+function moveFocus(from: Element | null, step: number): void {
+  const parts = ['lessons', 'lesson', 'shell', ...viewNames].map((id) => element(id)).filter(({ hidden }) => !hidden);
   const at = parts.findIndex((part) => part === from || part.contains(from));
   const next = parts[(at + step + parts.length) % parts.length]!;
   if (next.id === 'shell') terminals.focus();
@@ -130,12 +130,12 @@ function keepOffline(): void {
   setTimeout(() => navigator.serviceWorker.register('offline.js').catch(() => {}), 3_000);
 }
 
-worker.onmessage = ({ data }: MessageEvent<FromWorker>) => take(data);
+worker.onmessage = ({ data }: MessageEvent<FromWorker>) => handleMessage(data);
 worker.onerror = ({ message }) => {
   element('told').textContent = say('ended', message);
 };
 send({ kind: 'begin', language: navigator.language, link: location.hash, ...kept.read() });
-for (const picture of pictures) connect(picture);
+for (const picture of viewNames) connect(picture);
 for (const tab of panelTabs) tab.addEventListener('click', () => showPanel(tab.getAttribute('aria-controls')));
 // A link to an earlier moment opens the timeline, which leads back to the present.
 if (location.hash.includes('&at=')) showPanel('timeline');
@@ -144,13 +144,13 @@ addEventListener('hashchange', () => send({ kind: 'follow', link: location.hash 
 addEventListener('keydown', (event) => {
   if (event.key !== 'F6') return;
   event.preventDefault();
-  leave(document.activeElement, event.shiftKey ? -1 : 1);
+  moveFocus(document.activeElement, event.shiftKey ? -1 : 1);
 });
 addEventListener('message', ({ data, origin }: MessageEvent<{ readonly leave?: unknown } | null>) => {
   if (origin !== location.origin) return;
-  if (data?.leave === 1 || data?.leave === -1) leave(document.activeElement, data.leave);
+  if (data?.leave === 1 || data?.leave === -1) moveFocus(document.activeElement, data.leave);
 });
-for (const what of tries) element(`try-${what}`).addEventListener('click', () => send({ kind: 'try', what }));
+for (const what of demoActions) element(`try-${what}`).addEventListener('click', () => send({ kind: 'try', what }));
 element('share').addEventListener('click', () => send({ kind: 'share' }));
 element('open').addEventListener('click', () => file.click());
 file.addEventListener('change', async () => {

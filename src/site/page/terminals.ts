@@ -47,7 +47,7 @@ export class Terminals {
     new ResizeObserver(() => this.#fit()).observe(this.#screens);
   }
 
-  nodes(names: readonly string[]): void {
+  setNodes(names: readonly string[]): void {
     const tabs = names.map((node, index) => {
       const known = this.#tabs.querySelector<HTMLButtonElement>(`[data-node="${CSS.escape(node)}"]`);
       const tab = known ?? this.#tab(node);

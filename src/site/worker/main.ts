@@ -6,17 +6,17 @@ import { provideShellLibrary } from '../../unix/library/library';
 import { fill, useTranslator } from '../../views/model/l10n';
 import { Session } from '../../views/session';
 import { fromFile, toFile } from '../../views/sharing/file';
-import type { Shown } from '../../views/shown';
-import { showSession } from '../../views/shown';
+import type { ViewContext } from '../../views/view-context';
+import { createViewContext } from '../../views/view-context';
 import { fromLink, toLink } from '../link';
 import type { FromWorker, ToWorker } from '../protocol';
 import { siteStrings } from '../strings';
+import type { ActionCommand } from './action-commands';
+import { demoCommand } from './action-commands';
 import { openCluster } from './cluster';
-import type { Deed } from './deeds';
-import { deedToTry } from './deeds';
 import { Lessons } from './lessons';
-import { Pictures } from './pictures';
 import { Terminals } from './terminals';
+import { ViewHosts } from './view-hosts';
 
 /** The part of the worker's global scope that is used here. */
 declare const self: {
@@ -46,11 +46,11 @@ interface Translation {
 }
 
 /** The delay between a change and saving the journal, in wall milliseconds. */
-const keeping = 1_000;
+const saveDelay = 1_000;
 
-const say = (message: FromWorker): void => self.postMessage(message);
+const post = (message: FromWorker): void => self.postMessage(message);
 const failed = (error: unknown): void =>
-  say({ kind: 'told', message: error instanceof Error ? error.message : String(error) });
+  post({ kind: 'told', message: error instanceof Error ? error.message : String(error) });
 
 packed.load = () => {
   self.importScripts('format-1.js');
@@ -68,75 +68,75 @@ provideShellLibrary(() => {
   });
 });
 
-async function fetched<T>(file: string): Promise<T> {
+async function fetchJson<T>(file: string): Promise<T> {
   return (await (await fetch(file)).json()) as T;
 }
 
 class Site {
-  readonly #shown: Shown;
-  readonly #pictures: Pictures;
+  readonly #context: ViewContext;
+  readonly #views: ViewHosts;
   readonly #terminals: Terminals;
   readonly #lessons: Lessons;
   #nodes = '';
   /** Resolves when the example is deployed. */
   #example: Promise<void> | undefined;
-  #keeping: ReturnType<typeof setTimeout> | undefined;
+  #saveTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(session: Session, { lessons, files }: Content) {
-    this.#shown = showSession(session, (path) => this.#pictures.changed(path));
+    this.#context = createViewContext(session, (path) => this.#views.changed(path));
     this.#terminals = new Terminals(session, new Map(Object.entries(files)), (node, text) =>
-      say({ kind: 'output', node, text }),
+      post({ kind: 'output', node, text }),
     );
     // Lessons check the present swarm, even while an earlier moment is shown.
     const present = session.client(undefined, { present: true });
-    this.#lessons = new Lessons({ ...this.#shown, client: present }, lessons, say);
-    this.#pictures = new Pictures({
-      shown: this.#shown,
-      type: (deed) => this.#type(deed),
-      save: (name, type, data) => say({ kind: 'save', name, type, data }),
+    this.#lessons = new Lessons({ ...this.#context, client: present }, lessons, post);
+    this.#views = new ViewHosts({
+      shown: this.#context,
+      type: (actionCommand) => this.#type(actionCommand),
+      save: (name, type, data) => post({ kind: 'save', name, type, data }),
       share: () => void this.#share().catch(failed),
-      askToForget: (question) => say({ kind: 'confirm', question, yes: { kind: 'forget histories' } }),
+      askToForget: (question) => post({ kind: 'confirm', question, yes: { kind: 'forget histories' } }),
       failed,
     });
-    this.#shown.model.onDidChange(() => {
-      this.#tellNodes().catch(failed);
-      this.#keepSoon();
+    this.#context.model.onDidChange(() => {
+      this.#postNodes().catch(failed);
+      this.#saveSoon();
     });
-    say({ kind: 'strings', strings: siteStrings(), lessons: this.#lessons.list });
+    post({ kind: 'strings', strings: siteStrings(), lessons: this.#lessons.list });
   }
 
   async begin(link: string, journal?: string): Promise<void> {
-    await this.#shown.model.start();
-    if (journal !== undefined) await this.#shown.client.lab.loadJournal(journal);
+    await this.#context.model.start();
+    if (journal !== undefined) await this.#context.client.lab.loadJournal(journal);
     else if (/[#&](swarm=|lesson=|empty$)/.test(link)) await this.#follow(link);
     else this.#example = this.#runExample().catch(failed);
   }
 
   /** Deploys the example in the terminal, skips the image pulls, and looks up its web app in the DNS panel. */
   async #runExample(): Promise<void> {
-    const { client, model } = this.#shown;
+    const { client, model } = this.#context;
     await (await this.#terminals.first).run('docker stack deploy -d -c examples/demo.yml demo');
     await client.lab.step({ milliseconds: 60_000 });
     await client.lab.setClock({ paused: false });
     await model.refresh();
-    await this.#pictures.dns.open({ service: 'go-demo' });
+    await this.#views.dns.open({ service: 'go-demo' });
   }
 
   /** Schedules saving the user's swarm for a reload. A lesson's swarm isn't saved. */
-  #keepSoon(): void {
-    this.#keeping ??= setTimeout(async () => {
-      this.#keeping = undefined;
-      if (this.#lessons.isOpen || this.#shown.model.state !== 'running') return;
-      const journal = await this.#shown.client.lab.journal().catch(() => undefined);
-      if (journal !== undefined && !this.#lessons.isOpen) say({ kind: 'keep', journal });
-    }, keeping);
+  #saveSoon(): void {
+    this.#saveTimer ??= setTimeout(async () => {
+      this.#saveTimer = undefined;
+      if (this.#lessons.isOpen || this.#context.model.state !== 'running') return;
+      const journal = await this.#context.client.lab.journal().catch(() => undefined);
+      if (journal !== undefined && !this.#lessons.isOpen) post({ kind: 'keep', journal });
+    }, saveDelay);
   }
 
-  async take(message: ToWorker): Promise<void> {
+  async handleMessage(message: ToWorker): Promise<void> {
     if (message.kind !== 'picture' && message.kind !== 'terminal') await this.#example;
     switch (message.kind) {
       case 'picture':
-        this.#pictures.open(message.picture, message.port);
+        this.#views.open(message.picture, message.port);
         break;
       case 'terminal':
         this.#terminals.open(message.node, message.size);
@@ -148,7 +148,7 @@ class Site {
         this.#terminals.command(message.node, message.text, message.enter);
         break;
       case 'try':
-        this.#type(deedToTry(message.what, this.#shown.model.objects));
+        this.#type(demoCommand(message.what, this.#context.model.objects));
         break;
       case 'share':
         await this.#share();
@@ -163,8 +163,8 @@ class Site {
         await (message.id === undefined ? this.#lessons.end() : this.#lessons.start(message.id));
         break;
       case 'forget histories':
-        for (const { id } of await this.#shown.client.lab.branches()) await this.#shown.client.lab.removeBranch(id);
-        this.#pictures.changed();
+        for (const { id } of await this.#context.client.lab.branches()) await this.#context.client.lab.removeBranch(id);
+        this.#views.changed();
         break;
     }
   }
@@ -176,37 +176,37 @@ class Site {
     const linked = await fromLink(link);
     if (!linked) return;
     await this.#load(linked.file);
-    if (linked.moment !== undefined) await this.#shown.travel.goTo(linked.moment);
+    if (linked.moment !== undefined) await this.#context.travel.goTo(linked.moment);
   }
 
   /** Loads a swarm from a file, and keeps the previous swarm as a history branch. */
   async #load(file: Uint8Array): Promise<void> {
     const { lines } = fromFile(file);
-    this.#shown.travel.forget();
-    await this.#shown.client.lab.loadJournal(lines.join('\n'), { keep: true });
+    this.#context.travel.forget();
+    await this.#context.client.lab.loadJournal(lines.join('\n'), { keep: true });
   }
 
   async #share(): Promise<void> {
-    const { client, travel } = this.#shown;
+    const { client, travel } = this.#context;
     const journal = (await client.lab.journal()).split('\n').filter((line) => line !== '');
     const file = toFile(journal, { by: SWARMSCOPE_VERSION, at: new Date().toISOString() });
     const link = await toLink(file, travel.moment);
-    say({ kind: 'shared', file, ...(link !== undefined && { link }) });
+    post({ kind: 'shared', file, ...(link !== undefined && { link }) });
   }
 
   /** Types a command in the terminal of its node, or of a reachable manager. */
-  #type({ text, enter, node }: Deed): void {
-    const { nodes } = this.#shown.model.objects;
+  #type({ text, enter, node }: ActionCommand): void {
+    const { nodes } = this.#context.model.objects;
     const manager = nodes.values().find(({ ManagerStatus }) => ManagerStatus?.Reachability === 'reachable');
-    say({ kind: 'command', node: node ?? manager?.Description.Hostname ?? 'swarm-1', text, enter });
+    post({ kind: 'command', node: node ?? manager?.Description.Hostname ?? 'swarm-1', text, enter });
   }
 
-  async #tellNodes(): Promise<void> {
-    const names = (await this.#shown.client.lab.nodes()).map(({ Hostname }) => Hostname);
+  async #postNodes(): Promise<void> {
+    const names = (await this.#context.client.lab.nodes()).map(({ Hostname }) => Hostname);
     const told = names.join('\n');
     if (told === this.#nodes) return;
     this.#nodes = told;
-    say({ kind: 'nodes', names });
+    post({ kind: 'nodes', names });
   }
 }
 
@@ -214,8 +214,8 @@ let site: Promise<Site> | undefined;
 
 async function begin({ language, link, journal }: Extract<ToWorker, { kind: 'begin' }>): Promise<Site> {
   const [content, texts] = await Promise.all([
-    fetched<Content>('content.json'),
-    language.startsWith('zh') ? fetched<Translation>('zh-cn.json') : undefined,
+    fetchJson<Content>('content.json'),
+    language.startsWith('zh') ? fetchJson<Translation>('zh-cn.json') : undefined,
   ]);
   if (texts) useTranslator((message, ...values) => fill(texts.strings[message] ?? message, ...values));
   const made = new Site(new Session(openCluster), { ...content, ...(texts && { lessons: texts.lessons }) });
@@ -227,5 +227,5 @@ self.onmessage = ({ data }) => {
   if (data.kind === 'begin') {
     site = begin(data);
     site.catch(failed);
-  } else void site?.then((made) => made.take(data)).catch(failed);
+  } else void site?.then((made) => made.handleMessage(data)).catch(failed);
 };

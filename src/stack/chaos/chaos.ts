@@ -10,10 +10,10 @@ import type { TrialCluster } from '../trial/trial-cluster';
 import type { Disturbance } from './disturb';
 import { nextDisturbance, nodeOf } from './disturb';
 import type { Probe } from './probes';
-import { ask, findProbes } from './probes';
+import { findProbes, runProbes } from './probes';
 
 /** The limits beyond which a chaos run fails. */
-export interface Allowance {
+export interface ChaosLimits {
   /** The longest time that a service may be below its replicas, and without any task, in milliseconds. */
   readonly below: number;
   readonly down: number;
@@ -21,20 +21,20 @@ export interface Allowance {
   readonly failed: number;
 }
 
-export const defaultAllowance: Allowance = { below: 5 * 60_000, down: 0, failed: 0.05 };
+export const defaultChaosLimits: ChaosLimits = { below: 5 * 60_000, down: 0, failed: 0.05 };
 
 export interface ChaosOptions {
   readonly seed: number;
   /** The run's duration, in virtual milliseconds. */
   readonly lasts: number;
-  readonly allow?: Allowance;
+  readonly allow?: ChaosLimits;
   readonly signal?: AbortSignal;
   /** Receives the completed share of the run, from 0 to 1. */
   readonly progress?: (share: number) => void;
 }
 
 /** A fault of a run. Times are milliseconds from the run's start. */
-export interface Happened {
+export interface InjectedFault {
   readonly at: number;
   readonly until: number;
   readonly fault: LabFaultRequest;
@@ -42,7 +42,7 @@ export interface Happened {
   readonly container?: string;
 }
 
-interface ServiceStory {
+interface ServiceAvailability {
   readonly service: string;
   readonly wanted: number;
   readonly lowest: number;
@@ -64,9 +64,9 @@ export type Violation =
 export interface ChaosReport {
   readonly seed: number;
   readonly lasted: number;
-  readonly faults: readonly Happened[];
+  readonly faults: readonly InjectedFault[];
   readonly updates: readonly { readonly at: number; readonly service: string }[];
-  readonly services: readonly ServiceStory[];
+  readonly services: readonly ServiceAvailability[];
   readonly probes: readonly Probe[];
   readonly violations: readonly Violation[];
 }
@@ -87,7 +87,7 @@ export async function runChaos(
   recorder: RolloutRecorder,
   options: ChaosOptions,
 ): Promise<ChaosReport> {
-  const { seed, lasts, allow = defaultAllowance, signal } = options;
+  const { seed, lasts, allow = defaultChaosLimits, signal } = options;
   const { client } = trial;
   const random = new Random(seed).stream('chaos');
   await settle(trial, recovery, signal);
@@ -97,17 +97,17 @@ export async function runChaos(
   const now = () => Math.round((trial.now - recorder.began) * 1_000) / 1_000;
   const [first] = await client.lab.nodes();
   const active: { id: string; until: number; what: Disturbance; index: number }[] = [];
-  const faults: Happened[] = [];
+  const faults: InjectedFault[] = [];
   const updates: { at: number; service: string }[] = [];
   let nextFault = random.integer(...pause);
   let nextUpdate = random.integer(...updatePause);
   let nextRound = round;
   const heal = async (until: number): Promise<void> => {
-    for (const one of active.filter((fault) => fault.until <= until)) {
-      active.splice(active.indexOf(one), 1);
+    for (const entry of active.filter((fault) => fault.until <= until)) {
+      active.splice(active.indexOf(entry), 1);
       // The fault's target may be gone by now.
-      await client.lab.removeFault(one.id).catch(() => {});
-      faults[one.index] = { ...faults[one.index]!, until: now() };
+      await client.lab.removeFault(entry.id).catch(() => {});
+      faults[entry.index] = { ...faults[entry.index]!, until: now() };
     }
   };
   while (now() < lasts && !signal?.aborted) {
@@ -120,7 +120,7 @@ export async function runChaos(
       const broken = new Set(active.flatMap(({ what }) => nodeOf(what.fault) ?? []));
       const others = nodes.filter(({ Hostname }) => Hostname !== first?.Hostname);
       const what = nextDisturbance(random, { nodes: others, containers, broken });
-      if (what && !active.some((one) => JSON.stringify(one.what.fault) === JSON.stringify(what.fault))) {
+      if (what && !active.some((entry) => JSON.stringify(entry.what.fault) === JSON.stringify(what.fault))) {
         const { id } = await client.lab.addFault(what.fault);
         const { fault } = what;
         if (fault.kind === 'node down') recorder.recount();
@@ -136,7 +136,7 @@ export async function runChaos(
       if (service !== undefined) updates.push({ at: due, service });
     }
     if (due >= nextRound) {
-      await ask(client, probes, Math.round(nextRound / round));
+      await runProbes(client, probes, Math.round(nextRound / round));
       nextRound += round;
       options.progress?.(now() / lasts);
     }
@@ -146,14 +146,14 @@ export async function runChaos(
   await trial.pass(recovery, async () => signal?.aborted || (await statesOf(trial)).every(isComplete));
   const services = recorder.rollouts
     .filter(({ service }) => wanted.has(service) && !ill.has(service))
-    .map(({ service, capacity }) => storyOf(service, wanted.get(service)!, capacity, lasted));
+    .map(({ service, capacity }) => availabilityOf(service, wanted.get(service)!, capacity, lasted));
   const violations = [
     ...[...ill].map(([service, why]): Violation => ({ kind: 'ill', service, why })),
     ...services.flatMap((story) => broken(story, allow)),
     ...probes
       .filter(({ asked, failed }) => failed > asked * allow.failed)
       .map((probe): Violation => ({ kind: probe.kind, probe, allowed: allow.failed })),
-    ...(await leftOver(trial)).filter((one) => !('service' in one && ill.has(one.service))),
+    ...(await unrecovered(trial)).filter((violation) => !('service' in violation && ill.has(violation.service))),
   ];
   return { seed, lasted, faults, updates, services, probes, violations };
 }
@@ -185,7 +185,7 @@ const isComplete = ({ service, state }: JudgedService): boolean =>
 
 /** Returns a container's name without its task ID, such as `web.2`. */
 function nameOf(containers: readonly LabContainer[], id: string): string | undefined {
-  return containers.find((one) => one.id === id)?.name.replace(/\.[a-z0-9]{25}$/, '');
+  return containers.find((container) => container.id === id)?.name.replace(/\.[a-z0-9]{25}$/, '');
 }
 
 /** Forces an update of a random settled service, and returns its name. */
@@ -205,12 +205,12 @@ async function restart(trial: TrialCluster, random: Random): Promise<string | un
   return Spec.Name;
 }
 
-function storyOf(
+function availabilityOf(
   service: string,
   wanted: number,
   capacity: readonly { readonly at: number; readonly running: number }[],
   end: number,
-): ServiceStory {
+): ServiceAvailability {
   const during = capacity.filter(({ at }) => at < end);
   const stretches = (short: (running: number) => boolean): number[] => {
     const found: number[] = [];
@@ -229,13 +229,13 @@ function storyOf(
     service,
     wanted,
     lowest: Math.min(wanted, ...during.map(({ running }) => running)),
-    below: below.reduce((sum, one) => sum + one, 0),
+    below: below.reduce((sum, stretch) => sum + stretch, 0),
     longest: Math.max(0, ...below),
     down: wanted === 0 ? 0 : Math.max(0, ...stretches((running) => running === 0)),
   };
 }
 
-function broken({ service, longest, down }: ServiceStory, allow: Allowance): Violation[] {
+function broken({ service, longest, down }: ServiceAvailability, allow: ChaosLimits): Violation[] {
   return [
     ...(down > allow.down ? [{ kind: 'down' as const, service, lasted: down, allowed: allow.down }] : []),
     ...(longest > allow.below ? [{ kind: 'below' as const, service, lasted: longest, allowed: allow.below }] : []),
@@ -243,7 +243,7 @@ function broken({ service, longest, down }: ServiceStory, allow: Allowance): Vio
 }
 
 /** Returns the services and updates that didn't recover after all faults were healed. */
-async function leftOver(trial: TrialCluster): Promise<Violation[]> {
+async function unrecovered(trial: TrialCluster): Promise<Violation[]> {
   return (await statesOf(trial)).flatMap((judged): Violation[] => {
     const { Spec, UpdateStatus } = judged.service;
     const state = UpdateStatus?.State ?? '';

@@ -1,7 +1,7 @@
 import type { LabContainer, LabFaultRequest, LabNode, LabPlane } from '../../api';
 import type { Random } from '../../sim';
 
-export interface Breakable {
+export interface FaultTargets {
   /** All machines except the first, whose manager the run queries. */
   readonly nodes: readonly LabNode[];
   readonly containers: readonly LabContainer[];
@@ -22,7 +22,7 @@ export interface Disturbance {
 const planes: readonly (LabPlane | undefined)[] = [undefined, 'control', 'gossip', 'data'];
 
 /** Picks the next random fault. */
-export function nextDisturbance(random: Random, { nodes, containers, broken }: Breakable): Disturbance | undefined {
+export function nextDisturbance(random: Random, { nodes, containers, broken }: FaultTargets): Disturbance | undefined {
   const whole = nodes.filter(({ Hostname, power }) => power === 'on' && !broken.has(Hostname));
   const running = containers.filter(({ state }) => state === 'running');
   // At most half of the nodes are broken at a time.

@@ -35,9 +35,9 @@ export async function findProbes(client: EngineClient): Promise<Probe[]> {
       }
     }
   }
-  const asker = await askers(client);
+  const asker = await probeSourcesOf(client);
   const good: Probe[] = [];
-  for (const probe of candidates) if (await answers(client, probe, asker, 0)) good.push(probe);
+  for (const probe of candidates) if (await isAnswered(client, probe, asker, 0)) good.push(probe);
   return good;
 }
 
@@ -54,12 +54,12 @@ function neighbours(service: Service, services: readonly Service[]): [string, Se
 }
 
 /** The running tasks by service, and the machines that an outside client can reach. */
-interface Askers {
+interface ProbeSources {
   readonly tasks: ReadonlyMap<string, readonly Task[]>;
   readonly machines: readonly string[];
 }
 
-async function askers(client: EngineClient): Promise<Askers> {
+async function probeSourcesOf(client: EngineClient): Promise<ProbeSources> {
   const [services, tasks, containers, machines, faults] = await Promise.all([
     client.services.list(),
     client.tasks.list({ 'desired-state': ['running'] }),
@@ -84,15 +84,15 @@ async function askers(client: EngineClient): Promise<Askers> {
     // An external load balancer skips machines that it can't reach.
     machines: machines
       .filter(({ Hostname, power }) => power === 'on' && !unplugged.has(Hostname))
-      .map((one) => one.Hostname),
+      .map((machine) => machine.Hostname),
   };
 }
 
 /** Runs each probe once. Each round uses another task and machine. */
-export async function ask(client: EngineClient, probes: readonly Probe[], round: number): Promise<void> {
-  const asker = await askers(client);
+export async function runProbes(client: EngineClient, probes: readonly Probe[], round: number): Promise<void> {
+  const asker = await probeSourcesOf(client);
   for (const probe of probes) {
-    const good = await answers(client, probe, asker, round);
+    const good = await isAnswered(client, probe, asker, round);
     // A probe without a running sender doesn't count: the service is reported as below its replicas instead.
     if (good === undefined) continue;
     probe.asked++;
@@ -100,10 +100,10 @@ export async function ask(client: EngineClient, probes: readonly Probe[], round:
   }
 }
 
-async function answers(
+async function isAnswered(
   client: EngineClient,
   { kind, from, what }: Probe,
-  { tasks, machines }: Askers,
+  { tasks, machines }: ProbeSources,
   round: number,
 ): Promise<boolean | undefined> {
   const own = from === undefined ? [] : (tasks.get(from) ?? []);

@@ -1,5 +1,5 @@
 import type { ProfileName } from '../../api';
-import type { HostTimers } from '../../engine/pacer';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
 import type { Files } from '../../unix/files';
 import type { ClusterView } from '../checks';
 import type { LoadedStack } from '../compose/load';
@@ -15,13 +15,13 @@ import { neighboursOf } from '../plan/plan';
 import { copyCluster } from '../trial/copy-cluster';
 import { machinesOf } from '../trial/machines';
 import type { MountedFiles } from '../trial/mounted-files';
-import { giveFiles, mountedFiles } from '../trial/mounted-files';
+import { copyMountedFiles, mountedFiles } from '../trial/mounted-files';
 import { RolloutRecorder } from '../trial/rollout';
 import { TrialCluster } from '../trial/trial-cluster';
 import type { ChaosOptions, ChaosReport } from './chaos';
 import { runChaos } from './chaos';
 
-export interface Subject {
+export interface ChaosTarget {
   /** The cluster to copy. By default, a cluster that fits the stack is created. */
   readonly cluster?: ClusterView;
   /** The result of `client.lab.state()` for a simulated cluster, which makes the copy exact. */
@@ -40,7 +40,7 @@ export interface Subject {
 }
 
 /** A chaos report, with the engine's errors for objects that couldn't be copied. */
-export interface TriedChaos extends ChaosReport {
+export interface ChaosResult extends ChaosReport {
   readonly doubts: readonly string[];
   /** The run's assumptions, as a plan lists them. */
   readonly assumed?: readonly string[];
@@ -48,7 +48,7 @@ export interface TriedChaos extends ChaosReport {
 }
 
 /** Runs chaos on a copy of a cluster, or on a stack alone. Rejects with the engine's error if the stack is refused. */
-export async function tryChaos(subject: Subject, options: ChaosOptions): Promise<TriedChaos> {
+export async function tryChaos(subject: ChaosTarget, options: ChaosOptions): Promise<ChaosResult> {
   const { stack, host, profile, images, missing } = subject;
   if (missing && isMissing(missing)) throw new Error(missingText(missing));
   const refusal = stack && beforeDeploy(stack.loaded).refusal;
@@ -72,7 +72,7 @@ export async function tryChaos(subject: Subject, options: ChaosOptions): Promise
   });
   try {
     const recorder = new RolloutRecorder(trial);
-    await giveFiles(trial, files);
+    await copyMountedFiles(trial, files);
     const doubts = await copyCluster(trial, cluster);
     if (stack) {
       const silent = { out: () => {}, err: () => {}, read: stack.read, signal: options.signal };

@@ -1,14 +1,14 @@
 import type { LabFaultRequest } from '../../api';
 import { formatDuration } from '../../formats/duration';
-import type { ChaosReport, Happened, Violation } from './chaos';
+import type { ChaosReport, InjectedFault, Violation } from './chaos';
 import type { Probe } from './probes';
 
 /** Formats a chaos report: the faults, their effects, and the exceeded limits. */
 export function chaosText({ seed, lasted, faults, updates, services, probes, violations }: ChaosReport): string {
   const events = [
-    ...faults.map((one) => ({
-      at: one.at,
-      text: `${happenedText(one)}${one.until > one.at ? `, healed after ${time(one.until - one.at)}` : ''}`,
+    ...faults.map((fault) => ({
+      at: fault.at,
+      text: `${injectedFaultText(fault)}${fault.until > fault.at ? `, healed after ${time(fault.until - fault.at)}` : ''}`,
     })),
     ...updates.map(({ at, service }) => ({ at, text: `all tasks of ${service} are restarted by an update` })),
   ].sort((a, b) => a.at - b.at);
@@ -33,7 +33,7 @@ export function chaosText({ seed, lasted, faults, updates, services, probes, vio
     '',
     ...(violations.length === 0
       ? ['Nothing was violated.']
-      : ['Violated:', ...violations.map((one) => `  ${violationText(one)}`)]),
+      : ['Violated:', ...violations.map((violation) => `  ${violationText(violation)}`)]),
     '',
   ].join('\n');
 }
@@ -62,7 +62,7 @@ function probeText({ kind, from, what }: Probe): string {
   return `${kind === 'name' ? `the name ${what}` : what.replace('*', 'NODE')} from ${from ?? 'outside'}`;
 }
 
-function happenedText({ fault, container }: Happened): string {
+function injectedFaultText({ fault, container }: InjectedFault): string {
   const plane = 'plane' in fault && fault.plane ? ` (${fault.plane})` : '';
   switch (fault.kind) {
     case 'node down':

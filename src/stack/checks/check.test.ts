@@ -5,7 +5,7 @@ import { lookupIn } from '../compose/template';
 import { checkStacks } from './check';
 import { readCluster } from './cluster/read-cluster';
 import { english } from './diagnostic';
-import { grouped } from './fewer';
+import { groupDiagnostics } from './grouping';
 import type { PageCode } from './pages';
 import { pages, pageText } from './pages';
 import type { Case } from './testing/case';
@@ -125,7 +125,7 @@ describe('checks of stack files', () => {
     const one = (name: string) => `  ${name}: {image: x, user: $${name}, build: ., restart: always}\n`;
     const found = diagnose(`services:\n${one('a')}${one('b')}`);
     expect(found).toHaveLength(6);
-    expect(grouped(found).map(({ message, fixes }) => [english(message), fixes[0]?.edits.length])).toEqual([
+    expect(groupDiagnostics(found).map(({ message, fixes }) => [english(message), fixes[0]?.edits.length])).toEqual([
       [expect.stringMatching(/empty: a, b\.$/), undefined],
       [expect.stringMatching(/"build".*1 more: b\.$/), undefined],
       [expect.stringMatching(/"restart".*1 more: b\.$/), 2],
@@ -134,7 +134,7 @@ describe('checks of stack files', () => {
 
   it('are one message for each reason, which names the other places', () => {
     const told = (text: string, files = {}) =>
-      grouped(diagnose(text, undefined, undefined, files)).map(({ message }) => english(message));
+      groupDiagnostics(diagnose(text, undefined, undefined, files)).map(({ message }) => english(message));
     const each = (body: (name: string) => string) =>
       `services:\n${['a', 'b', 'c'].map((name) => `  ${name}: {image: x, ${body(name)}}\n`).join('')}`;
     const gone = { '/stack/a.env': null, '/stack/b.env': null, '/stack/c.env': null };
@@ -162,7 +162,7 @@ describe('checks of stack files', () => {
 
   it('join the fixes of a merged message, unless their edits collide', () => {
     const fixes = (text: string) =>
-      grouped(diagnose(text))[0]!.fixes.map(({ title, edits }) => [english(title), edits.length]);
+      groupDiagnostics(diagnose(text))[0]!.fixes.map(({ title, edits }) => [english(title), edits.length]);
     const two = (body: string) => `services:\n  a: {image: x, ${body}}\n  b: {image: x, ${body}}\n`;
     expect(fixes(two('pull_policy: always'))).toEqual([
       ['Remove "pull_policy" in 2 places', 2],

@@ -10,9 +10,9 @@ import type { Diagnostic } from './diagnostic';
 import { checkDiscovery } from './discovery/check';
 import { StackNames } from './discovery/names';
 import { Neighbours } from './discovery/neighbours';
-import { silencedIn } from './fewer';
+import { silencedIn } from './grouping';
 import { Report } from './report';
-import { restsOnUnread } from './rules/compose-only';
+import { dependsOnUnreadEntries } from './rules/compose-only';
 import { checkConstraints, checkPreferences } from './rules/constraints';
 import { checkEngine } from './rules/engine';
 import { checkEnvironment } from './rules/environment';
@@ -41,7 +41,7 @@ import { checkRabbitHostnames } from './rules/rabbit-hostname';
 import { checkReferences } from './rules/references';
 import { checkRefusals } from './rules/refusals';
 import { checkSharedUpstreams } from './rules/shared-upstream';
-import { checkSlips } from './rules/slips';
+import { checkStrayCharacters } from './rules/stray-characters';
 import { checkSubnets } from './rules/subnets';
 import { checkUpdates } from './rules/updates';
 import { checkVariables } from './rules/variables';
@@ -59,7 +59,7 @@ export interface StackToCheck {
   readonly isBaseAssumed?: boolean;
 }
 
-export interface Surroundings {
+export interface CheckOptions {
   /** The known state of the target cluster. */
   readonly cluster?: ClusterView;
   readonly contents?: FileContents;
@@ -72,16 +72,16 @@ export interface Surroundings {
  * Checks stacks before deployment and returns diagnostics in file order. Stacks checked together are assumed to share a
  * cluster, but not to be deployed at the same time.
  */
-export function checkStacks(stacks: readonly StackToCheck[], surroundings: Surroundings = {}): Diagnostic[] {
-  return finish(checkingStacks(stacks, surroundings));
+export function checkStacks(stacks: readonly StackToCheck[], options: CheckOptions = {}): Diagnostic[] {
+  return finish(checkStacksInSteps(stacks, options));
 }
 
 type Rule = (view: StackView, report: Report) => void;
 
 /** Runs `checkStacks` as a generator that yields after each rule, so that the editor stays responsive. */
-export function* checkingStacks(
+export function* checkStacksInSteps(
   stacks: readonly StackToCheck[],
-  { cluster, contents = new Map(), engine = newestOf(cluster), ignore = [] }: Surroundings = {},
+  { cluster, contents = new Map(), engine = newestProfileOf(cluster), ignore = [] }: CheckOptions = {},
 ): Generator<void, Diagnostic[]> {
   const views = stacks.map(({ stack, name }) => new StackView(stack, name));
   const neighbours = new Neighbours(views, cluster);
@@ -89,12 +89,12 @@ export function* checkingStacks(
   for (const [index, view] of views.entries()) {
     if (view.loaded.sources.length === 0) continue;
     const report = new Report();
-    const hasSlip = checkSlips(view, report);
-    if (!hasSlip) checkRefusals(view, report);
+    const hasStrayCharacters = checkStrayCharacters(view, report);
+    if (!hasStrayCharacters) checkRefusals(view, report);
     // An ignore comment can't silence the findings so far, because Docker refuses such a file.
     const refusals = report.found.length;
     // The rules skip a file with syntax errors, because a partly parsed file would mislead them.
-    const isReadable = !hasSlip && view.loaded.problems.every(({ kind }) => kind !== 'syntax');
+    const isReadable = !hasStrayCharacters && view.loaded.problems.every(({ kind }) => kind !== 'syntax');
     const names = new StackNames(view);
     const rules: readonly Rule[] = [
       () => checkVariables(view, report, stacks[index]!.dotEnv),
@@ -153,7 +153,7 @@ export function* checkingStacks(
       ]),
     );
     const isShown = (finding: Diagnostic) =>
-      !silenced.get(finding.file)!.includes(finding.code) && !restsOnUnread(view, finding);
+      !silenced.get(finding.file)!.includes(finding.code) && !dependsOnUnreadEntries(view, finding);
     const shown = report.found.filter((finding, at) => at < refusals || isShown(finding));
     found.push(...sorted(view, shown));
   }
@@ -163,7 +163,7 @@ export function* checkingStacks(
 }
 
 /** Returns the profile of the cluster's newest engine, since a task fails there if that engine refuses it. */
-function newestOf(cluster: ClusterView | undefined): ProfileName {
+function newestProfileOf(cluster: ClusterView | undefined): ProfileName {
   const versions = (cluster?.nodes ?? []).flatMap(({ Description }) => Description?.Engine?.EngineVersion || []);
   const names = versions.map(profileFor);
   return names.sort((a, b) => profiles[b].since - profiles[a].since)[0] ?? defaultProfile;

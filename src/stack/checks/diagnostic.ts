@@ -1,6 +1,6 @@
 import type { Message } from '../../formats/message';
 
-export { english, inWords, type Message, type MessageValue, say } from '../../formats/message';
+export { english, formatMessage, type Message, type MessageValue, say } from '../../formats/message';
 
 /** A range of offsets in a file's text. The end is exclusive. */
 export interface TextRange {

@@ -5,7 +5,7 @@ import type { TextEdit } from './diagnostic';
 const lineBefore = (text: string, offset: number): string => text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
 
 /** Moves an offset back over white space, since a block's range includes its final line break. */
-function trimmed(text: string, offset: number): number {
+function skipSpaceBefore(text: string, offset: number): number {
   let end = offset;
   while (/\s/.test(text[end - 1] ?? '')) end--;
   return end;
@@ -26,7 +26,7 @@ export const scalar = (text: string): string =>
 /** Replaces a value with a one-line value. A replaced block moves up onto its key's line. */
 function valueEdit(text: string, start: number, end: number, value: string): TextEdit {
   if (lineBefore(text, start).trim() !== '') return { start, end, text: value };
-  const above = trimmed(text, start);
+  const above = skipSpaceBefore(text, start);
   return /^[^#]*:$/.test(lineBefore(text, above))
     ? { start: above, end, text: ` ${value}` }
     : { start, end, text: `  ${value}` };
@@ -37,11 +37,11 @@ export function removal(document: SourceDocument, path: Path): TextEdit[] {
   const { text } = document;
   const { key, value } = document.locate(path);
   const start = key?.start ?? value.start;
-  const end = trimmed(text, Math.max(value.end, key?.end ?? 0));
+  const end = skipSpaceBefore(text, Math.max(value.end, key?.end ?? 0));
   if (isInBrackets(document, path)) {
     // Also deletes one adjacent comma.
     const after = /^\s*,\s*/.exec(text.slice(end));
-    const comma = trimmed(text, start) - 1;
+    const comma = skipSpaceBefore(text, start) - 1;
     if (after) return [{ start, end: end + after[0].length, text: '' }];
     return [{ start: text[comma] === ',' ? comma : start, end, text: '' }];
   }
@@ -58,7 +58,7 @@ export function replacement(document: SourceDocument, path: Path, yaml: string):
   if (!document.has(path)) return [];
   const { text } = document;
   const { start, end } = document.locate(path).value;
-  return [start === end ? { start, end, text: ` ${yaml} ` } : valueEdit(text, start, trimmed(text, end), yaml)];
+  return [start === end ? { start, end, text: ` ${yaml} ` } : valueEdit(text, start, skipSpaceBefore(text, end), yaml)];
 }
 
 /** Returns edits that insert a mapping entry before the entry at `path`. */
@@ -109,7 +109,7 @@ export function declaration(document: SourceDocument, section: string, entry: st
 }
 
 /** Converts edits to the file's line endings. Returns no edits if they would delete a variable or an anchor in use. */
-export function fitted({ text }: SourceDocument, edits: readonly TextEdit[]): TextEdit[] {
+export function adaptEdits({ text }: SourceDocument, edits: readonly TextEdit[]): TextEdit[] {
   const added = edits.map((edit) => edit.text).join('');
   const isRemoval = /^\s*(?:\{\}|\[\])?$/.test(added);
   for (const { start, end } of edits) {

@@ -1,11 +1,11 @@
 /** Checks stack files before deployment. Each diagnostic code has a help page. */
 export { baseFileOf } from './base-file';
 export type { StackToCheck } from './check';
-export { checkingStacks, checkStacks } from './check';
+export { checkStacks, checkStacksInSteps } from './check';
 export type { ClusterView } from './cluster/cluster-view';
 export { readCluster } from './cluster/read-cluster';
 export type { Diagnostic, Fix, Message } from './diagnostic';
-export { english, inWords } from './diagnostic';
-export { grouped } from './fewer';
+export { english, formatMessage } from './diagnostic';
+export { groupDiagnostics } from './grouping';
 export { pages, pageText, pageTexts } from './pages';
 export { readContents } from './rules/files';

@@ -5,7 +5,7 @@ import type { SourceDocument } from '../yaml/source';
 import type { Path } from '../yaml/values';
 import type { Diagnostic, Fix, Message, MessageValue, Severity, TextEdit, TextRange } from './diagnostic';
 import { english } from './diagnostic';
-import { fitted } from './edits';
+import { adaptEdits } from './edits';
 import type { PageCode } from './pages';
 import type { StackView } from './stack-view';
 
@@ -24,7 +24,7 @@ export interface Details {
 }
 
 /** Hides credentials in a message value, which may quote a command. */
-const shown = (value: MessageValue): MessageValue =>
+const redacted = (value: MessageValue): MessageValue =>
   typeof value === 'string' && /[ =@]/.test(value) ? shownText(value) : value;
 
 export class Report {
@@ -43,11 +43,11 @@ export class Report {
       range,
       severity,
       code,
-      message: { ...message, values: message.values.map(shown) },
+      message: { ...message, values: message.values.map(redacted) },
       ...(path.length > 1 && { subject: String(path[1]) }),
       ...(details.group && { group: details.group }),
       fixes: (details.fixes ?? [])
-        .map((fix) => ({ ...fix, edits: fitted(document, fix.edits) }))
+        .map((fix) => ({ ...fix, edits: adaptEdits(document, fix.edits) }))
         .filter((fix) => fix.edits.length > 0 && (fix.file ?? file) === file),
       related: (details.related ?? []).map(({ view: other = view, path: where, message: note }) => ({
         file: other.sourceOf(where).name,

@@ -17,7 +17,7 @@ const web = (body: string, rest = '') => `services: {web: {${body}}}\n${rest}`;
 const base = (body: string, rest = objects) => web(`image: x, ${body}`, rest);
 
 /** Returns the messages with this code, each prefixed with its file and the underlined text. */
-function told(code: string, a: string, b: string): string[] {
+function messagesOf(code: string, a: string, b: string): string[] {
   const texts: Record<string, string> = { a, b };
   return checkStacks([{ stack: load(texts) }])
     .filter((finding) => finding.code === code)
@@ -45,7 +45,7 @@ describe('the merge of two files', () => {
     [driven, web('', 'volumes: {v: }'), /^b v: .*drops "driver"/],
     [base('', 'networks: {n: {attachable: true}}'), web('', 'networks: {n: {driver: overlay}}'), /"attachable"/],
   ])('drops an entry of %j under %j', (a, b, message) => {
-    expect(told('lost-in-merge', a, b)).toEqual([expect.stringMatching(message)]);
+    expect(messagesOf('lost-in-merge', a, b)).toEqual([expect.stringMatching(message)]);
   });
 
   it.each([
@@ -61,11 +61,11 @@ describe('the merge of two files', () => {
     [driven, web('', 'volumes: {v: {external: true}}')],
     [base(''), web('', 'secrets: {s: {file: key.txt}}')],
   ])('does what %j and %j ask for', (a, b) => {
-    expect(told('lost-in-merge', a, b)).toEqual([]);
+    expect(messagesOf('lost-in-merge', a, b)).toEqual([]);
   });
 
   it('leaves a mount in the file that has it', () => {
-    expect(told('local-data', base('volumes: ["./z:/z"]'), web('volumes: ["/mnt/a:/a"]'))).toEqual([
+    expect(messagesOf('local-data', base('volumes: ["./z:/z"]'), web('volumes: ["/mnt/a:/a"]'))).toEqual([
       expect.stringMatching(/^a ".\/z:\/z": Each node has its own ".\/z"/),
     ]);
   });

@@ -10,10 +10,10 @@ import type { NamesByID } from './predefined';
 import { networkOf } from './predefined';
 
 /** Labels that a deployment adds by itself. */
-const ownLabels: ReadonlySet<string> = new Set([stackLabel, imageLabel, descriptionLabel]);
+const deploymentLabels: ReadonlySet<string> = new Set([stackLabel, imageLabel, descriptionLabel]);
 
 const without = (labels: ServiceSpec['Labels']) =>
-  Object.fromEntries(Object.entries(labels ?? {}).filter(([name]) => !ownLabels.has(name)));
+  Object.fromEntries(Object.entries(labels ?? {}).filter(([name]) => !deploymentLabels.has(name)));
 
 /**
  * Normalizes a spec for comparison: replaces IDs with names, sorts lists, and drops the fields that a deployment
@@ -23,9 +23,9 @@ export function comparable(spec: ServiceSpec, names: NamesByID = new Map()): Ser
   const { ContainerSpec: container, Networks, Placement, ForceUpdate: _, Runtime, ...task } = spec.TaskTemplate;
   const { Networks: before, ...rest } = spec;
   const { UpdateConfig, RollbackConfig } = interpolateService(spec);
-  const networks = (Networks ?? before ?? []).map((one) => ({
-    ...one,
-    Target: networkOf(one.Target, names),
+  const networks = (Networks ?? before ?? []).map((attachment) => ({
+    ...attachment,
+    Target: networkOf(attachment.Target, names),
   }));
   const credentials = container?.Privileges?.CredentialSpec;
   return {
@@ -47,8 +47,8 @@ export function comparable(spec: ServiceSpec, names: NamesByID = new Map()): Ser
           Image: taggedImage(container.Image ?? ''),
           Labels: without(container.Labels),
           Isolation: container.Isolation === 'default' ? '' : container.Isolation,
-          Secrets: [...(container.Secrets ?? [])].map((one) => ({ ...one, SecretID: '' })).sort(by(secretKey)),
-          Configs: [...(container.Configs ?? [])].map((one) => ({ ...one, ConfigID: '' })).sort(by(configKey)),
+          Secrets: [...(container.Secrets ?? [])].map((secret) => ({ ...secret, SecretID: '' })).sort(by(secretKey)),
+          Configs: [...(container.Configs ?? [])].map((config) => ({ ...config, ConfigID: '' })).sort(by(configKey)),
           Privileges: {
             ...container.Privileges,
             CredentialSpec: credentials && {
@@ -88,7 +88,7 @@ const byPort = by(portKey);
  * Returns the stored spec without false differences from the wanted spec: an image digest added by the registry, values
  * hidden by a snapshot, and defaults printed by `docker service inspect`. Both specs must be normalized.
  */
-export function adapted(stored: ServiceSpec, wanted: ServiceSpec): ServiceSpec {
+export function withoutFalseDifferences(stored: ServiceSpec, wanted: ServiceSpec): ServiceSpec {
   const [container, asked] = [stored.TaskTemplate.ContainerSpec, wanted.TaskTemplate.ContainerSpec];
   if (!container || !asked) return stored;
   const TaskTemplate = { ...stored.TaskTemplate };

@@ -3,12 +3,12 @@ import { hiddenValue, withoutCredentials } from '../../formats/credentials';
 import type { ClusterView } from '../checks';
 import type { ComposeConfig } from '../compose/types';
 import { scopedName, shortName, stackLabel } from '../convert/namespace';
-import { wantedSpec } from '../convert/wanted';
+import { wantedSpec } from '../convert/wanted-spec';
 import { fileNames } from '../export/file-names';
 import type { Path, YamlValue } from '../yaml/values';
 import { isList, isMap } from '../yaml/values';
-import { adapted, comparable } from './comparable';
-import { differingMembers } from './differing';
+import { comparable, withoutFalseDifferences } from './comparable';
+import { differingMembers } from './differing-members';
 import { fileService } from './file-service';
 import type { NamesByID } from './predefined';
 
@@ -47,7 +47,9 @@ export function compareStack(
 ): ServiceChange[] {
   const ids = namesByID(view);
   const running = new Map(
-    (view.services ?? []).filter((one) => isOf(one, stack)).map(({ Spec }) => [shortName(stack, Spec.Name), Spec]),
+    (view.services ?? [])
+      .filter((service) => belongsToStack(service, stack))
+      .map(({ Spec }) => [shortName(stack, Spec.Name), Spec]),
   );
   const changes: ServiceChange[] = [];
   for (const service of Object.keys(config.services)) {
@@ -64,7 +66,7 @@ export function compareStack(
   return changes;
 }
 
-function isOf({ Spec }: Service, stack: string): boolean {
+function belongsToStack({ Spec }: Service, stack: string): boolean {
   return Spec.Labels?.[stackLabel] === stack && Spec.Name.startsWith(scopedName(stack, ''));
 }
 
@@ -78,7 +80,7 @@ export function changedFields(
   showValues: boolean,
 ): FieldChange[] {
   const after = comparable(wanted, ids);
-  const before = adapted(comparable(stored, ids), after);
+  const before = withoutFalseDifferences(comparable(stored, ids), after);
   const members = differingMembers(before, after);
   if (members.length === 0) return [];
   const names = fileNames(config, stack, ids);
@@ -102,7 +104,7 @@ export function changedFields(
 
 const textOf = (value: YamlValue | undefined): string => JSON.stringify(value) ?? '';
 /** Lists that are compared as a whole, not item by item. */
-const whole: ReadonlySet<string | number | undefined> = new Set(['command', 'entrypoint', 'test']);
+const atomicLists: ReadonlySet<string | number | undefined> = new Set(['command', 'entrypoint', 'test']);
 
 /** Diffs two values recursively. Each added or removed list item is a separate change. */
 function fieldChanges(old: YamlValue | undefined, now: YamlValue | undefined, path: Path = []): FieldChange[] {
@@ -111,11 +113,11 @@ function fieldChanges(old: YamlValue | undefined, now: YamlValue | undefined, pa
     const keys = new Set([...Object.keys(old ?? {}), ...Object.keys(now ?? {})]);
     return [...keys].flatMap((key) => fieldChanges(old?.[key], now?.[key], [...path, key]));
   }
-  if (!whole.has(path.at(-1)) && (isList(old) || isList(now))) {
+  if (!atomicLists.has(path.at(-1)) && (isList(old) || isList(now))) {
     const [before, after] = [isList(old) ? old : [], isList(now) ? now : []];
-    const apart = (one: readonly YamlValue[], other: readonly YamlValue[]) => {
+    const apart = (items: readonly YamlValue[], other: readonly YamlValue[]) => {
       const known = new Set(other.map(textOf));
-      return one.filter((item) => !known.has(textOf(item)));
+      return items.filter((item) => !known.has(textOf(item)));
     };
     const found = [
       ...apart(before, after).map((item) => ({ path, old: item })),

@@ -1,7 +1,7 @@
 import type { LoadedStack } from '../compose/load';
 import type { Path, YamlValue } from '../yaml/values';
 import type { ServiceChange } from './compare-stack';
-import { writtenValue } from './written';
+import { formatValue } from './format-value';
 
 /**
  * Formats a diff of the running services (`-`) and the files (`+`), with each field's line number. Empty if nothing
@@ -28,11 +28,11 @@ export function diffText(changes: readonly ServiceChange[], { sources }: LoadedS
       lines.push(`${place(path)}: ${path.join('.')}`, '- the service, which the file doesn’t have');
     for (const [at, values] of byPath(fields)) {
       const full = [...path, ...values[0]!.path];
-      const written = (value: YamlValue) => writtenValue(values[0]!.path, value) || full.at(-1);
+      const written = (value: YamlValue) => formatValue(values[0]!.path, value) || full.at(-1);
       lines.push(`${place(full)}: ${at === '' ? path.join('.') : `${path.join('.')}.${at}`}`);
       for (const { old } of values) if (old !== undefined) lines.push(`- ${written(old)}`);
       for (const { new: now } of values) if (now !== undefined) lines.push(`+ ${written(now)}`);
-      if (values.every((one) => one.old === undefined && one.new === undefined)) {
+      if (values.every((field) => field.old === undefined && field.new === undefined)) {
         lines.push('- another order, or a value that no stack file can set');
       }
     }

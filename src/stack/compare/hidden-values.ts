@@ -1,7 +1,7 @@
 import { hiddenValue } from '../../formats/credentials';
 
 /** True if `text` matches a snapshot's value, treating the hidden parts as wildcards. */
-function fits(shown: string, text: string): boolean {
+function matchesMasked(shown: string, text: string): boolean {
   const parts = shown.split(hiddenValue);
   const last = parts.pop()!;
   let at = 0;
@@ -20,16 +20,18 @@ function fits(shown: string, text: string): boolean {
 export function withWantedValues<T>(stored: T, wanted: unknown, assumed?: Set<string>, key = ''): T {
   if (typeof stored === 'string') {
     if (!stored.includes(hiddenValue)) return stored;
-    const found = [wanted].flat().find((one) => typeof one === 'string' && fits(stored, one));
+    const found = [wanted]
+      .flat()
+      .find((candidate) => typeof candidate === 'string' && matchesMasked(stored, candidate));
     if (found !== undefined) assumed?.add(key === 'Env' ? stored.split('=', 1)[0]! : (fileWords.get(key) ?? key));
     return (found ?? stored) as T;
   }
   if (typeof stored !== 'object' || stored === null || typeof wanted !== 'object' || wanted === null) return stored;
   const other = wanted as Readonly<Record<string, unknown>>;
   if (Array.isArray(stored))
-    return stored.map((one, at) => withWantedValues(one, key === 'Env' ? wanted : other[at], assumed, key)) as T;
+    return stored.map((item, at) => withWantedValues(item, key === 'Env' ? wanted : other[at], assumed, key)) as T;
   return Object.fromEntries(
-    Object.entries(stored).map(([name, one]) => [name, withWantedValues(one, other[name], assumed, name)]),
+    Object.entries(stored).map(([name, value]) => [name, withWantedValues(value, other[name], assumed, name)]),
   ) as T;
 }
 

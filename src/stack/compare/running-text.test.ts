@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadStack } from '../compose/load';
-import { wantedSpec } from '../convert/wanted';
+import { wantedSpec } from '../convert/wanted-spec';
 import { compareStack } from './compare-stack';
 import { runningText } from './running-text';
 

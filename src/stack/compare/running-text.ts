@@ -4,7 +4,7 @@ import type { TextEdit } from '../checks/diagnostic';
 import { declaration, entryBefore, removal } from '../checks/edits';
 import type { LoadedStack } from '../compose/load';
 import { scopedName } from '../convert/namespace';
-import { escaped, exportStack } from '../export/export-stack';
+import { escapeDollars, exportStack } from '../export/export-stack';
 import { fileNames } from '../export/file-names';
 import { flowYaml } from '../yaml/flow';
 import type { SourceDocument } from '../yaml/source';
@@ -32,14 +32,14 @@ export function runningText(view: ClusterView, { config, sources }: LoadedStack,
       const whole = exportStack({ ...view, services: withoutCredentials(view.services) }, stack).config.services[
         service
       ]!;
-      edits.push(...declaration(document, 'services', `${service}: ${flowYaml(escaped(plainService(whole)))}`));
+      edits.push(...declaration(document, 'services', `${service}: ${flowYaml(escapeDollars(plainService(whole)))}`));
       continue;
     }
-    const runs = escaped(fileService(withoutCredentials(specs.get(scopedName(stack, service))!), names));
+    const runs = escapeDollars(fileService(withoutCredentials(specs.get(scopedName(stack, service))!), names));
     const changed = new Map(fields.map((field) => [field.path.join('\n'), field.path]));
-    for (const at of changed.values()) edits.push(...written(document, path, at, valueAt(runs, at)));
+    for (const at of changed.values()) edits.push(...editsToSet(document, path, at, valueAt(runs, at)));
   }
-  return applied(document.text, edits);
+  return applyEdits(document.text, edits);
 }
 
 function valueAt(value: YamlValue, path: Path): YamlValue | undefined {
@@ -47,7 +47,7 @@ function valueAt(value: YamlValue, path: Path): YamlValue | undefined {
 }
 
 /** Returns the edits that set a service's field, or remove it if `value` is undefined. */
-function written(document: SourceDocument, service: Path, path: Path, value: YamlValue | undefined): TextEdit[] {
+function editsToSet(document: SourceDocument, service: Path, path: Path, value: YamlValue | undefined): TextEdit[] {
   const full = [...service, ...path];
   if (document.has(full)) {
     if (value === undefined) return removal(document, full);
@@ -79,7 +79,7 @@ function mappingAt({ value }: SourceDocument, path: Path): YamlMap {
 }
 
 /** Applies edits from last to first, so that the remaining offsets stay valid. Skips overlapping edits. */
-function applied(text: string, edits: readonly TextEdit[]): string {
+function applyEdits(text: string, edits: readonly TextEdit[]): string {
   let result = text;
   let from = text.length + 1;
   for (const edit of [...edits].sort((a, b) => b.start - a.start || b.end - a.end)) {

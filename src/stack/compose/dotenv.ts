@@ -43,9 +43,9 @@ class Refusal extends Error {
 }
 
 /** A callback for each unset variable that a value refers to. */
-export type Unset = (name: string) => void;
+export type OnUnset = (name: string) => void;
 
-function expanded(value: string, lookup: Lookup, line: number, unset: Unset): string {
+function expanded(value: string, lookup: Lookup, line: number, unset: OnUnset): string {
   try {
     return substitute(value, lookup, unset);
   } catch (error) {
@@ -58,7 +58,7 @@ function expanded(value: string, lookup: Lookup, line: number, unset: Unset): st
 }
 
 /** Parses the lines into `result`. Throws a Refusal at the first invalid line. */
-function read(text: string, lookup: Lookup, result: Record<string, string>, unset: Unset = () => {}): void {
+function read(text: string, lookup: Lookup, result: Record<string, string>, unset: OnUnset = () => {}): void {
   const own = lookupIn(result);
   const known: Lookup = (name) => lookup(name) ?? own(name);
   const source = text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
@@ -104,7 +104,7 @@ function read(text: string, lookup: Lookup, result: Record<string, string>, unse
  * Parses `KEY=value` lines like Compose: quoted values may span lines, `$NAME` is expanded except in single quotes, and
  * a bare key takes its value from `lookup`. Throws Compose's errors.
  */
-export function parseDotEnv(text: string, lookup: Lookup, unset?: Unset): Readonly<Record<string, string>> {
+export function parseDotEnv(text: string, lookup: Lookup, unset?: OnUnset): Readonly<Record<string, string>> {
   const result: Record<string, string> = {};
   read(text, lookup, result, unset);
   return result;

@@ -45,16 +45,16 @@ type Rule = (below: never, above: never) => unknown;
 
 /** Fields with their own merge rule. All other fields use `mergeValue`. */
 const rules: Readonly<Partial<Record<keyof ComposeService, Rule>>> = {
-  command: replaced,
-  entrypoint: replaced,
-  ports: keyed('published'),
-  secrets: keyed('source'),
-  configs: keyed('source'),
-  volumes: keyed('target'),
+  command: replaceList,
+  entrypoint: replaceList,
+  ports: mergeByKey('published'),
+  secrets: mergeByKey('source'),
+  configs: mergeByKey('source'),
+  volumes: mergeByKey('target'),
   networks: mergeNetworks,
-  labels: overridden,
-  sysctls: overridden,
-  ulimits: overridden,
+  labels: overrideKeys,
+  sysctls: overrideKeys,
+  ulimits: overrideKeys,
   logging: mergeLogging,
 };
 
@@ -119,15 +119,15 @@ function mergeField(key: string, below: Record<string, unknown>, above: unknown)
   return mergeValue(below[key], above);
 }
 
-function replaced(below: readonly string[], above: readonly string[]): readonly string[] {
+function replaceList(below: readonly string[], above: readonly string[]): readonly string[] {
   return above.length > 0 ? above : below;
 }
 
-function overridden(below: object, above: object): object {
+function overrideKeys(below: object, above: object): object {
   return { ...below, ...above };
 }
 
-function keyed<K extends string>(key: K) {
+function mergeByKey<K extends string>(key: K) {
   return (below: readonly Record<K, unknown>[], above: readonly Record<K, unknown>[]) => {
     const items = new Map([...below, ...above].map((item) => [item[key], item]));
     const order = (item: Record<K, unknown>) => item[key] ?? (key === 'published' ? 0 : '');

@@ -81,7 +81,9 @@ function service(_: string, value: YamlMap, path: Path, context: SectionContext)
   return {
     ...own,
     environment,
-    ...(own.volumes ? { volumes: own.volumes.map((mount, index) => resolved(mount, index, path, context)) } : {}),
+    ...(own.volumes
+      ? { volumes: own.volumes.map((mount, index) => resolveBindSource(mount, index, path, context)) }
+      : {}),
     ...(extras ? { extras } : {}),
   };
 }
@@ -115,7 +117,7 @@ function readEnvironment(own: ComposeService, path: Path, context: SectionContex
   return environment;
 }
 
-function resolved(mount: ComposeMount, index: number, path: Path, context: SectionContext): ComposeMount {
+function resolveBindSource(mount: ComposeMount, index: number, path: Path, context: SectionContext): ComposeMount {
   if (mount.type !== 'bind') return mount;
   if (!mount.source) {
     const message = 'invalid mount config for type "bind": field Source must not be empty';

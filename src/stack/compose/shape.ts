@@ -80,7 +80,7 @@ export const flag: Shape<boolean> = {
 };
 
 /** Creates an integer codec. With `keepsZero`, zero is distinct from a missing value. */
-const counted = (type: 'int' | 'uint', keepsZero: boolean): Shape<number> => ({
+const integerShape = (type: 'int' | 'uint', keepsZero: boolean): Shape<number> => ({
   read: (value, place) => {
     if (value === null) return undefined;
     if (typeof value !== 'number' && typeof value !== 'bigint') return unconvertible(place, type, value);
@@ -92,9 +92,9 @@ const counted = (type: 'int' | 'uint', keepsZero: boolean): Shape<number> => ({
   isEmpty: (value) => value === 0 && !keepsZero,
 });
 
-export const integer = counted('int', false);
-export const count = counted('uint', false);
-export const optionalCount = counted('uint', true);
+export const integer = integerShape('int', false);
+export const count = integerShape('uint', false);
+export const optionalCount = integerShape('uint', true);
 
 export const optionalFlag: Shape<boolean> = {
   read: (value) => (typeof value === 'boolean' ? value : undefined),
@@ -118,7 +118,7 @@ function shortestFloat(value: number): number {
 }
 
 /** Parses a scalar with `parse`, and records a thrown error as a decoding error. */
-export function parsed<T>(value: YamlValue, place: Place, parse: (value: string) => T): T | undefined {
+export function parseValue<T>(value: YamlValue, place: Place, parse: (value: string) => T): T | undefined {
   if (value === null) return undefined;
   try {
     return parse(goText(value));
@@ -162,7 +162,7 @@ export function printMap<T>(
   value: Readonly<Record<string, T>>,
   print: (item: T) => Printed,
 ): ReadonlyMap<string, Printed> {
-  const keys = Object.keys(value).sort(naturally);
+  const keys = Object.keys(value).sort(compareNaturally);
   return new Map(keys.map((key) => [key, print(value[key]!)]));
 }
 
@@ -217,7 +217,7 @@ export function plainOf(value: Printed): YamlValue {
 }
 
 /** Compares keys like Go's YAML encoder: runs of digits compare numerically, and letters sort last. */
-function naturally(first: string, second: string): number {
+function compareNaturally(first: string, second: string): number {
   return isBefore([...first], [...second]) ? -1 : isBefore([...second], [...first]) ? 1 : 0;
 }
 

@@ -15,7 +15,7 @@ import {
   list,
   optionalCount,
   optionalFlag,
-  parsed,
+  parseValue,
   printMap,
   ratio,
   struct,
@@ -38,13 +38,13 @@ import type {
 } from './types';
 
 export const duration: Shape<number> = {
-  read: (value, place) => parsed(value, place, parseDuration),
+  read: (value, place) => parseValue(value, place, parseDuration),
   print: formatDuration,
   isEmpty: (value) => value === 0,
 };
 export const optionalDuration = { ...duration, isEmpty: () => false };
 export const size: Shape<number> = {
-  read: (value, place) => parsed(value, place, parseSize),
+  read: (value, place) => parseValue(value, place, parseSize),
   print: String,
   isEmpty: (value) => value === 0,
 };
@@ -59,7 +59,7 @@ export const command: Shape<readonly string[]> = {
   ...strings,
   read: (value, place) => {
     if (typeof value !== 'string') return list(text).read(value, place);
-    return parsed(value, place, splitWords);
+    return parseValue(value, place, splitWords);
   },
 };
 
@@ -164,7 +164,7 @@ const ports: Shape<readonly ComposePort[]> = {
     if (!isList(value)) return undefined;
     return value.flatMap((entry, index): readonly ComposePort[] => {
       if (isMap(entry)) return [port.read(entry, place.at(index)) ?? {}];
-      return parsed(entry, place, (short) => parseStackPorts(short).ports) ?? [];
+      return parseValue(entry, place, (short) => parseStackPorts(short).ports) ?? [];
     });
   },
 };
@@ -184,7 +184,7 @@ const longMount = struct<ComposeMount>({
 });
 const mounts = list<ComposeMount>({
   ...longMount,
-  read: (value, place) => (isMap(value) ? longMount.read(value, place) : parsed(value, place, parseMount)),
+  read: (value, place) => (isMap(value) ? longMount.read(value, place) : parseValue(value, place, parseMount)),
 });
 
 const attachment = struct<ComposeAttachment>(

@@ -18,7 +18,7 @@ const expression = /^([_a-z][_a-z0-9]*)(?:(:?[-+?])([\s\S]*))?$/i;
 const plainName = /[_a-z][_a-z0-9]*/iy;
 
 /** Returns the offset of the brace that matches the brace at `open`, or -1. */
-function closing(text: string, open: number): number {
+function closingBrace(text: string, open: number): number {
   let depth = 0;
   for (let at = open; at < text.length; at++) {
     if (text[at] === '{') depth++;
@@ -52,11 +52,11 @@ export function substitute(text: string, lookup: Lookup, unset: (name: string) =
       result += plain(name);
       at = dollar + 1 + name.length;
     } else if (text[dollar + 1] === '{') {
-      const end = closing(text, dollar + 1);
+      const end = closingBrace(text, dollar + 1);
       const parts = end < 0 ? null : expression.exec(text.slice(dollar + 2, end));
       if (!parts) throw new BadTemplate(text);
       const [, variable = '', operator, rest = ''] = parts;
-      result += operator === undefined ? plain(variable) : chosen(variable, operator, rest, lookup, unset);
+      result += operator === undefined ? plain(variable) : applyOperator(variable, operator, rest, lookup, unset);
       at = end + 1;
     } else {
       result += '$';
@@ -65,7 +65,13 @@ export function substitute(text: string, lookup: Lookup, unset: (name: string) =
   }
 }
 
-function chosen(name: string, operator: string, rest: string, lookup: Lookup, unset: (name: string) => void): string {
+function applyOperator(
+  name: string,
+  operator: string,
+  rest: string,
+  lookup: Lookup,
+  unset: (name: string) => void,
+): string {
   const value = lookup(name);
   const other = substitute(rest, lookup, unset);
   const isThere = value !== undefined && (operator.length === 1 || value !== '');

@@ -42,7 +42,7 @@ export function substitute(template: string, lookup: Lookup): string {
     }
     // Like Docker, let a successful substitution clear an earlier error.
     error = undefined;
-    const { name, operator, rest } = takeApart(expression);
+    const { name, operator, rest } = splitExpression(expression);
     const value = lookup(name);
     if (operator === ':-') return value || rest;
     if (operator === '-') return value ?? rest;
@@ -59,7 +59,7 @@ export function substitute(template: string, lookup: Lookup): string {
 /** Docker tries the operators in this order, regardless of their position in the text. */
 const operators = [':-', '-', ':?', '?'] as const;
 
-function takeApart(expression: string): { name: string; operator?: (typeof operators)[number]; rest: string } {
+function splitExpression(expression: string): { name: string; operator?: (typeof operators)[number]; rest: string } {
   const operator = operators.find((candidate) => expression.includes(candidate));
   if (!operator) return { name: expression, rest: '' };
   const at = expression.indexOf(operator);
@@ -72,7 +72,7 @@ export function variablesIn(template: string): VariableUse[] {
   return [...template.matchAll(variable)].flatMap((match): VariableUse[] => {
     const expression = match[2] ?? match[3];
     if (expression === undefined) return [];
-    const { name, operator, rest } = takeApart(expression);
+    const { name, operator, rest } = splitExpression(expression);
     const isDefault = operator === '-' || operator === ':-';
     return [
       {

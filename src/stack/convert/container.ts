@@ -13,13 +13,13 @@ export function convertContainer(
 ): ContainerSpec {
   const { add, drop } = capabilities(service.cap_add, service.cap_drop);
   const dns = service.dns || service.dns_search;
-  return defined<ContainerSpec>({
+  return withoutUndefined<ContainerSpec>({
     Image: service.image,
     Labels: withStackLabel(stack, service.labels),
-    Command: filled(service.entrypoint),
-    Args: filled(service.command),
+    Command: nonEmptyList(service.entrypoint),
+    Args: nonEmptyList(service.command),
     Hostname: service.hostname,
-    Env: filled(environment(service.environment)),
+    Env: nonEmptyList(environment(service.environment)),
     Dir: service.working_dir,
     User: service.user,
     Privileges: { CredentialSpec: credentials(service, stack, configs), SELinuxContext: null, NoNewPrivileges: false },
@@ -28,28 +28,30 @@ export function convertContainer(
     TTY: service.tty,
     OpenStdin: service.stdin_open,
     ReadOnly: service.read_only,
-    Mounts: filled((service.volumes ?? []).map((mount) => convertMount(mount, config.volumes, stack))),
+    Mounts: nonEmptyList((service.volumes ?? []).map((mount) => convertMount(mount, config.volumes, stack))),
     StopGracePeriod: service.stop_grace_period,
     Healthcheck: service.healthcheck && convertHealthcheck(service.healthcheck),
-    Hosts: filled(service.extra_hosts?.map((pair) => pair.replace(/^([^:]*):(.*)$/, '$2 $1'))),
-    DNSConfig: dns ? defined({ Nameservers: filled(service.dns), Search: filled(service.dns_search) }) : undefined,
-    Secrets: filled(secrets),
-    Configs: filled(configs),
+    Hosts: nonEmptyList(service.extra_hosts?.map((pair) => pair.replace(/^([^:]*):(.*)$/, '$2 $1'))),
+    DNSConfig: dns
+      ? withoutUndefined({ Nameservers: nonEmptyList(service.dns), Search: nonEmptyList(service.dns_search) })
+      : undefined,
+    Secrets: nonEmptyList(secrets),
+    Configs: nonEmptyList(configs),
     Isolation: service.isolation,
     Sysctls: service.sysctls && Object.keys(service.sysctls).length > 0 ? service.sysctls : undefined,
-    CapabilityAdd: filled(add),
-    CapabilityDrop: filled(drop),
-    Ulimits: filled(convertUlimits(service.ulimits)),
+    CapabilityAdd: nonEmptyList(add),
+    CapabilityDrop: nonEmptyList(drop),
+    Ulimits: nonEmptyList(convertUlimits(service.ulimits)),
   });
 }
 
-export function defined<T extends object>(object: { [K in keyof T]: T[K] | undefined }): T {
+export function withoutUndefined<T extends object>(object: { [K in keyof T]: T[K] | undefined }): T {
   const result: Partial<T> = {};
   for (const key in object) if (object[key] !== undefined) result[key] = object[key];
   return result as T;
 }
 
-export function filled<T>(list: readonly T[] | undefined): readonly T[] | undefined {
+export function nonEmptyList<T>(list: readonly T[] | undefined): readonly T[] | undefined {
   return list && list.length > 0 ? list : undefined;
 }
 
@@ -68,8 +70,8 @@ function convertHealthcheck(check: ComposeHealthcheck): HealthConfig {
     if (check.test?.length) throw new Error("test and disable can't be set at the same time");
     return { Test: ['NONE'] };
   }
-  return defined<HealthConfig>({
-    Test: filled(check.test),
+  return withoutUndefined<HealthConfig>({
+    Test: nonEmptyList(check.test),
     Interval: check.interval || undefined,
     Timeout: check.timeout || undefined,
     Retries: check.retries || undefined,
@@ -111,7 +113,7 @@ function credentials(service: ComposeService, stack: string, configs: readonly C
   }
   if (!config) return { Config: '', File: file ?? '', Registry: registry ?? '' };
   const names = [config, scopedName(stack, config)];
-  const found = names.map((name) => configs.find((one) => one.ConfigName === name)).find(Boolean);
+  const found = names.map((name) => configs.find((reference) => reference.ConfigName === name)).find(Boolean);
   if (!found) {
     throw new Error(`invalid credential spec: spec specifies config ${config}, but no such config can be found`);
   }

@@ -2,7 +2,7 @@ import type { ConfigReference, FileTarget, SecretReference } from '../../api';
 import type { ComposeConfig, ComposeFileObject, ComposeService, FileReference } from '../compose/types';
 import { scopedName } from './namespace';
 
-export type Identifiers = ReadonlyMap<string, string>;
+export type IDsByName = ReadonlyMap<string, string>;
 
 interface Reference {
   readonly name: string;
@@ -26,18 +26,18 @@ export function configReferences(service: ComposeService, config: ComposeConfig,
   return [...distinct('config', files), { name: object.name ?? scopedName(stack, credentials) }];
 }
 
-export function toSecretReferences(references: readonly Reference[], ids: Identifiers): SecretReference[] {
+export function toSecretReferences(references: readonly Reference[], ids: IDsByName): SecretReference[] {
   return sorted(references).map(({ name, file }) => ({
     File: file,
-    SecretID: identified('secret', name, ids),
+    SecretID: requireID('secret', name, ids),
     SecretName: name,
   }));
 }
 
-export function toConfigReferences(references: readonly Reference[], ids: Identifiers): ConfigReference[] {
+export function toConfigReferences(references: readonly Reference[], ids: IDsByName): ConfigReference[] {
   return sorted(references).map(({ name, file }) => ({
     ...(file ? { File: file } : { Runtime: {} }),
-    ConfigID: identified('config', name, ids),
+    ConfigID: requireID('config', name, ids),
     ConfigName: name,
   }));
 }
@@ -73,7 +73,7 @@ function distinct(kind: string, references: readonly Reference[]): Reference[] {
   return [...references];
 }
 
-function identified(kind: string, name: string, ids: Identifiers): string {
+function requireID(kind: string, name: string, ids: IDsByName): string {
   const id = ids.get(name);
   if (id === undefined) throw new Error(`${kind} not found: ${name}`);
   return id;

@@ -13,7 +13,7 @@ import type {
 } from '../../api';
 import { parseCpus } from '../../formats/size';
 import type { ComposeConfig, ComposeDeploy, ComposeService, ComposeUpdate } from '../compose/types';
-import { convertContainer, defined, filled } from './container';
+import { convertContainer, nonEmptyList, withoutUndefined } from './container';
 import { imageLabel, scopedName, withStackLabel } from './namespace';
 import { defaultNetwork, networkName } from './objects';
 
@@ -33,20 +33,21 @@ export function convertService(
   const { constraints, preferences = [], max_replicas_per_node: maximum } = deploy.placement ?? {};
   const Mode = convertMode(deploy);
   const container = convertContainer(service, config, stack, secrets, configs);
-  return defined<ServiceSpec>({
+  return withoutUndefined<ServiceSpec>({
     Name: scopedName(stack, name),
     Labels: { ...withStackLabel(stack, deploy.labels), [imageLabel]: service.image ?? '' },
-    TaskTemplate: defined({
+    TaskTemplate: withoutUndefined({
       ContainerSpec: container,
       Resources: convertResources(deploy.resources),
       RestartPolicy: convertRestart(service.restart, deploy.restart_policy),
-      Placement: defined({
-        Constraints: filled(constraints),
-        Preferences: filled(preferences.map(({ spread = '' }) => ({ Spread: { SpreadDescriptor: spread } }))),
+      Placement: withoutUndefined({
+        Constraints: nonEmptyList(constraints),
+        Preferences: nonEmptyList(preferences.map(({ spread = '' }) => ({ Spread: { SpreadDescriptor: spread } }))),
         MaxReplicas: maximum,
       }),
       Networks: convertNetworks(name, service, config, stack),
-      LogDriver: service.logging && defined({ Name: service.logging.driver, Options: service.logging.options }),
+      LogDriver:
+        service.logging && withoutUndefined({ Name: service.logging.driver, Options: service.logging.options }),
       ForceUpdate: 0,
     }),
     Mode,
@@ -77,7 +78,7 @@ function convertMode({ mode = '', replicas }: ComposeDeploy): ServiceMode {
 }
 
 function convertUpdate(update: ComposeUpdate): UpdateConfig {
-  return defined<UpdateConfig>({
+  return withoutUndefined<UpdateConfig>({
     Parallelism: update.parallelism ?? 1,
     Delay: update.delay || undefined,
     FailureAction: update.failure_action as UpdateConfig['FailureAction'],
@@ -96,9 +97,10 @@ function convertResources(resources: ComposeDeploy['resources'] = {}): ResourceR
   const generic = (reservations?.generic_resources ?? []).map(({ discrete_resource_spec: spec }): GenericResource => {
     return { DiscreteResourceSpec: { Kind: spec?.kind ?? '', Value: spec?.value ?? 0 } };
   });
-  return defined<ResourceRequirements>({
-    Limits: limits && defined({ ...amounts(limits), Pids: limits.pids || undefined }),
-    Reservations: reservations && defined({ ...amounts(reservations), GenericResources: filled(generic) }),
+  return withoutUndefined<ResourceRequirements>({
+    Limits: limits && withoutUndefined({ ...amounts(limits), Pids: limits.pids || undefined }),
+    Reservations:
+      reservations && withoutUndefined({ ...amounts(reservations), GenericResources: nonEmptyList(generic) }),
   });
 }
 
@@ -107,7 +109,7 @@ function convertRestart(
   policy: ComposeDeploy['restart_policy'],
 ): RestartPolicy | undefined {
   if (policy) {
-    return defined<RestartPolicy>({
+    return withoutUndefined<RestartPolicy>({
       Condition: policy.condition as RestartPolicy['Condition'],
       Delay: policy.delay,
       MaxAttempts: policy.max_attempts,
@@ -127,7 +129,7 @@ function convertRestart(
 
 function convertEndpoint({ ports = [] }: ComposeService, mode = ''): EndpointSpec {
   const converted = ports.map((port) =>
-    defined<PortConfig>({
+    withoutUndefined<PortConfig>({
       Protocol: port.protocol as PortConfig['Protocol'],
       TargetPort: port.target,
       PublishedPort: port.published,
@@ -135,9 +137,9 @@ function convertEndpoint({ ports = [] }: ComposeService, mode = ''): EndpointSpe
     }),
   );
   converted.sort((a, b) => (a.PublishedPort ?? 0) - (b.PublishedPort ?? 0));
-  return defined<EndpointSpec>({
+  return withoutUndefined<EndpointSpec>({
     Mode: (mode.toLowerCase() || undefined) as EndpointSpec['Mode'],
-    Ports: filled(converted),
+    Ports: nonEmptyList(converted),
   });
 }
 
@@ -157,9 +159,9 @@ function convertNetworks(
     if (!network && key !== defaultNetwork) throw new Error(`undefined network ${JSON.stringify(key)}`);
     const Target = networkName(stack, key, network);
     const isOwn = !predefined.has(Target) && !Target.startsWith('container:');
-    return defined<NetworkAttachmentConfig>({
+    return withoutUndefined<NetworkAttachmentConfig>({
       Target,
-      Aliases: filled([...(attachment?.aliases ?? []), ...(isOwn ? [name] : [])]),
+      Aliases: nonEmptyList([...(attachment?.aliases ?? []), ...(isOwn ? [name] : [])]),
       DriverOpts: attachment?.driver_opts,
     });
   });

@@ -5,11 +5,11 @@ import { goQuote } from '../../template/literals';
 import type { ComposeConfig, ComposeFileObject } from '../compose/types';
 import { imageLabel, scopedName, shortName, stackLabel } from '../convert/namespace';
 import { convertConfig, convertNetwork, convertSecret, defaultNetwork, joinedNetworks } from '../convert/objects';
-import type { Identifiers } from '../convert/references';
+import type { IDsByName } from '../convert/references';
 import { configReferences, secretReferences, toConfigReferences, toSecretReferences } from '../convert/references';
 import { convertService } from '../convert/service';
 import { descriptionsFor, withDescription } from './describe';
-import { isNotFound, readProblem, StackError, step } from './errors';
+import { deployStep, isNotFound, readProblem, StackError } from './errors';
 import { pinImage, withTag } from './image';
 import { removeServices } from './remove';
 
@@ -111,7 +111,7 @@ class Deployment {
   }
 
   #services(): Promise<Service[]> {
-    return step('', () => this.client.services.list({ filters: stackFilter(this.options.stack) }));
+    return deployStep('', () => this.client.services.list({ filters: stackFilter(this.options.stack) }));
   }
 
   async #prune(): Promise<void> {
@@ -127,7 +127,7 @@ class Deployment {
     const names = joinedNetworks(this.config);
     const isExternal = (name: string) => this.config.networks[name]?.external === true;
     for (const name of names.filter(isExternal)) await this.#checkExternal(this.config.networks[name]!.name ?? name);
-    const existing = await step('', () => this.client.networks.list(stackFilter(stack)));
+    const existing = await deployStep('', () => this.client.networks.list(stackFilter(stack)));
     const known = new Set(existing.map((network) => network.Name));
     for (const name of names) {
       if (isExternal(name)) continue;
@@ -135,7 +135,7 @@ class Deployment {
       if (known.has(request.Name)) continue;
       this.#checkCancelled();
       this.host.out(`Creating network ${request.Name}\n`);
-      await step(`failed to create network ${request.Name}`, () => this.client.networks.create(request));
+      await deployStep(`failed to create network ${request.Name}`, () => this.client.networks.create(request));
     }
   }
 
@@ -143,7 +143,7 @@ class Deployment {
   async #checkExternal(name: string): Promise<void> {
     if (['bridge', 'host', 'none', defaultNetwork].includes(name)) return;
     const network = await this.client.networks.inspect(name).catch((error: unknown) => {
-      if (!isNotFound(error)) return step('', () => Promise.reject(error));
+      if (!isNotFound(error)) return deployStep('', () => Promise.reject(error));
       const advice = 'You need to create a swarm-scoped network before the stack is deployed';
       throw new StackError(`network ${goQuote(name)} is declared as external, but could not be found. ${advice}`);
     });
@@ -164,14 +164,14 @@ class Deployment {
     for (const spec of specs) {
       this.#checkCancelled();
       const existing = await api.inspect(spec.Name).catch((error: unknown) => {
-        return isNotFound(error) ? undefined : step('', () => Promise.reject(error));
+        return isNotFound(error) ? undefined : deployStep('', () => Promise.reject(error));
       });
       if (existing) {
         const { ID, Version } = existing;
-        await step(`failed to update ${kind} ${spec.Name}`, () => api.update(ID, Version.Index, spec));
+        await deployStep(`failed to update ${kind} ${spec.Name}`, () => api.update(ID, Version.Index, spec));
       } else {
         this.host.out(`Creating ${kind} ${spec.Name}\n`);
-        await step(`failed to create ${kind} ${spec.Name}`, () => api.create(spec));
+        await deployStep(`failed to create ${kind} ${spec.Name}`, () => api.create(spec));
       }
     }
   }
@@ -187,7 +187,7 @@ class Deployment {
   #withFolders(spec: ServiceSpec, service: Service | undefined): ServiceSpec {
     const container = spec.TaskTemplate.ContainerSpec;
     const { createsFolders } = this.options;
-    const did = service?.Spec.TaskTemplate.ContainerSpec?.Mounts?.some((one) => one.BindOptions?.CreateMountpoint);
+    const did = service?.Spec.TaskTemplate.ContainerSpec?.Mounts?.some((mount) => mount.BindOptions?.CreateMountpoint);
     if (!(createsFolders || (createsFolders === false && did)) || !container?.Mounts) return spec;
     const Mounts = container.Mounts.map((mount) =>
       mount.Type === 'bind' ? { ...mount, BindOptions: { ...mount.BindOptions, CreateMountpoint: true } } : mount,
@@ -198,22 +198,22 @@ class Deployment {
   async #spec(name: string): Promise<ServiceSpec> {
     const { stack } = this.options;
     const service = this.config.services[name]!;
-    const resolve = async (kind: 'secrets' | 'configs', names: readonly string[]): Promise<Identifiers> => {
+    const resolve = async (kind: 'secrets' | 'configs', names: readonly string[]): Promise<IDsByName> => {
       if (names.length === 0) return new Map();
       const found = await this.client[kind].list({ name: [...new Set(names)] });
       return new Map(found.map((object) => [object.Spec.Name, object.ID]));
     };
-    return step(`service ${name}`, async () => {
+    return deployStep(`service ${name}`, async () => {
       const secrets = secretReferences(service, this.config, stack);
       const secretIds = await resolve(
         'secrets',
-        secrets.map((one) => one.name),
+        secrets.map((secret) => secret.name),
       );
       const foundSecrets = toSecretReferences(secrets, secretIds);
       const configs = configReferences(service, this.config, stack);
       const configIds = await resolve(
         'configs',
-        configs.map((one) => one.name),
+        configs.map((config) => config.name),
       );
       return convertService(name, this.config, stack, foundSecrets, toConfigReferences(configs, configIds));
     });
@@ -227,7 +227,9 @@ class Deployment {
     const spec =
       (await this.options.finish?.(given)) ??
       (resolveImage === 'never' ? withTag(given) : (await pinImage(this.client, given, auth)).spec);
-    const { ID } = await step(`failed to create service ${given.Name}`, () => this.client.services.create(spec, auth));
+    const { ID } = await deployStep(`failed to create service ${given.Name}`, () =>
+      this.client.services.create(spec, auth),
+    );
     return ID;
   }
 
@@ -256,7 +258,7 @@ class Deployment {
         ? await pinImage(this.client, wanted, auth)
         : { spec: withTag(wanted) };
     if (!spec) return service.ID;
-    const { Warnings } = await step(`failed to update service ${name}`, () =>
+    const { Warnings } = await deployStep(`failed to update service ${name}`, () =>
       this.client.services.update(service.ID, service.Version.Index, spec, {}, auth),
     );
     for (const line of [...(Warnings ?? []), ...(warning ? [warning] : [])]) this.host.err(`${line}\n`);
@@ -266,7 +268,7 @@ class Deployment {
 
 /** Throws a StackError unless the engine is a manager of a swarm. */
 async function checkManager(client: EngineClient): Promise<void> {
-  const info = await step('', () => client.system.info());
+  const info = await deployStep('', () => client.system.info());
   if (info.Swarm.ControlAvailable) return;
   const advice = 'Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again';
   throw new StackError(`this node is not a swarm manager. ${advice}`);

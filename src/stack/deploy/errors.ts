@@ -19,7 +19,7 @@ export function daemonText(error: unknown): string {
 }
 
 /** Runs an action, and wraps its error in a StackError prefixed with `doing`. */
-export async function step<T>(doing: string, action: () => Promise<T>): Promise<T> {
+export async function deployStep<T>(doing: string, action: () => Promise<T>): Promise<T> {
   try {
     return await action();
   } catch (error) {

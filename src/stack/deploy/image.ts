@@ -35,14 +35,14 @@ export async function pinImage(client: EngineClient, given: ServiceSpec, registr
   const spec = withTag(given);
   const image = spec.TaskTemplate.ContainerSpec!.Image!;
   try {
-    return { spec: pinned(spec, await client.images.distribution(image, registryAuth)) };
+    return { spec: withDigest(spec, await client.images.distribution(image, registryAuth)) };
   } catch {
     return { spec, warning: digestWarning(image) };
   }
 }
 
 /** Adds the digest and platforms of a registry's response to a spec. */
-export function pinned(spec: ServiceSpec, { Descriptor, Platforms }: DistributionInspect): ServiceSpec {
+export function withDigest(spec: ServiceSpec, { Descriptor, Platforms }: DistributionInspect): ServiceSpec {
   const platforms = (Platforms ?? []).map(({ architecture = '', os = '' }) => {
     // Nodes report ARM with a variant (armv7l), so plain "arm" would match no node.
     const Architecture = architecture.toLowerCase() === 'arm' ? '' : architecture;

@@ -2,7 +2,7 @@ import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { stackLabel } from '../convert/namespace';
 import type { StackHost } from './deploy';
-import { daemonText, step } from './errors';
+import { daemonText, deployStep } from './errors';
 
 type Printer = Pick<StackHost, 'out' | 'err'>;
 
@@ -12,10 +12,10 @@ type Printer = Pick<StackHost, 'out' | 'err'>;
  */
 export async function removeStack(client: EngineClient, stack: string, host: Printer): Promise<boolean> {
   const filters = { label: [`${stackLabel}=${stack}`] };
-  const services = await step('', () => client.services.list({ filters }));
-  const networks = await step('', () => client.networks.list(filters));
-  const secrets = await step('', () => client.secrets.list(filters));
-  const configs = await step('', () => client.configs.list(filters));
+  const services = await deployStep('', () => client.services.list({ filters }));
+  const networks = await deployStep('', () => client.networks.list(filters));
+  const secrets = await deployStep('', () => client.secrets.list(filters));
+  const configs = await deployStep('', () => client.configs.list(filters));
   if (services.length + networks.length + secrets.length + configs.length === 0) {
     host.err(`Nothing found in stack: ${stack}\n`);
     return true;

@@ -1,6 +1,6 @@
 import type { Finding } from '../../diagnosis';
 import { pageOf } from '../../diagnosis/causes';
-import { someOf } from '../../diagnosis/finding';
+import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import { code, escapeMarkdown } from '../../formats/markdown';
 import type { Message } from '../../formats/message';
@@ -16,8 +16,8 @@ const troublesOf = ({ findings }: Report): Finding[] => findings.filter(({ sever
 const blocks = (all: readonly (readonly string[])[]): string =>
   withoutCommands(
     `${all
-      .filter((one) => one.length > 0)
-      .map((one) => one.join('\n'))
+      .filter((block) => block.length > 0)
+      .map((block) => block.join('\n'))
       .join('\n\n')}\n`,
   );
 const titled = (title: string, lines: readonly string[]): string[] => (lines.length > 0 ? [title, ...lines] : []);
@@ -34,7 +34,7 @@ function notesOf({ findings }: Report): string[] {
       line(first!.message) +
       (others.length > 0
         ? oneLine(
-            ` The same goes for ${someOf(
+            ` The same goes for ${shortList(
               others.map(({ subject }) => subject.name),
               3,
             )}.`,
@@ -49,7 +49,7 @@ export function reportText(report: Report): string {
     [line(headlineOf(report))],
     ...troublesOf(report).map(({ severity, code, message, evidence, fix, command }) => [
       `${severity}: ${line(message)} [${code}]`,
-      ...evidence.map((one) => `  ${line(one)}`),
+      ...evidence.map((fact) => `  ${line(fact)}`),
       `  Fix: ${line(fix)}`,
       ...(command ? [`    ${oneLine(command)}`] : []),
     ]),
@@ -69,7 +69,7 @@ function tableText({ title, header, rows, legend }: Table): string[] {
     least: 0,
     padding: 2,
   });
-  return [line(title), ...[...aligned.trimEnd().split('\n'), line(legend)].map((one) => `  ${one.trimEnd()}`)];
+  return [line(title), ...[...aligned.trimEnd().split('\n'), line(legend)].map((text) => `  ${text.trimEnd()}`)];
 }
 
 /** Escapes Markdown, but leaves punctuation that is harmless within a line, so that the source stays readable. */
@@ -81,10 +81,10 @@ export function reportMarkdown(report: Report): string {
   const row = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   return blocks([
     [`### ${text(headlineOf(report))}`],
-    ...troublesOf(report).map((one) => [
-      `**${one.severity}** ${code(one.code)}: ${text(one.message)}\n`,
-      ...one.evidence.map((evidence) => `- ${code(line(evidence))}`),
-      `- **Fix:** ${text(one.fix)}${one.command ? ` ${code(oneLine(one.command))}` : ''}`,
+    ...troublesOf(report).map((finding) => [
+      `**${finding.severity}** ${code(finding.code)}: ${text(finding.message)}\n`,
+      ...finding.evidence.map((evidence) => `- ${code(line(evidence))}`),
+      `- **Fix:** ${text(finding.fix)}${finding.command ? ` ${code(oneLine(finding.command))}` : ''}`,
     ]),
     ...tablesOf(report).map(({ title, header, rows, legend }) => [
       `#### ${text(title)}\n`,
@@ -95,11 +95,11 @@ export function reportMarkdown(report: Report): string {
     ]),
     titled(
       '#### Notes\n',
-      notesOf(report).map((one) => `- ${prose(one)}`),
+      notesOf(report).map((note) => `- ${prose(note)}`),
     ),
     titled(
       '#### Not checked\n',
-      report.unchecked.map((one) => `- ${text(one)}`),
+      report.unchecked.map((item) => `- ${text(item)}`),
     ),
   ]);
 }

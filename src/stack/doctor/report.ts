@@ -1,8 +1,8 @@
 import type { Service } from '../../api';
 import type { Diagnosis, Observation } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
-import { diagnose, folded } from '../../diagnosis/diagnose';
-import { someOf, theSwarm, verbatim } from '../../diagnosis/finding';
+import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
+import { shortList, theSwarm, verbatim } from '../../diagnosis/finding';
 import { stackOf } from '../../diagnosis/observation';
 import type { Matrix, ProbeResult } from '../../diagnosis/probe/probe';
 import { latestChange } from '../../diagnosis/read';
@@ -34,7 +34,7 @@ export function reportOf(swarm: Observation, stack?: string): Report {
   const { nodes, networks, tasks } = swarm;
   const services = swarm.services?.filter(ofStack(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
   if (stack !== undefined && services?.length === 0) {
-    const stacks = someOf(swarm.services!.flatMap((one) => stackOf(one) ?? []).sort(), 20);
+    const stacks = shortList(swarm.services!.flatMap((service) => stackOf(service) ?? []).sort(), 20);
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
   }
   const diagnosis = diagnose(swarm, ofStack(stack));
@@ -80,7 +80,7 @@ export function reportOfSnapshot(
       ? [
           say(
             'Services that lack tasks, and may have finished or failed: {0}. Take a new snapshot.',
-            someOf(unknown.map(({ subject }) => subject.name)),
+            shortList(unknown.map(({ subject }) => subject.name)),
           ),
         ]
       : []),
@@ -89,13 +89,13 @@ export function reportOfSnapshot(
   ];
   return {
     ...report,
-    findings: report.findings.filter((one) => !unknown.includes(one)),
+    findings: report.findings.filter((finding) => !unknown.includes(finding)),
     unchecked: [...open, ...report.unchecked],
   };
 }
 
 const replaced = ({ unchecked }: Report, old: Message, by: readonly Message[]) =>
-  unchecked.flatMap((one) => (one.text === old.text ? by : [one]));
+  unchecked.flatMap((item) => (item.text === old.text ? by : [item]));
 
 export const withWhatIf = (report: Report, { losses, unchecked }: WhatIf): Report => ({
   ...report,
@@ -106,7 +106,7 @@ export const withWhatIf = (report: Report, { losses, unchecked }: WhatIf): Repor
 export const withProbe = (report: Report, { matrix, findings, unchecked }: ProbeResult): Report => ({
   ...report,
   probe: matrix,
-  findings: folded([...report.findings, ...findings]),
+  findings: mergeByCause([...report.findings, ...findings]),
   unchecked: replaced(report, traffic, unchecked),
 });
 
@@ -118,5 +118,5 @@ export function withFailure(report: Report, test: 'probe' | 'what-if', error: un
     subject: theSwarm,
     evidence: [verbatim(shownText((error as Error).message))],
   } as const;
-  return { ...report, findings: folded([...report.findings, failure]) };
+  return { ...report, findings: mergeByCause([...report.findings, failure]) };
 }

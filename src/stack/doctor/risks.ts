@@ -1,6 +1,6 @@
 import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
-import { aboutService, someOf, theSwarm } from '../../diagnosis/finding';
+import { aboutService, shortList, theSwarm } from '../../diagnosis/finding';
 import type { Observation } from '../../diagnosis/observation';
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
@@ -44,8 +44,8 @@ export function risksOf(swarm: Observation, services: readonly Service[]): Findi
   risks.sort((a, b) => compareNatural(a.name, b.name));
   return [...groupBy(risks, ({ code }) => code)].map(([code, group]): Finding => {
     const { service, name, message, stack } = group[0]!;
-    const others = someOf(
-      group.flatMap((one) => (one.name === name ? [] : [one.name])),
+    const others = shortList(
+      group.flatMap((risk) => (risk.name === name ? [] : [risk.name])),
       3,
     );
     return {
@@ -55,10 +55,10 @@ export function risksOf(swarm: Observation, services: readonly Service[]): Findi
       message: others
         ? say('{0}: {1} The same goes for {2}.', name, [message], others)
         : say('{0}: {1}', name, [message]),
-      evidence: group.map((one) => say('{0}: {1}', one.name, [one.message])),
+      evidence: group.map((risk) => say('{0}: {1}', risk.name, [risk.message])),
       fix: say('Check the stack file, or export the running stack and check that.'),
       command: stack ? `swarmscope export ${quoted(stack)}` : undefined,
-      services: group.flatMap((one) => one.service?.ID ?? []),
+      services: group.flatMap((risk) => risk.service?.ID ?? []),
     };
   });
 }

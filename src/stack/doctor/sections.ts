@@ -2,7 +2,7 @@
 import { verbatim } from '../../diagnosis/finding';
 import type { Cell } from '../../diagnosis/probe/findings';
 import type { Matrix } from '../../diagnosis/probe/probe';
-import type { Balanced } from '../../diagnosis/probe/script';
+import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Report } from './report';
@@ -82,7 +82,7 @@ function matrixTable({ network, nodes, cells }: Matrix): Table {
   };
 }
 
-const outcomes: Readonly<Record<Balanced, TableCell>> = {
+const outcomes: Readonly<Record<BalancerOutcome, TableCell>> = {
   ok: plain(say('works')),
   partly: bad([say('loses requests')]),
   refused: bad([say('refused')]),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EngineClient } from '../../client/engine-client';
-import type { TestSwarm, Wishes } from '../../diagnosis/testing/swarm';
+import type { ServiceOptions, TestSwarm } from '../../diagnosis/testing/swarm';
 import { intercepted, testSwarm } from '../../diagnosis/testing/swarm';
 import { reportText } from './formats';
 import { waitForStack } from './wait';
@@ -22,7 +22,7 @@ async function wait(swarm: TestSwarm, client: EngineClient = swarm.client, each?
 }
 
 describe('waiting for a stack', () => {
-  it.each<[string, Wishes, boolean, RegExp, number]>([
+  it.each<[string, ServiceOptions, boolean, RegExp, number]>([
     ['a server', { replicas: 2 }, false, /is well/, 20],
     ['a job', { script: 'sleep 30', Mode: { ReplicatedJob: {} } }, false, /is well after 3\ds/, 40],
     ['a one-shot service', { script: 'sleep 30', task: none }, false, /is well after 3\ds/, 40],

@@ -3,11 +3,11 @@ import type { EngineClient } from '../../client/engine-client';
 import type { Finding } from '../../diagnosis';
 import { read, stateOf } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
-import { folded } from '../../diagnosis/diagnose';
-import { aboutService, someOf, verbatim } from '../../diagnosis/finding';
+import { mergeByCause } from '../../diagnosis/diagnose';
+import { aboutService, shortList, verbatim } from '../../diagnosis/finding';
 import { byID, tasksByService } from '../../diagnosis/observation';
-import { within } from '../../diagnosis/requests';
-import type { Followed, Verdict } from '../../diagnosis/wait';
+import { withTimeout } from '../../diagnosis/requests';
+import type { Verdict, WatchedService } from '../../diagnosis/wait';
 import { DeploymentWatch } from '../../diagnosis/wait';
 import { shownText } from '../../formats/credentials';
 import { formatDuration } from '../../formats/duration';
@@ -22,7 +22,7 @@ export interface StackWaitOptions {
   readonly timeout: number;
   readonly clock: { now(): number; sleep(milliseconds: number): Promise<unknown> };
   /** Receives the services after each poll, or the reason why the poll failed. */
-  readonly progress?: (look: readonly Followed[] | Message) => void;
+  readonly progress?: (look: readonly WatchedService[] | Message) => void;
 }
 
 /** The pause between polls, the timeout of a poll, and the timeout of the first contact, in milliseconds. */
@@ -42,8 +42,8 @@ export async function waitForStack(
   let verdict: Verdict | undefined;
   let problem: string | undefined;
   for (;;) {
-    const patience = Math.min(times.look, Math.max(times.contact, timeout - elapsed()));
-    const seen = await within(patience, () => lookAt(client, stack)).catch((error: Error) => error);
+    const requestTimeout = Math.min(times.look, Math.max(times.contact, timeout - elapsed()));
+    const seen = await withTimeout(requestTimeout, () => pollStack(client, stack)).catch((error: Error) => error);
     if (seen instanceof Error) {
       problem = shownText(seen.message);
       const limit = /leader|deadline|no answer/i.test(problem) ? timeout : Math.min(timeout, times.contact);
@@ -53,7 +53,7 @@ export async function waitForStack(
     } else {
       if (seen.services.length === 0) throw new Error(`the swarm has no stack ${stack}`);
       problem = undefined;
-      verdict = watch.look(seen.services, seen.tasks, seen);
+      verdict = watch.evaluate(seen.services, seen.tasks, seen);
       progress?.(verdict.services);
     }
     if (verdict && (verdict.outcome || elapsed() >= timeout)) break;
@@ -63,7 +63,7 @@ export async function waitForStack(
   const open = verdict.services.filter(
     ({ service, state }) => state.kind !== 'well' && !verdict.failures.some((failure) => failure.service === service),
   );
-  const findings = await explained(client, verdict, problem === undefined);
+  const findings = await explainVerdict(client, verdict, problem === undefined);
   const headlines = {
     well: say('The stack {0} is well after {1}.', stack, took),
     failed: say('The deployment of {0} has failed after {1}.', stack, took),
@@ -71,7 +71,7 @@ export async function waitForStack(
   };
   return {
     headline: headlines[verdict.outcome ?? 'open'],
-    findings: folded([
+    findings: mergeByCause([
       ...findings,
       ...(verdict.outcome ? [] : open.filter(({ state }) => state.kind !== 'sick').map(unfinished)),
     ]),
@@ -81,7 +81,7 @@ export async function waitForStack(
         ? [
             say(
               "The outcome of {0}, which the wait didn't see.",
-              someOf(
+              shortList(
                 open.map(({ service }) => service.Spec.Name),
                 20,
               ),
@@ -92,7 +92,7 @@ export async function waitForStack(
   };
 }
 
-async function lookAt(client: EngineClient, stack: string) {
+async function pollStack(client: EngineClient, stack: string) {
   const label = [`${stackLabel}=${stack}`];
   // Tasks are read last, so that they are at least as new as the status of an update.
   const [info, nodes, services] = await Promise.all([
@@ -106,7 +106,7 @@ async function lookAt(client: EngineClient, stack: string) {
 }
 
 /** Returns the findings of the last poll. One full read adds the logs, and the causes outside the stack. */
-async function explained(
+async function explainVerdict(
   client: EngineClient,
   { services, failures, outcome }: Verdict,
   isReadable: boolean,
@@ -133,13 +133,13 @@ async function explained(
 }
 
 /** Formats a service's progress, such as "2/3, starting". */
-export function progressOf({ kind, running, completed, wanted, reason, findings }: Followed['state']): Message {
+export function progressOf({ kind, running, completed, wanted, reason, findings }: WatchedService['state']): Message {
   const warning = findings.find(({ code, severity }) => severity !== 'note' || code === 'rolled-back')?.reason;
   const word = kind === 'well' ? (warning ?? (completed > 0 ? say('completed') : say('well'))) : reason!;
   return say('{0}/{1}, {2}', running + completed, wanted, [word]);
 }
 
-function unfinished({ service, state }: Followed): Finding {
+function unfinished({ service, state }: WatchedService): Finding {
   return {
     ...causeOf('wait-timeout', service.Spec.Name, progressOf(state)),
     severity: 'error',

@@ -1,7 +1,7 @@
 import type { Mount, Node, Task } from '../../api';
 import { read, stateOf } from '../../diagnosis';
 import { minute } from '../../diagnosis/ends';
-import { hostnameOf, someOf } from '../../diagnosis/finding';
+import { hostnameOf, shortList } from '../../diagnosis/finding';
 import { byID, isDown, isGlobal, isJob, isRunning, tasksByService } from '../../diagnosis/observation';
 import { lastingTime } from '../../diagnosis/state';
 import { groupBy } from '../../formats/collections';
@@ -10,7 +10,7 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import type { ClusterView } from '../checks';
-import { everywhere } from '../checks/rules/local-data';
+import { perNodePaths } from '../checks/rules/local-data';
 import type { SwarmCopyOptions } from '../trial/copy-swarm';
 import { copySwarm } from '../trial/copy-swarm';
 import { TrialCluster } from '../trial/trial-cluster';
@@ -95,10 +95,10 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
     unchecked.push(
       say(
         'The loss of {0}, whose tasks don\'t run in the copy. Look at their nodes with "docker service ps".',
-        someOf(uncopied, 20),
+        shortList(uncopied, 20),
       ),
     );
-  if (doubts.length > 0) unchecked.push(say("Objects that couldn't be copied: {0}", shownText(someOf(doubts, 3))));
+  if (doubts.length > 0) unchecked.push(say("Objects that couldn't be copied: {0}", shownText(shortList(doubts, 3))));
   if (!state && counted.some(({ Spec }) => Spec.ContainerSpec?.Mounts?.length))
     unchecked.push(
       say('Mounted folders on the other nodes, and shared storage behind them. Run "findmnt -T PATH" there.'),
@@ -118,7 +118,7 @@ function keepsQuorum({ nodes = [] }: ClusterView, lost: Node): boolean {
 }
 
 /** The scheduler avoids a node after five failures, so a slot gets more tries than that. */
-const mostTries = 12;
+const maxTries = 12;
 
 async function powerOff(
   trial: TrialCluster,
@@ -149,7 +149,7 @@ async function powerOff(
   const short = () => services.filter(({ id, moves, had }) => moves && survivors(id).length < had);
   const began = trial.clock;
   if (quorumHolds && short().length > 0) {
-    const watched = new Map(services.map((one) => [one.id, one]));
+    const watched = new Map(services.map((service) => [service.id, service]));
     trial.observe(['task'], (changes) => {
       for (const change of changes) {
         const service =
@@ -158,7 +158,7 @@ async function powerOff(
       }
     });
     await trial.client.lab.power(node.ID, 'off');
-    const isOver = () => short().every(({ tries, had, kept }) => tries > mostTries * (had - kept));
+    const isOver = () => short().every(({ tries, had, kept }) => tries > maxTries * (had - kept));
     const isStuck = ({ Status, DesiredState }: Task) =>
       DesiredState === 'shutdown' ||
       Status.State === 'new' ||
@@ -211,7 +211,7 @@ function localImageOf({ Spec, NodeID }: Task, { tasks = [] }: ClusterView): stri
 function dataOf({ Spec, ServiceID }: Task, { services, volumes }: ClusterView): string[] {
   if (isGlobal(byID(services, ServiceID)!)) return [];
   const isLocal = ({ Type = 'bind', Source = '', ReadOnly, VolumeOptions }: Mount): boolean => {
-    if (Type === 'bind') return !ReadOnly && !everywhere.test(Source);
+    if (Type === 'bind') return !ReadOnly && !perNodePaths.test(Source);
     const known = volumes?.find(({ Name }) => Name === Source);
     const driver = VolumeOptions?.DriverConfig?.Name || known?.Driver || 'local';
     const { type = 'none' } = VolumeOptions?.DriverConfig?.Options ?? known?.Options ?? {};

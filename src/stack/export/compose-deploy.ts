@@ -3,7 +3,7 @@ import { interpolateService } from '../../swarm/controlapi/service-defaults';
 import { comparable, hasDefaults } from '../compare/comparable';
 import type { NamesByID } from '../compare/predefined';
 import type { ComposeDeploy, ComposeGenericResource, ComposeUpdate } from '../compose/types';
-import { defined, filled } from '../convert/container';
+import { nonEmptyList, withoutUndefined } from '../convert/container';
 
 /** Converts a spec to a service's `deploy` section, or undefined if the section would be empty. */
 export function composeDeploy(spec: ServiceSpec, ids: NamesByID): ComposeDeploy | undefined {
@@ -12,26 +12,31 @@ export function composeDeploy(spec: ServiceSpec, ids: NamesByID): ComposeDeploy 
   const { Constraints, Preferences, MaxReplicas } = task.Placement ?? {};
   const mode = Object.keys(Mode)[0]!;
   const replicas = Mode.Replicated?.Replicas ?? Mode.ReplicatedJob?.MaxConcurrent ?? 1;
-  return some(
-    defined<ComposeDeploy>({
+  return nonEmptyObject(
+    withoutUndefined<ComposeDeploy>({
       mode: modes[mode],
       replicas: mode.startsWith('Global') ? undefined : replicas,
-      labels: some(Labels),
+      labels: nonEmptyObject(Labels),
       update_config: composeUpdate(spec, 'UpdateConfig'),
       rollback_config: composeUpdate(spec, 'RollbackConfig'),
-      resources: some(
-        defined({
-          limits: some(defined({ ...amounts(Limits), pids: Limits?.Pids || undefined })),
-          reservations: some(
-            defined({ ...amounts(Reservations), generic_resources: filled(discrete(Reservations?.GenericResources)) }),
+      resources: nonEmptyObject(
+        withoutUndefined({
+          limits: nonEmptyObject(withoutUndefined({ ...amounts(Limits), pids: Limits?.Pids || undefined })),
+          reservations: nonEmptyObject(
+            withoutUndefined({
+              ...amounts(Reservations),
+              generic_resources: nonEmptyList(discrete(Reservations?.GenericResources)),
+            }),
           ),
         }),
       ),
       restart_policy: restartPolicy(spec),
-      placement: some(
-        defined({
-          constraints: filled(Constraints),
-          preferences: filled((Preferences ?? []).map(({ Spread }) => ({ spread: Spread?.SpreadDescriptor ?? '' }))),
+      placement: nonEmptyObject(
+        withoutUndefined({
+          constraints: nonEmptyList(Constraints),
+          preferences: nonEmptyList(
+            (Preferences ?? []).map(({ Spread }) => ({ spread: Spread?.SpreadDescriptor ?? '' })),
+          ),
           max_replicas_per_node: MaxReplicas || undefined,
         }),
       ),
@@ -46,7 +51,7 @@ const modes: Readonly<Record<string, string | undefined>> = {
   GlobalJob: 'global-job',
 };
 
-export function some<T extends object>(object: T | null | undefined): T | undefined {
+export function nonEmptyObject<T extends object>(object: T | null | undefined): T | undefined {
   return object && Object.keys(object).length > 0 ? object : undefined;
 }
 
@@ -55,9 +60,9 @@ function amounts(of: { readonly NanoCPUs?: number; readonly MemoryBytes?: number
 }
 
 function discrete(resources: readonly GenericResource[] = []): ComposeGenericResource[] {
-  return resources.flatMap((one) => {
-    if (!('DiscreteResourceSpec' in one)) return [];
-    const { Kind, Value } = one.DiscreteResourceSpec;
+  return resources.flatMap((resource) => {
+    if (!('DiscreteResourceSpec' in resource)) return [];
+    const { Kind, Value } = resource.DiscreteResourceSpec;
     return [{ discrete_resource_spec: { kind: Kind, value: Value } }];
   });
 }
@@ -68,7 +73,7 @@ function restartPolicy(spec: ServiceSpec): ComposeDeploy['restart_policy'] {
   if (!policy) return undefined;
   const { Condition, Delay, MaxAttempts, Window } = policy;
   if (hasDefaults(spec) && Condition === 'any' && Delay === 5e9 && !MaxAttempts && !Window) return undefined;
-  return defined({
+  return withoutUndefined({
     condition: Condition || undefined,
     delay: Delay,
     max_attempts: MaxAttempts || undefined,
@@ -81,8 +86,8 @@ function composeUpdate(spec: ServiceSpec, kind: 'UpdateConfig' | 'RollbackConfig
   const usual = interpolateService({ ...spec, UpdateConfig: undefined, RollbackConfig: undefined })[kind]!;
   const given = interpolateService(spec)[kind]!;
   const other = <Key extends keyof UpdateConfig>(key: Key) => (given[key] === usual[key] ? undefined : given[key]);
-  return some(
-    defined<ComposeUpdate>({
+  return nonEmptyObject(
+    withoutUndefined<ComposeUpdate>({
       parallelism: other('Parallelism'),
       delay: given.Delay || undefined,
       failure_action: other('FailureAction'),

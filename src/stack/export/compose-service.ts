@@ -2,10 +2,10 @@ import type { ContainerSpec, HealthConfig, Mount, ServiceSpec } from '../../api'
 import { comparable, hasDefaults } from '../compare/comparable';
 import type { NamesByID } from '../compare/predefined';
 import type { ComposeHealthcheck, ComposeMount, ComposeService, FileReference } from '../compose/types';
-import { defined, filled } from '../convert/container';
+import { nonEmptyList, withoutUndefined } from '../convert/container';
 import { imageLabel } from '../convert/namespace';
 import { taggedImage } from '../deploy/image';
-import { composeDeploy, some } from './compose-deploy';
+import { composeDeploy, nonEmptyObject } from './compose-deploy';
 
 /** Translates the swarm's object names to their names in a stack file. */
 export interface FileNames {
@@ -27,13 +27,13 @@ export function composeService(spec: ServiceSpec, names: FileNames): ComposeServ
   const own = names.service(spec.Name);
   const credentials = container.Privileges?.CredentialSpec;
   const networks = task.Networks ?? [];
-  return defined<ComposeService>({
+  return withoutUndefined<ComposeService>({
     image: imageOf(spec),
-    entrypoint: filled(container.Command),
-    command: filled(container.Args),
+    entrypoint: nonEmptyList(container.Command),
+    command: nonEmptyList(container.Args),
     hostname: container.Hostname || undefined,
-    environment: some(Object.fromEntries((container.Env ?? []).map(variable))),
-    labels: some(container.Labels),
+    environment: nonEmptyObject(Object.fromEntries((container.Env ?? []).map(variable))),
+    labels: nonEmptyObject(container.Labels),
     working_dir: container.Dir || undefined,
     user: container.User || undefined,
     init: container.Init ?? undefined,
@@ -41,42 +41,47 @@ export function composeService(spec: ServiceSpec, names: FileNames): ComposeServ
     tty: container.TTY || undefined,
     stdin_open: container.OpenStdin || undefined,
     read_only: container.ReadOnly || undefined,
-    volumes: filled((container.Mounts ?? []).map((mount) => composeMount(mount, names))),
+    volumes: nonEmptyList((container.Mounts ?? []).map((mount) => composeMount(mount, names))),
     stop_grace_period: hasDefaults(spec) && container.StopGracePeriod === 10e9 ? undefined : container.StopGracePeriod,
     healthcheck: container.Healthcheck && composeHealthcheck(container.Healthcheck),
-    extra_hosts: filled((container.Hosts ?? []).map((line) => line.replace(/^(\S+)\s+(.*)$/, '$2:$1'))),
-    dns: filled(container.DNSConfig?.Nameservers),
-    dns_search: filled(container.DNSConfig?.Search),
-    secrets: filled((container.Secrets ?? []).map((one) => reference(names.secret(one.SecretName), one.File))),
-    configs: filled(
-      (container.Configs ?? []).flatMap((one) => (one.File ? [reference(names.config(one.ConfigName), one.File)] : [])),
+    extra_hosts: nonEmptyList((container.Hosts ?? []).map((line) => line.replace(/^(\S+)\s+(.*)$/, '$2:$1'))),
+    dns: nonEmptyList(container.DNSConfig?.Nameservers),
+    dns_search: nonEmptyList(container.DNSConfig?.Search),
+    secrets: nonEmptyList(
+      (container.Secrets ?? []).map((secret) => reference(names.secret(secret.SecretName), secret.File)),
+    ),
+    configs: nonEmptyList(
+      (container.Configs ?? []).flatMap((config) =>
+        config.File ? [reference(names.config(config.ConfigName), config.File)] : [],
+      ),
     ),
     credential_spec: credentials
-      ? defined({
+      ? withoutUndefined({
           config: credentials.Config ? names.config(credentials.Config) : undefined,
           file: credentials.File || undefined,
           registry: credentials.Registry || undefined,
         })
       : undefined,
     isolation: container.Isolation || undefined,
-    sysctls: some(container.Sysctls),
-    cap_add: filled(container.CapabilityAdd),
-    cap_drop: filled(container.CapabilityDrop),
-    ulimits: some(Object.fromEntries((container.Ulimits ?? []).map(limit))),
+    sysctls: nonEmptyObject(container.Sysctls),
+    cap_add: nonEmptyList(container.CapabilityAdd),
+    cap_drop: nonEmptyList(container.CapabilityDrop),
+    ulimits: nonEmptyObject(Object.fromEntries((container.Ulimits ?? []).map(limit))),
     logging:
-      task.LogDriver && defined({ driver: task.LogDriver.Name || undefined, options: some(task.LogDriver.Options) }),
-    networks: some(
+      task.LogDriver &&
+      withoutUndefined({ driver: task.LogDriver.Name || undefined, options: nonEmptyObject(task.LogDriver.Options) }),
+    networks: nonEmptyObject(
       Object.fromEntries(
         networks.map(({ Target = '', Aliases = [], DriverOpts }) => {
-          const aliases = filled(Aliases.filter((alias) => alias !== own));
-          const attachment = defined({ aliases, driver_opts: some(DriverOpts) });
-          return [names.network(Target), some(attachment) ?? null];
+          const aliases = nonEmptyList(Aliases.filter((alias) => alias !== own));
+          const attachment = withoutUndefined({ aliases, driver_opts: nonEmptyObject(DriverOpts) });
+          return [names.network(Target), nonEmptyObject(attachment) ?? null];
         }),
       ),
     ),
-    ports: filled(
+    ports: nonEmptyList(
       (EndpointSpec?.Ports ?? []).map(({ TargetPort, PublishedPort, Protocol, PublishMode }) =>
-        defined({
+        withoutUndefined({
           target: TargetPort,
           published: PublishedPort || undefined,
           protocol: Protocol === 'tcp' ? undefined : Protocol || undefined,
@@ -111,9 +116,9 @@ function limit({ Name, Soft, Hard }: NonNullable<ContainerSpec['Ulimits']>[numbe
 
 function composeHealthcheck(check: HealthConfig): ComposeHealthcheck | undefined {
   if (check.Test?.[0] === 'NONE') return { disable: true };
-  return some(
-    defined({
-      test: filled(check.Test),
+  return nonEmptyObject(
+    withoutUndefined({
+      test: nonEmptyList(check.Test),
       interval: check.Interval || undefined,
       timeout: check.Timeout || undefined,
       retries: check.Retries || undefined,
@@ -127,7 +132,7 @@ function reference(
   source: string,
   file: { Name: string; UID: string; GID: string; Mode: number } | undefined,
 ): FileReference {
-  return defined({
+  return withoutUndefined({
     source,
     target: file && file.Name !== source ? file.Name : undefined,
     uid: file && file.UID !== '0' ? file.UID : undefined,
@@ -138,16 +143,19 @@ function reference(
 
 function composeMount(mount: Mount, names: FileNames): ComposeMount {
   const { Type = 'volume', Source, Target, ReadOnly, Consistency, BindOptions, VolumeOptions, TmpfsOptions } = mount;
-  const volume = defined({ nocopy: VolumeOptions?.NoCopy || undefined, subpath: VolumeOptions?.Subpath || undefined });
+  const volume = withoutUndefined({
+    nocopy: VolumeOptions?.NoCopy || undefined,
+    subpath: VolumeOptions?.Subpath || undefined,
+  });
   const isNamed = Source && (Type === 'volume' || (Type === 'cluster' && !Source.startsWith('group:')));
-  return defined<ComposeMount>({
+  return withoutUndefined<ComposeMount>({
     type: Type,
     source: isNamed ? names.volume(mount) : Source || undefined,
     target: Target,
     read_only: ReadOnly || undefined,
     consistency: Consistency && Consistency !== 'default' ? Consistency : undefined,
     bind: BindOptions?.Propagation ? { propagation: BindOptions.Propagation } : undefined,
-    volume: some(volume),
+    volume: nonEmptyObject(volume),
     tmpfs: TmpfsOptions?.SizeBytes ? { size: TmpfsOptions.SizeBytes } : undefined,
   });
 }

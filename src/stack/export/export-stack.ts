@@ -1,15 +1,15 @@
 import type { Mount, NetworkResource, Service, ServiceSpec } from '../../api';
 import { hiddenValue, withoutCredentials } from '../../formats/credentials';
 import type { ClusterView } from '../checks';
-import { adapted, comparable } from '../compare/comparable';
-import { differingMembers } from '../compare/differing';
+import { comparable, withoutFalseDifferences } from '../compare/comparable';
+import { differingMembers } from '../compare/differing-members';
 import { printConfig } from '../compose/print';
 import type { ComposeConfig, ComposeFileObject, ComposeNetwork, ComposeService, ComposeVolume } from '../compose/types';
-import { defined } from '../convert/container';
+import { withoutUndefined } from '../convert/container';
 import { scopedName, shortName, stackLabel } from '../convert/namespace';
 import { defaultNetwork } from '../convert/objects';
-import { wantedSpec } from '../convert/wanted';
-import { some } from './compose-deploy';
+import { wantedSpec } from '../convert/wanted-spec';
+import { nonEmptyObject } from './compose-deploy';
 import { composeService } from './compose-service';
 
 export interface ExportedStack {
@@ -25,7 +25,7 @@ export interface ExportedStack {
 type Writable<T> = Record<string, T>;
 
 /** Assigns each object of one kind a unique key in the file. */
-class Keys {
+class KeyAllocator {
   readonly #keys = new Map<string, string>();
 
   constructor(private readonly stack: string) {}
@@ -61,10 +61,10 @@ export function exportStack({ services = [], networks = [], configs = [] }: Clus
     configs: {} as Writable<ComposeFileObject>,
   };
   const keys = {
-    networks: new Keys(stack),
-    volumes: new Keys(stack),
-    secrets: new Keys(stack),
-    configs: new Keys(stack),
+    networks: new KeyAllocator(stack),
+    volumes: new KeyAllocator(stack),
+    secrets: new KeyAllocator(stack),
+    configs: new KeyAllocator(stack),
   };
   const external = (section: 'secrets' | 'configs') => (name: string) => {
     const key = keys[section].of(name);
@@ -91,7 +91,7 @@ export function exportStack({ services = [], networks = [], configs = [] }: Clus
     file.services[names.service(Spec.Name)] = composeService(Spec, names);
   const config: ComposeConfig = { version: '3.13', ...file };
   const lost = own.flatMap(({ Spec }) =>
-    lostOf(Spec, config, stack, ids).map((member) => ({ service: names.service(Spec.Name), member })),
+    lostFields(Spec, config, stack, ids).map((member) => ({ service: names.service(Spec.Name), member })),
   );
   const unpinned = own.flatMap(({ Spec }) => {
     const service = names.service(Spec.Name);
@@ -101,22 +101,27 @@ export function exportStack({ services = [], networks = [], configs = [] }: Clus
   const withCredentials = own
     .filter(({ Spec }) => JSON.stringify(withoutCredentials(Spec)) !== JSON.stringify(Spec))
     .map(({ Spec }) => names.service(Spec.Name));
-  return { config: tidied(config), lost, unpinned, withCredentials };
+  return { config: omitDefaults(config), lost, unpinned, withCredentials };
 }
 
 const alphabetically = (a: Service, b: Service) => (a.Spec.Name < b.Spec.Name ? -1 : 1);
 
 /** Returns the spec fields that don't survive a round trip through the stack file. */
-function lostOf(spec: ServiceSpec, config: ComposeConfig, stack: string, ids: ReadonlyMap<string, string>): string[] {
+function lostFields(
+  spec: ServiceSpec,
+  config: ComposeConfig,
+  stack: string,
+  ids: ReadonlyMap<string, string>,
+): string[] {
   const name = shortName(stack, spec.Name);
   const back = wantedSpec(name, config, stack);
   // A stack adds each service's name as an alias, which is harmless if the original lacked it.
   const own = spec.TaskTemplate.Networks?.some(({ Aliases }) => Aliases?.includes(name));
-  const Networks = back.TaskTemplate.Networks!.map((one) =>
-    own ? one : { ...one, Aliases: one.Aliases?.filter((alias) => alias !== name) },
+  const Networks = back.TaskTemplate.Networks!.map((attachment) =>
+    own ? attachment : { ...attachment, Aliases: attachment.Aliases?.filter((alias) => alias !== name) },
   );
   const after = { ...comparable({ ...back, TaskTemplate: { ...back.TaskTemplate, Networks } }), Name: '' };
-  return differingMembers({ ...adapted(comparable(spec, ids), after), Name: '' }, after);
+  return differingMembers({ ...withoutFalseDifferences(comparable(spec, ids), after), Name: '' }, after);
 }
 
 /** Matches the subnets that Swarm assigns by default. */
@@ -137,14 +142,14 @@ function composeNetwork(
   const subnets = (network?.IPAM.Config ?? []).flatMap(({ Subnet }) =>
     Subnet && !usualSubnet.test(Subnet) ? [{ subnet: Subnet }] : [],
   );
-  return defined<ComposeNetwork>({
+  return withoutUndefined<ComposeNetwork>({
     name: isNamed ? name : undefined,
     driver: network?.Driver === 'overlay' ? undefined : network?.Driver,
-    driver_opts: some(Object.fromEntries(options)),
+    driver_opts: nonEmptyObject(Object.fromEntries(options)),
     ipam: subnets.length > 0 ? { config: subnets } : undefined,
     internal: network?.Internal || undefined,
     attachable: network?.Attachable || undefined,
-    labels: some(labels),
+    labels: nonEmptyObject(labels),
   });
 }
 
@@ -154,23 +159,23 @@ function composeVolume(stack: string, key: string, { Type, Source = '', VolumeOp
   const isOwn = Type === 'cluster' ? name === undefined : Labels?.[stackLabel] !== undefined || DriverConfig?.Name;
   if (!isOwn) return { name: Source, external: true };
   const { [stackLabel]: _, ...labels } = Labels ?? {};
-  return defined<ComposeVolume>({
+  return withoutUndefined<ComposeVolume>({
     name,
     driver: DriverConfig?.Name || undefined,
-    driver_opts: some(DriverConfig?.Options),
-    labels: some(labels),
+    driver_opts: nonEmptyObject(DriverConfig?.Options),
+    labels: nonEmptyObject(labels),
   });
 }
 
 /** Omits `replicas: 1`, and a service's `networks` if it joins only `default`. */
-function tidied(config: ComposeConfig): ComposeConfig {
+function omitDefaults(config: ComposeConfig): ComposeConfig {
   const { [defaultNetwork]: usual, ...networks } = config.networks;
   const joinsUsual = ({ networks: joined = {} }: ComposeService) =>
     usual?.external !== true && Object.keys(joined).length === 1 && joined[defaultNetwork] === null;
   const services = Object.entries(config.services).map(([name, service]) => {
     const { networks: joined, deploy, ...rest } = service;
     const { replicas, ...others } = deploy ?? {};
-    const tidy = some(replicas === 1 ? others : deploy);
+    const tidy = nonEmptyObject(replicas === 1 ? others : deploy);
     return [
       name,
       { ...rest, ...(joinsUsual(service) ? {} : { networks: joined }), ...(tidy && { deploy: tidy }) },
@@ -182,7 +187,7 @@ function tidied(config: ComposeConfig): ComposeConfig {
 
 /** Prints a stack file with dollar signs escaped. Values hidden by a snapshot become required variables. */
 export function stackText(config: ComposeConfig): string {
-  const text = printConfig(escaped(config));
+  const text = printConfig(escapeDollars(config));
   const hidden = new RegExp(`^( +)(\\w+): ${hiddenValue.replace(/[()]/g, '\\$&')}$`, 'gm');
   let count = 0;
   return text
@@ -190,9 +195,9 @@ export function stackText(config: ComposeConfig): string {
     .replaceAll(hiddenValue, () => `\${HIDDEN_${++count}:?}`);
 }
 
-export function escaped<T>(value: T): T {
+export function escapeDollars<T>(value: T): T {
   if (typeof value === 'string') return value.replaceAll('$', '$$$$') as T;
-  if (Array.isArray(value)) return value.map(escaped) as T;
+  if (Array.isArray(value)) return value.map(escapeDollars) as T;
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, escaped(one)])) as T;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, escapeDollars(item)])) as T;
 }

@@ -35,7 +35,7 @@ function imagesWith(
 }
 
 /** Suggests popular images for likely typos: `ngnix` -> `nginx`. */
-export function meantImages(names: readonly string[]): Readonly<Record<string, string>> {
+export function suggestImages(names: readonly string[]): Readonly<Record<string, string>> {
   const popular = describedNames.filter((name) => !name.includes('/'));
   return Object.fromEntries(
     names.flatMap((name) => {

@@ -42,7 +42,7 @@ export interface CompleteStack {
   readonly assumed: readonly string[];
 }
 
-export interface Completion {
+export interface CompletionOptions {
   /** Uses examples for unset optional variables and for missing env files, which are rarely kept with a stack. */
   readonly fillsGaps: boolean;
   /** Also uses examples for required variables and all other missing files. */
@@ -58,7 +58,7 @@ export interface Completion {
 export async function completeStack(
   names: readonly string[],
   disk: StackFiles,
-  { fillsGaps, fillsAll = false, readsDotEnv = fillsGaps }: Completion,
+  { fillsGaps, fillsAll = false, readsDotEnv = fillsGaps }: CompletionOptions,
 ): Promise<CompleteStack> {
   const from: StackFiles = { ...disk, documents: new Map() };
   const assumed: string[] = [];
@@ -94,7 +94,8 @@ export async function completeStack(
   const whole = await readStack(names, { ...from, env });
   const variables = variableFiles(whole, folder);
   const contents = contentFiles(whole);
-  const isFilled = (text = '') => variablesIn(text).some(({ name }) => filled.some((one) => one.name === name));
+  const isFilled = (text = '') =>
+    variablesIn(text).some(({ name }) => filled.some((variable) => variable.name === name));
   // A file whose path contains an example value can't exist, so its contents are assumed too.
   const guessed = new Set(
     [...contentFiles(first)].flatMap(([name, text]) => (isFilled(text) ? (contents.get(name) ?? []) : [])),

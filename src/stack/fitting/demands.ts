@@ -26,7 +26,7 @@ export interface Reserved {
 }
 
 /** A trial with more machines is slow and shows nothing new. */
-const mostMachines = 50;
+const maxMachines = 50;
 const ownLogDrivers = new Set(
   'awslogs fluentd gcplogs gelf journald json-file local none splunk syslog logentries'.split(' '),
 );
@@ -43,7 +43,7 @@ export function demandsOf(config: ComposeConfig): Demand[] {
     const tasks = tasksOf(service);
     const isAlone = service.ports?.some(({ mode, published }) => mode === 'host' && published);
     const perMachine = isAlone ? 1 : most || Number.POSITIVE_INFINITY;
-    const machines = Math.min(mostMachines, tasks, Math.max(1, Math.ceil(tasks / perMachine)));
+    const machines = Math.min(maxMachines, tasks, Math.max(1, Math.ceil(tasks / perMachine)));
     try {
       const reserves = reservedByTask(service);
       const plugins = pluginsOf([service], config);

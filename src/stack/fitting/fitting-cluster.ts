@@ -4,7 +4,7 @@ import { quoted } from '../../formats/words';
 import type { ClusterView } from '../checks';
 import type { ComposeConfig } from '../compose/types';
 import { defaultNetwork, joinedNetworks } from '../convert/objects';
-import { ownName } from '../trial/machines';
+import { hostnameTemplate } from '../trial/machines';
 import type { Reserved } from './demands';
 import { demandsOf, pluginsOf, reservedBy } from './demands';
 import { commandsFor, machinesFor, nodeOf } from './machines';
@@ -49,7 +49,7 @@ export function fittingCluster(
   });
   for (const name of new Set(networks)) assumed.push(`docker network create --driver overlay ${quoted(name)}`);
   const external = (kind: 'secrets' | 'configs' | 'volumes') =>
-    Object.entries(config[kind]).flatMap(([name, one]) => (one.external ? [one.name ?? name] : []));
+    Object.entries(config[kind]).flatMap(([name, object]) => (object.external ? [object.name ?? name] : []));
   const secrets = external('secrets');
   const configs = external('configs');
   for (const name of secrets) assumed.push(`docker secret create ${quoted(name)} FILE`);
@@ -58,11 +58,13 @@ export function fittingCluster(
   const plugins = pluginsOf(Object.values(config.services), config);
   for (const { Name } of plugins) assumed.push(onEach(`docker plugin install --grant-all-permissions ${quoted(Name)}`));
   const folders = foldersOf(config);
-  for (const path of askedFolders(config)) {
+  for (const path of nonSystemFolders(config)) {
     if (files.has(path)) assumed.push(`tar c ${quoted(path)} | ssh NODE tar x -C /  # to each node`);
     else
       assumed.push(
-        onEach(`${isFile.test(path) ? 'install -D /dev/null' : 'mkdir -p'} ${quoted(path.replace(ownName, 'NODE'))}`),
+        onEach(
+          `${isFile.test(path) ? 'install -D /dev/null' : 'mkdir -p'} ${quoted(path.replace(hostnameTemplate, 'NODE'))}`,
+        ),
       );
   }
   assumed.push(...sharesOf(config));
@@ -75,26 +77,26 @@ export function fittingCluster(
 }
 
 /** Returns a machine size that holds the reservations and is at least the default size. */
-export function withUsual({ cpus, memory, generic }: Reserved): Reserved {
+export function machineSizeFor({ cpus, memory, generic }: Reserved): Reserved {
   return { cpus: Math.max(usualCpus, Math.ceil(cpus)), memory: Math.max(usualMemory, 2 * memory), generic };
 }
 
 /** Returns the size assumed for machines of unspecified size: large enough for the stack. */
-export function unknownRoom(config: ComposeConfig): { readonly cpus: number; readonly memoryBytes: number } {
-  const { cpus, memory } = withUsual(reservedBy(config));
+export function defaultMachineSize(config: ComposeConfig): { readonly cpus: number; readonly memoryBytes: number } {
+  const { cpus, memory } = machineSizeFor(reservedBy(config));
   return { cpus, memoryBytes: memory };
 }
 
 /** Returns a shell comment with a machine's size, if that exceeds the default. */
-export const roomComment = (who: string, { cpus, memory }: Pick<Reserved, 'cpus' | 'memory'>): string[] =>
+export const sizeComment = (who: string, { cpus, memory }: Pick<Reserved, 'cpus' | 'memory'>): string[] =>
   cpus > usualCpus || memory > usualMemory ? [`# ${who} ${cpus} CPUs and ${formatSize(memory)} of memory`] : [];
 
 function nodesOf(config: ComposeConfig, assumed: string[]): Node[] {
-  const room = withUsual(reservedBy(config));
+  const room = machineSizeFor(reservedBy(config));
   const GenericResources = [...room.generic].map(([Kind, Value]) => ({ DiscreteResourceSpec: { Kind, Value } }));
   const machines = machinesFor(demandsOf(config));
   assumed.push(...machines.flatMap((machine) => commandsFor(machine, room.generic)));
-  assumed.push(...roomComment('each machine has', room));
+  assumed.push(...sizeComment('each machine has', room));
   return machines.map((machine) => {
     const node = nodeOf(machine);
     const Resources = { NanoCPUs: room.cpus * 1e9, MemoryBytes: room.memory, GenericResources };
@@ -128,7 +130,7 @@ function viewOf(secrets: readonly string[], configs: readonly string[], networks
 }
 
 /** Returns the mounted folders that a plain Linux machine lacks. */
-export const askedFolders = (config: ComposeConfig): string[] =>
+export const nonSystemFolders = (config: ComposeConfig): string[] =>
   foldersOf(config).filter((folder) => !systemPath.test(folder));
 
 /** Returns the host folders that services mount, directly or through bind volumes. */

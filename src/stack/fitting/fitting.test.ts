@@ -10,7 +10,7 @@ import { planText } from '../plan/text';
 import { settle } from '../trial/settled';
 import { TrialCluster } from '../trial/trial-cluster';
 import { completeStack } from './complete-stack';
-import { lackingFor } from './lacking';
+import { missingPrerequisites } from './prerequisites';
 
 const missing = () => Promise.reject(Object.assign(new Error('none'), { code: 'ENOENT' }));
 
@@ -276,7 +276,7 @@ secrets: {key: {external: true}}
 
   it('gets only what it lacks, and then the stack runs there', async () => {
     const trial = await TrialCluster.open({ host: nodeTimers });
-    const additions = await lackingFor(trial.client, config, 'shop');
+    const additions = await missingPrerequisites(trial.client, config, 'shop');
     expect(additions.map(({ commands }) => commands)).toEqual([
       ['docker network create --driver overlay edge'],
       ['docker secret create key FILE'],
@@ -293,13 +293,13 @@ secrets: {key: {external: true}}
     const silent = { read: missing, out: () => {}, err: () => {} };
     await deployStack(trial.client, config, { stack: 'shop' }, silent);
     expect(await settle(trial, 120_000)).toBeGreaterThan(0);
-    expect(await lackingFor(trial.client, config, 'shop')).toEqual([]);
+    expect(await missingPrerequisites(trial.client, config, 'shop')).toEqual([]);
 
     for (const { ID } of await trial.client.services.list()) await trial.client.services.remove(ID);
     await trial.pass(60_000);
     for (const remove of ways) await remove();
     expect((await trial.client.nodes.list()).map(({ Spec }) => Spec)).toEqual(before);
-    expect((await lackingFor(trial.client, config, 'shop')).map(({ commands }) => commands)).toEqual(
+    expect((await missingPrerequisites(trial.client, config, 'shop')).map(({ commands }) => commands)).toEqual(
       additions.map(({ commands }) => commands),
     );
     await trial.close();

@@ -25,7 +25,7 @@ export interface Machine {
 }
 
 /** True for the three machines of a default swarm, unless a constraint named them. */
-const isUsual = ({ hostname, named }: Machine): boolean => !named && /^swarm-[123]$/.test(hostname);
+const isDefaultMachine = ({ hostname, named }: Machine): boolean => !named && /^swarm-[123]$/.test(hostname);
 
 /**
  * Returns the commands that add a machine to a swarm; they also work in `swarmscope sh`. Steps without a command become
@@ -41,7 +41,7 @@ export function commandsFor(machine: Machine, resources: ReadonlyMap<string, num
   const made = engine.map(([option, value]) =>
     option === 'label' ? `--engine-label ${quoted(value)} ` : `--engine-opt ${quoted(`${option}=${value}`)} `,
   );
-  const isThere = exists || isUsual(machine);
+  const isThere = exists || isDefaultMachine(machine);
   return [
     ...(isThere
       ? []
@@ -83,7 +83,7 @@ export const fits = (machine: Machine, constraints: readonly Constraint[]) => {
  * Returns the machine changed to meet a constraint, or undefined if the constraint is impossible or conflicts with the
  * machine.
  */
-function adapted(machine: Machine, { key, operator, value }: Constraint): Machine | undefined {
+function applyConstraint(machine: Machine, { key, operator, value }: Constraint): Machine | undefined {
   if (operator === '!=') return machine;
   const lower = key.toLowerCase();
   if (lower === 'node.id') return machine.id || machine.exists ? undefined : { ...machine, id: value };
@@ -113,16 +113,16 @@ function addressIn(value: string, { hostname }: Machine): string {
 }
 
 /** Returns the machine changed to meet all constraints, or undefined if that is impossible. */
-export function made(machine: Machine, constraints: readonly Constraint[]): Machine | undefined {
+export function adaptToConstraints(machine: Machine, constraints: readonly Constraint[]): Machine | undefined {
   let result: Machine | undefined = machine;
   for (const constraint of constraints) {
-    if (!fits(result, [constraint])) result = adapted(result, constraint);
+    if (!fits(result, [constraint])) result = applyConstraint(result, constraint);
     if (!result) return undefined;
   }
   return fits(result, constraints) ? result : undefined;
 }
 
-export const plain = (index: number, role: Machine['role']): Machine => ({
+export const defaultMachine = (index: number, role: Machine['role']): Machine => ({
   hostname: `swarm-${index + 1}`,
   role,
   labels: {},
@@ -133,15 +133,15 @@ export const plain = (index: number, role: Machine['role']): Machine => ({
 
 const isThere = ({ hostname, id, address }: Machine, others: readonly Machine[]): boolean =>
   others.some(
-    (one) =>
-      one.hostname === hostname ||
-      (id !== undefined && one.id === id) ||
-      (address !== undefined && one.address === address),
+    (other) =>
+      other.hostname === hostname ||
+      (id !== undefined && other.id === id) ||
+      (address !== undefined && other.address === address),
   );
 
 /** Plans machines that give every service the placements it needs, as far as that is possible. */
 export function machinesFor(demands: readonly Demand[]): Machine[] {
-  let machines = [plain(0, 'manager'), plain(1, 'worker'), plain(2, 'worker')];
+  let machines = [defaultMachine(0, 'manager'), defaultMachine(1, 'worker'), defaultMachine(2, 'worker')];
   const count = ({ constraints }: Demand) => machines.filter((machine) => fits(machine, constraints)).length;
   const stillFits = (others: readonly Machine[]) => {
     const before = demands.map(count);
@@ -155,16 +155,17 @@ export function machinesFor(demands: readonly Demand[]): Machine[] {
     for (let missing = demand.machines - count(demand); missing > 0; missing--) {
       const { constraints } = demand;
       const changed = machines.findIndex((machine) => {
-        const better = fits(machine, constraints) ? undefined : made(machine, constraints);
-        const others = machines.filter((one) => one !== machine);
+        const better = fits(machine, constraints) ? undefined : adaptToConstraints(machine, constraints);
+        const others = machines.filter((other) => other !== machine);
         return better && !isThere(better, others) && stillFits([better, ...others]);
       });
       if (changed >= 0) {
-        machines[changed] = made(machines[changed]!, constraints)!;
+        machines[changed] = adaptToConstraints(machines[changed]!, constraints)!;
         continue;
       }
       const added =
-        made(plain(machines.length, 'worker'), constraints) ?? made(plain(machines.length, 'manager'), constraints);
+        adaptToConstraints(defaultMachine(machines.length, 'worker'), constraints) ??
+        adaptToConstraints(defaultMachine(machines.length, 'manager'), constraints);
       // No machine can satisfy the service; the plan will show why.
       if (!added || isThere(added, machines)) break;
       machines.push(added);

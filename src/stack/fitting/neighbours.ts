@@ -24,7 +24,7 @@ export function missedNeighbours(
 ): Neighbour[] {
   const found = pending.flatMap(({ service, message }) => {
     const host = unknownHost.exec(message)?.[1]?.replace(/^tasks\./, '');
-    const name = Object.keys(services).find((one) => scopedName(stack, one) === service);
+    const name = Object.keys(services).find((key) => scopedName(stack, key) === service);
     const joined = Object.keys(services[name ?? '']?.networks ?? {}).find((key) => networks[key]?.external);
     if (host === undefined || joined === undefined) return [];
     // Short names resemble each other by chance, so they aren't checked for typos.
@@ -39,11 +39,11 @@ const usualPorts = '80 443 1883 3000 3306 5432 5672 6379 8000 8080 9000 9092 920
 
 const nameOf = ({ host }: Neighbour): string => host.replaceAll('.', '-');
 
-export const neighbourCommand = (one: Neighbour): string =>
-  `docker service create --detach --name ${nameOf(one)} --network name=${quoted(one.network)},alias=${one.host} IMAGE`;
+export const neighbourCommand = (neighbour: Neighbour): string =>
+  `docker service create --detach --name ${nameOf(neighbour)} --network name=${quoted(neighbour.network)},alias=${neighbour.host} IMAGE`;
 
-export function neighbourService(one: Neighbour): Service {
-  const Name = nameOf(one);
+export function neighbourService(neighbour: Neighbour): Service {
+  const Name = nameOf(neighbour);
   return {
     ID: Name,
     Version: { Index: 0 },
@@ -54,7 +54,7 @@ export function neighbourService(one: Neighbour): Service {
       Mode: { Replicated: { Replicas: 1 } },
       TaskTemplate: {
         ContainerSpec: { Image: `neighbours/${Name.toLowerCase()}`, Env: [`PORTS=${usualPorts}`] },
-        Networks: [{ Target: one.network, Aliases: [one.host] }],
+        Networks: [{ Target: neighbour.network, Aliases: [neighbour.host] }],
       },
       EndpointSpec: { Mode: 'vip' },
     },

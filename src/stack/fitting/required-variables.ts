@@ -14,7 +14,7 @@ export function requiredLines({ image = '', environment }: ComposeService, image
     // The deployment reports the invalid image name.
   }
   return required.flatMap(({ any }) => {
-    const isSet = any.some((one) => given.has(one.split('=')[0]!) || given.has(`${one}_FILE`));
-    return isSet ? [] : any.slice(0, 1).map((one) => (one.includes('=') ? one : `${one}=example`));
+    const isSet = any.some((variable) => given.has(variable.split('=')[0]!) || given.has(`${variable}_FILE`));
+    return isSet ? [] : any.slice(0, 1).map((variable) => (variable.includes('=') ? variable : `${variable}=example`));
   });
 }

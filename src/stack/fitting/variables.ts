@@ -23,10 +23,10 @@ interface Use {
 export function openVariables(files: readonly YamlValue[], lookup: Lookup): OpenVariable[] {
   const found = new Map<string, { isRequired: boolean; uses: Use[] }>();
   const note = (name: string, isRequired: boolean, use: Use): void => {
-    const one = found.get(name) ?? { isRequired, uses: [] };
-    found.set(name, one);
-    one.isRequired ||= isRequired;
-    one.uses.push(use);
+    const entry = found.get(name) ?? { isRequired, uses: [] };
+    found.set(name, entry);
+    entry.isRequired ||= isRequired;
+    entry.uses.push(use);
   };
   const look = (value: YamlValue, path: Path): void => {
     if (isList(value)) for (const [index, item] of value.entries()) look(item, [...path, index]);
@@ -59,11 +59,11 @@ export function openVariables(files: readonly YamlValue[], lookup: Lookup): Open
   });
 }
 
-type Unused = () => number;
-type Example = string | ((use: Use, word: string, unused: Unused) => string | undefined);
+type NextNumber = () => number;
+type Example = string | ((use: Use, word: string, unused: NextNumber) => string | undefined);
 
 /** Example values for fields that don't accept arbitrary text, by path. The first match wins. */
-const possible: readonly (readonly [place: RegExp, example: Example])[] = [
+const examplesByPath: readonly (readonly [place: RegExp, example: Example])[] = [
   [/^version$/, '3.8'],
   [
     /\/(external|internal|attachable|init|privileged|read_only|stdin_open|tty|nocopy|disable|create_host_path)$/,
@@ -120,7 +120,7 @@ function checkedPort(files: readonly YamlValue[], [section, name]: Path): string
   return undefined;
 }
 
-interface Chosen {
+interface ChosenExample {
   readonly text: string;
   /** True if the field doesn't accept arbitrary text. */
   readonly isBound: boolean;
@@ -128,17 +128,17 @@ interface Chosen {
   readonly isFree: boolean;
 }
 
-function exampleFor(name: string, use: Use, unused: Unused): Chosen {
+function exampleFor(name: string, use: Use, unused: NextNumber): ChosenExample {
   const word =
     name
       .toLowerCase()
       .replace(/[^a-z0-9]+/g, '-')
       .replace(/^-|-$/g, '') || 'value';
   const place = use.path.join('/');
-  const [, example] = possible.find(([pattern]) => pattern.test(place)) ?? [];
+  const [, example] = examplesByPath.find(([pattern]) => pattern.test(place)) ?? [];
   const text = typeof example === 'function' ? example(use, word, unused) : example;
   if (text !== undefined) return { text, isBound: true, isFree: text.endsWith(word) };
-  return { text: use.path[0] === 'services' ? general(name, word) : word, isBound: false, isFree: true };
+  return { text: use.path[0] === 'services' ? exampleByName(name, word) : word, isBound: false, isFree: true };
 }
 
 function image({ before, after }: Use, word: string): string {
@@ -147,7 +147,7 @@ function image({ before, after }: Use, word: string): string {
   return before === '' && after.startsWith('/') ? 'registry.example.com' : word;
 }
 
-function port({ path, before, after, checked }: Use, _: string, unused: Unused): string {
+function port({ path, before, after, checked }: Use, _: string, unused: NextNumber): string {
   if (before.endsWith('/')) return 'tcp';
   // A variable that precedes two ports is an IP address.
   const isAddress = path[2] === 'ports' && before === '' && /^:(\$\{[^}]*\}|[^:])*:/.test(after);
@@ -155,7 +155,7 @@ function port({ path, before, after, checked }: Use, _: string, unused: Unused):
 }
 
 /** Returns the missing octets and prefix length of a subnet. */
-function subnet({ before, after }: Use, _: string, unused: Unused): string {
+function subnet({ before, after }: Use, _: string, unused: NextNumber): string {
   const others = (before + after.split('/')[0]).match(/\$\{[^}]*\}|\$\w+|\d+/g)?.length ?? 0;
   const numbers = ['10', '200', String(unused())];
   if (others > 0) return numbers.slice(others - 1).join('.');
@@ -176,7 +176,7 @@ function constraint({ before, after }: Use, word: string): string {
 }
 
 /** Typical values by variable name, for programs that validate them. The first match wins. */
-const usual: readonly (readonly [name: RegExp, example: string])[] = [
+const examplesByName: readonly (readonly [name: RegExp, example: string])[] = [
   [/^TZ$|time_?zone$/i, 'UTC'],
   [/(^|_)P?[UG]ID$/i, '1000'],
   [/port$/i, '8080'],
@@ -196,4 +196,5 @@ const usual: readonly (readonly [name: RegExp, example: string])[] = [
   [/(^|_)region$/i, 'us-east-1'],
 ];
 
-const general = (name: string, word: string): string => usual.find(([pattern]) => pattern.test(name))?.[1] ?? word;
+const exampleByName = (name: string, word: string): string =>
+  examplesByName.find(([pattern]) => pattern.test(name))?.[1] ?? word;

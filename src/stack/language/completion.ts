@@ -88,8 +88,8 @@ function hosts({ view }: StackSymbols, service: string): Name[] {
     if (shared.length === 0) return [];
     const all: Name = { label: `tasks.${name}`, kind: 'service', detail: say('the addresses of all tasks') };
     if (name === service) return view.replicasOf(other) === 1 ? [] : [all];
-    const one: Name = { label: name, kind: 'service', detail: say('on the network {0}', shared.join(', ')) };
-    return view.replicasOf(other) === 1 ? [one] : [one, all];
+    const byName: Name = { label: name, kind: 'service', detail: say('on the network {0}', shared.join(', ')) };
+    return view.replicasOf(other) === 1 ? [byName] : [byName, all];
   });
 }
 

@@ -26,9 +26,9 @@ it('every name of published stacks can be renamed, and is found as often as befo
         .sort((a, b) => b.start - a.start)
         .reduce((all, edit) => all.slice(0, edit.start) + edit.text + all.slice(edit.end), text);
       const after = symbolsOf(changed);
-      const found = after.same({ kind: one.kind, name: 'another-name' }).length;
+      const found = after.occurrencesOf({ kind: one.kind, name: 'another-name' }).length;
       expect([found, after.occurrences.length], `${file}: ${one.kind} ${one.name}`).toEqual([
-        symbols.same(one).length,
+        symbols.occurrencesOf(one).length,
         symbols.occurrences.length,
       ]);
       renamed++;

@@ -1,8 +1,8 @@
 import type { NetworkResource, Service, Task } from '../../api';
 import { parsePrefix } from '../../network/ipam';
 import type { ClusterView } from '../checks';
-import type { NodeRoom } from '../checks/cluster/room';
-import { demandOf, roomFor } from '../checks/cluster/room';
+import type { NodeCapacity } from '../checks/cluster/capacity';
+import { capacityFor, demandOf } from '../checks/cluster/capacity';
 import type { StackView } from '../checks/stack-view';
 import type { ComposeService } from '../compose/types';
 import { scopedName, stackLabel } from '../convert/namespace';
@@ -31,7 +31,7 @@ export function deployedNetwork(
 }
 
 /** Counts the running tasks by their node's hostname. */
-export function placesOf(tasks: readonly Task[], cluster: ClusterView): [string, number][] {
+export function taskCountsByNode(tasks: readonly Task[], cluster: ClusterView): [string, number][] {
   const hostnames = new Map((cluster.nodes ?? []).map(({ ID, Description }) => [ID, Description?.Hostname ?? ID]));
   const places = new Map<string, number>();
   for (const { Status, NodeID = '' } of tasks) {
@@ -43,9 +43,9 @@ export function placesOf(tasks: readonly Task[], cluster: ClusterView): [string,
 }
 
 /** Returns how many tasks of a service fit on each node, or undefined if that is unknown (SCHED-10 to SCHED-17). */
-export function roomOf(service: ComposeService, cluster: ClusterView | undefined): NodeRoom[] | undefined {
+export function capacityOf(service: ComposeService, cluster: ClusterView | undefined): NodeCapacity[] | undefined {
   const demand = demandOf(service);
-  return demand && cluster?.nodes?.length ? roomFor(demand, cluster.nodes) : undefined;
+  return demand && cluster?.nodes?.length ? capacityFor(demand, cluster.nodes) : undefined;
 }
 
 export interface AddressUse {

@@ -2,7 +2,7 @@ import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import type { Path } from '../yaml/values';
 import type { LiveCluster } from './facts';
-import { addressUse, deployedService, placesOf, roomOf } from './facts';
+import { addressUse, capacityOf, deployedService, taskCountsByNode } from './facts';
 import type { StackSymbols } from './symbols';
 
 export interface Hint {
@@ -30,12 +30,12 @@ export function hints({ view }: StackSymbols, cluster?: LiveCluster): Hint[] {
     const path = ['services', name, 'deploy', 'replicas'];
     if (!view.has(path)) continue;
     const live = deployedService(view, name, cluster);
-    const places = live && cluster ? placesOf(cluster.tasksOf(live.ID), cluster) : [];
+    const places = live && cluster ? taskCountsByNode(cluster.tasksOf(live.ID), cluster) : [];
     if (places.length > 0 && places.length <= 4) {
       add(path, say('on {0}', places.map(([node, count]) => (count > 1 ? `${node} (${count})` : node)).join(', ')));
     } else if (places.length > 0) add(path, say('on {0} nodes', places.length));
     else {
-      const room = roomOf(service, cluster);
+      const room = capacityOf(service, cluster);
       const fitting = room?.filter(({ tasks }) => tasks > 0).length;
       if (room) add(path, say('fits on {0} of {1} nodes', fitting ?? 0, room.length));
     }

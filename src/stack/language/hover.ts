@@ -3,7 +3,7 @@ import { say } from '../checks/diagnostic';
 import { scopedName } from '../convert/namespace';
 import { cursorAt } from './cursor';
 import type { LiveCluster } from './facts';
-import { addressUse, deployedNetwork, deployedService, placesOf, roomOf, subnetsOf } from './facts';
+import { addressUse, capacityOf, deployedNetwork, deployedService, subnetsOf, taskCountsByNode } from './facts';
 import { aboutImage, imageKey, imageNotes } from './image-notes';
 import { keyNote } from './key-notes';
 import type { Occurrence, StackSymbols } from './symbols';
@@ -18,14 +18,14 @@ export interface Hover {
 export function hover(symbols: StackSymbols, offset: number, cluster?: LiveCluster): Hover | undefined {
   const found = symbols.at(offset);
   if (!found) return hoverKey(symbols, offset);
-  const about = describing[found.kind](symbols, found, cluster);
+  const about = describers[found.kind](symbols, found, cluster);
   return about && { range: found.range, ...about };
 }
 
 type Description = Omit<Hover, 'range'>;
 type Describe = (symbols: StackSymbols, found: Occurrence, cluster?: LiveCluster) => Description | undefined;
 
-const describing: Readonly<Record<Occurrence['kind'], Describe>> = {
+const describers: Readonly<Record<Occurrence['kind'], Describe>> = {
   service: describeService,
   network: describeNetwork,
   volume: describeVolume,
@@ -84,7 +84,7 @@ function describeService(symbols: StackSymbols, { name }: Occurrence, cluster?: 
         : say('On {0}: {1} resolve, but no other service is on this network', network, names),
     );
     const id = deployedNetwork(view, network, cluster)?.Id;
-    const address = live?.Endpoint.VirtualIPs?.find((one) => one.NetworkID === id)?.Addr;
+    const address = live?.Endpoint.VirtualIPs?.find((virtualIP) => virtualIP.NetworkID === id)?.Addr;
     if (address) lines.push(say('Virtual address on {0}: {1}', network, address.replace(/\/.*/, '')));
   }
   lines.push(
@@ -92,14 +92,14 @@ function describeService(symbols: StackSymbols, { name }: Occurrence, cluster?: 
       ? say('The name resolves to the addresses of all tasks, in changing order.')
       : say('The name resolves to one virtual address that leads to any task.'),
   );
-  const places = live && cluster && placesOf(cluster.tasksOf(live.ID), cluster);
+  const places = live && cluster && taskCountsByNode(cluster.tasksOf(live.ID), cluster);
   if (places) {
     const where = places.map(([node, count]) => (count > 1 ? `${node} (${count})` : node)).join(', ');
     lines.push(where ? say('Runs now on {0}', where) : say('No task is running'));
   } else {
-    const room = roomOf(service, cluster);
+    const room = capacityOf(service, cluster);
     const fitting = room?.filter(({ tasks }) => tasks > 0).map(({ hostname }) => hostname);
-    if (fitting?.length) lines.push(say('Tasks would go to {0}', someOf(fitting)));
+    if (fitting?.length) lines.push(say('Tasks would go to {0}', shortList(fitting)));
     else if (room)
       lines.push(say('No node of this swarm can run it'), ...room.flatMap(({ why }) => why ?? []).slice(0, 3));
   }
@@ -117,10 +117,12 @@ function describeNetwork(symbols: StackSymbols, { name }: Occurrence, cluster?: 
   if (use) {
     lines.push(say('These services need {0} of {1} addresses', use.needs, use.has));
   }
-  const members = view.services.filter(([, service]) => view.networksOf(service).includes(name)).map(([one]) => one);
+  const members = view.services
+    .filter(([, service]) => view.networksOf(service).includes(name))
+    .map(([member]) => member);
   lines.push(
     members.length > 0
-      ? say('{0} find each other here', someOf(members))
+      ? say('{0} find each other here', shortList(members))
       : say('No service joins this network, so the swarm doesn’t create it.'),
   );
   if (network?.external) lines.push(say('Create it before you deploy the stack. It stays when you remove the stack.'));
@@ -156,7 +158,7 @@ function describeFile(symbols: StackSymbols, { kind, name }: Occurrence, cluster
       : say('A file in the containers: {0}, unless a service sets another path.', `/${name}`),
     say('You can’t change it in place. Use a new name for new contents.'),
   ];
-  if (users.length > 0) lines.push(say('Used by {0}', someOf(users.map(([one]) => one))));
+  if (users.length > 0) lines.push(say('Used by {0}', shortList(users.map(([user]) => user))));
   const known = cluster?.[section];
   if (known) {
     const isThere = known.some(({ Spec }) => Spec.Name === title);
@@ -173,6 +175,6 @@ function describeAlias({ names }: StackSymbols, { name }: Occurrence): Descripti
 
 const MOST = 8;
 
-function someOf(names: readonly string[]): string {
+function shortList(names: readonly string[]): string {
   return names.length > MOST ? `${names.slice(0, MOST).join(', ')} … (${names.length})` : names.join(', ');
 }

@@ -8,7 +8,7 @@ export { hover, imageAt } from './hover';
 export { imageKeys, stackKeys } from './key-completion';
 export type { OutlineEntry } from './outline';
 export { outline } from './outline';
-export { rename, whyFixed } from './rename';
+export { rename, whyNotRenamable } from './rename';
 export { guessStackName, statedStackName } from './stack-name';
 export type { Occurrence } from './symbols';
 export { StackSymbols } from './symbols';

@@ -105,8 +105,8 @@ describe('names in a stack file', () => {
   });
 
   it('are found wherever they are used, once each', () => {
-    expect(linesOf(symbols.same({ kind: 'service', name: 'db' }))).toEqual([8, 10, 16, 24, 35]);
-    expect(linesOf(symbols.same({ kind: 'network', name: 'back' }))).toEqual([2, 6, 33, 38]);
+    expect(linesOf(symbols.occurrencesOf({ kind: 'service', name: 'db' }))).toEqual([8, 10, 16, 24, 35]);
+    expect(linesOf(symbols.occurrencesOf({ kind: 'network', name: 'back' }))).toEqual([2, 6, 33, 38]);
   });
 
   it('are renamed with all their uses, and everything else stays', () => {

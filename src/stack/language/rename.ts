@@ -7,20 +7,20 @@ interface RenameEdit extends TextEdit {
   readonly isSure: boolean;
 }
 
-export type Renaming =
+export type RenameResult =
   | { readonly edits: readonly RenameEdit[]; readonly refusal?: undefined }
   | { readonly refusal: Message };
 
-export function rename(symbols: StackSymbols, offset: number, to: string): Renaming {
+export function rename(symbols: StackSymbols, offset: number, to: string): RenameResult {
   const found = symbols.at(offset);
   if (!found) return { refusal: say('You can’t rename this.') };
   const refusal = refusalOf(symbols, found, to);
   if (refusal) return { refusal };
-  const same = symbols.same(found);
+  const same = symbols.occurrencesOf(found);
   return { edits: same.map(({ range, isSure }) => ({ ...range, text: to, isSure })) };
 }
 
-export function whyFixed(symbols: StackSymbols, found: Occurrence): Message | undefined {
+export function whyNotRenamable(symbols: StackSymbols, found: Occurrence): Message | undefined {
   const { kind, name } = found;
   if (symbols.definitions(found).length === 0) {
     return say('This file doesn’t declare "{0}", so you can’t rename it here.', name);
@@ -28,14 +28,14 @@ export function whyFixed(symbols: StackSymbols, found: Occurrence): Message | un
   if (kind === 'network' && name === 'default') {
     return say('You can’t rename "default": services without a network join this one.');
   }
-  const hidden = symbols.same(found).find((one) => !one.isVerbatim);
+  const hidden = symbols.occurrencesOf(found).find((occurrence) => !occurrence.isVerbatim);
   if (!hidden) return undefined;
   const { line } = symbols.view.loaded.sources[0]!.document.position(hidden.range.start);
   return say('Line {0} writes "{1}" with a variable or an escape. Change that first.', line, name);
 }
 
 function refusalOf(symbols: StackSymbols, found: Occurrence, to: string): Message | undefined {
-  const fixed = whyFixed(symbols, found);
+  const fixed = whyNotRenamable(symbols, found);
   if (fixed) return fixed;
   // The Compose schema allows only these characters in names.
   if (!/^[a-zA-Z0-9._-]+$/.test(to)) return say('"{0}" isn’t a valid name. Use letters, digits, ".", "_" and "-".', to);

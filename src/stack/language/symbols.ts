@@ -42,10 +42,10 @@ export class StackSymbols {
   constructor(readonly view: StackView) {
     this.names = new StackNames(view);
     const found = new Map<string, Occurrence>();
-    const collector = new Collector(view, this.names, (one) => {
+    const collector = new OccurrenceCollector(view, this.names, (occurrence) => {
       // A name that an anchor brings to several services occurs only once in the file.
-      const key = `${one.range.start} ${one.kind}`;
-      if (!found.has(key)) found.set(key, one);
+      const key = `${occurrence.range.start} ${occurrence.kind}`;
+      if (!found.has(key)) found.set(key, occurrence);
     });
     if (view.loaded.sources.length > 0) collector.collect();
     this.occurrences = [...found.values()].sort((a, b) => a.range.start - b.range.start);
@@ -55,20 +55,20 @@ export class StackSymbols {
     return this.occurrences.find(({ range }) => range.start <= offset && offset <= range.end);
   }
 
-  same({ kind, name }: Pick<Occurrence, 'kind' | 'name'>): Occurrence[] {
-    return this.occurrences.filter((one) => one.kind === kind && one.name === name);
+  occurrencesOf({ kind, name }: Pick<Occurrence, 'kind' | 'name'>): Occurrence[] {
+    return this.occurrences.filter((occurrence) => occurrence.kind === kind && occurrence.name === name);
   }
 
   definitions(of: Pick<Occurrence, 'kind' | 'name'>): Occurrence[] {
-    return this.same(of).filter((one) => one.isDefinition);
+    return this.occurrencesOf(of).filter((occurrence) => occurrence.isDefinition);
   }
 }
 
-class Collector {
+class OccurrenceCollector {
   constructor(
     private readonly view: StackView,
     private readonly names: StackNames,
-    private readonly add: (one: Occurrence) => void,
+    private readonly add: (occurrence: Occurrence) => void,
   ) {}
 
   collect(): void {

@@ -1,5 +1,5 @@
 import type { EngineClient } from '../../client/engine-client';
-import type { HostTimers } from '../../engine/pacer';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
 import { judge } from '../scenario/judge';
 import type { Expectation } from '../scenario/scenario';
 import type { Lesson } from './lesson';
@@ -78,7 +78,7 @@ export class LessonProgress {
       this.#missing = missing;
       this.#offersHint = offersHint;
       if (isNews || missing === undefined) changed();
-      if (missing !== undefined) await this.#rest();
+      if (missing !== undefined) await this.#sleep();
     }
     this.#stop.abort();
   }
@@ -101,7 +101,7 @@ export class LessonProgress {
   }
 
   /** Waits until shortly after the next change, or until the next poll is due. */
-  #rest(): Promise<void> {
+  #sleep(): Promise<void> {
     const { host } = this.options;
     return new Promise((resolve) => {
       const cancel = host.schedule(this.#pause, resolve);
@@ -121,7 +121,7 @@ export async function firstMissing(
   expectations: readonly Expectation[],
 ): Promise<string | undefined> {
   const isRequest = ({ check }: Expectation): boolean => check === 'request';
-  const ordered = [...expectations.filter((one) => !isRequest(one)), ...expectations.filter(isRequest)];
+  const ordered = [...expectations.filter((expectation) => !isRequest(expectation)), ...expectations.filter(isRequest)];
   for (const expectation of ordered) {
     const message = await judge({ client }, expectation);
     if (message !== undefined) return message;

@@ -4,11 +4,11 @@ import { newestProfile, profileNames } from '../../api';
 import { closest } from '../../formats/spelling';
 import { readExpectations } from '../scenario/read-expectations';
 import type { Expectation, ScenarioProblem } from '../scenario/scenario';
-import { attempt, Value } from '../yaml/reader';
+import { readOrReport, ValueReader } from '../yaml/reader';
 import { SourceDocument } from '../yaml/source';
 import type { Lesson, LessonCluster, LessonProblem, LessonStep } from './lesson';
 
-export interface ReadLesson {
+export interface ParsedLesson {
   readonly lesson: Lesson;
   /** The errors in file order. A lesson with errors isn't started. */
   readonly problems: readonly LessonProblem[];
@@ -31,7 +31,7 @@ interface Section {
 }
 
 /** Parses a lesson. Never throws: errors are returned with their positions. */
-export function readLesson(source: string): ReadLesson {
+export function readLesson(source: string): ParsedLesson {
   const reader = new LessonReader(source.replace(/\r\n?/g, '\n'));
   return { lesson: reader.lesson, problems: reader.problems.sort((a, b) => a.line - b.line || a.column - b.column) };
 }
@@ -84,7 +84,7 @@ class LessonReader {
       if (/^\s*<!--(?!.*-->)/s.test(token.raw)) this.#problem(line, 'the comment has no end: add "-->"');
       return false;
     }
-    const note = notes.find((one) => one === word);
+    const note = notes.find((known) => known === word);
     if (!note) {
       // Other comments are ignored, unless their first word stands alone and resembles a directive.
       const meant = /^\s*\n/.test(body) ? closest(word, notes) : undefined;
@@ -102,7 +102,7 @@ class LessonReader {
   }
 
   /** Parses a part of the file as YAML, and keeps its positions in the file. */
-  #yaml<T>(start: number, body: string, read: (value: Value) => T): T | undefined {
+  #yaml<T>(start: number, body: string, read: (value: ValueReader) => T): T | undefined {
     const document = new SourceDocument(this.source.slice(0, start).replace(/[^\n]/g, ' ') + body);
     const problems: ScenarioProblem[] = document.problems.map(({ message, start: from, end }) => ({
       message,
@@ -111,7 +111,7 @@ class LessonReader {
     const value =
       problems.length > 0
         ? undefined
-        : attempt(document, problems, () => read(new Value(document, [], document.value)));
+        : readOrReport(document, problems, () => read(new ValueReader(document, [], document.value)));
     for (const { place, message } of problems) this.problems.push({ ...document.position(place.start), message });
     return value;
   }
@@ -136,16 +136,16 @@ const newSection = (title: string, line: number): Section => ({
 
 const isShell = (token: Token): boolean => 'lang' in token && /^(sh|bash|shell)\b/.test(String(token.lang));
 
-function readCluster(value: Value): LessonCluster {
+function readCluster(value: ValueReader): LessonCluster {
   value.entries(...Object.keys(defaultCluster), 'pathMtu');
-  const or = <T>(key: string, read: (one: Value) => T, otherwise: T) =>
+  const or = <T>(key: string, read: (field: ValueReader) => T, otherwise: T) =>
     value.at(key).isPresent ? read(value.at(key)) : otherwise;
-  const nodes = or('nodes', (one) => one.whole(1, 100), defaultCluster.nodes);
+  const nodes = or('nodes', (field) => field.whole(1, 100), defaultCluster.nodes);
   return {
     nodes,
-    managers: or('managers', (one) => one.whole(1, nodes), defaultCluster.managers),
-    profile: or('profile', (one) => one.oneOf(...profileNames), defaultCluster.profile),
-    seed: or('seed', (one) => one.whole(), defaultCluster.seed),
-    ...or('pathMtu', (one): Partial<LessonCluster> => ({ pathMtu: one.whole(576) }), {}),
+    managers: or('managers', (field) => field.whole(1, nodes), defaultCluster.managers),
+    profile: or('profile', (field) => field.oneOf(...profileNames), defaultCluster.profile),
+    seed: or('seed', (field) => field.whole(), defaultCluster.seed),
+    ...or('pathMtu', (field): Partial<LessonCluster> => ({ pathMtu: field.whole(576) }), {}),
   };
 }

@@ -1,11 +1,11 @@
 // Keeps credentials out of a plan's messages, and restores the values that a snapshot hides.
 import type { ServiceSpec } from '../../api';
-import type { Known } from '../../formats/credentials';
+import type { CredentialContext } from '../../formats/credentials';
 import { hiddenValue, knownFrom, namesIn, shownOutput, shownText } from '../../formats/credentials';
 import type { ClusterView } from '../checks';
 import { withWantedValues } from '../compare/hidden-values';
 import { scopedName } from '../convert/namespace';
-import { wantedSpec } from '../convert/wanted';
+import { wantedSpec } from '../convert/wanted-spec';
 import type { Plan, PlanOptions } from './plan';
 
 type Files = Pick<PlanOptions, 'loaded' | 'stack'>;
@@ -56,8 +56,8 @@ export const shownRefusal = (refusal: string): string =>
 
 /** Hides the credentials and secret contents that a plan's errors and logs may quote. */
 export function withoutQuotedValues(plan: Plan, options: PlanOptions, secrets: readonly string[]): Plan {
-  let known: Known | undefined;
-  const collect = (): Known => {
+  let known: CredentialContext | undefined;
+  const collect = (): CredentialContext => {
     const { nodes, services, networks } = options.cluster ?? {};
     const specs = Object.keys(options.loaded.config.services).map((key) => specOf(key, options));
     const present = services?.filter(({ Spec }) => Spec.Name.startsWith(scopedName(options.stack, '')));
@@ -70,11 +70,11 @@ export function withoutQuotedValues(plan: Plan, options: PlanOptions, secrets: r
   return {
     ...plan,
     ...(plan.refusal !== undefined && { refusal: shown(shownRefusal(plan.refusal)) }),
-    failures: plan.failures?.map((one) => ({ ...one, evidence: one.evidence.map(shown) })),
-    pending: plan.pending.map((one) => ({ ...one, message: shown(one.message) })),
-    rollouts: plan.rollouts.map((one) => ({
-      ...one,
-      tasks: one.tasks.map((task) => (task.error ? { ...task, error: shown(task.error) } : task)),
+    failures: plan.failures?.map((failure) => ({ ...failure, evidence: failure.evidence.map(shown) })),
+    pending: plan.pending.map((entry) => ({ ...entry, message: shown(entry.message) })),
+    rollouts: plan.rollouts.map((rollout) => ({
+      ...rollout,
+      tasks: rollout.tasks.map((task) => (task.error ? { ...task, error: shown(task.error) } : task)),
     })),
   };
 }

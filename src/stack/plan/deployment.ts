@@ -7,16 +7,16 @@ import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import type { Precedent } from '../../swarm/precedent';
 import { isFailure, precedentOf } from '../../swarm/precedent';
 import { namesByID } from '../compare/compare-stack';
-import { keptSpec } from '../compare/kept-spec';
+import { minimalUpdateSpec } from '../compare/minimal-update-spec';
 import { imageLabel } from '../convert/namespace';
 import { deployStack } from '../deploy/deploy';
-import { pinImage, pinned, taggedImage, withTag } from '../deploy/image';
+import { pinImage, taggedImage, withDigest, withTag } from '../deploy/image';
 import type { TrialCluster } from '../trial/trial-cluster';
 import type { Guess } from './guesses';
 import { movedPorts } from './moved-ports';
 import type { PlanOptions } from './plan';
 
-export interface Deployed {
+export interface TrialDeployment {
   readonly refusal?: string;
   /** Reasons for replacing tasks that the files don't show, by service name. */
   readonly reasons: ReadonlyMap<string, Message>;
@@ -28,8 +28,11 @@ export const imageOf = (task: TaskSpec | undefined): string => task?.ContainerSp
 const withoutDigest = (image: string) => image.replace(/@.*/, '');
 
 /** True if Docker would query the registry for a service's image. */
-export const asksRegistry = ({ resolveImage = 'always' }: PlanOptions, image: string, stored?: ServiceSpec): boolean =>
-  resolveImage === 'always' || (resolveImage === 'changed' && image !== stored?.Labels?.[imageLabel]);
+export const queriesRegistry = (
+  { resolveImage = 'always' }: PlanOptions,
+  image: string,
+  stored?: ServiceSpec,
+): boolean => resolveImage === 'always' || (resolveImage === 'changed' && image !== stored?.Labels?.[imageLabel]);
 
 /** Deploys the stack in the trial. `staying` names the services whose specs already match the files. */
 export async function deploy(
@@ -37,7 +40,7 @@ export async function deploy(
   options: PlanOptions,
   staying: ReadonlySet<string>,
   guesses: readonly Guess[],
-): Promise<Deployed> {
+): Promise<TrialDeployment> {
   const { stack, loaded, prune, read, signal, cluster } = options;
   const { client } = trial;
   const reasons = new Map<string, Message>();
@@ -52,13 +55,16 @@ export async function deploy(
       return resolved;
     }
     const stored = service.Spec;
-    let spec = withImageOf(resolved.TaskTemplate, staying.has(Name) ? stored : keptSpec(stored, wanted, names));
+    let spec = withImageOf(
+      resolved.TaskTemplate,
+      staying.has(Name) ? stored : minimalUpdateSpec(stored, wanted, names),
+    );
     const [was, is] = [imageOf(stored.TaskTemplate), imageOf(spec.TaskTemplate)];
     const isOver = (service.UpdateStatus?.State ?? 'completed') === 'completed';
     const part = cluster?.tasks && !trial.isExact ? rewrittenPart(stored, wanted, names) : undefined;
     if (was !== is && withoutDigest(was) === image && is.includes('@')) {
       reasons.set(Name, say('the tag now has the digest {0}', is.replace(/.*@(.{19}).*/, '$1')));
-    } else if (was !== is && withoutDigest(was) === is && asksRegistry(options, image, stored)) {
+    } else if (was !== is && withoutDigest(was) === is && queriesRegistry(options, image, stored)) {
       const answer = options.registry?.get(image);
       const isPrivate =
         (answer?.kind === 'found' && answer.needsLogin) || (answer?.kind === 'unknown' && answer.isDenied);
@@ -110,11 +116,11 @@ async function resolve(
   const stored = service?.Spec;
   const answer = options.registry?.get(image);
   if (answer?.kind === 'found' || answer?.kind === 'local') trial.provideImage(image);
-  if (!asksRegistry(options, written, stored))
+  if (!queriesRegistry(options, written, stored))
     return stored?.Labels?.[imageLabel] === written ? withImageOf(stored.TaskTemplate, spec) : spec;
   if (answer?.kind === 'found') {
     if (answer.needsLogin && !options.withRegistryAuth) return spec;
-    const result = pinned(spec, answer.found);
+    const result = withDigest(spec, answer.found);
     trial.provideImage(imageOf(result.TaskTemplate));
     return result;
   }
@@ -153,21 +159,21 @@ function rewrittenPart(
     healthcheck: !task.ContainerSpec?.Healthcheck,
     stop_grace_period: task.ContainerSpec?.StopGracePeriod,
     networks: task.Networks?.map(({ Target = '' }) => names.get(Target) ?? Target).filter(
-      (one) => !/^(host|bridge|[a-z0-9]{25})$/.test(one),
+      (network) => !/^(host|bridge|[a-z0-9]{25})$/.test(network),
     ),
     secrets: task.ContainerSpec?.Secrets?.map(({ SecretName }) => SecretName),
     configs: task.ContainerSpec?.Configs?.map(({ ConfigName }) => ConfigName),
     ports: EndpointSpec?.Ports?.map(({ PublishedPort = 0 }) => PublishedPort),
   });
-  const [one, other] = [formOf(stored), formOf(wanted)];
+  const [storedForm, other] = [formOf(stored), formOf(wanted)];
   const sorted = (part: unknown) => [part].flat().sort();
   // Different ports are a real change, which the files already show.
-  if (!sameSpec(sorted(one.ports), sorted(other.ports))) return undefined;
-  return Object.keys(one).find((part) => !sameSpec(one[part], other[part]));
+  if (!sameSpec(sorted(storedForm.ports), sorted(other.ports))) return undefined;
+  return Object.keys(storedForm).find((part) => !sameSpec(storedForm[part], other[part]));
 }
 
 /** Returns the mount whose files the health check reads. */
-export function checkedMount({ Healthcheck, Mounts = [], Dir = '/' }: ContainerSpec = {}): Mount | undefined {
+export function healthCheckMount({ Healthcheck, Mounts = [], Dir = '/' }: ContainerSpec = {}): Mount | undefined {
   const words = (Healthcheck?.Test ?? []).slice(1).flatMap((text) => text.split(/[\s"'=<>;&|()]+/));
   const readsFiles = words.some((word) => /^(test|\[|cat|grep|ls|stat|find)$/.test(word));
   const paths = [...words, ...(readsFiles ? [Dir] : [])];
@@ -177,7 +183,7 @@ export function checkedMount({ Healthcheck, Mounts = [], Dir = '/' }: ContainerS
   );
 }
 
-export const holderOf = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanOptions['cluster']) =>
+export const portHolder = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanOptions['cluster']) =>
   cluster?.manager?.ports?.find(({ port, protocol }) => port === PublishedPort && protocol === (Protocol || 'tcp'));
 
 /** Adds precedents (known outcomes) for a service's new tasks before any of them starts. */
@@ -196,12 +202,12 @@ function addPrecedents(
   const known = service.Precedents ?? [];
   const canPull = answer?.kind === 'found' && withRegistryAuth;
   const all: Precedent[] = known.filter(
-    (one) => isFailure(one) && !(canPull && one.Kind === 'rejected' && one.When.Image),
+    (precedent) => isFailure(precedent) && !(canPull && precedent.Kind === 'rejected' && precedent.When.Image),
   );
   if (answer?.kind === 'missing' && imageOf(Spec) === image)
     all.push(precedentOf(task, ['Image'], { Kind: 'rejected', Err: `No such image: ${imageOf(Spec)}` }));
   for (const port of EndpointSpec?.Ports ?? []) {
-    const held = holderOf(port, cluster);
+    const held = portHolder(port, cluster);
     if (port.PublishMode !== 'host' || !held) continue;
     const Err = `Bind for 0.0.0.0:${held.port} failed: port is already allocated by the container ${held.container}`;
     all.push(precedentOf(task, ['Ports', 'NodeID'], { Kind: 'failed', Err }));
@@ -212,7 +218,7 @@ function addPrecedents(
   const kinds = [
     ...standIns.map(({ Kind }) => Kind),
     ...own.map(({ kind }) => kind),
-    checkedMount(Spec.ContainerSpec) && 'healthy',
+    healthCheckMount(Spec.ContainerSpec) && 'healthy',
   ];
   const Kind = (['runs', 'healthy', 'starts'] as const).find((kind) => kinds.includes(kind));
   const Waived = own.flatMap(({ waives }) => waives ?? []);

@@ -1,7 +1,7 @@
 // Lists the assumptions behind a plan's verdict, shown under "Not checked".
 
 import type { Node } from '../../api';
-import { hostnameOf, someOf, verbatim } from '../../diagnosis/finding';
+import { hostnameOf, shortList, verbatim } from '../../diagnosis/finding';
 import { isJob } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
 import { withoutCredentials } from '../../formats/credentials';
@@ -11,8 +11,8 @@ import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import { isFailure } from '../../swarm/precedent';
 import { scopedName } from '../convert/namespace';
 import { taggedImage } from '../deploy/image';
-import { asksRegistry, checkedMount, imageOf } from './deployment';
-import type { Evidence, Tried } from './evidence';
+import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
+import type { Evidence, TrialService } from './evidence';
 import { nodesFor } from './evidence';
 import { settingsOf } from './fields';
 import type { PlanOptions } from './plan';
@@ -35,26 +35,26 @@ export const specific = (code: string, service: string, message: Message): Doubt
   message,
 });
 
-const standing = (code: string, services: readonly Pick<Tried, 'name'>[], message: Message): Doubt => ({
+const standing = (code: string, services: readonly Pick<TrialService, 'name'>[], message: Message): Doubt => ({
   kind: 'standing',
   code,
   services: services.map(({ name }) => name),
   message,
 });
 
-const mostNames = 12;
-const namesOf = (services: readonly Tried[]) => someOf(services.map(({ name }) => name));
-const imagesOf = (services: readonly Tried[]) =>
-  someOf(
+const maxNames = 12;
+const namesOf = (services: readonly TrialService[]) => shortList(services.map(({ name }) => name));
+const imagesOf = (services: readonly TrialService[]) =>
+  shortList(
     services.map(({ image }) => taggedImage(image)),
-    mostNames,
+    maxNames,
   );
-const hostnamesOf = (nodes: readonly Node[]) => someOf(nodes.map(hostnameOf).sort());
+const hostnamesOf = (nodes: readonly Node[]) => shortList(nodes.map(hostnameOf).sort());
 
 /** Yields the doubts about the tried services. `unknown` lists the images without a description. */
 export function* doubtsOf(
   options: PlanOptions,
-  services: readonly Tried[],
+  services: readonly TrialService[],
   evidence: Evidence,
   unknown: readonly string[],
 ): Generator<Doubt> {
@@ -105,12 +105,12 @@ export function* doubtsOf(
 
 /** Yields doubts about settings that depend on a node or a program, unless a running task proves that they work. */
 function* settingDoubts(
-  { name, image, before, running, wanted }: Tried,
+  { name, image, before, running, wanted }: TrialService,
   { cluster, showValues }: PlanOptions,
   evidence: Evidence,
   isUnknown: boolean,
 ): Generator<Doubt> {
-  const mount = checkedMount(wanted.TaskTemplate.ContainerSpec);
+  const mount = healthCheckMount(wanted.TaskTemplate.ContainerSpec);
   if (mount)
     yield specific(
       'health-check',
@@ -156,7 +156,7 @@ function* settingDoubts(
 }
 
 /** Yields doubts about host ports, because a manager reports only its own containers' ports. */
-function* portDoubts({ name, before, wanted, running }: Tried, { cluster }: PlanOptions): Generator<Doubt> {
+function* portDoubts({ name, before, wanted, running }: TrialService, { cluster }: PlanOptions): Generator<Doubt> {
   for (const port of wanted.EndpointSpec?.Ports ?? []) {
     if (port.PublishMode !== 'host' || !port.PublishedPort) continue;
     const holders = before?.Spec.EndpointSpec?.Ports?.some((old) => sameSpec(old, port)) ? running : [];
@@ -171,8 +171,8 @@ function* portDoubts({ name, before, wanted, running }: Tried, { cluster }: Plan
   }
 }
 
-function* imageDoubts(options: PlanOptions, services: readonly Tried[]): Generator<Doubt> {
-  const [present, added]: Tried[][] = [[], []];
+function* imageDoubts(options: PlanOptions, services: readonly TrialService[]): Generator<Doubt> {
+  const [present, added]: TrialService[][] = [[], []];
   let why: string | undefined;
   for (const service of services) {
     const { name, before, starts } = service;
@@ -185,7 +185,7 @@ function* imageDoubts(options: PlanOptions, services: readonly Tried[]): Generat
       yield specific('private-image', name, say('whether the nodes have a login to pull {0} for {1}', image, name));
     if (answer && answer.kind !== 'unknown') continue;
     if (isPresent && !image.includes('@')) {
-      if (!asksRegistry(options, service.image, before?.Spec) || (answer?.isDenied && !options.withRegistryAuth))
+      if (!queriesRegistry(options, service.image, before?.Spec) || (answer?.isDenied && !options.withRegistryAuth))
         continue;
       present!.push(service);
       why ??= answer?.why;
@@ -222,15 +222,15 @@ function* contentDoubts({ stack, loaded, cluster }: PlanOptions): Generator<Doub
     yield standing(
       'contents',
       [],
-      say('whether a file differs from its {0}: Docker then refuses the deployment', someOf(unread, mostNames)),
+      say('whether a file differs from its {0}: Docker then refuses the deployment', shortList(unread, maxNames)),
     );
 }
 
 /** Returns a doubt about the values that a snapshot hides. `hidden` names them by service. */
 export function hiddenValueDoubts(hidden: ReadonlyMap<string, string>): Doubt[] {
-  const values = [...hidden].slice(0, mostNames).map(([service, names]) => verbatim(`${names} (${service})`));
+  const values = [...hidden].slice(0, maxNames).map(([service, names]) => verbatim(`${names} (${service})`));
   const services = [...hidden.keys()].map((name) => ({ name }));
-  if (hidden.size > mostNames) values.push(say('and {0} more', hidden.size - mostNames));
+  if (hidden.size > maxNames) values.push(say('and {0} more', hidden.size - maxNames));
   const message = say('whether values change that the snapshot hides: {0}', values);
   return hidden.size > 0 ? [standing('hidden-values', services, message)] : [];
 }
@@ -239,7 +239,7 @@ export const uncopiedDoubts = (errors: readonly string[]): Doubt[] =>
   errors.map((error) => ({ kind: 'specific', code: 'uncopied', services: [], message: verbatim(error) }));
 
 /** Returns doubts about misspelled images. `meant` maps each such name to the suggested image. */
-export const spellingDoubts = (services: readonly Tried[], meant: Readonly<Record<string, string>>): Doubt[] =>
+export const spellingDoubts = (services: readonly TrialService[], meant: Readonly<Record<string, string>>): Doubt[] =>
   services
     .filter(({ image }) => Object.hasOwn(meant, image))
     .map(({ name, image }) =>

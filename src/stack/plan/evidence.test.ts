@@ -11,7 +11,7 @@ import { withFlaws } from './flaws';
 import { planMarkdown } from './markdown';
 import type { Plan, PlanOptions } from './plan';
 import { planStack } from './plan';
-import { askRegistries } from './registry';
+import { queryRegistries } from './registry';
 import { planText, verdictText } from './text';
 import { hasChanges, isCertain, isSound } from './verdict';
 
@@ -247,7 +247,7 @@ describe('a registry', () => {
     const request = async ({ headers }: { headers?: object }) =>
       headers ? answer : { status: 401, body: { message: 'unauthorized' } };
     const client = { transport: { request }, images: { inspect: () => Promise.reject() } } as unknown as EngineClient;
-    const registry = await askRegistries(client, load(stack).config, cluster, async () => ({
+    const registry = await queryRegistries(client, load(stack).config, cluster, async () => ({
       registry: 'r',
       auth: 'a',
     }));

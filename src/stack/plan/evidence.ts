@@ -10,7 +10,7 @@ import type { TrialCluster } from '../trial/trial-cluster';
 import { settingsOf } from './fields';
 import type { PlannedRollout, PlanOptions } from './plan';
 
-export interface Tried {
+export interface TrialService {
   readonly name: string;
   /** The image as written in the files. */
   readonly image: string;
@@ -25,13 +25,13 @@ export interface Tried {
   readonly starts: boolean;
 }
 
-export function triedServices(
+export function trialServices(
   trial: TrialCluster,
   { stack, loaded, cluster }: PlanOptions,
   sent: ReadonlyMap<string, ServiceSpec>,
   rollouts: readonly PlannedRollout[],
   oldTasks: ReadonlySet<string>,
-): Tried[] {
+): TrialService[] {
   const services = new Map(cluster?.services?.map((service) => [service.Spec.Name, service]));
   const tasks = groupBy(cluster?.tasks?.filter(isRunning) ?? [], ({ ServiceID }) => ServiceID);
   const courses = new Map(rollouts.map((rollout) => [rollout.service, rollout]));

@@ -2,7 +2,7 @@
 // compile error.
 import type { ContainerSpec, Limit, ResourceRequirements, ServiceSpec, TaskSpec } from '../../api';
 import type { NodeSetting } from '../../swarm/precedent';
-import { writtenSize } from '../compare/written';
+import { formatFileSize } from '../compare/format-value';
 
 /** A field value whose effect depends on a real node or program, which the simulation lacks. */
 export interface Setting extends Omit<Dependency<never>, 'parts'> {
@@ -89,7 +89,7 @@ const containerFields: Table<ContainerSpec> = {
     on: 'place',
     parts: (mounts) =>
       mounts.flatMap(({ Type, Source = '', VolumeOptions: { DriverConfig: driver } = {} }): Part[] => {
-        if (Type === 'bind') return everywhere.test(Source) ? [] : [`the path ${Source}`];
+        if (Type === 'bind') return universalPath.test(Source) ? [] : [`the path ${Source}`];
         const details = [driver?.Name, sorted(driver?.Options)];
         return driver ? [[`the volume ${Source} with its driver and options`, details]] : [];
       }),
@@ -97,11 +97,11 @@ const containerFields: Table<ContainerSpec> = {
 };
 
 /** Matches paths that exist on every Linux machine with Docker. */
-const everywhere = /^\/(|dev|proc|sys|tmp|etc|etc\/localtime|var\/log|(var\/)?run(\/docker\.sock)?)\/?$/;
+const universalPath = /^\/(|dev|proc|sys|tmp|etc|etc\/localtime|var\/log|(var\/)?run(\/docker\.sock)?)\/?$/;
 
 const limitFields: Table<Limit> = {
   NanoCPUs: 'decided',
-  MemoryBytes: ofProgram('limits.memory', writtenSize),
+  MemoryBytes: ofProgram('limits.memory', formatFileSize),
   Pids: ofProgram('limits.pids'),
 };
 

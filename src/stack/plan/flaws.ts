@@ -1,5 +1,5 @@
 import type { ClusterView, Diagnostic } from '../checks';
-import { checkStacks, english, grouped } from '../checks';
+import { checkStacks, english, groupDiagnostics } from '../checks';
 import { say } from '../checks/diagnostic';
 import type { PageCode } from '../checks/pages';
 import type { LoadedStack } from '../compose/load';
@@ -8,7 +8,7 @@ import type { Plan, PlanFailure, PlanFlaw } from './plan';
 import { isSound } from './verdict';
 
 /** Errors that stop a real task even if its stand-in runs in the trial, each with the keys whose change triggers it. */
-const stopping: Readonly<Record<string, readonly string[] | undefined>> = {
+const taskStoppingErrors: Readonly<Record<string, readonly string[] | undefined>> = {
   'bad-health-check': ['healthcheck'],
   'health-check-cycle': [],
   'moved-data': ['image', 'volumes'],
@@ -18,8 +18,8 @@ const stopping: Readonly<Record<string, readonly string[] | undefined>> = {
  * Errors about starting tasks. A successful trial downgrades them, because running tasks or the order of events avoid
  * them for now.
  */
-const aboutStarts: ReadonlySet<string> = new Set([
-  ...Object.keys(stopping),
+const startErrors: ReadonlySet<string> = new Set([
+  ...Object.keys(taskStoppingErrors),
   ...([
     'bad-name-server',
     'bad-subnet',
@@ -43,7 +43,7 @@ export function withFlaws(tried: Plan, stack: LoadedStack, found: readonly Diagn
   for (const flaw of tried.refusal === undefined ? found : []) {
     const { code, severity, file, message, fixes } = flaw;
     const service = serviceOf(flaw);
-    if (severity !== 'error' || !aboutStarts.has(code)) continue;
+    if (severity !== 'error' || !startErrors.has(code)) continue;
     const failure: PlanFailure | undefined =
       failures.get(service) ??
       (stopsTask(flaw, service, tried)
@@ -59,10 +59,10 @@ export function withFlaws(tried: Plan, stack: LoadedStack, found: readonly Diagn
     causes.has(flaw) ||
     (flaw.code === 'local-data' && !!plan.leftData?.some(({ service }) => service === serviceOf(flaw)));
   const flawsOf = (repeated: boolean) =>
-    grouped(found.filter((flaw) => flaw.severity !== 'information' && isRepeated(flaw) === repeated)).map(
+    groupDiagnostics(found.filter((flaw) => flaw.severity !== 'information' && isRepeated(flaw) === repeated)).map(
       (flaw): PlanFlaw => {
         const { file, code, fixes } = flaw;
-        const { severity, message } = weighed(flaw, isSound(plan));
+        const { severity, message } = adjustSeverity(flaw, isSound(plan));
         const fix = fixes[0] && { fix: words(fixes[0].title) };
         return {
           file,
@@ -79,20 +79,23 @@ export function withFlaws(tried: Plan, stack: LoadedStack, found: readonly Diagn
 }
 
 function stopsTask({ code }: Diagnostic, name: string, { services = [], rollouts }: Plan): boolean {
-  const keys = stopping[code];
+  const keys = taskStoppingErrors[code];
   const { change, fields = [] } = services.find(({ service }) => service === name) ?? {};
   if (!keys || !rollouts.some(({ service }) => service === name)) return false;
   return change === 'create' || fields.some(({ path }) => keys.includes(String(path[0])));
 }
 
 /** Downgrades guesses, and errors that the trial overrules, to warnings with an explanation. */
-function weighed({ code, severity, message }: Diagnostic, works: boolean): Pick<Diagnostic, 'severity' | 'message'> {
+function adjustSeverity(
+  { code, severity, message }: Diagnostic,
+  works: boolean,
+): Pick<Diagnostic, 'severity' | 'message'> {
   if (code === 'unknown-name')
     return {
       severity: 'warning',
       message: say('{0} This is a guess: a standalone container or a DNS server may have the name.', [message]),
     };
-  if (works && severity === 'error' && aboutStarts.has(code))
+  if (works && severity === 'error' && startErrors.has(code))
     return {
       severity: 'warning',
       message: say('This deployment isn’t affected, but a later one can be: {0}', [message]),
@@ -109,10 +112,10 @@ export function assumedHosts(stack: LoadedStack, { stack: name, refusal, assumed
   const faults = new Set(unknown().map(placeOf));
   const { services, networks } = stack.config;
   // Checking against an empty swarm reveals every name expected from other stacks.
-  const lines = unknown({ services: [] }).flatMap((one) => {
-    const [service, host] = one.message.values.map(String);
+  const lines = unknown({ services: [] }).flatMap((diagnostic) => {
+    const [service, host] = diagnostic.message.values.map(String);
     const joined = Object.keys(services[service!]?.networks ?? {}).filter((key) => networks[key]?.external);
-    if (faults.has(placeOf(one)) || assumed.some((line) => line.includes(`alias=${host} `))) return [];
+    if (faults.has(placeOf(diagnostic)) || assumed.some((line) => line.includes(`alias=${host} `))) return [];
     return [`# another stack has "${host}" on ${joined.map((key) => networks[key]?.name ?? key).join(' or ')}`];
   });
   return [...new Set(lines)];

@@ -6,7 +6,7 @@ import type { NodeSetting } from '../../swarm/precedent';
 import { unknownHost } from '../fitting/neighbours';
 import type { Doubt } from './doubts';
 import { specific } from './doubts';
-import type { Evidence, Tried } from './evidence';
+import type { Evidence, TrialService } from './evidence';
 import { settingsOf } from './fields';
 import type { Failure } from './outcome';
 import type { PlanOptions } from './plan';
@@ -29,7 +29,7 @@ export const isSameGuess = (a: Guess, b: Guess): boolean =>
 
 /** Returns the assumption that would avoid a failure, or undefined if the failure is certain. */
 export function guessFor(
-  service: Tried,
+  service: TrialService,
   { error, isUnhealthy, isProven }: NonNullable<Failure['end']>,
   { cluster, loaded }: PlanOptions,
   evidence: Evidence,
@@ -74,7 +74,7 @@ export function guessFor(
     return { ...guess, warning, doubt: specific('name', name, say('whether {0} can resolve {1}', name, host)) };
   }
   const isGap =
-    lacksSomething(error, container, cluster !== undefined) || (isUnhealthy && isImitated(container, error));
+    needsRealMachine(error, container, cluster !== undefined) || (isUnhealthy && isImitated(container, error));
   if (!isGap) return undefined;
   const doubt = isUnhealthy
     ? say('whether the health check of {0} passes: it doesn’t in the simulation, which only imitates {1}', name, image)
@@ -83,7 +83,7 @@ export function guessFor(
 }
 
 /** True if an error refers to resources that only real machines have: kernel files, stored files or outside hosts. */
-function lacksSomething(error: string, { Mounts = [], Secrets, Configs }: ContainerSpec, hasData: boolean): boolean {
+function needsRealMachine(error: string, { Mounts = [], Secrets, Configs }: ContainerSpec, hasData: boolean): boolean {
   if (/(n't|not) simulated|\/(proc|sys)\/|timed out|unreachable|no route to host/i.test(error)) return true;
   if ((Secrets || Configs) && /\b(tls|ssl|x509|pem|certificate)/i.test(error)) return true;
   const stored = hasData ? Mounts.filter(({ Type, Source }) => Type !== 'tmpfs' && Source) : [];
@@ -91,7 +91,7 @@ function lacksSomething(error: string, { Mounts = [], Secrets, Configs }: Contai
 }
 
 /** Commands that the simulation reproduces faithfully. The last three contact a server. */
-const exact = /^(true|false|exit|test|\[|cat|grep|ls|stat|echo|sleep|sh|bash|curl|wget|nc)$/;
+const exactCommands = /^(true|false|exit|test|\[|cat|grep|ls|stat|echo|sleep|sh|bash|curl|wget|nc)$/;
 
 /** True if a health check's result depends on an imitated program. */
 function isImitated(container: ContainerSpec, error: string): boolean {
@@ -104,7 +104,7 @@ function isImitated(container: ContainerSpec, error: string): boolean {
     .split(/[;|&]+/)
     .flatMap((command) => /[^\s/]+(?=\s|$)/.exec(command) ?? []);
   // An imitated server knows its port, but it has no TLS.
-  if (!programs.every((program) => exact.test(program)))
+  if (!programs.every((program) => exactCommands.test(program)))
     return !/connection refused/i.test(error) || /tls|ssl/i.test(JSON.stringify(container));
   if (!programs.some((program) => /^(curl|wget|nc)$/.test(program))) return false;
   const { Command, Args, Configs, Mounts = [], Env = [] } = container;

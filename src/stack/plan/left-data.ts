@@ -1,13 +1,13 @@
 // A warning that a service's new tasks would start without their current volume.
 import type { Mount, Task, TaskSpec } from '../../api';
-import { hostnameOf, someOf } from '../../diagnosis/finding';
+import { hostnameOf, shortList } from '../../diagnosis/finding';
 import { isJob, isRunning } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ClusterView } from '../checks';
 import { sharedFolder } from '../checks/rules/local-data';
 import { stackLabel } from '../convert/namespace';
-import type { Tried } from './evidence';
+import type { TrialService } from './evidence';
 import { nodesFor } from './evidence';
 import type { PlanOptions } from './plan';
 
@@ -27,7 +27,7 @@ const volumesOf = ({ ContainerSpec }: TaskSpec): Mount[] =>
 /** Yields the volumes that new tasks would leave behind. `replaced` names the services whose tasks are replaced. */
 export function* leftData(
   { cluster, stack }: PlanOptions,
-  services: readonly Tried[],
+  services: readonly TrialService[],
   replaced: ReadonlySet<string>,
 ): Generator<LeftData> {
   if (!cluster) return;
@@ -74,7 +74,7 @@ export function* leftData(
 }
 
 function* moved(
-  { name, wanted }: Tried,
+  { name, wanted }: TrialService,
   volume: string,
   tasks: readonly Task[],
   cluster: ClusterView,
@@ -83,7 +83,7 @@ function* moved(
   const nodes = nodesFor(wanted, cluster);
   // A paused node keeps its tasks but accepts no new tasks.
   const left = holders.filter((node) => !nodes.includes(node));
-  const from = someOf((left.length > 0 ? left : holders).map(hostnameOf).sort());
+  const from = shortList((left.length > 0 ? left : holders).map(hostnameOf).sort());
   const isGlobal = wanted.Mode?.Global !== undefined;
   if (nodes.length === 0 || (isGlobal && left.length < holders.length)) return;
   const found = { service: name, volume, isCertain: left.length > 0 };

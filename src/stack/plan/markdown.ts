@@ -1,9 +1,9 @@
 import type { Plan } from './plan';
-import { alike, changeText, fieldText, outageText, planText, verdictText } from './text';
+import { changeText, fieldText, groupWaitingTasks, outageText, planText, verdictText } from './text';
 import { flawsOf, outagesOf, unexplainedTasks, warningTexts } from './verdict';
 
 /** GitHub rejects comments over 65,536 characters. This limit leaves room for a few lines around the plan. */
-const mostCharacters = 62_000;
+const maxCharacters = 62_000;
 
 interface Detail {
   readonly whole: boolean;
@@ -18,7 +18,7 @@ export function planMarkdown(plan: Plan): string {
   let detail: Detail = { whole: true, values: true, later: 4_096, first: 4_096 };
   for (;;) {
     const text = markdown(plan, detail);
-    if (text.length <= mostCharacters || detail.first === 1) return text;
+    if (text.length <= maxCharacters || detail.first === 1) return text;
     if (detail.whole) detail = { ...detail, whole: false };
     else if (detail.values) detail = { ...detail, values: false };
     else if (detail.later > 4) detail = { ...detail, later: detail.later / 2 };
@@ -31,8 +31,8 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
   const { failures = [], assumed = [], refusalNotes = [], leftData = [] } = plan;
   const warnings = warningTexts(plan);
   const cut = (text: string) => (values || text.length <= 400 ? text : `${text.slice(0, 400)}…`);
-  const code = (text: string) => span(cut(text));
-  const prose = (text: string) => escaped(cut(text));
+  const code = (text: string) => codeSpan(cut(text));
+  const prose = (text: string) => escapeMarkdown(cut(text));
   const some = (head: readonly string[], lines: readonly string[], most: number): string[] =>
     lines.length === 0
       ? []
@@ -45,11 +45,11 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
     );
   const rows = services
     .filter(({ change }) => change !== 'none')
-    .map((one) => {
+    .map((service) => {
       const cells = [
-        code(one.service),
-        prose(changeText(one)),
-        values ? one.fields.map((field) => code(fieldText(field))).join('<br>') : '…',
+        code(service.service),
+        prose(changeText(service)),
+        values ? service.fields.map((field) => code(fieldText(field))).join('<br>') : '…',
       ];
       // A pipe ends a table cell even inside a code span.
       return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
@@ -57,7 +57,7 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
   const flaws = (severity: 'error' | 'warning') =>
     flawsOf(plan, severity).map(({ file, line, message }) => `${code(`${file}:${line}`)} ${prose(message)}`);
   const same = services.length - rows.length;
-  const waiting = alike(unexplainedTasks(plan)).map(({ tasks: [task, ...others], more }) => {
+  const waiting = groupWaitingTasks(unexplainedTasks(plan)).map(({ tasks: [task, ...others], more }) => {
     const rest = others.length + more;
     return `${code(`${task!.service}.${task!.slot}`)}${rest > 0 ? ` and ${rest} more` : ''} would not run: ${code(task!.message)}`;
   });
@@ -80,7 +80,7 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
     ),
     ...list(
       'Goes down',
-      outagesOf(plan).map((one) => `${code(one.service)} ${outageText(one)}`),
+      outagesOf(plan).map((outage) => `${code(outage.service)} ${outageText(outage)}`),
       first,
     ),
     ...list('Not checked', [...doubts.map(prose), ...assumed.map((line) => `assumed: ${code(line)}`)], first),
@@ -112,13 +112,13 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
 }
 
 /** Escapes tags, links, mentions and emphasis. Underscores inside words are already safe. */
-const escaped = (text: string) =>
+const escapeMarkdown = (text: string) =>
   text.replace(/[&<>[\]`*\\~$]|(?<![a-z\d])[_@]|_(?![a-z\d])/gi, (char) =>
     char === '@' ? '@&#8203;' : `&#${char.charCodeAt(0)};`,
   );
 
 /** Wraps text in a code span, using more backticks than any run in the text. */
-function span(text: string): string {
+function codeSpan(text: string): string {
   const longest = Math.max(0, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);
   const pad = longest > 0 ? ' ' : '';

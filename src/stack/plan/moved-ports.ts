@@ -35,16 +35,16 @@ export function movedPorts({ stack, loaded: { config }, cluster }: PlanOptions):
 }
 
 /** True if some order of the services frees each port in time. No such order exists if services swap ports. */
-function hasLuckyOrder(moves: readonly MovedPort[]): boolean {
+function hasWorkingOrder(moves: readonly MovedPort[]): boolean {
   const blocked = moves.filter(({ from }) => moves.some(({ to }) => to === from));
-  return blocked.length === 0 || (blocked.length < moves.length && hasLuckyOrder(blocked));
+  return blocked.length === 0 || (blocked.length < moves.length && hasWorkingOrder(blocked));
 }
 
 /** Explains a port conflict that another order of the services would avoid. */
-export function chanceOf(refusal: string, options: PlanOptions): { doubt: Doubt; advice: Message } | undefined {
+export function explainPortRace(refusal: string, options: PlanOptions): { doubt: Doubt; advice: Message } | undefined {
   const moves = movedPorts(options);
   const move = moves.find(({ port }) => refusal.includes(`port '${port}' is already in use`));
-  if (!move || !hasLuckyOrder(moves)) return undefined;
+  if (!move || !hasWorkingOrder(moves)) return undefined;
   const [from, to] = [scopedName(options.stack, move.from), scopedName(options.stack, move.to)];
   const message = say('whether {0} frees the port {1} before {2} asks for it', from, move.port, to);
   return {

@@ -12,10 +12,10 @@ export interface KnownNames {
   /** The service names and aliases on each network. */
   readonly on: ReadonlyMap<string, ReadonlySet<string>>;
   /** The networks of each running service of the stack, and its own names. */
-  readonly from: ReadonlyMap<string, Asker>;
+  readonly from: ReadonlyMap<string, ServiceNames>;
 }
 
-interface Asker {
+interface ServiceNames {
   readonly networks: readonly string[];
   readonly own: ReadonlySet<string>;
 }
@@ -23,7 +23,7 @@ interface Asker {
 export function knownNames(trial: TrialCluster, stack: string): KnownNames {
   const running = runningTasks(trial);
   const on = new Map<string, Set<string>>();
-  const from = new Map<string, Asker>();
+  const from = new Map<string, ServiceNames>();
   for (const { Spec } of trial.all('service')) {
     const own = new Set<string>();
     const networks: string[] = [];
@@ -55,10 +55,12 @@ export async function lostNames(trial: TrialCluster, before: KnownNames, stack: 
   for (const [from, { networks, own }] of before.from) {
     const after = now.from.get(from)?.networks;
     if (!after) continue;
-    const missed = networks.flatMap((one) => (after.includes(one) ? gone.get(one)! : [...before.on.get(one)!]));
+    const missed = networks.flatMap((network) =>
+      after.includes(network) ? gone.get(network)! : [...before.on.get(network)!],
+    );
     for (const name of new Set(missed)) {
       // The name may still resolve on another network, or belong to another object.
-      if (own.has(name) || after.some((one) => now.on.get(one)?.has(name))) continue;
+      if (own.has(name) || after.some((network) => now.on.get(network)?.has(name))) continue;
       if (!(await resolves(trial, running.get(from)!.ID, name))) lost.push({ from, name });
     }
   }

@@ -12,32 +12,38 @@ import { isTaskDirty } from '../../swarm/orchestrator/dirty';
 import { isLive } from '../../swarm/orchestrator/slot';
 import { isFailure, precedentFor } from '../../swarm/precedent';
 import type { Rollout, RolloutRecorder } from '../trial/rollout';
-import type { Counts } from '../trial/settled';
+import type { ServiceNameFilter } from '../trial/settled';
 import { settle } from '../trial/settled';
 import { statesOf } from '../trial/sick-services';
 import type { TrialCluster } from '../trial/trial-cluster';
 import type { WaitingTask } from '../trial/waiting-tasks';
-import { brief, endOf } from '../trial/waiting-tasks';
+import { containerExitOf, stripRuntimePrefix } from '../trial/waiting-tasks';
 
-export const hopeless = { after: 5 * 60_000, tasks: 25, ends: 3 };
+export const giveUpLimits = { after: 5 * 60_000, tasks: 25, ends: 3 };
 /** The interval, in simulated milliseconds, between checks for permanently rejected tasks. */
-const looksAgain = 15_000;
+const stuckCheckInterval = 15_000;
 /** The time allowed for a deployment, on top of the delays that its services configure. */
-const patience = 30 * 60_000;
+const deployTimeout = 30 * 60_000;
 
 /** Advances the clock until the services settle or stop progressing. Returns the time at which they settled. */
-export async function waitFor(trial: TrialCluster, recorder: RolloutRecorder, isOwn: Counts, signal?: AbortSignal) {
+export async function waitFor(
+  trial: TrialCluster,
+  recorder: RolloutRecorder,
+  isOwn: ServiceNameFilter,
+  signal?: AbortSignal,
+) {
   const nodes = trial.all('node').length;
   const own = trial.all('service').filter(({ Spec }) => isOwn(Spec.Name));
   const longest = own.reduce((most, service) => Math.max(most, updateTime(service, nodes)), 0);
-  const isHopeless = () => trial.now - recorder.began > hopeless.after && recorder.mostTasks(isOwn) > hopeless.tasks;
-  let look = recorder.began + looksAgain;
+  const isHopeless = () =>
+    trial.now - recorder.began > giveUpLimits.after && recorder.maxTasksPerSlot(isOwn) > giveUpLimits.tasks;
+  let look = recorder.began + stuckCheckInterval;
   let isStuck = false;
   const stop = {
     get aborted(): boolean {
       if (trial.now >= look) {
-        look = trial.now + looksAgain;
-        isStuck ||= recorder.mostTasks(isOwn) > hopeless.ends && recorder.isStuck(isOwn);
+        look = trial.now + stuckCheckInterval;
+        isStuck ||= recorder.maxTasksPerSlot(isOwn) > giveUpLimits.ends && recorder.isStuck(isOwn);
       }
       return signal?.aborted || isStuck || isHopeless();
     },
@@ -55,12 +61,12 @@ export async function waitFor(trial: TrialCluster, recorder: RolloutRecorder, is
   };
   const unseen = own.filter(goesOn);
   await trial.pass(longest, () => stop.aborted || !unseen.some(goesOn));
-  const restedAt = await settle(trial, patience + longest, stop, isOwn);
+  const restedAt = await settle(trial, deployTimeout + longest, stop, isOwn);
   // The tasks of a removed service may still be stopping.
   const leaving = trial
     .all('task')
     .filter((task) => task.DesiredState === 'remove' && isOwn(task.ServiceAnnotations.Name));
-  await trial.pass(patience, () =>
+  await trial.pass(deployTimeout, () =>
     leaving.every(({ ID }) => trial.swarm.store.get('task', ID)?.Status.State !== 'running'),
   );
   return restedAt;
@@ -89,7 +95,7 @@ export interface Failure extends Pick<ServiceFinding, 'code' | 'message' | 'evid
  */
 export async function outcomeOf(
   trial: TrialCluster,
-  isOwn: Counts,
+  isOwn: ServiceNameFilter,
   rollouts: readonly Rollout[],
   pending: readonly WaitingTask[],
 ): Promise<{ failures: Failure[]; warnings: ServiceFinding[] }> {
@@ -140,11 +146,15 @@ async function firstEnd(trial: TrialCluster, { tasks = [] }: Partial<Rollout> = 
   const ended = tasks.filter(({ states }) => /^(failed|rejected|complete)$/.test(states.at(-1)!.state));
   const failed = ended.filter(({ error }) => error);
   const task = [...failed, ...ended].map(({ id }) => store.get('task', id)).find(Boolean);
-  const end = task && (await endOf(trial, task, await trial.client.nodes.list()));
+  const end = task && (await containerExitOf(trial, task, await trial.client.nodes.list()));
   const error = end?.message ?? task?.Status.Err ?? failed[0]?.error;
   if (!error) return undefined;
   const precedent = task && precedentFor(task, store.get('service', task.ServiceID ?? '')?.Precedents);
-  return { error: brief(error), isUnhealthy: end?.isUnhealthy ?? false, isProven: !!precedent && isFailure(precedent) };
+  return {
+    error: stripRuntimePrefix(error),
+    isUnhealthy: end?.isUnhealthy ?? false,
+    isProven: !!precedent && isFailure(precedent),
+  };
 }
 
 /**

@@ -1,8 +1,8 @@
 import type { ProfileName } from '../../api';
 import { isJob } from '../../diagnosis/observation';
-import type { HostTimers } from '../../engine/pacer';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
 import type { Message } from '../../formats/message';
-import { english, inWords, say } from '../../formats/message';
+import { english, formatMessage, say } from '../../formats/message';
 import { fromBase64, toBase64 } from '../../sim/base64';
 import type { Files } from '../../unix/files';
 import type { ClusterView } from '../checks';
@@ -15,19 +15,19 @@ import type { ResolveImage, StackHost } from '../deploy/deploy';
 import { descriptionsOf } from '../deploy/describe';
 import { taggedImage } from '../deploy/image';
 import { beforeDeploy } from '../deploy/read';
-import { assumedImages, meantImages, missingImages } from '../fitting/assumed-images';
+import { assumedImages, missingImages, suggestImages } from '../fitting/assumed-images';
 import type { MissingInputs } from '../fitting/complete-stack';
 import { isMissing, missingText } from '../fitting/complete-stack';
-import { fittingCluster, foldersOf, unknownRoom } from '../fitting/fitting-cluster';
+import { defaultMachineSize, fittingCluster, foldersOf } from '../fitting/fitting-cluster';
 import type { Neighbour } from '../fitting/neighbours';
 import { missedNeighbours, neighbourCommand, neighbourService } from '../fitting/neighbours';
 import { fingerprint } from '../snapshot/fingerprint';
 import { copyCluster } from '../trial/copy-cluster';
 import { machinesOf } from '../trial/machines';
-import { giveFiles, mountedFiles } from '../trial/mounted-files';
+import { copyMountedFiles, mountedFiles } from '../trial/mounted-files';
 import type { Rollout } from '../trial/rollout';
-import { emptyTime, lowest, RolloutRecorder } from '../trial/rollout';
-import { patienceWithCopy, settle } from '../trial/settled';
+import { lowestCapacity, RolloutRecorder, timeWithoutTasks } from '../trial/rollout';
+import { copySettleTimeout, settle } from '../trial/settled';
 import { TrialCluster } from '../trial/trial-cluster';
 import type { WaitingTask } from '../trial/waiting-tasks';
 import { waitingTasks } from '../trial/waiting-tasks';
@@ -37,16 +37,16 @@ import { shownRefusal, withFileValues, withoutQuotedValues } from './credentials
 import { deploy } from './deployment';
 import type { Doubt } from './doubts';
 import { doubtsOf, hiddenValueDoubts, spellingDoubts, uncopiedDoubts } from './doubts';
-import { evidenceOf, triedServices } from './evidence';
+import { evidenceOf, trialServices } from './evidence';
 import type { Guess } from './guesses';
 import { guessFor, isSameGuess } from './guesses';
 import type { LeftData } from './left-data';
 import { leftData } from './left-data';
-import { chanceOf } from './moved-ports';
+import { explainPortRace } from './moved-ports';
 import type { LostName } from './names';
 import { knownNames, lostNames } from './names';
 import { neighbourhood } from './neighbourhood';
-import { hopeless, outcomeOf, waitFor } from './outcome';
+import { giveUpLimits, outcomeOf, waitFor } from './outcome';
 import type { RegistryAnswers } from './registry';
 import type { ServicePlan } from './services';
 import { servicePlans } from './services';
@@ -125,7 +125,7 @@ export interface PlanFlaw {
 }
 
 export interface PlannedRollout extends Rollout {
-  /** The number of running tasks before the deployment. `lowest` is the minimum during the deployment. */
+  /** The number of running tasks before the deployment. `lowestCapacity` is the minimum during the deployment. */
   readonly before: number;
   readonly lowest: number;
   /** The time for which a previously running service had no running task. */
@@ -169,7 +169,7 @@ export interface PlanOptions {
 /** Base64 placeholder data for a config that differs from its file, so that the engine rejects the update. */
 const otherContents = btoa('other contents');
 
-const mostNeighbours = 10;
+const maxNeighbours = 10;
 
 /** Tries a deployment on a copy of the cluster, without contacting or changing the original. */
 export async function planStack(options: PlanOptions): Promise<Plan> {
@@ -193,7 +193,7 @@ export async function planStack(options: PlanOptions): Promise<Plan> {
 const wordsFor =
   ({ translations }: PlanOptions) =>
   (message: Message) =>
-    inWords(message, (text, ...values) => english({ text: translations?.[text] ?? text, values }));
+    formatMessage(message, (text, ...values) => english({ text: translations?.[text] ?? text, values }));
 
 /** Runs a trial to find the other stacks' services that this stack needs on external networks. */
 export async function neighboursOf(options: PlanOptions): Promise<readonly Neighbour[]> {
@@ -211,7 +211,7 @@ async function planWithNeighbours(
     const { plan, more = [] } = await tryOnce(options, neighbours, guesses);
     if (signal?.aborted) return { plan, neighbours };
     const missed =
-      cluster || neighbours.length >= mostNeighbours ? [] : missedNeighbours(plan.pending, loaded.config, stack);
+      cluster || neighbours.length >= maxNeighbours ? [] : missedNeighbours(plan.pending, loaded.config, stack);
     const added = more.filter((guess) => !guesses.some((known) => isSameGuess(known, guess)));
     if (missed.length > 0) neighbours.push(...missed);
     else if (added.length > 0) guesses.push(...added);
@@ -247,7 +247,7 @@ async function tryOnce(
   const folders = foldersOf(loaded.config).filter((folder) => !files.has(folder));
   const machines = machinesOf(cluster, {
     folders,
-    ...unknownRoom(loaded.config),
+    ...defaultMachineSize(loaded.config),
     ...(fitting && { plugins: fitting.plugins }),
   });
   let changes: readonly ServiceChange[] = [];
@@ -264,14 +264,14 @@ async function tryOnce(
   const own = new Set([...Object.keys(loaded.config.services), ...removed].map((name) => scopedName(stack, name)));
   const trial = await TrialCluster.open({ host, seed, profile, images, state: options.state, ...machines });
   try {
-    await giveFiles(trial, files);
+    await copyMountedFiles(trial, files);
     const contents = await knownContents(options);
     const uncopied = await copyCluster(trial, neighbourhood(cluster, loaded.config, stack), contents, descriptions);
     const recorder = new RolloutRecorder(trial);
     // Wait only for this stack, because other services may be permanently broken.
     const isOwn = (service: string) => own.has(service);
     // A description without tasks stands for a settled swarm, so let the copy settle first.
-    if (!cluster.tasks && (await settle(trial, patienceWithCopy)) === undefined)
+    if (!cluster.tasks && (await settle(trial, copySettleTimeout)) === undefined)
       await waitFor(trial, recorder, isOwn, options.signal);
     const old = await objectsOf(trial.client);
     const oldTasks = new Set(trial.all('task').map(({ ID }) => ID));
@@ -280,7 +280,7 @@ async function tryOnce(
     const { refusal, reasons, sent } = await deploy(trial, options, staying, guesses);
     const restedAt = await waitFor(trial, recorder, isOwn, options.signal);
     const pending = await waitingTasks(trial, isOwn);
-    const jobs = new Set(trial.all('service').flatMap((one) => (isJob(one) ? one.Spec.Name : [])));
+    const jobs = new Set(trial.all('service').flatMap((service) => (isJob(service) ? service.Spec.Name : [])));
     const rollouts = recorder.rollouts
       .filter(({ service }) => isOwn(service))
       .filter(({ tasks, updates }) => updates.length > 0 || tasks.some((task) => task.states.length > 1))
@@ -288,8 +288,8 @@ async function tryOnce(
         (rollout): PlannedRollout => ({
           ...rollout,
           before: rollout.capacity[0]!.running,
-          lowest: lowest(rollout),
-          down: emptyTime(rollout),
+          lowest: lowestCapacity(rollout),
+          down: timeWithoutTasks(rollout),
           ...(jobs.has(rollout.service) && { isJob: true }),
         }),
       );
@@ -297,9 +297,10 @@ async function tryOnce(
     const works = failures.length === 0 && !options.signal?.aborted;
     let settledAt = works ? restedAt : undefined;
     // Run-once tasks never reach the replica count, so use the time of their last change.
-    if (works && recorder.mostTasks(isOwn) <= hopeless.tasks) settledAt ??= recorder.began + recorder.lastMoment(isOwn);
+    if (works && recorder.maxTasksPerSlot(isOwn) <= giveUpLimits.tasks)
+      settledAt ??= recorder.began + recorder.lastChangeTime(isOwn);
     const known = { ...options, cluster: given?.cluster };
-    const tried = triedServices(trial, known, sent, rollouts, oldTasks);
+    const tried = trialServices(trial, known, sent, rollouts, oldTasks);
     const evidence = evidenceOf(known.cluster);
     const started = new Set(tried.flatMap(({ image, starts }) => (starts ? image : [])));
     const unknown = assumedImages(loaded.config, images).filter((image) => !given || started.has(image));
@@ -310,11 +311,13 @@ async function tryOnce(
     const specs = trial.all('service').map(({ Spec }) => Spec);
     const objects = changesBetween(old, await objectsOf(trial.client));
     const done = new Set(objects.flatMap(({ kind, name }) => (kind === 'service' ? [name] : [])));
-    const services = servicePlans(loaded.config, stack, changes, rollouts, oldTasks, options.prune).map((one) =>
-      one.change === 'replace' && reasons.has(one.service) ? { ...one, reason: words(reasons.get(one.service)!) } : one,
+    const services = servicePlans(loaded.config, stack, changes, rollouts, oldTasks, options.prune).map((planned) =>
+      planned.change === 'replace' && reasons.has(planned.service)
+        ? { ...planned, reason: words(reasons.get(planned.service)!) }
+        : planned,
     );
-    const meant = meantImages(unseen);
-    const chance = refusal === undefined ? undefined : chanceOf(refusal, options);
+    const meant = suggestImages(unseen);
+    const chance = refusal === undefined ? undefined : explainPortRace(refusal, options);
     const doubts: Doubt[] = [
       ...(chance ? [chance.doubt] : []),
       ...guesses.flatMap(({ doubt }) => doubt ?? []),

@@ -1,6 +1,6 @@
 // A registry's answer about an image, obtained through the swarm's engine.
 import type { DistributionInspect, EngineClient } from '../../client/engine-client';
-import type { Logins } from '../../client/registry-login';
+import type { LoginLookup } from '../../client/registry-login';
 import { serverOf } from '../../client/registry-login';
 import { isRefusal, refusalOf } from '../../client/transport';
 import { isImageReference } from '../../formats/reference';
@@ -19,32 +19,32 @@ export type RegistryAnswer =
 /** Registry answers by tagged image name. */
 export type RegistryAnswers = ReadonlyMap<string, RegistryAnswer>;
 
-const atOnce = 8;
+const concurrency = 8;
 /** Milliseconds to wait for a registry. An engine that can't reach one takes minutes to give up. */
-const patience = 15_000;
+const registryTimeout = 15_000;
 
 export const imagesOf = ({ services }: ComposeConfig): string[] => [
   ...new Set(Object.values(services).flatMap(({ image = '' }) => (isImageReference(image) ? taggedImage(image) : []))),
 ];
 
-export async function askRegistries(
+export async function queryRegistries(
   client: EngineClient,
   config: ComposeConfig,
   { tasks = [] }: ClusterView,
-  logins?: Logins,
+  logins?: LoginLookup,
 ): Promise<RegistryAnswers> {
   const ran = tasks.filter(({ Status }) => Status.State === 'running' || Status.State === 'complete');
   const onNodes = new Set(ran.map(({ Spec }) => Spec.ContainerSpec?.Image));
   const succeeds = (question: Promise<unknown>) => question.then(Boolean, () => false);
   const silent = new Set<string>();
   const ask = async (image: string): Promise<RegistryAnswer> => {
-    const noAnswer = { kind: 'unknown', why: `no answer within ${patience / 1_000}s` } as const;
+    const noAnswer = { kind: 'unknown', why: `no answer within ${registryTimeout / 1_000}s` } as const;
     if (silent.has(serverOf(image))) return noAnswer;
     let loginTrouble: string | undefined;
     const login = await logins?.(image).catch((error: Error) => {
       loginTrouble = error.message;
     });
-    const signal = AbortSignal.timeout(patience);
+    const signal = AbortSignal.timeout(registryTimeout);
     try {
       const found = await distribution(client, image, signal, login?.auth);
       const needsLogin =
@@ -70,7 +70,7 @@ export async function askRegistries(
   const work = async () => {
     for (const image of waiting) answers.set(image, await ask(image));
   };
-  await Promise.all(Array.from({ length: atOnce }, work));
+  await Promise.all(Array.from({ length: concurrency }, work));
   return answers;
 }
 

@@ -27,7 +27,10 @@ export function servicePlans(
 ): ServicePlan[] {
   const byName = new Map(changes.map((change) => [change.service, change]));
   const courses = new Map(rollouts.map((rollout) => [rollout.service, rollout]));
-  const names = [...Object.keys(services), ...changes.flatMap((one) => (one.change === 'remove' ? [one.service] : []))];
+  const names = [
+    ...Object.keys(services),
+    ...changes.flatMap((change) => (change.change === 'remove' ? [change.service] : [])),
+  ];
   return names.map((name) => {
     const service = scopedName(stack, name);
     const { change = 'none', fields = [] } = byName.get(name) ?? {};

@@ -1,7 +1,7 @@
 import { formatDuration } from '../../formats/duration';
 import type { FieldChange } from '../compare/compare-stack';
-import { writtenValue } from '../compare/written';
-import type { TaskCourse } from '../trial/rollout';
+import { formatValue } from '../compare/format-value';
+import type { RolloutTask } from '../trial/rollout';
 import type { ObjectChange } from './changes';
 import type { Plan, PlanFlaw, PlannedRollout } from './plan';
 import type { ServicePlan } from './services';
@@ -42,7 +42,7 @@ export function planText(plan: Plan): string {
     ),
     ...section(
       'Goes down:',
-      outagesOf(plan).map((one) => `${one.service} ${outageText(one)}`),
+      outagesOf(plan).map((outage) => `${outage.service} ${outageText(outage)}`),
     ),
     ...section('Not checked:', [
       ...doubts,
@@ -84,7 +84,7 @@ export const outageText = ({ milliseconds, keepsConnections }: Outage): string =
     : `is down for about ${seconds(Math.max(100, milliseconds))}${keepsConnections ? '; open connections last until the old task ends' : ''}`;
 
 function pendingLines(pending: Plan['pending']): string[] {
-  return alike(pending).flatMap(({ tasks, more }) => [
+  return groupWaitingTasks(pending).flatMap(({ tasks, more }) => [
     ...tasks.flatMap(({ service, slot, state, message, remedies }) => [
       `  ${service}.${slot}  ${state}: ${message}`,
       ...remedies.map((remedy) => `    ${remedy}`),
@@ -104,7 +104,9 @@ function exampleLines({ refusal, pending, settledAt }: Plan): string[] {
 }
 
 /** Groups waiting tasks by service and reason. Each group lists its first tasks and counts the rest. */
-export function alike(pending: Plan['pending']): { readonly tasks: Plan['pending']; readonly more: number }[] {
+export function groupWaitingTasks(
+  pending: Plan['pending'],
+): { readonly tasks: Plan['pending']; readonly more: number }[] {
   const groups = new Map<string, Plan['pending'][number][]>();
   for (const task of pending) {
     const key = JSON.stringify([task.service, task.state, task.message]);
@@ -113,8 +115,8 @@ export function alike(pending: Plan['pending']): { readonly tasks: Plan['pending
     else groups.set(key, [task]);
   }
   return [...groups.values()].map((all) => ({
-    tasks: all.slice(0, mostSlots),
-    more: Math.max(0, all.length - mostSlots),
+    tasks: all.slice(0, maxSlots),
+    more: Math.max(0, all.length - maxSlots),
   }));
 }
 
@@ -146,9 +148,9 @@ function changeLines({ objects, services = [] }: Plan): string[] {
   return [
     ...(others.length + changed.length === 0 ? ['  Nothing changes.'] : []),
     ...others.map(changeLine),
-    ...changed.flatMap((one) => [
-      `  ${serviceMarks[one.change]} service ${one.service}  ${changeText(one)}`,
-      ...one.fields.map((field) => `      ${fieldText(field)}`),
+    ...changed.flatMap((planned) => [
+      `  ${serviceMarks[planned.change]} service ${planned.service}  ${changeText(planned)}`,
+      ...planned.fields.map((field) => `      ${fieldText(field)}`),
     ]),
     ...(same.length > 0 ? [`  = unchanged: ${someOf(same)}`] : []),
   ];
@@ -172,15 +174,15 @@ export const changeText = ({ change, reason }: ServicePlan): string =>
 export function fieldText({ path, old, new: now }: FieldChange): string {
   const name = path.join('.');
   if (old === undefined && now === undefined) return `${name} (another order, or a value that no stack file can set)`;
-  if (old === undefined) return `${name}: added ${writtenValue(path, now!)}`.trimEnd();
-  if (now === undefined) return `${name}: removed ${writtenValue(path, old)}`.trimEnd();
-  const [before, after] = [old, now].map((value) => writtenValue(path, value) || '(empty)');
+  if (old === undefined) return `${name}: added ${formatValue(path, now!)}`.trimEnd();
+  if (now === undefined) return `${name}: removed ${formatValue(path, old)}`.trimEnd();
+  const [before, after] = [old, now].map((value) => formatValue(path, value) || '(empty)');
   return before === after ? `${name}: changed ${after}` : `${name}: ${before} → ${after}`;
 }
 
 function someOf(names: readonly string[]): string {
-  const rest = names.length - mostSlots;
-  return rest > 0 ? `${names.slice(0, mostSlots).join(', ')} and ${rest} more` : names.join(', ');
+  const rest = names.length - maxSlots;
+  return rest > 0 ? `${names.slice(0, maxSlots).join(', ')} and ${rest} more` : names.join(', ');
 }
 
 function changeLine({ kind, name, change, fields = [] }: ObjectChange): string {
@@ -191,11 +193,11 @@ function changeLine({ kind, name, change, fields = [] }: ObjectChange): string {
 /** Formats a rollout with one line per slot, listing the slot's tasks in order. */
 function rolloutLines({ service, tasks, before, lowest, updates }: PlannedRollout, { pending }: Plan): string[] {
   const slots = [...new Set(tasks.map((task) => task.slot))];
-  const shown = slots.slice(0, mostSlots).map((slot) => {
-    const courses = tasks.filter((task) => task.slot === slot).flatMap((task) => courseText(task) ?? []);
+  const shown = slots.slice(0, maxSlots).map((slot) => {
+    const courses = tasks.filter((task) => task.slot === slot).flatMap((task) => taskRunText(task) ?? []);
     const waiting = pending.some((task) => task.service === service && task.slot === slot);
     const never = courses.length > 0 ? 'keeps restarting' : 'never runs';
-    const isLong = courses.length > mostCourses;
+    const isLong = courses.length > maxTasksPerSlot;
     const course = isLong ? `${courses.at(-1)}, after ${courses.length - 1} tasks that ended` : courses.join(', then ');
     return `    ${String(slot).padEnd(4)} ${isLong && waiting ? never : course || never}`;
   });
@@ -204,13 +206,13 @@ function rolloutLines({ service, tasks, before, lowest, updates }: PlannedRollou
   return [
     `  ${service}${counts}`,
     ...shown,
-    ...(slots.length > mostSlots ? [`    and ${slots.length - mostSlots} more`] : []),
+    ...(slots.length > maxSlots ? [`    and ${slots.length - maxSlots} more`] : []),
     ...(last && last.state !== 'completed' ? [`    update: ${last.state}`] : []),
   ];
 }
 
 /** Returns text such as `nginx:1.28 on swarm-2 from 3.1s`, or undefined for a task that never ran. */
-function courseText({ states, image, node, stopAt }: TaskCourse): string | undefined {
+function taskRunText({ states, image, node, stopAt }: RolloutTask): string | undefined {
   const ran = states.find(({ state }) => state === 'running');
   if (!ran) return undefined;
   const from = ran.at === 0 ? '' : ` from ${seconds(ran.at)}`;
@@ -218,9 +220,9 @@ function courseText({ states, image, node, stopAt }: TaskCourse): string | undef
   return `${image} on ${node}${from}${until}`;
 }
 
-const mostSlots = 20;
+const maxSlots = 20;
 /** A slot that ran more tasks than this is summarized instead of listed. */
-const mostCourses = 3;
+const maxTasksPerSlot = 3;
 
 const indented = (text: string) =>
   text

@@ -22,13 +22,13 @@ export const unsetVariables = ({ sources }: LoadedStack, env: Environment): Open
   );
 
 /** A use of an unset variable, which expands to the empty string. */
-interface Blank {
+interface EmptiedVariable {
   readonly name: string;
   readonly path: Path;
   readonly text: string;
 }
 
-function blanksOf({ sources, config }: LoadedStack, env: Environment): Blank[] {
+function emptiedVariables({ sources, config }: LoadedStack, env: Environment): EmptiedVariable[] {
   const inTexts = sources
     .flatMap(({ templates }) => templates)
     .flatMap(({ path, text }) =>
@@ -48,7 +48,7 @@ function blanksOf({ sources, config }: LoadedStack, env: Environment): Blank[] {
 const isPairs = (path: Path): boolean => path.some((key) => key === 'environment' || key === 'labels');
 
 /** True if a service's changed field comes from the string with the unset variable. */
-function comesFrom(field: FieldChange, service: string, { path, text }: Blank, env: Environment): boolean {
+function comesFrom(field: FieldChange, service: string, { path, text }: EmptiedVariable, env: Environment): boolean {
   const [section, key = '', ...rest] = path;
   if (section === 'services' && key !== service) return false;
   if (section === 'volumes' && field.path[0] === 'volume') return field.path[1] === key;
@@ -62,7 +62,7 @@ function comesFrom(field: FieldChange, service: string, { path, text }: Blank, e
 
 /** Returns a warning for each unset variable that empties all or part of a running service's value. */
 export function emptiedValues(cluster: ClusterView, loaded: LoadedStack, stack: string, env: Environment): Message[] {
-  const blanks = loaded.refusal === undefined ? blanksOf(loaded, env) : [];
+  const blanks = loaded.refusal === undefined ? emptiedVariables(loaded, env) : [];
   if (blanks.length === 0) return [];
   let changes: readonly ServiceChange[];
   try {
@@ -120,7 +120,7 @@ export async function variablesBehind(
   } else if (refusalOf) {
     // The engine accepts any text in these fields.
     const isFreeText = (path: Path) => isPairs(path) || path[2] === 'command' || path[2] === 'entrypoint';
-    const suspects = new Set(blanksOf(loaded, env).flatMap(({ name, path }) => (isFreeText(path) ? [] : name)));
+    const suspects = new Set(emptiedVariables(loaded, env).flatMap(({ name, path }) => (isFreeText(path) ? [] : name)));
     if (suspects.size > 0 && (await refusalOf(filled)) !== refusal)
       causes = unset.filter(({ name }) => suspects.has(name));
   }

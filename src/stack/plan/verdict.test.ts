@@ -10,7 +10,7 @@ import { TrialCluster } from '../trial/trial-cluster';
 import { planMarkdown } from './markdown';
 import type { PlanOptions } from './plan';
 import { planStack } from './plan';
-import { askRegistries } from './registry';
+import { queryRegistries } from './registry';
 import { planText } from './text';
 import { hasChanges, isSound, outagesOf } from './verdict';
 
@@ -151,7 +151,7 @@ describe('the verdict of a plan', () => {
     const answered = async (status: number, body: object, stack = web()) => {
       const request = async ({ headers }: { headers?: object }) => (headers ? { status, body } : { status: 401 });
       const client = { transport: { request }, images: { inspect: () => Promise.reject() } } as unknown as EngineClient;
-      const registry = await askRegistries(client, load(stack).config, cluster, async () => ({
+      const registry = await queryRegistries(client, load(stack).config, cluster, async () => ({
         registry: 'r',
         auth: 'a',
       }));

@@ -1,4 +1,4 @@
-import type { TaskCourse } from '../trial/rollout';
+import type { RolloutTask } from '../trial/rollout';
 import type { Plan, PlanFlaw } from './plan';
 
 /** True if the engine accepts the deployment, its updates complete and all its tasks run. */
@@ -46,25 +46,25 @@ export const outagesOf = ({ rollouts, pending }: Plan): Outage[] =>
     .filter(({ before, lowest, isJob }) => before > 0 && lowest === 0 && !isJob)
     .map(({ service, capacity, tasks }) => {
       // A crash-looping task may happen to be running at the end, so it doesn't count as recovered.
-      const failing = new Set(pending.flatMap((one) => (one.service === service ? one.slot : [])));
+      const failing = new Set(pending.flatMap((task) => (task.service === service ? task.slot : [])));
       const isBack = capacity.at(-1)!.running > 0 && tasks.some(({ slot }) => !failing.has(slot));
       if (!isBack) return { service };
-      const milliseconds = silentTime(tasks, leavesAfter);
-      const keepsConnections = milliseconds - silentTime(tasks, Infinity) > promptStop;
+      const milliseconds = downtime(tasks, acceptsAfterStop);
+      const keepsConnections = milliseconds - downtime(tasks, Infinity) > promptStopTime;
       return { service, milliseconds, ...(keepsConnections && { keepsConnections }) };
     });
 
 /** Milliseconds after a stop request until a task gets no new connections, however long it keeps running (ORCH-120). */
-const leavesAfter = 1_000;
+const acceptsAfterStop = 1_000;
 
 /** A task that handles its stop signal exits within this many milliseconds. */
-const promptStop = 3_000;
+const promptStopTime = 3_000;
 
 /**
  * Returns the milliseconds in which no task serves, if each task serves for `lasts` milliseconds after its stop
  * request.
  */
-function silentTime(tasks: readonly TaskCourse[], lasts: number): number {
+function downtime(tasks: readonly RolloutTask[], lasts: number): number {
   const spans = tasks.flatMap(({ states, stopAt = Infinity }) => {
     const at = states.findIndex(({ state }) => state === 'running');
     return at < 0 ? [] : { from: states[at]!.at, to: Math.min(states[at + 1]?.at ?? Infinity, stopAt + lasts) };

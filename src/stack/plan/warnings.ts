@@ -1,6 +1,6 @@
 // A surprising effect of a deployment that doesn't make it fail.
 import type { Labels, NetworkResource, ServiceSpec } from '../../api';
-import { someOf } from '../../diagnosis/finding';
+import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -9,8 +9,8 @@ import { withWantedValues } from '../compare/hidden-values';
 import { scopedName, stackLabel } from '../convert/namespace';
 import { convertNetwork, joinedNetworks } from '../convert/objects';
 import { taggedImage } from '../deploy/image';
-import { holderOf, imageOf } from './deployment';
-import type { Tried } from './evidence';
+import { imageOf, portHolder } from './deployment';
+import type { TrialService } from './evidence';
 import type { PlanOptions } from './plan';
 
 export interface Warning {
@@ -21,7 +21,7 @@ export interface Warning {
 /** Returns a deployment's warnings. `all` holds the specs of the whole swarm after the deployment. */
 export const warningsOf = (
   options: PlanOptions,
-  services: readonly Tried[],
+  services: readonly TrialService[],
   all: readonly ServiceSpec[],
 ): Warning[] => [
   ...ignoredNetworkEdits(options),
@@ -40,15 +40,15 @@ function differing(section: string, present: Labels | null | undefined, wanted: 
 }
 
 function* ignoredNetworkEdits({ stack, loaded: { config }, cluster }: PlanOptions): Generator<Warning> {
-  const networks = new Map<string, NetworkResource>(cluster?.networks?.map((one) => [one.Name, one]));
+  const networks = new Map<string, NetworkResource>(cluster?.networks?.map((network) => [network.Name, network]));
   for (const key of joinedNetworks(config)) {
     const wanted = convertNetwork(stack, key, config.networks[key]);
     const present = networks.get(wanted.Name);
     if (config.networks[key]?.external || present?.Labels?.[stackLabel] !== stack) continue;
     const subnets = present.IPAM.Config?.map(({ Subnet }) => Subnet);
     const edits = [
-      ...(['Driver', 'Internal', 'Attachable'] as const).flatMap((one) =>
-        present[one] === wanted[one] || present[one] === '' ? [] : `${one.toLowerCase()}: ${wanted[one]}`,
+      ...(['Driver', 'Internal', 'Attachable'] as const).flatMap((field) =>
+        present[field] === wanted[field] || present[field] === '' ? [] : `${field.toLowerCase()}: ${wanted[field]}`,
       ),
       ...(wanted.IPAM?.Config ?? []).flatMap(({ Subnet }) =>
         !Subnet || subnets?.includes(Subnet) ? [] : `subnet: ${Subnet}`,
@@ -70,7 +70,10 @@ function* ignoredNetworkEdits({ stack, loaded: { config }, cluster }: PlanOption
  * Warns of volume edits that Docker ignores. Only the manager's volumes can be listed, so other nodes' options are
  * inferred from the current mounts.
  */
-function* ignoredVolumeEdits({ stack, loaded, cluster }: PlanOptions, services: readonly Tried[]): Generator<Warning> {
+function* ignoredVolumeEdits(
+  { stack, loaded, cluster }: PlanOptions,
+  services: readonly TrialService[],
+): Generator<Warning> {
   const mounts = services.flatMap(({ before }) => before?.Spec.TaskTemplate.ContainerSpec?.Mounts ?? []);
   const present = groupBy(
     [
@@ -105,26 +108,26 @@ function* ignoredVolumeEdits({ stack, loaded, cluster }: PlanOptions, services: 
 
 function* missingLogins(
   { logins, withRegistryAuth, registry: answers }: PlanOptions,
-  services: readonly Tried[],
+  services: readonly TrialService[],
 ): Generator<Warning> {
   // Skip images that the registry found: its answer shows whether they are private, which a doubt then covers.
-  const isOpen = ({ starts, image }: Tried) => starts && answers?.get(taggedImage(image))?.kind !== 'found';
+  const isOpen = ({ starts, image }: TrialService) => starts && answers?.get(taggedImage(image))?.kind !== 'found';
   const pulling = withRegistryAuth ? [] : services.filter(isOpen);
   for (const [registry, users] of groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {
     if (registry === undefined) continue;
     const message = say(
       'You have a login for {0}, and the nodes get it only with --with-registry-auth. Without a login they can’t pull {1}, unless it is public.',
       registry,
-      someOf(users.map(({ image }) => image)),
+      shortList(users.map(({ image }) => image)),
     );
     yield { code: 'registry-auth', message };
   }
 }
 
-function* heldPorts({ cluster }: PlanOptions, services: readonly Tried[]): Generator<Warning> {
+function* heldPorts({ cluster }: PlanOptions, services: readonly TrialService[]): Generator<Warning> {
   for (const { name, after } of services) {
     for (const port of after.Spec.EndpointSpec?.Ports ?? []) {
-      const held = holderOf(port, cluster);
+      const held = portHolder(port, cluster);
       if (!held) continue;
       yield {
         code: 'held-port',
@@ -140,7 +143,7 @@ function* heldPorts({ cluster }: PlanOptions, services: readonly Tried[]): Gener
 }
 
 /** Warns that Traefik may send requests to stopped tasks, because it routes directly to tasks and polls their list. */
-function* staleProxies(services: readonly Tried[], all: readonly ServiceSpec[]): Generator<Warning> {
+function* staleProxies(services: readonly TrialService[], all: readonly ServiceSpec[]): Generator<Warning> {
   const proxies = all.filter(({ TaskTemplate }) => /(^|\/)traefik([:@]|$)/.test(imageOf(TaskTemplate)));
   for (const { name, after, rollout } of services) {
     if (!rollout?.tasks.some(({ states, stopAt }) => states[0]!.state === 'running' && stopAt !== undefined)) continue;

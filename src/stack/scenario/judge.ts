@@ -10,7 +10,7 @@ import { stackLabel } from '../convert/namespace';
 import type { Amount, Expectation } from './scenario';
 
 /** The cluster under test: a trial, or the user's own simulation. */
-interface Asked {
+interface JudgeTarget {
   readonly client: EngineClient;
 }
 
@@ -18,7 +18,7 @@ interface Asked {
  * Finds a service by its full name, or by its short name if only one stack has it. Throws an error that lists the
  * services.
  */
-export async function findService({ client }: Asked, name: string): Promise<Service> {
+export async function findService({ client }: JudgeTarget, name: string): Promise<Service> {
   const services = await client.services.list({ status: true });
   const exact = services.find(({ Spec }) => Spec.Name === name);
   if (exact) return exact;
@@ -30,19 +30,19 @@ export async function findService({ client }: Asked, name: string): Promise<Serv
 }
 
 /** Reads a service's tasks, and the machines without power, which the simulation knows before the managers do. */
-async function observe({ client }: Asked, service: Service) {
+async function observe({ client }: JudgeTarget, service: Service) {
   const poweredOff = new Set((await client.lab.nodes()).flatMap(({ power, ID }) => (power === 'off' && ID) || []));
   const tasks = await client.tasks.list({ service: [service.ID] });
   return { now: Date.parse((await client.lab.clock()).now), poweredOff, tasks };
 }
 
-async function runningTasks(trial: Asked, service: Service): Promise<Task[]> {
+async function runningTasks(trial: JudgeTarget, service: Service): Promise<Task[]> {
   const swarm = await observe(trial, service);
   return swarm.tasks.filter((task) => runsNow(task, swarm));
 }
 
 /** Returns the running tasks, except those of a crash loop, which run briefly too. */
-export async function steadyTasks(trial: Asked, service: Service): Promise<Task[]> {
+export async function steadyTasks(trial: JudgeTarget, service: Service): Promise<Task[]> {
   const swarm = await observe(trial, service);
   const looping = new Set(
     slotsOf(service, swarm.tasks, swarm).flatMap(({ current, failures }) => (failures.length > 0 ? current : [])),
@@ -53,15 +53,15 @@ export async function steadyTasks(trial: Asked, service: Service): Promise<Task[
 export const needsTasks = (amount: Amount): boolean => compare(0, amount, '') !== undefined;
 
 /** Returns undefined if an expectation holds now, or else a description of the actual state. */
-export async function judge(trial: Asked, expectation: Expectation): Promise<string | undefined> {
+export async function judge(trial: JudgeTarget, expectation: Expectation): Promise<string | undefined> {
   try {
-    return await judged(trial, expectation);
+    return await checkExpectation(trial, expectation);
   } catch (error) {
     return (error as Error).message;
   }
 }
 
-function judged(trial: Asked, expectation: Expectation): Promise<string | undefined> {
+function checkExpectation(trial: JudgeTarget, expectation: Expectation): Promise<string | undefined> {
   switch (expectation.check) {
     case 'running':
       return judgeRunning(trial, expectation);
@@ -86,7 +86,7 @@ function judged(trial: Asked, expectation: Expectation): Promise<string | undefi
 
 type Of<K extends Expectation['check']> = Extract<Expectation, { check: K }>;
 
-async function judgeRunning(trial: Asked, { service: name, amount }: Of<'running'>) {
+async function judgeRunning(trial: JudgeTarget, { service: name, amount }: Of<'running'>) {
   const service = await findService(trial, name);
   const counted = ({ length }: readonly Task[], how = '') =>
     compare(length, amount, `${length} ${length === 1 ? `task of ${name} runs` : `tasks of ${name} run`}${how}`);
@@ -99,13 +99,13 @@ async function judgeRunning(trial: Asked, { service: name, amount }: Of<'running
   return kind === 'sick' ? `${wrong} (${english(reason!)})` : wrong;
 }
 
-async function judgeNodes(trial: Asked, { service, amount }: Of<'nodes'>) {
+async function judgeNodes(trial: JudgeTarget, { service, amount }: Of<'nodes'>) {
   const tasks = await runningTasks(trial, await findService(trial, service));
   const nodes = new Set(tasks.map(({ NodeID }) => NodeID)).size;
   return compare(nodes, amount, `${service} runs on ${nodes} ${nodes === 1 ? 'node' : 'nodes'}`);
 }
 
-async function judgePending(trial: Asked, { service, amount }: Of<'pending'>) {
+async function judgePending(trial: JudgeTarget, { service, amount }: Of<'pending'>) {
   const ID = service === undefined ? undefined : (await findService(trial, service)).ID;
   const tasks = await trial.client.tasks.list({
     'desired-state': ['running', 'ready'],
@@ -117,14 +117,14 @@ async function judgePending(trial: Asked, { service, amount }: Of<'pending'>) {
   return compare(waiting.length, amount, `${count} for a node${why ? `: ${why}` : ''}`);
 }
 
-async function judgeUpdate(trial: Asked, { service, state }: Of<'update'>) {
+async function judgeUpdate(trial: JudgeTarget, { service, state }: Of<'update'>) {
   const { UpdateStatus } = await findService(trial, service);
   if (UpdateStatus?.State === state) return undefined;
   if (!UpdateStatus) return `${service} was never updated`;
   return `the update of ${service} is ${UpdateStatus.State}: ${UpdateStatus.Message}`;
 }
 
-async function judgeResolves(trial: Asked, { from, name, to, addresses, cause }: Of<'resolves'>) {
+async function judgeResolves(trial: JudgeTarget, { from, name, to, addresses, cause }: Of<'resolves'>) {
   const askers = await runningTasks(trial, await findService(trial, from));
   if (askers.length === 0) return `no task of ${from} runs that could ask`;
   const wanted = to === undefined || to === 'nothing' ? undefined : await addressesOf(trial, to);
@@ -147,7 +147,7 @@ async function judgeResolves(trial: Asked, { from, name, to, addresses, cause }:
 }
 
 /** Returns the given address, or all of a service's virtual IPs and task addresses. */
-async function addressesOf(trial: Asked, to: string): Promise<Set<string>> {
+async function addressesOf(trial: JudgeTarget, to: string): Promise<Set<string>> {
   if (/^\d+(\.\d+){3}$/.test(to)) return new Set([to]);
   const service = await findService(trial, to);
   const virtual = (service.Endpoint.VirtualIPs ?? []).flatMap(({ Addr }) => Addr ?? []);
@@ -167,7 +167,7 @@ function otherCause(cause: string, troubles: readonly Trouble[] | undefined): st
     : `has the cause ${kinds.join(', ')}, expected ${cause}`;
 }
 
-async function judgeRequest(trial: Asked, { from, url, status, fails, idle, cause }: Of<'request'>) {
+async function judgeRequest(trial: JudgeTarget, { from, url, status, fails, idle, cause }: Of<'request'>) {
   const askers = from === undefined ? [undefined] : await runningTasks(trial, await findService(trial, from));
   if (askers.length === 0) return `no task of ${from} runs that could ask`;
   for (const asker of askers) {
@@ -196,7 +196,7 @@ async function judgeRequest(trial: Asked, { from, url, status, fails, idle, caus
 }
 
 /** Checks that all running tasks of a service use the named object. During an update, old tasks don't use it yet. */
-async function judgeUses(trial: Asked, { service, name }: Of<'uses'>) {
+async function judgeUses(trial: JudgeTarget, { service, name }: Of<'uses'>) {
   const found = await findService(trial, service);
   const tasks = await runningTasks(trial, found);
   if (tasks.length === 0) return `no task of ${service} runs`;
@@ -218,7 +218,7 @@ function usedBy({ Spec, NetworksAttachments }: Task): string[] {
   ].filter((name): name is string => Boolean(name));
 }
 
-async function judgeNode({ client }: Asked, { node, state }: Of<'node'>) {
+async function judgeNode({ client }: JudgeTarget, { node, state }: Of<'node'>) {
   const { Spec, Status, ManagerStatus } = await client.nodes.inspect(node);
   const states: readonly string[] = [
     Status.State,
@@ -229,7 +229,7 @@ async function judgeNode({ client }: Asked, { node, state }: Of<'node'>) {
   return states.includes(state) ? undefined : `${node} is ${states.join(', ')}`;
 }
 
-async function judgeQuorum({ client }: Asked, { has }: Of<'quorum'>) {
+async function judgeQuorum({ client }: JudgeTarget, { has }: Of<'quorum'>) {
   const lost = await client.nodes.list().then(
     () => false,
     (error: unknown) => {

@@ -1,4 +1,4 @@
-import type { Value } from '../yaml/reader';
+import type { ValueReader } from '../yaml/reader';
 import type { Expectation } from './scenario';
 import { nodeStates } from './scenario';
 
@@ -11,10 +11,10 @@ const states = [
   'rollback_completed',
 ] as const;
 
-const causeOf = (item: Value) => item.at('cause').isPresent && { cause: item.at('cause').text() };
+const causeOf = (item: ValueReader) => item.at('cause').isPresent && { cause: item.at('cause').text() };
 
 /** The parser for each kind of expectation, by its key. */
-const kinds: Readonly<Record<string, (value: Value) => Expectation[]>> = {
+const kinds: Readonly<Record<string, (value: ValueReader) => Expectation[]>> = {
   running: (value) =>
     value
       .entries()
@@ -83,6 +83,8 @@ const kinds: Readonly<Record<string, (value: Value) => Expectation[]>> = {
 };
 
 /** Parses a mapping of expectations, or a list of such mappings. */
-export function readExpectations(value: Value): Expectation[] {
-  return value.items().flatMap((item) => item.entries(...Object.keys(kinds)).flatMap(([key, one]) => kinds[key]!(one)));
+export function readExpectations(value: ValueReader): Expectation[] {
+  return value
+    .items()
+    .flatMap((item) => item.entries(...Object.keys(kinds)).flatMap(([key, field]) => kinds[key]!(field)));
 }

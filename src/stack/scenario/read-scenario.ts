@@ -1,27 +1,27 @@
 import { defaultProfile, profileNames } from '../../api';
 import { readNodes } from '../checks/cluster/read-cluster';
-import { attempt, Value } from '../yaml/reader';
+import { readOrReport, ValueReader } from '../yaml/reader';
 import { SourceDocument } from '../yaml/source';
 import { readExpectations } from './read-expectations';
 import type { NamedStacks } from './read-steps';
 import { readStep } from './read-steps';
 import type { ScenarioCluster, ScenarioFile, ScenarioProblem, ScenarioTest } from './scenario';
 
-export interface ReadScenario extends ScenarioFile {
+export interface ParsedScenario extends ScenarioFile {
   readonly document: SourceDocument;
   /** The file's errors. A file with errors isn't run. */
   readonly problems: readonly ScenarioProblem[];
 }
 
 /** Parses a scenario file. Never throws: errors are returned with their positions. */
-export function readScenario(text: string): ReadScenario {
+export function readScenario(text: string): ParsedScenario {
   const document = new SourceDocument(text);
   const problems: ScenarioProblem[] = document.problems.map(({ message, start, end }) => ({
     message,
     place: { start, end },
   }));
-  const root = new Value(document, [], document.value);
-  const part = <T>(read: () => T) => attempt(document, problems, read);
+  const root = new ValueReader(document, [], document.value);
+  const part = <T>(read: () => T) => readOrReport(document, problems, read);
   part(() => root.entries('cluster', 'stacks', 'tests'));
   const cluster = part(() => readScenarioCluster(root.at('cluster'))) ?? {
     nodes: 3,
@@ -51,10 +51,10 @@ export function readScenario(text: string): ReadScenario {
   };
 }
 
-function readScenarioCluster(cluster: Value): ScenarioCluster {
+function readScenarioCluster(cluster: ValueReader): ScenarioCluster {
   if (cluster.isPresent) cluster.entries('nodes', 'managers', 'profile', 'seed');
   const nodes = cluster.at('nodes');
-  const or = <T>(key: string, read: (value: Value) => T, otherwise: T) =>
+  const or = <T>(key: string, read: (value: ValueReader) => T, otherwise: T) =>
     cluster.at(key).isPresent ? read(cluster.at(key)) : otherwise;
   return {
     isAssumed: !nodes.isPresent,
@@ -65,7 +65,7 @@ function readScenarioCluster(cluster: Value): ScenarioCluster {
   };
 }
 
-function readStacks(stacks: Value): NamedStacks {
+function readStacks(stacks: ValueReader): NamedStacks {
   if (!stacks.isPresent) return new Map();
   return new Map(stacks.entries().map(([name, files]) => [name, files.items().map((file) => file.text())]));
 }

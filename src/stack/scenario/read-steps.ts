@@ -1,5 +1,5 @@
 import { guessStackName } from '../language';
-import type { Value } from '../yaml/reader';
+import type { ValueReader } from '../yaml/reader';
 import { Unreadable } from '../yaml/reader';
 import { readExpectations } from './read-expectations';
 import type { Action, ServiceChange, Step } from './scenario';
@@ -7,17 +7,17 @@ import type { Action, ServiceChange, Step } from './scenario';
 /** The files of each stack under a scenario's `stacks` key. */
 export type NamedStacks = ReadonlyMap<string, readonly string[]>;
 
-const names = (value: Value): string[] => value.items().map((item) => item.text());
+const names = (value: ValueReader): string[] => value.items().map((item) => item.text());
 const availability =
   (word: 'active' | 'pause' | 'drain') =>
-  (value: Value): Action => ({
+  (value: ValueReader): Action => ({
     do: 'availability',
     nodes: names(value),
     availability: word,
   });
 
 /** The parser for each action, by its key. */
-const actions: Readonly<Record<string, (value: Value, stacks: NamedStacks) => Action>> = {
+const actions: Readonly<Record<string, (value: ValueReader, stacks: NamedStacks) => Action>> = {
   deploy: (value, stacks) => {
     if (!value.isMap) return deployment(value, value.text(), stacks);
     value.entries('stack', 'file', 'env', 'prune', 'detach');
@@ -90,7 +90,7 @@ const actions: Readonly<Record<string, (value: Value, stacks: NamedStacks) => Ac
 };
 
 /** Parses a step: a mapping with one action, and optionally `within` and `for`. */
-export function readStep(step: Value, stacks: NamedStacks): Step {
+export function readStep(step: ValueReader, stacks: NamedStacks): Step {
   const keys = step.entries(...Object.keys(actions), 'within', 'for').map(([key]) => key);
   const [action, second] = keys.filter((key) => key in actions);
   if (action === undefined) return step.fail(`a step needs one of ${Object.keys(actions).join(', ')}`);
@@ -106,7 +106,7 @@ export function readStep(step: Value, stacks: NamedStacks): Step {
   };
 }
 
-function deployment(place: Value, named: string, stacks: NamedStacks, given?: readonly string[]) {
+function deployment(place: ValueReader, named: string, stacks: NamedStacks, given?: readonly string[]) {
   const isFile = /\.ya?ml$/.test(named);
   const files = given ?? stacks.get(named) ?? (isFile ? [named] : undefined);
   if (!files) return place.fail(`names no stack: ${[...stacks.keys()].join(', ') || 'none'} are under "stacks"`);
@@ -114,7 +114,7 @@ function deployment(place: Value, named: string, stacks: NamedStacks, given?: re
   return { do: 'deploy', stack, files, env: {}, prune: false, detach: false } as const;
 }
 
-function readChange(value: Value): ServiceChange {
+function readChange(value: ValueReader): ServiceChange {
   const has = (key: string) => value.at(key).isPresent;
   return {
     ...(has('image') ? { image: value.at('image').text() } : {}),

@@ -19,7 +19,7 @@ export interface ScenarioResult {
   readonly problems: readonly (Line & { readonly message: string })[];
 }
 
-const told = (milliseconds: number) => formatDuration(Math.round(milliseconds / 100) * 1e8);
+const durationText = (milliseconds: number) => formatDuration(Math.round(milliseconds / 100) * 1e8);
 
 /** Formats results as text: a line for each test, each failure with its position, and the totals. */
 export function textReport(results: readonly ScenarioResult[]): string {
@@ -28,9 +28,11 @@ export function textReport(results: readonly ScenarioResult[]): string {
     lines.push(file);
     for (const { line, column, message } of problems) lines.push(`  ${file}:${line}:${column}: ${message}`);
     for (const { name, took, failure } of tests) {
-      lines.push(`  ${failure ? 'FAILED' : 'ok    '} ${name}  (${told(took)} of the swarm's time)`);
+      lines.push(`  ${failure ? 'FAILED' : 'ok    '} ${name}  (${durationText(took)} of the swarm's time)`);
       if (failure)
-        lines.push(`         ${file}:${failure.line}:${failure.column}: at ${told(failure.at)}: ${failure.message}`);
+        lines.push(
+          `         ${file}:${failure.line}:${failure.column}: at ${durationText(failure.at)}: ${failure.message}`,
+        );
     }
   }
   const all = results.flatMap(({ tests }) => tests);
@@ -44,18 +46,18 @@ export function textReport(results: readonly ScenarioResult[]): string {
 export function junitReport(results: readonly ScenarioResult[]): string {
   const suites = results.map(({ file, tests, problems }) => {
     const cases = tests.map(({ name, line, took, failure }) => {
-      const head = `    <testcase classname="${inXml(file)}" name="${inXml(name)}" file="${inXml(file)}" line="${line}" time="${took / 1000}"`;
+      const head = `    <testcase classname="${escapeXml(file)}" name="${escapeXml(name)}" file="${escapeXml(file)}" line="${line}" time="${took / 1000}"`;
       if (!failure) return `${head}/>`;
       const where = `${file}:${failure.line}:${failure.column}`;
-      return `${head}>\n      <failure message="${inXml(failure.message)}">${inXml(`${where}: ${failure.message}`)}</failure>\n    </testcase>`;
+      return `${head}>\n      <failure message="${escapeXml(failure.message)}">${escapeXml(`${where}: ${failure.message}`)}</failure>\n    </testcase>`;
     });
     const errors = problems.map(
       ({ line, column, message }) =>
-        `    <testcase classname="${inXml(file)}" name="the file can be read">\n      <error message="${inXml(message)}">${inXml(`${file}:${line}:${column}: ${message}`)}</error>\n    </testcase>`,
+        `    <testcase classname="${escapeXml(file)}" name="the file can be read">\n      <error message="${escapeXml(message)}">${escapeXml(`${file}:${line}:${column}: ${message}`)}</error>\n    </testcase>`,
     );
     const failures = tests.filter(({ failure }) => failure).length;
     const counts = `tests="${tests.length + problems.length}" failures="${failures}" errors="${problems.length}"`;
-    return [`  <testsuite name="${inXml(file)}" ${counts}>`, ...errors, ...cases, '  </testsuite>'].join('\n');
+    return [`  <testsuite name="${escapeXml(file)}" ${counts}>`, ...errors, ...cases, '  </testsuite>'].join('\n');
   });
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n${suites.join('\n')}\n</testsuites>\n`;
 }
@@ -69,6 +71,6 @@ const entities: Readonly<Record<string, string>> = {
 };
 
 /** Escapes text for an XML attribute or element, and drops characters that XML forbids. */
-function inXml(text: string): string {
+function escapeXml(text: string): string {
   return text.replace(/[&<>"\n]/g, (character) => entities[character]!).replace(/[^\t\x20-\uFFFF]/g, '');
 }

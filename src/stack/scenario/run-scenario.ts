@@ -1,6 +1,6 @@
 import { isTerminal } from '../../api';
 import { lastingTime } from '../../diagnosis/state';
-import type { HostTimers } from '../../engine/pacer';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
 import { formatDuration } from '../../formats/duration';
 import type { Files } from '../../unix/files';
 import type { ClusterView } from '../checks';
@@ -16,8 +16,8 @@ import { neighboursOf } from '../plan/plan';
 import { copyCluster } from '../trial/copy-cluster';
 import { machinesOf } from '../trial/machines';
 import type { MountedFiles } from '../trial/mounted-files';
-import { giveFiles, mountedFiles } from '../trial/mounted-files';
-import { patienceWithCopy, settle } from '../trial/settled';
+import { copyMountedFiles, mountedFiles } from '../trial/mounted-files';
+import { copySettleTimeout, settle } from '../trial/settled';
 import { sickServices } from '../trial/sick-services';
 import { TrialCluster } from '../trial/trial-cluster';
 import { waitingTasks } from '../trial/waiting-tasks';
@@ -55,9 +55,9 @@ export interface RunOptions {
 }
 
 /** The milliseconds in which services must settle when a step has no `within`. */
-const patience = 10 * 60_000;
+const defaultStepTimeout = 10 * 60_000;
 /** The milliseconds between checks of names and requests, which change without an event. */
-const pulse = 250;
+const pollInterval = 250;
 /** The milliseconds for which the tasks of a test's last expectation are watched. This delays no later step. */
 const lastingAtEnd = 30_000;
 
@@ -65,19 +65,19 @@ const lastingAtEnd = 30_000;
 export async function runTest(cluster: ScenarioCluster, test: ScenarioTest, options: RunOptions): Promise<TestResult> {
   const { nodes, managers, profile, seed } = cluster;
   const expects = !options.swarm && cluster.isAssumed && managers === 1;
-  const fitting = expects ? await expectedBy(test, profile, options) : undefined;
+  const fitting = expects ? await clusterForTest(test, profile, options) : undefined;
   const view = options.swarm ?? fitting?.view ?? (typeof nodes === 'number' ? {} : { nodes });
   const machines = machinesOf(view, fitting && { folders: fitting.folders, plugins: fitting.plugins }) ?? {
     nodes: nodes as number,
     managers,
   };
   const trial = await TrialCluster.open({ host: options.host, profile, seed, images: options.images, ...machines });
-  if (fitting) await giveFiles(trial, fitting.files);
+  if (fitting) await copyMountedFiles(trial, fitting.files);
   const began = trial.now;
   try {
     await copyCluster(trial, view);
-    const isCalm = !options.swarm || (await settle(trial, patienceWithCopy, options.signal)) !== undefined;
-    const run = new Run(trial, test.always, options, isCalm ? new Set() : await foreignTrouble(trial, test));
+    const isCalm = !options.swarm || (await settle(trial, copySettleTimeout, options.signal)) !== undefined;
+    const run = new TestRun(trial, test.always, options, isCalm ? new Set() : await foreignTrouble(trial, test));
     for (const step of test.steps) {
       const failure = await run.step(step, step === test.steps.at(-1));
       if (failure) return { name: test.name, took: trial.now - began, failure: { ...failure, at: failure.at - began } };
@@ -98,11 +98,11 @@ async function foreignTrouble(trial: TrialCluster, { steps }: ScenarioTest): Pro
 }
 
 /** Caches the outside services that each stack needs, so that all tests of a run share the result. */
-const asked = new WeakMap<StackFiles, Map<string, Promise<readonly Neighbour[]>>>();
+const neighbourCache = new WeakMap<StackFiles, Map<string, Promise<readonly Neighbour[]>>>();
 
-function onceFor(files: StackFiles, asking: PlanOptions): Promise<readonly Neighbour[]> {
-  const known = asked.get(files) ?? new Map<string, Promise<readonly Neighbour[]>>();
-  asked.set(files, known);
+function cachedNeighbours(files: StackFiles, asking: PlanOptions): Promise<readonly Neighbour[]> {
+  const known = neighbourCache.get(files) ?? new Map<string, Promise<readonly Neighbour[]>>();
+  neighbourCache.set(files, known);
   const key = JSON.stringify([asking.stack, asking.profile, asking.loaded.config]);
   const answer = known.get(key) ?? neighboursOf(asking);
   known.set(key, answer);
@@ -110,7 +110,7 @@ function onceFor(files: StackFiles, asking: PlanOptions): Promise<readonly Neigh
 }
 
 /** Returns a cluster on which all stacks of a test can work. An unreadable file is reported later, at its step. */
-async function expectedBy(
+async function clusterForTest(
   { steps }: ScenarioTest,
   profile: ScenarioCluster['profile'],
   { files, disk, host, images, signal }: RunOptions,
@@ -127,10 +127,13 @@ async function expectedBy(
     for (const name of Object.keys(loaded?.config.services ?? {})) own.add(name).add(scopedName(action.stack, name));
     if (loaded) {
       const asking = { stack: action.stack, loaded, read: files.read, host, profile, images, signal };
-      for (const one of await onceFor(files, asking)) missed.set(one.host, one);
+      for (const neighbour of await cachedNeighbours(files, asking)) missed.set(neighbour.host, neighbour);
     }
     for (const section of loaded ? sections : []) {
-      const entries = Object.entries(loaded!.config[section]).map(([name, one]) => [`${name} ${index}`, one]);
+      const entries = Object.entries(loaded!.config[section]).map(([name, definition]) => [
+        `${name} ${index}`,
+        definition,
+      ]);
       if (section === 'services') Object.assign(whole.services, Object.fromEntries(entries));
       else Object.assign(whole[section], loaded!.config[section]);
     }
@@ -150,7 +153,7 @@ interface Guard {
   last?: string;
 }
 
-class Run {
+class TestRun {
   readonly #guards: readonly Guard[];
   #broken: TestFailure | undefined;
 
@@ -184,10 +187,13 @@ class Run {
         return this.#expect(action.expectations, within ?? 0, during ?? 0, isLast);
       default:
         await perform(this.trial, action, this.options.files);
-        if ('detach' in action && !action.detach) return this.#rest(place, within ?? patience);
+        if ('detach' in action && !action.detach) return this.#rest(place, within ?? defaultStepTimeout);
         if (action.do !== 'availability' || action.availability !== 'drain') return undefined;
-        if (await this.#pass(within ?? patience, () => areEmpty(this.trial, action.nodes))) return undefined;
-        return this.#failure(place, `tasks still run on ${action.nodes.join(', ')} after ${told(within ?? patience)}`);
+        if (await this.#pass(within ?? defaultStepTimeout, () => areEmpty(this.trial, action.nodes))) return undefined;
+        return this.#failure(
+          place,
+          `tasks still run on ${action.nodes.join(', ')} after ${durationText(within ?? defaultStepTimeout)}`,
+        );
     }
   }
 
@@ -214,7 +220,7 @@ class Run {
         ? `: ${sick.join(': ')}`
         : '';
     const rest = more.length > 0 ? ` (and ${more.length} more)` : '';
-    return this.#failure(place, `not at rest after ${told(limit)}${why}${rest}`);
+    return this.#failure(place, `not at rest after ${durationText(limit)}${why}${rest}`);
   }
 
   async #expect(
@@ -235,7 +241,7 @@ class Run {
       return true;
     };
     const end = this.trial.now + within;
-    const late = within > 0 ? `after ${told(within)}, ` : '';
+    const late = within > 0 ? `after ${durationText(within)}, ` : '';
     for (;;) {
       if (!(await allHold()) && !(within > 0 && (await this.#pass(Math.max(0, end - this.trial.now), allHold))))
         return this.#failure(wrong!.place, `${late}${wrong!.message}`);
@@ -255,7 +261,7 @@ class Run {
     return this.trial.pass(
       milliseconds,
       async () => this.options.signal?.aborted || (await this.#isBroken()) || (await enough()),
-      pulse,
+      pollInterval,
     );
   }
 
@@ -282,4 +288,4 @@ async function areEmpty({ client }: TrialCluster, nodes: readonly string[]): Pro
   return tasks.every(({ Status }) => isTerminal(Status.State));
 }
 
-const told = (milliseconds: number) => formatDuration(Math.round(milliseconds) * 1e6);
+const durationText = (milliseconds: number) => formatDuration(Math.round(milliseconds) * 1e6);

@@ -27,7 +27,7 @@ const closedExternal = closed({ name: string }, { types: ['boolean', 'object'] }
 /** The newest minor version of the Compose format. It applies to files without a version, or with version "3". */
 export const NEWEST = 13;
 
-const made = new Map<number, Schema>();
+const schemaCache = new Map<number, Schema>();
 
 /**
  * Returns the docker command's schema for a format version, or undefined for an unknown version. Each key is listed
@@ -37,10 +37,10 @@ export function composeSchema(version: string): Schema | undefined {
   const match = /^3\.(\d|1[0-3])$/.exec(version);
   if (!match) return undefined;
   const minor = Number(match[1]);
-  let schema = made.get(minor);
+  let schema = schemaCache.get(minor);
   if (!schema) {
     schema = file(minor);
-    made.set(minor, schema);
+    schemaCache.set(minor, schema);
   }
   return schema;
 }

@@ -49,6 +49,6 @@ export function entriesUnder(version: string, keys: readonly string[], inItem: b
 
 /** Returns true if a schema allows only these types, or null. */
 export function holdsOnly(schema: Schema, types: readonly TypeName[]): boolean {
-  const all = alternatives(schema).flatMap((one) => one.types ?? []);
+  const all = alternatives(schema).flatMap((alternative) => alternative.types ?? []);
   return all.length > 0 && all.every((type) => type === 'null' || types.includes(type));
 }

@@ -15,13 +15,13 @@ export interface SchemaError {
 }
 
 /** The mutable path of the value being validated. Errors keep copies of it. */
-type Way = (string | number)[];
+type PathStack = (string | number)[];
 
 /**
  * Validation errors, with a score of how well the schema matched. Among alternatives, the best match supplies the
  * errors.
  */
-class Outcome {
+class ValidationResult {
   readonly errors: SchemaError[] = [];
   score = 0;
 
@@ -30,13 +30,13 @@ class Outcome {
     this.score -= 2;
   }
 
-  enter(schema: Schema, value: YamlValue, path: Way, part: string | number): void {
+  enter(schema: Schema, value: YamlValue, path: PathStack, part: string | number): void {
     path.push(part);
     check(schema, value, path, this);
     path.pop();
   }
 
-  merge(other: Outcome): void {
+  merge(other: ValidationResult): void {
     for (const error of other.errors) this.errors.push(error);
     this.score += other.score;
   }
@@ -59,8 +59,8 @@ export function firstError(errors: readonly SchemaError[]): string | undefined {
   }
   const error = errors[best];
   if (!error) return undefined;
-  const told = error.kind === 'oneOf' ? (errors[best + 1] ?? error) : error;
-  return `${fieldName(error.path)} ${told === error ? error.text : told.text}`;
+  const detailed = error.kind === 'oneOf' ? (errors[best + 1] ?? error) : error;
+  return `${fieldName(error.path)} ${detailed === error ? error.text : detailed.text}`;
 }
 
 export function fieldName(path: Path): string {
@@ -72,7 +72,7 @@ function depth(error: SchemaError): number {
   return fieldName(error.path).split('.').length;
 }
 
-function check(schema: Schema, value: YamlValue, path: Way, outcome = new Outcome()): Outcome {
+function check(schema: Schema, value: YamlValue, path: PathStack, outcome = new ValidationResult()): ValidationResult {
   if (!hasType(schema, value)) {
     outcome.add({ path, kind: 'type', text: `must be a ${typeNames(schema.types!)}` });
     return outcome;
@@ -92,10 +92,20 @@ function check(schema: Schema, value: YamlValue, path: Way, outcome = new Outcom
   return outcome;
 }
 
-function checkAlternatives(alternatives: readonly Schema[], value: YamlValue, path: Way, outcome: Outcome): void {
+function checkAlternatives(
+  alternatives: readonly Schema[],
+  value: YamlValue,
+  path: PathStack,
+  outcome: ValidationResult,
+): void {
   // No two alternatives in the Compose format match the same value, so the first match is enough.
-  if (alternatives.some((one) => hasType(one, value) && check(one, value, path).errors.length === 0)) return;
-  let closest: Outcome | undefined;
+  if (
+    alternatives.some(
+      (alternative) => hasType(alternative, value) && check(alternative, value, path).errors.length === 0,
+    )
+  )
+    return;
+  let closest: ValidationResult | undefined;
   for (const alternative of alternatives) {
     const tried = check(alternative, value, path);
     if (!closest || tried.score > closest.score) closest = tried;
@@ -104,7 +114,7 @@ function checkAlternatives(alternatives: readonly Schema[], value: YamlValue, pa
   if (closest) outcome.merge(closest);
 }
 
-function checkList(schema: Schema, value: readonly YamlValue[], path: Way, outcome: Outcome): void {
+function checkList(schema: Schema, value: readonly YamlValue[], path: PathStack, outcome: ValidationResult): void {
   if (schema.items) {
     for (const [index, item] of value.entries()) outcome.enter(schema.items, item, path, index);
   }
@@ -129,7 +139,7 @@ function checkList(schema: Schema, value: readonly YamlValue[], path: Way, outco
 
 const withBigints = (_: string, part: unknown) => (typeof part === 'bigint' ? String(part) : part);
 
-function checkMap(schema: Schema, value: YamlMap, path: Way, outcome: Outcome): void {
+function checkMap(schema: Schema, value: YamlMap, path: PathStack, outcome: ValidationResult): void {
   for (const name of schema.required ?? []) {
     if (name in value) outcome.score++;
     else outcome.add({ path, kind: 'required', text: `${name} is required`, entry: name });
@@ -146,7 +156,12 @@ function checkMap(schema: Schema, value: YamlMap, path: Way, outcome: Outcome): 
   outcome.score++;
 }
 
-function checkScalar(schema: Schema, value: string | number | bigint | boolean, path: Way, outcome: Outcome): void {
+function checkScalar(
+  schema: Schema,
+  value: string | number | bigint | boolean,
+  path: PathStack,
+  outcome: ValidationResult,
+): void {
   if (schema.choices && !schema.choices.includes(String(value))) {
     const choices = schema.choices.map((choice) => JSON.stringify(choice)).join(', ');
     outcome.add({ path, kind: 'choice', text: `${fieldName(path)} must be one of the following: ${choices}` });

@@ -33,7 +33,7 @@ export async function readCluster(client: EngineClient): Promise<ClusterView & R
     engine,
     nodes,
     services,
-    networks: [...networks, ...(await unlisted(client, services, networks))],
+    networks: [...networks, ...(await unlistedNetworks(client, services, networks))],
     secrets,
     configs,
     tasks,
@@ -74,7 +74,7 @@ export async function readSnapshot(client: EngineClient, withEnv = false): Promi
 }
 
 /** Fetches the networks that services use but the API doesn't list, such as the managers' `host`. */
-async function unlisted(
+async function unlistedNetworks(
   client: EngineClient,
   services: readonly Service[],
   networks: readonly NetworkResource[],
@@ -99,12 +99,12 @@ async function ask<T>({ transport }: EngineClient, kind: string, question: Promi
   try {
     return await question;
   } catch (error) {
-    throw new Error(`${transport.label}: can't read the ${kind}: ${whyOf(error as Error)}`, { cause: error });
+    throw new Error(`${transport.label}: can't read the ${kind}: ${errorReason(error as Error)}`, { cause: error });
   }
 }
 
 /** Returns an error's message, rewording Node's errors for a connection lost during a request. */
-function whyOf({ message }: Error): string {
+function errorReason({ message }: Error): string {
   return message.replace(/^.*(?:\baborted|socket hang up|ECONNRESET)( \(.*\))?$/s, 'the connection was lost$1');
 }
 
@@ -112,7 +112,7 @@ async function infoOfManager(client: EngineClient): Promise<SystemInfo> {
   const { label } = client.transport;
   const info = await client.system.info().catch((error: Error) => {
     // A transport's error for an unreachable engine already includes the address.
-    const why = whyOf(error);
+    const why = errorReason(error);
     const said = why.includes(label) ? why : `${label}: ${why}`;
     throw new Error(said, { cause: error });
   });

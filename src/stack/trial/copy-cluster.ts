@@ -4,7 +4,7 @@ import type { ClusterView } from '../checks';
 import { isPredefined, networkOf } from '../compare/predefined';
 import { withDescription } from '../deploy/describe';
 import { copyTasks } from './copy-tasks';
-import { dressNodes } from './machines';
+import { copyNodeStates } from './machines';
 import type { TrialCluster } from './trial-cluster';
 
 /**
@@ -19,7 +19,7 @@ export async function copyCluster(
   contents: ReadonlyMap<string, string> = new Map(),
   descriptions: ReadonlyMap<string, string> = new Map(),
 ): Promise<string[]> {
-  if (trial.isExact) return leaveOut(trial, view);
+  if (trial.isExact) return removeUnlistedServices(trial, view);
   const { client } = trial;
   const failures: string[] = [];
   const make = async (what: string, act: () => Promise<unknown>): Promise<void> => {
@@ -29,7 +29,7 @@ export async function copyCluster(
       failures.push(`${what}: ${(error as Error).message}`);
     }
   };
-  await dressNodes(trial, view);
+  await copyNodeStates(trial, view);
   const networks = (view.networks ?? []).filter(
     (network) => network.Scope === 'swarm' && !network.Ingress && !isPredefined(network.Name),
   );
@@ -38,7 +38,7 @@ export async function copyCluster(
     // A network that got no subnet reports neither its driver nor its requested range. Requesting a taken range
     // reproduces that state.
     const taken = network.Driver === '' && (await client.networks.list()).find(({ Ingress }) => Ingress);
-    const request = likewise(taken ? { ...network, Driver: 'overlay', IPAM: taken.IPAM } : network);
+    const request = networkRequest(taken ? { ...network, Driver: 'overlay', IPAM: taken.IPAM } : network);
     await make(`network ${network.Name}`, () => client.networks.create({ ...request, Scope: 'swarm' }));
   }
   await copyBridges(trial, view);
@@ -60,7 +60,7 @@ export async function copyCluster(
   if (services.length === 0 && !addressPool) return failures;
   const { store } = trial.swarm;
   const network = (id: string | undefined) => store.named('network', networkOf(id, ids.networks) ?? '')?.ID;
-  const spec = (given: ServiceSpec) => withDescription(moved(given, ids, network), descriptions.get(given.Name));
+  const spec = (given: ServiceSpec) => withDescription(withTrialIDs(given, ids, network), descriptions.get(given.Name));
   const release = trial.swarm.hold();
   if (addressPool) {
     const { ranges: DefaultAddrPool, size: SubnetSize } = addressPool;
@@ -81,7 +81,7 @@ async function copyIngress({ client }: TrialCluster, { networks, tasks }: Cluste
   if (own && !wanted && networks && tasks) await client.networks.remove(own.Id);
   if (!wanted || !own || subnetOf(wanted) === undefined || subnetOf(wanted) === subnetOf(own)) return;
   await client.networks.remove(own.Id);
-  await client.networks.create({ ...likewise(wanted), Ingress: true });
+  await client.networks.create({ ...networkRequest(wanted), Ingress: true });
 }
 
 /** Copies the manager's bridge networks, because it rejects tasks whose overlay network overlaps them. */
@@ -94,20 +94,20 @@ async function copyBridges(trial: TrialCluster, { manager, networks = [] }: Clus
     // If the range is refused, another bridge of the copy already has it, with the same effect.
     await trial
       .clientOf(machine)
-      .networks.create(likewise(network))
+      .networks.create(networkRequest(network))
       .catch(() => {});
   }
 }
 
 /** Removes the services that the description doesn't list from a trial restored from a saved state. */
-async function leaveOut({ client }: TrialCluster, { services }: ClusterView): Promise<string[]> {
+async function removeUnlistedServices({ client }: TrialCluster, { services }: ClusterView): Promise<string[]> {
   const wanted = services && new Set(services.map(({ Spec }) => Spec.Name));
   for (const { ID, Spec } of await client.services.list())
     if (wanted && !wanted.has(Spec.Name)) await client.services.remove(ID);
   return [];
 }
 
-function likewise(network: NetworkResource) {
+function networkRequest(network: NetworkResource) {
   const { Name, Driver, IPAM, Internal, Attachable, Options, Labels } = network;
   return {
     Name,
@@ -127,7 +127,7 @@ interface Ids {
   readonly networks: ReadonlyMap<string, string>;
 }
 
-function moved(
+function withTrialIDs(
   Spec: ServiceSpec,
   { secrets, configs, networks }: Ids,
   network: (id?: string) => string | undefined,
@@ -143,14 +143,23 @@ function moved(
         Image: 'unknown',
         ...container,
         ...(Secrets && {
-          Secrets: Secrets.map((one) => ({ ...one, SecretID: secrets.get(one.SecretName) ?? one.SecretID })),
+          Secrets: Secrets.map((secret) => ({
+            ...secret,
+            SecretID: secrets.get(secret.SecretName) ?? secret.SecretID,
+          })),
         }),
         ...(Configs && {
-          Configs: Configs.map((one) => ({ ...one, ConfigID: configs.get(one.ConfigName) ?? one.ConfigID })),
+          Configs: Configs.map((config) => ({
+            ...config,
+            ConfigID: configs.get(config.ConfigName) ?? config.ConfigID,
+          })),
         }),
       },
       ...(Networks && {
-        Networks: Networks.map((one) => ({ ...one, Target: network(one.Target) ?? networkOf(one.Target, networks) })),
+        Networks: Networks.map((attachment) => ({
+          ...attachment,
+          Target: network(attachment.Target) ?? networkOf(attachment.Target, networks),
+        })),
       }),
     },
   };

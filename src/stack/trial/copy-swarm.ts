@@ -1,5 +1,5 @@
 import type { ProfileName } from '../../api';
-import type { HostTimers } from '../../engine/pacer';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
 import type { ClusterView } from '../checks';
 import { copyCluster } from './copy-cluster';
 import { machinesOf } from './machines';
@@ -24,7 +24,7 @@ export interface SwarmCopy {
 }
 
 /** The time allowed for a copy's services to start. */
-const patience = 10 * 60_000;
+const settleTimeout = 10 * 60_000;
 
 /** Creates a simulated copy of a running swarm, with the same nodes, services, tasks, networks and names. */
 export async function copySwarm({ cluster, signal, ...options }: SwarmCopyOptions): Promise<SwarmCopy> {
@@ -32,7 +32,7 @@ export async function copySwarm({ cluster, signal, ...options }: SwarmCopyOption
   try {
     const doubts = await copyCluster(trial, cluster);
     // A copy with tasks already mirrors the swarm, even in mid-update, so only a copy without tasks has to settle.
-    if (!cluster.tasks) await settle(trial, patience, signal);
+    if (!cluster.tasks) await settle(trial, settleTimeout, signal);
     return { lines: await trial.client.lab.state(), doubts };
   } finally {
     await trial.close();

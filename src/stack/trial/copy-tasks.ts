@@ -11,11 +11,11 @@ import { isFailure, precedentFor, precedentOf } from '../../swarm/precedent';
 import { withPullOptions } from '../../swarm/pull-options';
 import type { NewObject } from '../../swarm/store';
 import type { ClusterView } from '../checks';
-import type { SeenTask } from './failures';
+import type { ObservedTask } from './failures';
 import { failuresOf, impliedFailures, slotOf } from './failures';
 import type { TrialCluster } from './trial-cluster';
 
-export interface Translation {
+export interface IDTranslator {
   network(id: string): string | undefined;
   spec(spec: ServiceSpec): ServiceSpec;
 }
@@ -29,7 +29,7 @@ const start = { longest: 15 * 60_000, watched: 6_000 };
  * Copies the services' addresses, update states and tasks, then advances the clock until the original's running tasks
  * run in the copy.
  */
-export async function copyTasks(trial: TrialCluster, view: ClusterView, translation: Translation): Promise<void> {
+export async function copyTasks(trial: TrialCluster, view: ClusterView, translation: IDTranslator): Promise<void> {
   const { store } = trial.swarm;
   const { services = [], tasks = [] } = view;
   const now = view.time
@@ -48,7 +48,7 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
       const seen = byService
         .get(original.ID)!
         .sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt))
-        .map((task) => translated(task, original, service, translation));
+        .map((task) => translateTask(task, original, service, translation));
       for (const { ID, CreatedAt, Status } of seen) {
         const isRestart = Date.parse(CreatedAt) - Date.parse(original.UpdatedAt) > 1_000;
         if (isRestart && now - Date.parse(Status.Timestamp) < start.watched) unproven.add(ID);
@@ -79,13 +79,13 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
     starting = await notRunning(trial, starting);
     if (Kind === 'runs') starting = starting.filter(({ ID }) => !unproven.has(ID));
     if (starting.length === 0) return;
-    for (const task of new Map(starting.map((one) => [one.Spec, one])).values()) {
+    for (const task of new Map(starting.map((draft) => [draft.Spec, draft])).values()) {
       if (!Kind) break;
       const added = precedentOf(task, [Kind === 'runs' ? 'Image' : 'Healthcheck'], { Kind });
       trial.changePrecedents(task.ServiceAnnotations.Name, (known) => [
         ...known.filter(isFailure),
         added,
-        ...known.filter((one) => !isFailure(one)),
+        ...known.filter((precedent) => !isFailure(precedent)),
       ]);
     }
     store.update((tx) => {
@@ -111,11 +111,16 @@ async function notRunning(trial: TrialCluster, tasks: readonly Draft[]): Promise
   return tasks.filter((task) => progress(task) !== 0);
 }
 
-function withState(made: StoredService, original: Service, translation: Translation, hasTasks: boolean): StoredService {
+function withState(
+  made: StoredService,
+  original: Service,
+  translation: IDTranslator,
+  hasTasks: boolean,
+): StoredService {
   const { Endpoint, PreviousSpec, UpdateStatus } = original;
-  const VirtualIPs = Endpoint?.VirtualIPs?.flatMap((one) => {
-    const NetworkID = translation.network(one.NetworkID);
-    return NetworkID === undefined ? [] : [{ ...one, NetworkID }];
+  const VirtualIPs = Endpoint?.VirtualIPs?.flatMap((virtualIP) => {
+    const NetworkID = translation.network(virtualIP.NetworkID);
+    return NetworkID === undefined ? [] : [{ ...virtualIP, NetworkID }];
   });
   return {
     ...made,
@@ -130,7 +135,7 @@ function withState(made: StoredService, original: Service, translation: Translat
   };
 }
 
-function translated(task: Task, original: Service, service: StoredService, translation: Translation): SeenTask {
+function translateTask(task: Task, original: Service, service: StoredService, translation: IDTranslator): ObservedTask {
   const TaskTemplate: TaskSpec = { ...task.Spec, Runtime: original.Spec.TaskTemplate.Runtime };
   const Spec = sameSpec(TaskTemplate, original.Spec.TaskTemplate)
     ? service.Spec.TaskTemplate
@@ -165,14 +170,14 @@ function idleNodes(trial: TrialCluster, { Spec }: StoredService, tasks: readonly
 function draftsOf(
   trial: TrialCluster,
   service: StoredService,
-  tasks: readonly SeenTask[],
-  translation: Translation,
+  tasks: readonly ObservedTask[],
+  translation: IDTranslator,
 ): Draft[] {
   const { store } = trial.swarm;
   const { Name, Labels = {}, TaskTemplate } = service.Spec;
   const ServiceAnnotations = { Name, Labels };
   const { timestamp: Timestamp } = trial;
-  const runs = (task: SeenTask) =>
+  const runs = (task: ObservedTask) =>
     task.Status.State === 'running' && task.DesiredState === 'running' && !precedentFor(task, service.Precedents);
   const well = new Set(tasks.filter(runs).map(slotOf));
   return tasks.flatMap((task): Draft[] => {
@@ -191,12 +196,16 @@ function draftsOf(
     if (isTerminal(Status.State)) return well.has(slotOf(task)) ? [] : [draft];
     if (compareTaskStates(DesiredState, 'shutdown') >= 0) return [];
     if (Status.State === 'new') return [draft];
-    const held = new Map(task.NetworksAttachments?.map((one) => [translation.network(one.Network.ID), one.Addresses]));
-    const ingress = [...held.keys()].map((id) => store.get('network', id ?? '')).find((one) => one?.Spec.Ingress);
+    const held = new Map(
+      task.NetworksAttachments?.map((attachment) => [translation.network(attachment.Network.ID), attachment.Addresses]),
+    );
+    const ingress = [...held.keys()]
+      .map((id) => store.get('network', id ?? ''))
+      .find((network) => network?.Spec.Ingress);
     const asked = { ...service, Spec: { ...service.Spec, EndpointSpec: Endpoint.Spec } };
-    const NetworksAttachments = attachmentsOf(draft as StoredTask, asked, ingress, store).map((one) => ({
-      ...one,
-      Addresses: held.get(one.Network.ID),
+    const NetworksAttachments = attachmentsOf(draft as StoredTask, asked, ingress, store).map((attachment) => ({
+      ...attachment,
+      Addresses: held.get(attachment.Network.ID),
     }));
     if (Status.State === 'pending') return [{ ...draft, NetworksAttachments }];
     const assigned = { Timestamp, State: 'assigned', Message: 'scheduler assigned task to node' } as const;

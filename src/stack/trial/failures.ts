@@ -8,10 +8,10 @@ import type { Outcome, Precedent, Trait } from '../../swarm/precedent';
 import { precedentFor, precedentOf } from '../../swarm/precedent';
 
 /** A task of the original swarm, with its real timestamps but the copy's IDs in its spec. */
-export type SeenTask = Task & { readonly Endpoint: Endpoint };
+export type ObservedTask = Task & { readonly Endpoint: Endpoint };
 
 /** The parts of a spec that may cause a program to exit. */
-const everything: readonly Trait[] = ['ContainerSpec', 'Limits', 'Networks', 'LogDriver'];
+const exitTraits: readonly Trait[] = ['ContainerSpec', 'Limits', 'Networks', 'LogDriver'];
 
 /** Errors that identify their cause, each with the only parts of a spec whose change can fix it. */
 const causes: readonly (readonly [RegExp, readonly Trait[]])[] = [
@@ -23,7 +23,7 @@ const causes: readonly (readonly [RegExp, readonly Trait[]])[] = [
 ];
 
 /** Matches errors caused by a node's state rather than the spec. */
-const circumstances = /no longer meets|missing network attachments|No such container/;
+const nodeStateErrors = /no longer meets|missing network attachments|No such container/;
 
 /**
  * Task lifetimes in milliseconds: running for `proven` counts as a successful start, and ending after `longest` isn't a
@@ -43,11 +43,11 @@ const mayComplete = (service: Service): boolean =>
  * Returns the failures that would repeat, as precedents. `tasks` is sorted newest first, and `now` is the engine's time
  * in milliseconds.
  */
-export function failuresOf(service: Service, tasks: readonly SeenTask[], now: number): Precedent[] {
+export function failuresOf(service: Service, tasks: readonly ObservedTask[], now: number): Precedent[] {
   const hasFailed = ({ Status: { State } }: Task) =>
     State === 'failed' || State === 'rejected' || (State === 'complete' && !mayComplete(service));
   const failed = tasks.filter(
-    (task) => hasFailed(task) && lifeOf(task) < life.longest && !circumstances.test(task.Status.Err ?? ''),
+    (task) => hasFailed(task) && lifeOf(task) < life.longest && !nodeStateErrors.test(task.Status.Err ?? ''),
   );
   const hasStopped = /paused|rollback/.test(service.UpdateStatus?.State ?? '');
   const found: Precedent[] = [];
@@ -55,28 +55,28 @@ export function failuresOf(service: Service, tasks: readonly SeenTask[], now: nu
   for (const task of failed) {
     if (precedentFor(task, found) ?? precedentFor(task, judged)) continue;
     const cause = causes.find(([text]) => text.test(task.Status.Err ?? ''))?.[1];
-    const anywhere = precedentOf(task, cause ?? everything, outcomeOf(task));
+    const anywhere = precedentOf(task, cause ?? exitTraits, outcomeOf(task));
     const here = { ...anywhere, When: { ...anywhere.When, NodeID: task.NodeID } };
     judged.push(here);
-    const alike = tasks.filter((one) => precedentFor(one, [anywhere]));
-    const slot = alike.filter((one) => slotOf(one) === slotOf(task));
+    const alike = tasks.filter((other) => precedentFor(other, [anywhere]));
+    const slot = alike.filter((other) => slotOf(other) === slotOf(task));
     const repeats = slot.filter(hasFailed).length > 1;
     // A single failure may be an accident, unless it stopped an update or was a job's last attempt.
     if (!cause && !repeats && !hasStopped && !(slot[0] === task && isJob(service))) continue;
     const enough = anywhere.Kind === 'exits' ? (repeats ? 2 : 1) * lifeOf(task) : 0;
-    const works = (one: Task): boolean => {
-      const { State, ContainerStatus } = one.Status;
-      if (State === 'running') return now - changedAt(one) >= enough;
-      if (hasFailed(one) || changedAt(one) < changedAt(task)) return false;
+    const works = (other: Task): boolean => {
+      const { State, ContainerStatus } = other.Status;
+      if (State === 'running') return now - changedAt(other) >= enough;
+      if (hasFailed(other) || changedAt(other) < changedAt(task)) return false;
       return (
         State === 'complete' ||
-        (isTerminal(State) && !!ContainerStatus?.ContainerID && lifeOf(one) > 2 * lifeOf(task) + life.proven)
+        (isTerminal(State) && !!ContainerStatus?.ContainerID && lifeOf(other) > 2 * lifeOf(task) + life.proven)
       );
     };
     const working = alike.filter(works);
     // Changed constraints may select a node that has what the task needs.
     if (working.length === 0)
-      found.push(here, precedentOf(task, [...(cause ?? everything), 'Constraints'], outcomeOf(task)));
+      found.push(here, precedentOf(task, [...(cause ?? exitTraits), 'Constraints'], outcomeOf(task)));
     else if ((cause || !task.Slot) && !working.some(({ NodeID }) => NodeID === task.NodeID)) found.push(here);
   }
   return found;
@@ -97,7 +97,7 @@ function outcomeOf({ Spec, Status: { State, Err = '', ContainerStatus } }: Task)
  */
 export function impliedFailures(
   service: Service,
-  tasks: readonly SeenTask[],
+  tasks: readonly ObservedTask[],
   now: number,
   idle: readonly string[],
 ): Precedent[] {
@@ -120,8 +120,8 @@ export function impliedFailures(
   } as const;
   const task = { Spec: Spec.TaskTemplate };
   if (current.some(works))
-    return idle.map((NodeID) => precedentOf({ ...task, NodeID }, [...everything, 'NodeID'], outcome));
+    return idle.map((NodeID) => precedentOf({ ...task, NodeID }, [...exitTraits, 'NodeID'], outcome));
   // If only the previous image has a digest, blame the image.
   const [was, is] = [PreviousSpec, Spec].map((spec) => spec?.TaskTemplate.ContainerSpec?.Image?.includes('@'));
-  return [precedentOf(task, was && !is ? ['Image'] : everything, outcome)];
+  return [precedentOf(task, was && !is ? ['Image'] : exitTraits, outcome)];
 }

@@ -5,7 +5,7 @@ import type { ClusterView } from '../checks';
 import type { TrialCluster } from './trial-cluster';
 
 /** Matches the template for the node's hostname in a mount path. */
-export const ownName = /\{\{\s*\.Node\.Hostname\s*\}\}/g;
+export const hostnameTemplate = /\{\{\s*\.Node\.Hostname\s*\}\}/g;
 
 /**
  * Returns a trial's machines for a described cluster: managers before workers, and down nodes last in each group. A
@@ -40,7 +40,7 @@ export function machinesOf(
         const hostname = Description?.Hostname ?? ID;
         const address = take(addressOf(node));
         const name = take(hostname) ?? `${hostname}-${ID.slice(0, 5)}`;
-        const folders = [...mounted.get(ID)!].map((folder) => folder.replace(ownName, name));
+        const folders = [...mounted.get(ID)!].map((folder) => folder.replace(hostnameTemplate, name));
         // Installed plugins have a tag; built-in drivers don't.
         const plugins = Description?.Engine?.Plugins?.filter(
           ({ Type, Name }) => Name?.includes(':') || (Type === 'Volume' && Name !== 'local'),
@@ -70,25 +70,25 @@ const addressOf = ({ Status, ManagerStatus }: Node): string | undefined =>
   );
 
 /** The time that managers may need to mark a node as down, in virtual milliseconds. */
-const untilMissed = 60_000;
+const nodeDownTimeout = 60_000;
 
 /** Copies the original nodes' labels, availability and state to a trial's nodes. */
-export async function dressNodes(trial: TrialCluster, { nodes = [] }: ClusterView): Promise<void> {
+export async function copyNodeStates(trial: TrialCluster, { nodes = [] }: ClusterView): Promise<void> {
   const { client } = trial;
-  const twins = new Map<string, Node>();
-  for (const node of await client.nodes.list()) twins.set(node.ID, node).set(node.Description.Hostname!, node);
+  const copies = new Map<string, Node>();
+  for (const node of await client.nodes.list()) copies.set(node.ID, node).set(node.Description.Hostname!, node);
   let isDown = false;
   // Power off only a minority of the managers, so that the copy keeps its quorum.
   let spareManagers = Math.floor((nodes.filter(({ Spec }) => Spec.Role === 'manager').length - 1) / 2);
   for (const { ID, Spec, Status } of nodes) {
-    const twin = twins.get(ID);
-    if (!twin) continue;
+    const copy = copies.get(ID);
+    if (!copy) continue;
     const { Labels, Availability = 'active' } = Spec;
     if (Availability !== 'active' || Object.keys(Labels ?? {}).length > 0)
-      await client.nodes.update(twin.ID, twin.Version.Index, { ...twin.Spec, Labels, Availability });
-    if (Status?.State !== 'down' || (twin.Spec.Role === 'manager' && spareManagers-- <= 0)) continue;
-    await client.lab.power(twin.ID, 'off');
+      await client.nodes.update(copy.ID, copy.Version.Index, { ...copy.Spec, Labels, Availability });
+    if (Status?.State !== 'down' || (copy.Spec.Role === 'manager' && spareManagers-- <= 0)) continue;
+    await client.lab.power(copy.ID, 'off');
     isDown = true;
   }
-  if (isDown) await trial.pass(untilMissed);
+  if (isDown) await trial.pass(nodeDownTimeout);
 }

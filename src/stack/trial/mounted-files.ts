@@ -2,7 +2,7 @@ import type { LabFile, LabFiles } from '../../api';
 import { fileOf } from '../../client/user-files';
 import type { Files } from '../../unix/files';
 import type { ComposeConfig } from '../compose/types';
-import { askedFolders } from '../fitting/fitting-cluster';
+import { nonSystemFolders } from '../fitting/fitting-cluster';
 import type { TrialCluster } from './trial-cluster';
 
 /** A mount above these limits is taken to be data, which no server needs to start. */
@@ -14,7 +14,7 @@ export type MountedFiles = ReadonlyMap<string, LabFiles>;
 /** Reads the local files that a stack's services mount. Skips folders that are empty or hold only hidden files. */
 export function mountedFiles(config: ComposeConfig, disk?: Files): MountedFiles {
   const found = new Map<string, LabFiles>();
-  for (const path of disk ? askedFolders(config) : []) {
+  for (const path of disk ? nonSystemFolders(config) : []) {
     const contents = path.startsWith('/') && contentsOf(disk!, path);
     if (contents) found.set(path, contents);
   }
@@ -43,7 +43,7 @@ function contentsOf(disk: Files, source: string): LabFiles | undefined {
 }
 
 /** Copies the files to every machine, as a user would have to. */
-export async function giveFiles(trial: TrialCluster, files: MountedFiles): Promise<void> {
+export async function copyMountedFiles(trial: TrialCluster, files: MountedFiles): Promise<void> {
   if (files.size === 0 || trial.isExact) return;
   const { nodes, lab } = trial.client;
   for (const { ID } of await nodes.list()) for (const contents of files.values()) await lab.storeFiles(ID, contents);

@@ -2,11 +2,11 @@ import type { TaskState, UpdateState } from '../../api';
 import { compareTaskStates } from '../../api';
 import { runsNow } from '../../diagnosis/observation';
 import type { StoredNode, StoredTask } from '../../swarm/objects';
-import type { Counts } from './settled';
+import type { ServiceNameFilter } from './settled';
 import type { TrialCluster } from './trial-cluster';
 
 /** One task's state history. Times are milliseconds since the recording began. */
-export interface TaskCourse {
+export interface RolloutTask {
   readonly id: string;
   /** The 1-based slot of a replicated service's task, or the node's hostname for a global service. */
   readonly slot: number | string;
@@ -26,7 +26,7 @@ export interface TaskCourse {
 /** A recording of one service: its tasks' histories, and the number of running tasks over time. */
 export interface Rollout {
   readonly service: string;
-  readonly tasks: readonly TaskCourse[];
+  readonly tasks: readonly RolloutTask[];
   /** The number of running tasks from each point in time on. */
   readonly capacity: readonly { readonly at: number; readonly running: number }[];
   readonly updates: readonly { readonly at: number; readonly state: UpdateState; readonly message: string }[];
@@ -35,11 +35,11 @@ export interface Rollout {
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** After this many rejected tasks in one slot, the next task is expected to be rejected too. */
-const manyRefusals = 6;
+const stuckAfterRejections = 6;
 
 interface Record {
   name: string;
-  readonly tasks: Map<string, Writable<TaskCourse> & { states: TaskCourse['states'][number][] }>;
+  readonly tasks: Map<string, Writable<RolloutTask> & { states: RolloutTask['states'][number][] }>;
   readonly capacity: Rollout['capacity'][number][];
   readonly updates: Rollout['updates'][number][];
   readonly running: Set<string>;
@@ -56,14 +56,14 @@ export class RolloutRecorder {
 
   constructor(private readonly trial: TrialCluster) {
     this.#begin = trial.now;
-    for (const node of trial.all('node')) this.#sawNode(node);
-    for (const { ID, Spec, UpdateStatus } of trial.all('service')) this.#sawService(ID, Spec.Name, UpdateStatus);
+    for (const node of trial.all('node')) this.#recordNode(node);
+    for (const { ID, Spec, UpdateStatus } of trial.all('service')) this.#recordService(ID, Spec.Name, UpdateStatus);
     this.recount();
     trial.observe(['node', 'service', 'task'], (changes) => {
       for (const { kind, action, object } of changes) {
-        if (kind === 'node') this.#sawNode(object);
-        else if (kind === 'service') this.#sawService(object.ID, object.Spec.Name, object.UpdateStatus);
-        else if (kind === 'task') this.#sawTask(object, action === 'remove');
+        if (kind === 'node') this.#recordNode(object);
+        else if (kind === 'service') this.#recordService(object.ID, object.Spec.Name, object.UpdateStatus);
+        else if (kind === 'task') this.#recordTask(object, action === 'remove');
       }
     });
   }
@@ -73,7 +73,7 @@ export class RolloutRecorder {
     const swarm = { now: this.trial.clock, poweredOff: this.trial.poweredOff };
     for (const task of this.trial.all('task')) {
       if (task.Status.State === 'running' && !runsNow(task, swarm)) this.#lost.add(task.ID);
-      this.#sawTask(task, false);
+      this.#recordTask(task, false);
     }
   }
 
@@ -93,14 +93,14 @@ export class RolloutRecorder {
   }
 
   /** Returns the largest number of tasks that any one slot has had. */
-  mostTasks(counts: Counts): number {
+  maxTasksPerSlot(counts: ServiceNameFilter): number {
     let most = 0;
     for (const { slots } of this.#of(counts)) for (const count of slots.values()) most = Math.max(most, count);
     return most;
   }
 
   /** True if some slots had many rejected tasks, and every other slot has a running or pending task. */
-  isStuck(counts: Counts): boolean {
+  isStuck(counts: ServiceNameFilter): boolean {
     let isRefused = false;
     const isStill = this.#of(counts).every(({ tasks }) => {
       const slots = new Map<number | string, { refused: number; rests: boolean }>();
@@ -111,20 +111,20 @@ export class RolloutRecorder {
         if (state === 'rejected') known.refused++;
         known.rests ||= state === 'running' || state === 'pending';
       }
-      isRefused ||= [...slots.values()].some(({ refused }) => refused >= manyRefusals);
-      return [...slots.values()].every(({ refused, rests }) => rests || refused >= manyRefusals);
+      isRefused ||= [...slots.values()].some(({ refused }) => refused >= stuckAfterRejections);
+      return [...slots.values()].every(({ refused, rests }) => rests || refused >= stuckAfterRejections);
     });
     return isRefused && isStill;
   }
 
-  lastMoment(counts: Counts): number {
+  lastChangeTime(counts: ServiceNameFilter): number {
     let last = 0;
     for (const { tasks } of this.#of(counts))
       for (const { states } of tasks.values()) last = Math.max(last, states.at(-1)?.at ?? 0);
     return last;
   }
 
-  #of(counts: Counts): Record[] {
+  #of(counts: ServiceNameFilter): Record[] {
     return [...this.#services.values()].filter(({ name }) => counts(name));
   }
 
@@ -152,18 +152,18 @@ export class RolloutRecorder {
     return record;
   }
 
-  #sawNode({ ID, Description }: StoredNode): void {
+  #recordNode({ ID, Description }: StoredNode): void {
     this.#hostnames.set(ID, Description?.Hostname ?? ID);
   }
 
-  #sawService(id: string, name: string, status?: { readonly State: UpdateState; readonly Message: string }): void {
+  #recordService(id: string, name: string, status?: { readonly State: UpdateState; readonly Message: string }): void {
     const record = this.#recordOf(id);
     record.name = name;
     if (!status || record.updates.at(-1)?.state === status.State) return;
     record.updates.push({ at: this.#now, state: status.State, message: status.Message });
   }
 
-  #sawTask(task: StoredTask, removed: boolean): void {
+  #recordTask(task: StoredTask, removed: boolean): void {
     if (!task.ServiceID) return;
     const record = this.#recordOf(task.ServiceID);
     const { State, Message = '', Err } = task.Status;
@@ -214,7 +214,7 @@ function bySlot(a: number | string, b: number | string): number {
 }
 
 /** Returns the minimum number of running tasks since `from`. */
-export function lowest({ capacity }: Rollout, from = 0): number {
+export function lowestCapacity({ capacity }: Rollout, from = 0): number {
   const at = capacity.findLastIndex((point) => point.at <= from);
   return capacity.slice(Math.max(0, at)).reduce((least, { running }) => Math.min(least, running), Infinity);
 }
@@ -223,7 +223,7 @@ export function lowest({ capacity }: Rollout, from = 0): number {
  * Returns the total time without a running task, after the first task ran. An unfinished outage counts up to the last
  * change.
  */
-export function emptyTime({ capacity, tasks }: Rollout): number {
+export function timeWithoutTasks({ capacity, tasks }: Rollout): number {
   const last = tasks.reduce((latest, { states }) => Math.max(latest, states.at(-1)?.at ?? 0), 0);
   const first = capacity.findIndex(({ running }) => running > 0);
   return capacity.reduce((sum, { at, running }, index) => {

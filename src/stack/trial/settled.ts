@@ -8,12 +8,12 @@ import type { TrialCluster } from './trial-cluster';
 /**
  * Milliseconds allowed for a copy's services to start. A service that takes longer is in trouble in the original too.
  */
-export const patienceWithCopy = 2 * 60_000;
+export const copySettleTimeout = 2 * 60_000;
 
-export type Counts = (service: string) => boolean;
+export type ServiceNameFilter = (service: string) => boolean;
 
 /** Milliseconds between polls while the swarm is unchanged, because time alone can change a service's state. */
-const pulse = 1_000;
+const pollInterval = 1_000;
 
 const isMoving = (task: Task | undefined): boolean =>
   task !== undefined && isLive(task) && task.Status.State !== 'running';
@@ -26,7 +26,7 @@ export async function settle(
   trial: TrialCluster,
   limit: number,
   stop?: { readonly aborted: boolean },
-  counts: Counts = () => true,
+  counts: ServiceNameFilter = () => true,
   pass: TrialCluster['pass'] = (...args) => trial.pass(...args),
 ): Promise<number | undefined> {
   const end = trial.now + limit;
@@ -56,11 +56,11 @@ export async function settle(
     return isVerifying ? 'verifying' : 'lasted';
   };
   while (trial.now < end && !stop?.aborted) {
-    const rests = await pass(end - trial.now, async () => stop?.aborted || (await look()) !== 'restless', pulse);
+    const rests = await pass(end - trial.now, async () => stop?.aborted || (await look()) !== 'restless', pollInterval);
     const since = trial.now;
     if (!rests || stop?.aborted) return undefined;
     if (await pass(lastingTime, async () => (await look()) === 'restless')) continue;
-    await pass(patienceWithCopy, async () => (await look()) !== 'verifying', pulse);
+    await pass(copySettleTimeout, async () => (await look()) !== 'verifying', pollInterval);
     if ((await look()) !== 'restless') return since;
   }
   return undefined;

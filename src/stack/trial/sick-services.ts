@@ -3,7 +3,7 @@ import type { Observation, ServiceState } from '../../diagnosis';
 import { stateOf } from '../../diagnosis';
 import { english } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
-import type { Counts } from './settled';
+import type { ServiceNameFilter } from './settled';
 import type { TrialCluster } from './trial-cluster';
 
 export interface JudgedService {
@@ -35,7 +35,7 @@ export const judgeService = async (trial: TrialCluster, service: Service, swarm:
   stateOf(service, await trial.client.tasks.list({ service: [service.ID] }), swarm);
 
 /** Returns the selected services with their states, sorted by name. */
-export async function statesOf(trial: TrialCluster, counts: Counts = () => true): Promise<JudgedService[]> {
+export async function statesOf(trial: TrialCluster, counts: ServiceNameFilter = () => true): Promise<JudgedService[]> {
   const swarm = await observe(trial);
   const judged: JudgedService[] = [];
   for (const service of swarm.services ?? [])

@@ -5,9 +5,9 @@ import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { identity } from '../../daemon/images/registry';
 import type { NodeConfig } from '../../engine/config';
-import type { NodeEngine } from '../../engine/node-engine';
-import type { HostTimers } from '../../engine/pacer';
-import type { Swarm } from '../../engine/swarm';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
+import type { NodeEngine } from '../../engine/machines/node-engine';
+import type { Swarm } from '../../engine/managers/swarm';
 import { familiarName, isImageReference, parseReference } from '../../formats/reference';
 import type { ObjectKind, StoredObjects } from '../../swarm/objects';
 import type { Precedent } from '../../swarm/precedent';
@@ -33,7 +33,7 @@ export interface TrialOptions {
 const sliceTarget = 8_000;
 
 /** After this many virtual microseconds without a change, DNS and connections count as stable. */
-const calm = 5 * 60_000_000;
+const quietPeriod = 5 * 60_000_000;
 
 /**
  * A private, disposable cluster for trying changes. Its clock advances only on request and jumps from event to event,
@@ -48,14 +48,14 @@ export class TrialCluster {
   /** True if the trial resumed a simulated cluster's saved state. */
   readonly isExact: boolean;
   #changed = true;
-  #rested: number;
+  #lastYield: number;
 
   private constructor(simulation: OpenSimulation, host: HostTimers, isExact: boolean) {
     this.isExact = isExact;
     this.#simulation = simulation;
     this.#host = host;
     this.#begin = simulation.cluster.sim.now;
-    this.#rested = host.now();
+    this.#lastYield = host.now();
     this.client = this.clientOf(this.#manager.name);
     this.observe(['service', 'task', 'node', 'network'], () => {
       this.#changed = true;
@@ -109,7 +109,7 @@ export class TrialCluster {
    */
   async #awaitElection(engine: NodeEngine): Promise<void> {
     const { live, cluster } = this.#simulation;
-    const until = cluster.sim.now + calm;
+    const until = cluster.sim.now + quietPeriod;
     while (engine.power === 'on' && engine.membership && cluster.sim.now < until) {
       const why = engine.managedSwarm?.leaderless(engine.membership.nodeID);
       if (!why || why.code === 'Unknown') return;
@@ -145,7 +145,7 @@ export class TrialCluster {
     if (!reference || registry.known(reference)) return;
     const { repository, tag, digest = identity('provided', image) } = reference;
     const definition = registry.catalogue.get(repository, tag);
-    registry.pushed(familiarName(reference), { definition, id: identity('image', image), digest });
+    registry.recordPush(familiarName(reference), { definition, id: identity('image', image), digest });
   }
 
   changePrecedents(service: string, change: (known: readonly Precedent[]) => readonly Precedent[]): void {
@@ -181,22 +181,22 @@ export class TrialCluster {
       if (this.#changed || cluster.sim.now >= look) {
         if (this.#changed) changed = cluster.sim.now;
         this.#changed = false;
-        look = cluster.sim.now - changed < calm ? cluster.sim.now + pulse * 1_000 : Number.POSITIVE_INFINITY;
+        look = cluster.sim.now - changed < quietPeriod ? cluster.sim.now + pulse * 1_000 : Number.POSITIVE_INFINITY;
         if (await enough()) return true;
       }
       if (cluster.sim.now >= until) return false;
       await live.pacer.advanceTo(Math.min(cluster.sim.next ?? until, until, look));
-      await this.#rest();
+      await this.#yieldToHost();
     }
   }
 
   /** Yields to the event loop once per time slice, to keep the editor responsive. */
-  async #rest(): Promise<void> {
-    if (this.#host.now() - this.#rested < sliceTarget) return;
+  async #yieldToHost(): Promise<void> {
+    if (this.#host.now() - this.#lastYield < sliceTarget) return;
     await new Promise<void>((resolve) => {
       this.#host.schedule(0, resolve);
     });
-    this.#rested = this.#host.now();
+    this.#lastYield = this.#host.now();
   }
 
   close(): Promise<void> {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ServiceSpec, UpdateConfig } from '../../api';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import type { ClusterView } from '../checks';
-import { lowest } from './rollout';
+import { lowestCapacity } from './rollout';
 import { TrialCluster } from './trial-cluster';
 import { tryUpdate } from './try-update';
 
@@ -36,8 +36,8 @@ describe('an update that is tried', () => {
     const stopFirst = await attempt(3, { Parallelism: 1, Order: 'stop-first' });
     const startFirst = await attempt(3, { Parallelism: 1, Order: 'start-first' });
     expect(stopFirst.ended && startFirst.ended).toBe(true);
-    expect(lowest(stopFirst.rollout!)).toBe(2);
-    expect(lowest(startFirst.rollout!)).toBe(3);
+    expect(lowestCapacity(stopFirst.rollout!)).toBe(2);
+    expect(lowestCapacity(startFirst.rollout!)).toBe(3);
     expect(stopFirst.rollout!.updates.map(({ state }) => state)).toEqual(['updating', 'completed']);
   });
 

@@ -1,5 +1,5 @@
 import type { ProfileName, ServiceSpec } from '../../api';
-import type { HostTimers } from '../../engine/pacer';
+import type { HostTimers } from '../../engine/lifecycle/pacer';
 import type { ClusterView } from '../checks';
 import { copyCluster } from './copy-cluster';
 import { machinesOf } from './machines';
@@ -38,9 +38,9 @@ export interface UpdateTrial {
 /**
  * The time allowed for the copy to settle before the update, and for the update to progress before it counts as stuck.
  */
-const patience = 10 * 60_000;
+const stepTimeout = 10 * 60_000;
 /** Milliseconds to keep recording after an update ends, while old tasks stop. */
-const aftermath = 2_000;
+const timeAfterUpdate = 2_000;
 
 /** Tries an update of one service on a copy of the cluster; nothing in the cluster itself changes. */
 export async function tryUpdate(options: UpdateTrialOptions): Promise<UpdateTrial> {
@@ -49,12 +49,12 @@ export async function tryUpdate(options: UpdateTrialOptions): Promise<UpdateTria
   try {
     const recorder = new RolloutRecorder(trial);
     const doubts = await copyCluster(trial, cluster);
-    await settle(trial, patience, signal, (service) => service === name);
+    await settle(trial, stepTimeout, signal, (service) => service === name);
     const before = await trial.client.services.inspect(name);
     recorder.begin();
     try {
       const wanted = options.newTasksFail ? failing(spec) : spec;
-      const own = trial.isExact ? wanted : inTrial(wanted, before.Spec);
+      const own = trial.isExact ? wanted : withTrialIDs(wanted, before.Spec);
       await trial.client.services.update(before.ID, before.Version.Index, own);
     } catch (error) {
       return { refusal: (error as Error).message, end: 0, ended: false, doubts };
@@ -63,21 +63,21 @@ export async function tryUpdate(options: UpdateTrialOptions): Promise<UpdateTria
     const { Parallelism = 1, Delay = 0 } = spec.UpdateConfig ?? {};
     const slots = rollout()?.capacity[0]?.running ?? 0;
     const steps = Math.ceil(Math.max(1, slots) / (Parallelism || Math.max(1, slots)));
-    let ended = await trial.pass(patience + steps * (Delay / 1e6 + 60_000), async () => {
+    let ended = await trial.pass(stepTimeout + steps * (Delay / 1e6 + 60_000), async () => {
       if (signal?.aborted) return true;
       const { UpdateStatus } = await trial.client.services.inspect(before.ID);
       return UpdateStatus !== undefined && !/^(updating|rollback_started)$/.test(UpdateStatus.State);
     });
-    await trial.pass(aftermath);
+    await trial.pass(timeAfterUpdate);
     const found = rollout();
     if (found && found.updates.length === 0) ended = true; // no task needed replacing
-    return { ...(found && { rollout: found }), end: lastMoment(found), ended, doubts };
+    return { ...(found && { rollout: found }), end: lastChangeTime(found), ended, doubts };
   } finally {
     await trial.close();
   }
 }
 
-function inTrial(spec: ServiceSpec, there: ServiceSpec): ServiceSpec {
+function withTrialIDs(spec: ServiceSpec, there: ServiceSpec): ServiceSpec {
   const { Secrets, Configs } = there.TaskTemplate.ContainerSpec ?? {};
   return {
     ...spec,
@@ -101,7 +101,7 @@ function failing(spec: ServiceSpec): ServiceSpec {
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: container } };
 }
 
-function lastMoment(rollout: Rollout | undefined): number {
+function lastChangeTime(rollout: Rollout | undefined): number {
   if (!rollout) return 0;
   const states = rollout.tasks.flatMap((task) => task.states.map(({ at }) => at));
   return Math.max(0, ...states, ...rollout.updates.map(({ at }) => at));

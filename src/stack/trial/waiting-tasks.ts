@@ -8,7 +8,7 @@ import { slotsOf } from '../../diagnosis/slots';
 import { isDone, stateOf } from '../../diagnosis/state';
 import { formatSize } from '../../formats/size';
 import { nodeMatches, parseConstraints } from '../../swarm/constraint';
-import type { Counts } from './settled';
+import type { ServiceNameFilter } from './settled';
 import { observe } from './sick-services';
 import type { TrialCluster } from './trial-cluster';
 
@@ -26,7 +26,10 @@ type NamedSlot = readonly [name: number | string, slot: Slot];
 type Explained = Awaited<ReturnType<TrialCluster['client']['lab']['explain']>> | undefined;
 
 /** Returns the selected services' slots that have no running task, each with the reason. */
-export async function waitingTasks(trial: TrialCluster, counts: Counts = () => true): Promise<WaitingTask[]> {
+export async function waitingTasks(
+  trial: TrialCluster,
+  counts: ServiceNameFilter = () => true,
+): Promise<WaitingTask[]> {
   const { client } = trial;
   const swarm = await observe(trial);
   const { nodes = [] } = swarm;
@@ -55,19 +58,19 @@ export async function waitingTasks(trial: TrialCluster, counts: Counts = () => t
       if (newest.Status.State === 'shutdown') continue;
       // A task that seems complete may have been stopped by its health check, which the copy can verify.
       const ended = isDone(found, service) && tasks.find(({ Status }) => isTerminal(Status.State));
-      if (ended && !(await endOf(trial, ended, nodes))?.isUnhealthy) continue;
+      if (ended && !(await containerExitOf(trial, ended, nodes))?.isUnhealthy) continue;
       const explained = await explain(newest);
       const isPending = explained?.outcome === 'pending';
       // Report the failed task, because its replacement has no error yet.
       const failed = isPending ? undefined : tasks.find(({ Status }) => Status.Err || isTerminal(Status.State));
       const { Status } = failed ?? newest;
-      const end = failed && (await endOf(trial, failed, nodes));
+      const end = failed && (await containerExitOf(trial, failed, nodes));
       const contradiction = isPending ? contradictionOf(service) : undefined;
       const message = contradiction
         ? `no node can meet ${contradiction}`
         : isPending
           ? unmetConstraints(service, nodes) + (Status.Err ?? explained.message)
-          : (end?.message ?? brief(Status.Err ?? explained?.message ?? Status.Message ?? ''));
+          : (end?.message ?? stripRuntimePrefix(Status.Err ?? explained?.message ?? Status.Message ?? ''));
       const remedies = isPending && !contradiction ? explained.remedies : [];
       const state = end?.isUnhealthy ? 'unhealthy' : Status.State;
       pending.push({ service: service.Spec.Name, slot, state, message, remedies });
@@ -91,12 +94,12 @@ function contradictionOf({ Spec }: Service): string | undefined {
     operator,
     value: value.toLowerCase(),
   }));
-  for (const one of all) {
-    if (one.operator !== '==' || one.key === 'node.ip') continue;
+  for (const constraint of all) {
+    if (constraint.operator !== '==' || constraint.key === 'node.ip') continue;
     const other = all.find(
-      ({ key, operator, value }) => key === one.key && (operator === '==') === (value !== one.value),
+      ({ key, operator, value }) => key === constraint.key && (operator === '==') === (value !== constraint.value),
     );
-    if (other) return `both ${one.text} and ${other.text}`;
+    if (other) return `both ${constraint.text} and ${other.text}`;
   }
   return undefined;
 }
@@ -112,24 +115,24 @@ function unmetConstraints({ Spec }: Service, nodes: readonly Node[]): string {
   return `no node meets ${unmet.join(' and ')}: `;
 }
 
-export const brief = (text: string): string =>
+export const stripRuntimePrefix = (text: string): string =>
   text.replace(
     /(?:(?:OCI runtime|failed to create task).*)?unable to start container process: (?:error during container init: )?/,
     '',
   );
 
-interface End {
+interface ContainerExit {
   /** The exit code with a line of the log, or the health check's output. */
   readonly message: string;
   /** True if the engine stopped the container as unhealthy, in which case its exit code may be 0. */
   readonly isUnhealthy?: boolean;
 }
 
-export async function endOf(
+export async function containerExitOf(
   trial: TrialCluster,
   { Status, NodeID }: Task,
   nodes: readonly Node[],
-): Promise<End | undefined> {
+): Promise<ContainerExit | undefined> {
   const id = Status.ContainerStatus?.ContainerID;
   const hostname = nodes.find(({ ID }) => ID === NodeID)?.Description.Hostname;
   if (!id || !hostname) return undefined;
@@ -139,7 +142,7 @@ export async function endOf(
   const { ExitCode, Health, OOMKilled } = found.State;
   const checked = Health?.Status === 'unhealthy' ? Health.Log?.at(-1) : undefined;
   if (checked) {
-    const said = brief(checked.Output).trim().split('\n').at(-1) || 'no output';
+    const said = stripRuntimePrefix(checked.Output).trim().split('\n').at(-1) || 'no output';
     return { message: `its health check ends with ${checked.ExitCode}: ${said}`, isUnhealthy: true };
   }
   const isComplete = Status.State === 'complete';

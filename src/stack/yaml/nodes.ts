@@ -3,13 +3,13 @@ import type { Range } from './values';
 /** A node of the YAML syntax tree, before aliases and scalars are resolved. */
 export type Node = Scalar | List | Mapping | Alias;
 
-interface Placed {
+interface NodeBase {
   /** The node's range, or undefined if only the thorough parser can determine it. */
   readonly range: Range | undefined;
   readonly anchor?: string | undefined;
 }
 
-export interface Scalar extends Placed {
+export interface Scalar extends NodeBase {
   readonly kind: 'scalar';
   /** The scalar's content, after quotes, escapes, folding and indentation are processed. */
   readonly text: string;
@@ -17,12 +17,12 @@ export interface Scalar extends Placed {
   readonly tag?: string | undefined;
 }
 
-export interface List extends Placed {
+export interface List extends NodeBase {
   readonly kind: 'list';
   readonly items: readonly Node[];
 }
 
-export interface Mapping extends Placed {
+export interface Mapping extends NodeBase {
   readonly kind: 'mapping';
   readonly entries: readonly Entry[];
 }
@@ -34,7 +34,7 @@ export interface Entry {
 }
 
 /** A reference to the node with the anchor `name`. */
-export interface Alias extends Placed {
+export interface Alias extends NodeBase {
   readonly kind: 'alias';
   readonly name: string;
 }

@@ -15,14 +15,14 @@ export function readQuickly(text: string): { readonly root: Node | null } | unde
   // js-yaml treats a line of white space as empty, but libyaml treats a leading tab as the start of a token.
   if (/^ *\t/m.test(text)) return undefined;
   try {
-    return { root: new Events(text).root() };
+    return { root: new TreeBuilder(text).root() };
   } catch {
     return undefined;
   }
 }
 
 /** Builds nodes from js-yaml's events. Throws if the result might differ from libyaml's. */
-class Events {
+class TreeBuilder {
   readonly #events: readonly Event[];
   #next = 0;
 
@@ -118,7 +118,7 @@ class Events {
     if (style !== COLLECTION_STYLE.FLOW || !/[[{]/.test(this.text[start]!)) return undefined;
     const range = this.#through(closing, last ? last.range?.end : start + 1, start);
     // js-yaml ignores text after a closing bracket, so that is checked here.
-    if (!range || !this.#through(behind, range.end, start)) throw new Error('text behind brackets');
+    if (!range || !this.#through(afterBracket, range.end, start)) throw new Error('text behind brackets');
     return range;
   }
 
@@ -137,4 +137,4 @@ class Events {
 
 const colon = /[ \t]*:[ \t]*/y;
 const closing = /\s*,?\s*[\]}]/y;
-const behind = /[ \t]*(?:[\r\n,\]}:#]|$)/y;
+const afterBracket = /[ \t]*(?:[\r\n,\]}:#]|$)/y;

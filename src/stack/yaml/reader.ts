@@ -16,7 +16,7 @@ export class Unreadable extends Error {
 }
 
 /** A YAML value with its path. Each accessor returns the expected type, or throws `Unreadable`. */
-export class Value {
+export class ValueReader {
   constructor(
     /** The source document, or undefined if no positions are needed. */
     private readonly document: SourceDocument | undefined,
@@ -32,12 +32,12 @@ export class Value {
     return this.value !== undefined && this.value !== null;
   }
 
-  at(key: string): Value {
-    return new Value(this.document, [...this.path, key], isMap(this.value) ? this.value[key] : undefined);
+  at(key: string): ValueReader {
+    return new ValueReader(this.document, [...this.path, key], isMap(this.value) ? this.value[key] : undefined);
   }
 
   /** Returns a mapping's entries. If `known` lists any keys, other keys are refused. */
-  entries(...known: string[]): [string, Value][] {
+  entries(...known: string[]): [string, ValueReader][] {
     if (!isMap(this.value)) return this.fail('must be a mapping');
     const unknown = known.length > 0 ? Object.keys(this.value).find((key) => !known.includes(key)) : undefined;
     if (unknown !== undefined) {
@@ -47,9 +47,9 @@ export class Value {
   }
 
   /** Returns a list's items. A single value counts as a list of one. */
-  items(): Value[] {
+  items(): ValueReader[] {
     if (!isList(this.value)) return [this];
-    return this.value.map((item, index) => new Value(this.document, [...this.path, index], item));
+    return this.value.map((item, index) => new ValueReader(this.document, [...this.path, index], item));
   }
 
   /** The scalar as a string, or an empty string for a mapping or list. */
@@ -88,9 +88,9 @@ export class Value {
   }
 
   /** Returns this mapping with a `name` entry added, for items that are listed by name. */
-  named(name: string): Value {
+  named(name: string): ValueReader {
     if (this.isPresent && !this.isMap) this.fail('must be a mapping');
-    return new Value(this.document, this.path, { name, ...(this.value as YamlMap | null) });
+    return new ValueReader(this.document, this.path, { name, ...(this.value as YamlMap | null) });
   }
 
   oneOf<T extends string>(...words: T[]): T {
@@ -142,7 +142,7 @@ function placeOf(document: SourceDocument, path: Path): Place {
 }
 
 /** Runs a read callback. An `Unreadable` error becomes an entry of `problems`, so that the caller can continue. */
-export function attempt<T>(document: SourceDocument, problems: ScenarioProblem[], read: () => T): T | undefined {
+export function readOrReport<T>(document: SourceDocument, problems: ScenarioProblem[], read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {

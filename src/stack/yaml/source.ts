@@ -1,14 +1,14 @@
 import { LineCounter } from 'yaml';
 import { finish } from '../../formats/steps';
 import { characterProblem } from './characters';
-import type { Duplicate, Fault } from './meaning';
-import { isMergeKey, Meaning, tooLarge } from './meaning';
+import type { Duplicate, EvaluationProblem } from './evaluator';
+import { isMergeKey, tooLarge, YamlEvaluator } from './evaluator';
 import type { Entry, Mapping, Node } from './nodes';
 import { readQuickly } from './quick';
 import type { SyntaxProblem } from './syntax-problems';
 import { syntaxProblem } from './syntax-problems';
 import type { Parsed } from './thorough';
-import { parsing } from './thorough';
+import { parseThoroughly } from './thorough';
 import type { Path, Range, YamlValue } from './values';
 
 export interface Located {
@@ -41,7 +41,7 @@ export class SourceDocument {
   /** The errors that Go's parser would report. The docker command prints the first. */
   readonly problems: readonly SyntaxProblem[] = [];
   readonly #root: Node | null;
-  readonly #meaning: Meaning;
+  readonly #evaluator: YamlEvaluator;
   #thorough: SourceDocument | undefined;
 
   /** Without `parsed`, tries the quick parser first, and uses the thorough parser only if the text has errors. */
@@ -52,31 +52,31 @@ export class SourceDocument {
     const character = characterProblem(text);
     const quick = parsed || character ? undefined : readQuickly(text);
     if (quick) {
-      const meaning = new Meaning(quick.root);
+      const evaluator = new YamlEvaluator(quick.root);
       // Excessive aliasing is reported at once, since the thorough parser would take many seconds to confirm it.
-      const { faults, duplicates } = meaning;
+      const { faults, duplicates } = evaluator;
       const isTooLarge = faults[0]?.message === tooLarge && faults.every(({ node }) => node?.range);
       if (duplicates.length === 0 && (faults.length === 0 || isTooLarge)) {
         this.#root = quick.root;
-        this.#meaning = meaning;
-        this.value = meaning.value;
+        this.#evaluator = evaluator;
+        this.value = evaluator.value;
         this.problems = faults.map(problemOf);
         return;
       }
     }
-    const { root, errors } = parsed ?? finish(parsing(text));
+    const { root, errors } = parsed ?? finish(parseThoroughly(text));
     this.#root = root;
     this.#thorough = this;
-    this.#meaning = new Meaning(root);
-    this.value = this.#meaning.value;
+    this.#evaluator = new YamlEvaluator(root);
+    this.value = this.#evaluator.value;
     const syntax = character ?? syntaxProblem(errors, text);
-    const faults = this.#meaning.faults.map(problemOf);
-    this.problems = syntax ? [syntax] : [...faults, ...this.#inWords(this.#meaning.duplicates)];
+    const faults = this.#evaluator.faults.map(problemOf);
+    this.problems = syntax ? [syntax] : [...faults, ...this.#duplicateProblems(this.#evaluator.duplicates)];
   }
 
   /** Parses a text as a generator that yields regularly, so that the editor stays responsive. */
-  static *reading(text: string): Generator<void, SourceDocument> {
-    return new SourceDocument(text, yield* parsing(text));
+  static *parseInSteps(text: string): Generator<void, SourceDocument> {
+    return new SourceDocument(text, yield* parseThoroughly(text));
   }
 
   /** Returns the line and column of an offset, both counted from 1. */
@@ -114,7 +114,7 @@ export class SourceDocument {
 
   /** Returns this document parsed by the thorough parser, which knows every position. */
   #thoroughly(): SourceDocument {
-    this.#thorough ??= new SourceDocument(this.text, finish(parsing(this.text)));
+    this.#thorough ??= new SourceDocument(this.text, finish(parseThoroughly(this.text)));
     return this.#thorough;
   }
 
@@ -186,7 +186,7 @@ export class SourceDocument {
   }
 
   #target(node: Node | null): Node | null {
-    return node?.kind === 'alias' ? (this.#meaning.targets.get(node) ?? null) : node;
+    return node?.kind === 'alias' ? (this.#evaluator.targets.get(node) ?? null) : node;
   }
 
   #verbatim(node: Node | null): Located['verbatim'] {
@@ -196,20 +196,20 @@ export class SourceDocument {
   }
 
   /** Formats duplicate keys as Go's parser does, which reports all of them in one error. */
-  #inWords(duplicates: readonly Duplicate[]): SyntaxProblem[] {
+  #duplicateProblems(duplicates: readonly Duplicate[]): SyntaxProblem[] {
     const line = (node: Node) => this.position(rangeOf(node).start).line;
-    const told = duplicates.map(
+    const messages = duplicates.map(
       ({ name, first, later }) =>
         `line ${line(later)}: mapping key ${JSON.stringify(name)} already defined at line ${line(first)}`,
     );
-    const all = `yaml: unmarshal errors:${told.map((one) => `\n  ${one}`).join('')}`;
+    const all = `yaml: unmarshal errors:${messages.map((message) => `\n  ${message}`).join('')}`;
     return duplicates.map(({ later }, index) => {
-      return { message: index === 0 ? all : told[index]!, kind: 'duplicate', ...rangeOf(later) };
+      return { message: index === 0 ? all : messages[index]!, kind: 'duplicate', ...rangeOf(later) };
     });
   }
 }
 
-const problemOf = ({ message, kind, node }: Fault): SyntaxProblem => ({ message, kind, ...rangeOf(node) });
+const problemOf = ({ message, kind, node }: EvaluationProblem): SyntaxProblem => ({ message, kind, ...rangeOf(node) });
 
 function rangeOf(node: Node | null): Range {
   return node?.range ?? { start: 0, end: 0 };

@@ -60,7 +60,7 @@ it.each([
 });
 
 function thoroughly(text: string): SourceDocument {
-  const steps = SourceDocument.reading(text);
+  const steps = SourceDocument.parseInSteps(text);
   for (;;) {
     const { done, value } = steps.next();
     if (done) return value;

@@ -19,7 +19,7 @@ export function syntaxProblem(errors: readonly YAMLError[], text: string): Synta
   if (!first) return undefined;
   const multiline = real.find(({ code, pos }) => code === 'MULTILINE_IMPLICIT_KEY' && pos[0] <= first.pos[1]);
   const isClear = first.code === 'TAB_AS_INDENT' || isMisplacedDash(first);
-  const { words, at } = wordsFor(isClear ? first : (multiline ?? first), text);
+  const { words, at } = libyamlMessage(isClear ? first : (multiline ?? first), text);
   const line = at === 0 ? '' : `line ${at}: `;
   const [from, end] = first.pos;
   const blanks = first.code === 'TAB_AS_INDENT' ? 0 : text.slice(from).search(/[^ ]|$/);
@@ -36,7 +36,7 @@ function isMisplacedDash({ code, message }: YAMLError): boolean {
  * Returns libyaml's message and line for an error. Scanner errors count lines from 1, and parser errors name the line
  * before.
  */
-function wordsFor(error: YAMLError, text: string): { words: string; at: number } {
+function libyamlMessage(error: YAMLError, text: string): { words: string; at: number } {
   const [start, end] = error.pos;
   const scanned = (offset: number) => {
     const line = lineOf(text, offset);
@@ -51,31 +51,31 @@ function wordsFor(error: YAMLError, text: string): { words: string; at: number }
     case 'BAD_SCALAR_START':
       return { words: 'found character that cannot start any token', at: scanned(start) };
     case 'BLOCK_AS_IMPLICIT_KEY':
-      if (isMisplacedDash(error)) return block(text, start);
+      if (isMisplacedDash(error)) return blockError(text, start);
       return { words: 'mapping values are not allowed in this context', at: scanned(start) };
     case 'BLOCK_IN_FLOW':
       return { words: 'mapping values are not allowed in this context', at: scanned(start) };
     case 'MULTILINE_IMPLICIT_KEY':
-      if (isOutdented(text, end)) return block(text, text.lastIndexOf('\n', end - 1) + 1);
+      if (isOutdented(text, end)) return blockError(text, text.lastIndexOf('\n', end - 1) + 1);
       if (isKeyOfBlock(text, start)) return { words: "could not find expected ':'", at: lineOf(text, start) + 1 };
       return { words: 'mapping values are not allowed in this context', at: scanned(end) };
     case 'MISSING_CHAR':
       if (/quote/.test(error.message)) {
         return { words: 'found unexpected end of stream', at: scanned(start) || scanned(text.length) };
       }
-      if (/flow/i.test(error.message)) return flow(error, text);
+      if (/flow/i.test(error.message)) return flowError(error, text);
       return { words: "could not find expected ':'", at: scanned(end) };
     case 'BAD_INDENT':
-      if (/^Flow/.test(error.message)) return flow(error, text);
-      return block(text, start);
+      if (/^Flow/.test(error.message)) return flowError(error, text);
+      return blockError(text, start);
     case 'UNEXPECTED_TOKEN':
       // A bracket ends a plain scalar only inside a flow collection, as in `{a: ${H}}`.
-      if (/^[^\s"'\]}][[{]$/.test(text.slice(start - 1, start + 1))) return flow(error, text.slice(0, start));
-      return block(text, start);
+      if (/^[^\s"'\]}][[{]$/.test(text.slice(start - 1, start + 1))) return flowError(error, text.slice(0, start));
+      return blockError(text, start);
     case 'BAD_DQ_ESCAPE':
       return { words: 'found unknown escape character', at: scanned(start) };
     default:
-      return block(text, start);
+      return blockError(text, start);
   }
 }
 
@@ -106,7 +106,7 @@ function isOutdented(text: string, offset: number): boolean {
 }
 
 /** Returns libyaml's error for an unclosed flow collection. It names the line before the collection's start. */
-function flow(error: YAMLError, text: string): { words: string; at: number } {
+function flowError(error: YAMLError, text: string): { words: string; at: number } {
   const isList = /sequence/i.test(error.message);
   const opened = text.lastIndexOf(isList ? '[' : '{', error.pos[0]);
   const words = `did not find expected ',' or '${isList ? ']' : '}'}'`;
@@ -122,7 +122,7 @@ interface Block {
 /**
  * Returns libyaml's error for a token that fits no open block. It names the line before the innermost block's start.
  */
-function block(text: string, offset: number): { words: string; at: number } {
+function blockError(text: string, offset: number): { words: string; at: number } {
   const at = offset + text.slice(offset).search(/\S|$/);
   const start = text.lastIndexOf('\n', at - 1) + 1;
   const lines = text.slice(0, start).split('\n').slice(0, -1);

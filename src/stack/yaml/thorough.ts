@@ -17,7 +17,7 @@ const options = {
 } as const;
 
 /** Members of the `yaml` package's lexer that its types don't declare. */
-type Inner = { indentNext: number } & Record<
+type LexerInternals = { indentNext: number } & Record<
   'parseFlowCollection' | 'parseQuotedScalar',
   () => Generator<string, unknown>
 >;
@@ -25,7 +25,7 @@ type Inner = { indentNext: number } & Record<
 /** Returns a lexer that, like libyaml, allows any indentation inside quotes and brackets. */
 function lenientLexer(): Lexer {
   const lexer = new Lexer();
-  const inner = lexer as unknown as Inner;
+  const inner = lexer as unknown as LexerInternals;
   for (const name of ['parseFlowCollection', 'parseQuotedScalar'] as const) {
     const parse = inner[name].bind(lexer);
     inner[name] = function* () {
@@ -40,15 +40,15 @@ function lenientLexer(): Lexer {
 }
 
 /** Parses any text, however broken, with the position of every node. Yields regularly. */
-export function* parsing(text: string): Generator<void, Parsed> {
-  const strict = yield* parsingWith(new Lexer(), text);
+export function* parseThoroughly(text: string): Generator<void, Parsed> {
+  const strict = yield* parseWith(new Lexer(), text);
   if (strict.errors.length === 0) return strict;
   // If both lexers fail, the strict one's errors are used, since they locate an unclosed quote or bracket better.
-  const lenient = yield* parsingWith(lenientLexer(), text);
+  const lenient = yield* parseWith(lenientLexer(), text);
   return lenient.errors.length === 0 ? lenient : strict;
 }
 
-function* parsingWith(lexer: Lexer, text: string): Generator<void, Parsed> {
+function* parseWith(lexer: Lexer, text: string): Generator<void, Parsed> {
   const parser = new Parser();
   const tokens = [];
   const tabs: YAMLError[] = [];

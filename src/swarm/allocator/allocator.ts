@@ -27,7 +27,7 @@ interface TaskAllocation {
 }
 
 /** The allocator's in-memory state, which is lost when the leader changes. */
-class Memory {
+class AllocatorState {
   readonly networks: NetworkAllocations;
   readonly endpoints: EndpointAllocations;
   readonly tasks: TaskAllocations;
@@ -73,7 +73,7 @@ class Results {
 export class Allocator implements ControlLoop {
   readonly #context: ControlContext;
   readonly #makePools: AddressPoolsFactory;
-  #memory: Memory | undefined;
+  #memory: AllocatorState | undefined;
   #watch: Watch | undefined;
 
   constructor(context: ControlContext, makePools: AddressPoolsFactory) {
@@ -91,7 +91,7 @@ export class Allocator implements ControlLoop {
       ? this.#makePools(DefaultAddrPool, SubnetSize || defaultSubnetSize)
       : this.#makePools(defaultAddressPool, defaultSubnetSize);
     const networks = new NetworkAllocations(pools, this.#context.random.given);
-    const memory = new Memory(networks, sim.now);
+    const memory = new AllocatorState(networks, sim.now);
     this.#memory = memory;
     const results = new Results();
     this.#restore(memory);
@@ -128,7 +128,7 @@ export class Allocator implements ControlLoop {
     return `${waiting.reason}: ${deeper ?? why}`;
   }
 
-  #restore(memory: Memory): void {
+  #restore(memory: AllocatorState): void {
     const { store } = this.#context;
     const networks = [...store.all('network')];
     memory.ingressID = networks.find((network) => network.Spec.Ingress)?.ID;
@@ -148,7 +148,7 @@ export class Allocator implements ControlLoop {
     }
   }
 
-  #allocateRest(memory: Memory, results: Results): void {
+  #allocateRest(memory: AllocatorState, results: Results): void {
     const { store } = this.#context;
     for (const network of ingressFirst([...store.all('network')])) this.#allocateNetwork(memory, results, network.ID);
     for (const node of store.all('node')) this.#allocateNode(memory, results, node.ID);
@@ -175,7 +175,7 @@ export class Allocator implements ControlLoop {
     this.#write(memory, results);
   }
 
-  #networkChanged(memory: Memory, results: Results, { action, object }: Change & { kind: 'network' }): void {
+  #networkChanged(memory: AllocatorState, results: Results, { action, object }: Change & { kind: 'network' }): void {
     if (action === 'update') return;
     if (action === 'create') {
       if (object.Spec.Ingress) memory.ingressID ??= object.ID;
@@ -191,7 +191,7 @@ export class Allocator implements ControlLoop {
     for (const taskID of memory.backlog.waitingFor(object.ID)) memory.newTasks.add(taskID);
   }
 
-  #serviceChanged(memory: Memory, results: Results, { action, object }: Change & { kind: 'service' }): void {
+  #serviceChanged(memory: AllocatorState, results: Results, { action, object }: Change & { kind: 'service' }): void {
     if (action !== 'remove') {
       this.#allocateService(memory, results, object.ID);
       return;
@@ -201,7 +201,7 @@ export class Allocator implements ControlLoop {
     if (memory.endpoints.release(object.ID)) memory.somethingWasDeallocated = true;
   }
 
-  #nodeChanged(memory: Memory, results: Results, { action, object }: Change & { kind: 'node' }): void {
+  #nodeChanged(memory: AllocatorState, results: Results, { action, object }: Change & { kind: 'node' }): void {
     if (action !== 'remove') {
       this.#allocateNode(memory, results, object.ID);
       return;
@@ -210,7 +210,7 @@ export class Allocator implements ControlLoop {
     if (memory.loadBalancers.release(object.ID)) memory.somethingWasDeallocated = true;
   }
 
-  #taskChanged(memory: Memory, results: Results, change: Change & { kind: 'task' }): void {
+  #taskChanged(memory: AllocatorState, results: Results, change: Change & { kind: 'task' }): void {
     const task = change.object;
     const removed = change.action === 'remove';
     const previous = removed ? task : change.previous;
@@ -227,7 +227,7 @@ export class Allocator implements ControlLoop {
     }
   }
 
-  #allocateNetwork(memory: Memory, results: Results, id: string): void {
+  #allocateNetwork(memory: AllocatorState, results: Results, id: string): void {
     const network = this.#context.store.get('network', id);
     if (!network || memory.networks.has(id)) return;
     try {
@@ -240,7 +240,7 @@ export class Allocator implements ControlLoop {
     }
   }
 
-  #allocateService(memory: Memory, results: Results, id: string): void {
+  #allocateService(memory: AllocatorState, results: Results, id: string): void {
     const stored = this.#context.store.get('service', id);
     if (!stored) return;
     const service = { ...stored, Endpoint: results.endpoints.get(id) ?? stored.Endpoint };
@@ -262,7 +262,7 @@ export class Allocator implements ControlLoop {
     }
   }
 
-  #allocateNode(memory: Memory, results: Results, id: string): void {
+  #allocateNode(memory: AllocatorState, results: Results, id: string): void {
     const node = this.#context.store.get('node', id);
     if (!node) return;
     if (memory.loadBalancers.allocate(node, memory.ingressID)) memory.somethingWasDeallocated = true;
@@ -270,7 +270,7 @@ export class Allocator implements ControlLoop {
   }
 
   /** Computes the attachments of each touched node, once per batch. */
-  #collectNodes(memory: Memory, results: Results): void {
+  #collectNodes(memory: AllocatorState, results: Results): void {
     for (const id of results.touchedNodes) {
       const before = this.#context.store.get('node', id)?.Attachments ?? [];
       const attachments = memory.loadBalancers.attachments(id, memory.ingressID);
@@ -279,7 +279,7 @@ export class Allocator implements ControlLoop {
   }
 
   /** Allocates the tasks created since the last batch, in the iteration order of a Go map (ALLOC-3). */
-  #allocateNewTasks(memory: Memory, results: Results): void {
+  #allocateNewTasks(memory: AllocatorState, results: Results): void {
     if (memory.newTasks.size === 0) return;
     const ids = this.#context.random.range([...memory.newTasks]);
     memory.newTasks.clear();
@@ -290,7 +290,7 @@ export class Allocator implements ControlLoop {
    * Retries networks, then services, then tasks (ALLOC-2). Among tasks with the same blocker, stops at the first
    * failure.
    */
-  #retry(memory: Memory, results: Results): void {
+  #retry(memory: AllocatorState, results: Results): void {
     memory.somethingWasDeallocated = false;
     memory.lastRetry = this.#context.sim.now;
     const { store } = this.#context;
@@ -305,7 +305,7 @@ export class Allocator implements ControlLoop {
     }
   }
 
-  #allocateTask(memory: Memory, results: Results, id: string): void {
+  #allocateTask(memory: AllocatorState, results: Results, id: string): void {
     const { store } = this.#context;
     const task = store.get('task', id);
     memory.backlog.delete(id);
@@ -329,7 +329,7 @@ export class Allocator implements ControlLoop {
     }
   }
 
-  #write(memory: Memory, results: Results): void {
+  #write(memory: AllocatorState, results: Results): void {
     this.#collectNodes(memory, results);
     if (!results.isEmpty) this.#context.store.update((tx) => this.#writeAll(tx, results));
     else if (results.touchedNodes.size === 0) memory.unused = results;
@@ -355,7 +355,8 @@ export class Allocator implements ControlLoop {
       if (!task) continue;
       const allocated = copyOfTask(task);
       if (attachments.length > 0) {
-        allocated.NetworksAttachments = written.size > 0 ? attachments.map((one) => fresh(one, written)) : attachments;
+        allocated.NetworksAttachments =
+          written.size > 0 ? attachments.map((attachment) => withWrittenNetwork(attachment, written)) : attachments;
       }
       // A service that needed no allocation has no endpoint, so its task keeps the mode that it was created with
       // (ORCH-80).
@@ -368,7 +369,10 @@ export class Allocator implements ControlLoop {
 
 /** Sorts the ingress network first, so that it gets the first subnet and VXLAN ID (ALLOC-11). */
 function ingressFirst(networks: readonly StoredNetwork[]): StoredNetwork[] {
-  return [...networks.filter((one) => one.Spec.Ingress), ...networks.filter((one) => !one.Spec.Ingress)];
+  return [
+    ...networks.filter((network) => network.Spec.Ingress),
+    ...networks.filter((network) => !network.Spec.Ingress),
+  ];
 }
 
 function withAllocation(network: StoredNetwork, result: NetworkAllocation | string): StoredNetwork {
@@ -378,16 +382,19 @@ function withAllocation(network: StoredNetwork, result: NetworkAllocation | stri
 }
 
 /** Returns the attachment with the version of its network that the same transaction writes. */
-function fresh(attachment: NetworkAttachment, written: ReadonlyMap<string, StoredNetwork>): NetworkAttachment {
+function withWrittenNetwork(
+  attachment: NetworkAttachment,
+  written: ReadonlyMap<string, StoredNetwork>,
+): NetworkAttachment {
   const network = written.get(attachment.Network.ID);
   return network ? { ...attachment, Network: network } : attachment;
 }
 
-function sameAttachments(one: readonly NodeLoadBalancer[], other: readonly NodeLoadBalancer[]): boolean {
-  if (one === other) return true;
+function sameAttachments(attachments: readonly NodeLoadBalancer[], other: readonly NodeLoadBalancer[]): boolean {
+  if (attachments === other) return true;
   return (
-    one.length === other.length &&
-    one.every((here, index) => {
+    attachments.length === other.length &&
+    attachments.every((here, index) => {
       const there = other[index]!;
       return here === there || (here.NetworkID === there.NetworkID && here.Address === there.Address);
     })

@@ -73,7 +73,7 @@ export class TaskAllocations {
         if (held) taken.push(held);
         result.push(held ? Object.assign({}, attachment, { Addresses: [held.address] }) : attachment);
       } catch (error) {
-        for (const held of taken) this.#networks.giveAddress(held);
+        for (const held of taken) this.#networks.releaseAddress(held);
         const { ID, Spec } = attachment.Network;
         throw new BlockedError(ID, `network ${Spec.Name}: ${(error as Error).message}`);
       }
@@ -103,7 +103,7 @@ export class TaskAllocations {
     const held = this.#held.get(taskID);
     if (!held) return false;
     this.#held.delete(taskID);
-    for (const one of held) this.#networks.giveAddress(one);
+    for (const address of held) this.#networks.releaseAddress(address);
     return true;
   }
 }

@@ -75,7 +75,7 @@ export class EndpointAllocations {
       }
       const Ports = this.#ports.allocate(service.ID, Spec.EndpointSpec?.Ports ?? [], before.Ports);
       const now = new Map([...held, ...claimed].filter(([id]) => wanted.includes(id)));
-      for (const [id, address] of held) if (!now.has(id) && address) this.#networks.giveAddress(address);
+      for (const [id, address] of held) if (!now.has(id) && address) this.#networks.releaseAddress(address);
       if (now.size > 0) this.#virtualIPs.set(service.ID, now);
       else this.#virtualIPs.delete(service.ID);
       const order = [...new Set([...kept.map(({ NetworkID }) => NetworkID), ...wanted])];
@@ -86,7 +86,7 @@ export class EndpointAllocations {
         ...(VirtualIPs.length > 0 ? { VirtualIPs } : {}),
       };
     } catch (error) {
-      for (const address of claimed.values()) if (address) this.#networks.giveAddress(address);
+      for (const address of claimed.values()) if (address) this.#networks.releaseAddress(address);
       throw error;
     }
   }
@@ -114,7 +114,7 @@ export class EndpointAllocations {
   release(serviceID: string): boolean {
     const held = this.#virtualIPs.get(serviceID);
     this.#virtualIPs.delete(serviceID);
-    for (const address of held?.values() ?? []) if (address) this.#networks.giveAddress(address);
+    for (const address of held?.values() ?? []) if (address) this.#networks.releaseAddress(address);
     return this.#ports.release(serviceID) || held !== undefined;
   }
 

@@ -25,13 +25,13 @@ function usesAlike(a: StoredTask, b: StoredTask): boolean {
 }
 
 /** The networks that a node started or stopped using since its last allocation. */
-interface Turn {
+interface UsageChange {
   readonly begun: Set<string>;
   readonly ceased: Set<string>;
 }
 
 /** An allocated address and its entry in the node's `Attachments`. */
-interface Held {
+interface HeldAttachment {
   readonly held: HeldAddress;
   readonly told: NodeLoadBalancer;
 }
@@ -46,15 +46,15 @@ export class LoadBalancerAllocations {
   readonly #networks: NetworkAllocations;
   /** The number of tasks that use a network, by node ID, then network ID. */
   readonly #uses = new Map<string, Map<string, number>>();
-  readonly #held = new Map<string, Map<string, Held>>();
+  readonly #held = new Map<string, Map<string, HeldAttachment>>();
   /** Each node's `Attachments` list, replaced on every change. */
-  readonly #told = new Map<string, readonly NodeLoadBalancer[]>();
+  readonly #attachments = new Map<string, readonly NodeLoadBalancer[]>();
   /** The networks on which each node needs an address but has none. */
   readonly #missing = new Map<string, readonly string[]>();
   /** Each node's pending changes in network use. */
-  readonly #turns = new Map<string, Turn>();
+  readonly #usageChanges = new Map<string, UsageChange>();
   /** The nodes that are up to date apart from their pending changes, with the ingress network's ID at that time. */
-  readonly #inLine = new Map<string, string | undefined>();
+  readonly #upToDate = new Map<string, string | undefined>();
 
   constructor(networks: NetworkAllocations) {
     this.#networks = networks;
@@ -89,9 +89,9 @@ export class LoadBalancerAllocations {
    * node or its tasks. Returns true if any address was released.
    */
   allocate(node: StoredNode, ingressID: string | undefined): boolean {
-    const turn = this.#turns.get(node.ID);
-    this.#turns.delete(node.ID);
-    const inLine = this.#inLine.has(node.ID) && this.#inLine.get(node.ID) === ingressID;
+    const turn = this.#usageChanges.get(node.ID);
+    this.#usageChanges.delete(node.ID);
+    const inLine = this.#upToDate.has(node.ID) && this.#upToDate.get(node.ID) === ingressID;
     if (!inLine || this.lacks(node.ID)) return this.#allocateAll(node, ingressID);
     // Process only the changes, since a node may be on many networks. It still lacks addresses on the full ones.
     if (!turn) return false;
@@ -99,23 +99,23 @@ export class LoadBalancerAllocations {
     const still = (id: string) => !turn.begun.has(id) && (id === ingressID || !turn.ceased.has(id));
     const missing = (this.#missing.get(node.ID) ?? []).filter(still);
     for (const id of turn.begun) if (!held?.has(id) && !this.#take(node.ID, id)) missing.push(id);
-    this.#lack(node.ID, missing);
+    this.#setMissing(node.ID, missing);
     let given = false;
     for (const id of turn.ceased) {
       if (id === ingressID || !held?.has(id)) continue;
-      this.#give(node.ID, id);
+      this.#releaseAddress(node.ID, id);
       given = true;
     }
     return given;
   }
 
-  #lack(nodeID: string, missing: readonly string[]): void {
+  #setMissing(nodeID: string, missing: readonly string[]): void {
     if (missing.length > 0) this.#missing.set(nodeID, missing);
     else this.#missing.delete(nodeID);
   }
 
   #allocateAll(node: StoredNode, ingressID: string | undefined): boolean {
-    this.#inLine.set(node.ID, ingressID);
+    this.#upToDate.set(node.ID, ingressID);
     const uses = this.#uses.get(node.ID);
     const held = this.#held.get(node.ID);
     const unwanted: string[] = [];
@@ -126,18 +126,18 @@ export class LoadBalancerAllocations {
     };
     if (ingressID !== undefined) want(ingressID);
     for (const id of uses?.keys() ?? []) want(id);
-    this.#lack(node.ID, missing);
-    for (const id of unwanted) this.#give(node.ID, id);
+    this.#setMissing(node.ID, missing);
+    for (const id of unwanted) this.#releaseAddress(node.ID, id);
     return unwanted.length > 0;
   }
 
   /** Returns a node's attachments, ingress first. The list stays the same object until it changes. */
   attachments(nodeID: string, ingressID: string | undefined): readonly NodeLoadBalancer[] {
-    const told = this.#told.get(nodeID) ?? none;
+    const told = this.#attachments.get(nodeID) ?? none;
     const ingress = ingressID === undefined ? undefined : this.#held.get(nodeID)?.get(ingressID)?.told;
     if (!ingress || told[0] === ingress) return told;
-    const ordered = [ingress, ...told.filter((one) => one !== ingress)];
-    this.#told.set(nodeID, ordered);
+    const ordered = [ingress, ...told.filter((attachment) => attachment !== ingress)];
+    this.#attachments.set(nodeID, ordered);
     return ordered;
   }
 
@@ -145,8 +145,8 @@ export class LoadBalancerAllocations {
   forget(networkID: string): string[] {
     const nodes = [...this.#held].filter(([, held]) => held.has(networkID)).map(([nodeID]) => nodeID);
     for (const nodeID of nodes) {
-      this.#give(nodeID, networkID);
-      this.#inLine.delete(nodeID);
+      this.#releaseAddress(nodeID, networkID);
+      this.#upToDate.delete(nodeID);
     }
     return nodes;
   }
@@ -154,12 +154,12 @@ export class LoadBalancerAllocations {
   /** Releases a removed node's addresses. Returns true if it had any. */
   release(nodeID: string): boolean {
     const held = [...(this.#held.get(nodeID)?.keys() ?? [])];
-    for (const id of held) this.#give(nodeID, id);
+    for (const id of held) this.#releaseAddress(nodeID, id);
     this.#missing.delete(nodeID);
     this.#held.delete(nodeID);
-    this.#told.delete(nodeID);
-    this.#inLine.delete(nodeID);
-    this.#turns.delete(nodeID);
+    this.#attachments.delete(nodeID);
+    this.#upToDate.delete(nodeID);
+    this.#usageChanges.delete(nodeID);
     return held.length > 0;
   }
 
@@ -170,12 +170,12 @@ export class LoadBalancerAllocations {
       const networks = this.#networks;
       const address = wanted ? networks.takeAddress(networkID, wanted) : networks.newAddress(networkID, nodeID);
       if (!address) return true;
-      const one: Held = { held: address, told: { NetworkID: networkID, Address: address.address } };
+      const entry: HeldAttachment = { held: address, told: { NetworkID: networkID, Address: address.address } };
       const held = this.#held.get(nodeID);
-      if (held) held.set(networkID, one);
-      else this.#held.set(nodeID, new Map([[networkID, one]]));
+      if (held) held.set(networkID, entry);
+      else this.#held.set(nodeID, new Map([[networkID, entry]]));
       // The history keeps every version of this list, and `concat` leaves no spare capacity.
-      this.#told.set(nodeID, (this.#told.get(nodeID) ?? none).concat(one.told));
+      this.#attachments.set(nodeID, (this.#attachments.get(nodeID) ?? none).concat(entry.told));
       return true;
     } catch {
       // The claim is retried only on the node's next event (ALLOC-42).
@@ -183,25 +183,25 @@ export class LoadBalancerAllocations {
     }
   }
 
-  #give(nodeID: string, networkID: string): void {
+  #releaseAddress(nodeID: string, networkID: string): void {
     const held = this.#held.get(nodeID);
-    const one = held?.get(networkID);
-    if (!one) return;
+    const entry = held?.get(networkID);
+    if (!entry) return;
     held!.delete(networkID);
-    this.#told.set(
+    this.#attachments.set(
       nodeID,
-      this.#told.get(nodeID)!.filter((other) => other !== one.told),
+      this.#attachments.get(nodeID)!.filter((other) => other !== entry.told),
     );
-    this.#networks.giveAddress(one.held);
+    this.#networks.releaseAddress(entry.held);
   }
 
-  #turned(nodeID: string, networkID: string, began: boolean): void {
+  #noteUsageChange(nodeID: string, networkID: string, began: boolean): void {
     // A node that isn't up to date gets a full allocation anyway.
-    if (!this.#inLine.has(nodeID)) return;
-    let turn = this.#turns.get(nodeID);
+    if (!this.#upToDate.has(nodeID)) return;
+    let turn = this.#usageChanges.get(nodeID);
     if (!turn) {
       turn = { begun: new Set(), ceased: new Set() };
-      this.#turns.set(nodeID, turn);
+      this.#usageChanges.set(nodeID, turn);
     }
     (began ? turn.begun : turn.ceased).add(networkID);
     (began ? turn.ceased : turn.begun).delete(networkID);
@@ -216,7 +216,7 @@ export class LoadBalancerAllocations {
     if (uses.size > 0) this.#uses.set(nodeID, uses);
     else this.#uses.delete(nodeID);
     if (count !== (change === 1 ? 1 : 0)) return false;
-    this.#turned(nodeID, networkID, count === 1);
+    this.#noteUsageChange(nodeID, networkID, count === 1);
     return true;
   }
 }

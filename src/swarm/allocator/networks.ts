@@ -20,7 +20,7 @@ export interface HeldAddress {
   readonly address: string;
 }
 
-interface Held {
+interface NetworkResources {
   readonly nodeLocal: boolean;
   readonly poolIDs: readonly string[];
   readonly vxlanIDs: readonly number[];
@@ -42,7 +42,7 @@ export class NetworkAllocations {
   readonly #vxlanIDs = new SerialIDs(firstVxlanID, lastVxlanID);
   /** VXLAN IDs below the automatic range, which a network gets only on explicit request. */
   readonly #lowVxlanIDs = new SerialIDs(1, firstVxlanID - 1);
-  readonly #held = new Map<string, Held>();
+  readonly #held = new Map<string, NetworkResources>();
   /** The networks that had no free address at the last request and have released none since. */
   readonly #full = new Set<string>();
 
@@ -151,7 +151,7 @@ export class NetworkAllocations {
   }
 
   /** Releases an address. Does nothing if its network is gone. */
-  giveAddress({ networkID, poolID, address }: HeldAddress): void {
+  releaseAddress({ networkID, poolID, address }: HeldAddress): void {
     if (!this.#held.has(networkID)) return;
     this.#pools.releaseAddress(poolID, address);
     this.#full.delete(networkID);

@@ -20,7 +20,7 @@ export function isIngressPort(port: PortConfig): boolean {
 }
 
 /** Returns true if an allocated port matches a spec's port, ignoring a dynamically chosen published port. */
-function stands(allocated: PortConfig, spec: PortConfig): boolean {
+function matchesSpec(allocated: PortConfig, spec: PortConfig): boolean {
   return (
     isIngressPort(allocated) === isIngressPort(spec) &&
     (allocated.Name ?? '') === (spec.Name ?? '') &&
@@ -39,8 +39,8 @@ export function lacksHostPort(wanted: readonly PortConfig[], allocated: readonly
   return wanted.some((port) => !isIngressPort(port) && Boolean(port.PublishedPort) && take(rest, port) === undefined);
 }
 
-function sameNumber(one: PortConfig, other: PortConfig): boolean {
-  return (one.PublishedPort ?? 0) === (other.PublishedPort ?? 0);
+function sameNumber(port: PortConfig, other: PortConfig): boolean {
+  return (port.PublishedPort ?? 0) === (other.PublishedPort ?? 0);
 }
 
 function isDynamic(port: PortConfig): boolean {
@@ -155,6 +155,6 @@ function reconcile(wanted: readonly PortConfig[], previous: readonly PortConfig[
 
 /** Removes the port that matches `spec` from `ports`, and returns it. */
 function take(ports: PortConfig[], spec: PortConfig): PortConfig | undefined {
-  const index = ports.findIndex((port) => stands(port, spec));
+  const index = ports.findIndex((port) => matchesSpec(port, spec));
   return index < 0 ? undefined : ports.splice(index, 1)[0];
 }

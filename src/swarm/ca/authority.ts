@@ -7,7 +7,7 @@ import { StatusError } from '../status-error';
 import { pemBlocks, pemText } from './pem';
 
 /** A root certificate must be valid for at least another year. */
-const leastLife = 365 * 24 * hour;
+const minValidity = 365 * 24 * hour;
 
 type Bytes = Uint8Array;
 type Item = ReturnType<typeof fromBER>['result'];
@@ -37,7 +37,7 @@ export function readAuthority(certificate: string, key: string, now: Micros): Re
   }
   if (key && (publicPartOf(key) ?? root.identity) !== root.identity) throw refused('certificate key mismatch');
   if (roots.length > 1) throw refused('the desired CA certificate cannot contain multiple certificates');
-  if (root.until < now + leastLife) throw refused('CA certificate expires too soon');
+  if (root.until < now + minValidity) throw refused('CA certificate expires too soon');
   if (!key) {
     const what = 'valid, reachable external CA corresponding to the desired CA certificate';
     throw refused(`there must be at least one ${what}`);
@@ -56,7 +56,7 @@ export function expiryOf(certificate: string): Micros | undefined {
 
 const refused = (text: string): StatusError => new StatusError('InvalidArgument', text);
 
-interface ReadCertificate {
+interface ParsedCertificate {
   readonly subject: string;
   readonly publicKey: string;
   /** The public key material that a private key must match. */
@@ -64,7 +64,7 @@ interface ReadCertificate {
   readonly until: Micros;
 }
 
-function readCertificate(bytes: Bytes): ReadCertificate {
+function readCertificate(bytes: Bytes): ParsedCertificate {
   const fields = childrenOf(childrenOf(parse(bytes))[0]);
   // The version field comes first, but version 1 certificates omit it.
   const first = fields[0] instanceof Integer ? 0 : 1;

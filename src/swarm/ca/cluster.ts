@@ -30,7 +30,7 @@ export const defaultClusterSpec: Required<ClusterSpec> = {
   EncryptionConfig: { AutoLockManagers: false },
 };
 
-export interface EnteringNode {
+export interface JoiningNode {
   /** The node's ID; generated if absent. */
   readonly ID?: string;
   /** The node's address, without a port. */
@@ -52,7 +52,7 @@ export interface ClusterContext {
 export function createCluster(
   { store, random }: ClusterContext,
   request: Pick<InitRequest, 'Spec' | 'AutoLockManagers' | 'DefaultAddrPool' | 'SubnetSize' | 'DataPathPort'>,
-  node: EnteringNode,
+  node: JoiningNode,
 ): { readonly cluster: StoredCluster; readonly node: StoredNode } {
   if (store.cluster) throw new Error('a cluster exists already');
   return store.update((tx) => {
@@ -89,7 +89,7 @@ export function createCluster(
  * Implements `swarm join`: accepts a node with a valid token. The node is UNKNOWN until its first session (CTRL-27).
  * Throws JoinTokenError or StatusError (CTRL-41).
  */
-export function joinNode({ store, random }: ClusterContext, token: string, node: EnteringNode): StoredNode {
+export function joinNode({ store, random }: ClusterContext, token: string, node: JoiningNode): StoredNode {
   const { cluster } = store;
   if (!cluster) throw new Error('there is no cluster to join');
   const role = roleOfToken(cluster, token);
@@ -99,13 +99,7 @@ export function joinNode({ store, random }: ClusterContext, token: string, node:
   return store.update((tx) => createNode(tx, random, node, role, TLSInfo));
 }
 
-function createNode(
-  tx: Transaction,
-  random: Random,
-  node: EnteringNode,
-  Role: NodeRole,
-  TLSInfo?: TLSInfo,
-): StoredNode {
+function createNode(tx: Transaction, random: Random, node: JoiningNode, Role: NodeRole, TLSInfo?: TLSInfo): StoredNode {
   return tx.create('node', {
     ID: node.ID ?? random.newObjectId('node'),
     Spec: { Labels: {}, Role, Availability: node.availability ?? 'active' },

@@ -7,13 +7,13 @@ import type { Transaction, Watch } from '../store';
 import { newJoinToken } from './tokens';
 
 /** The interval at which the leader checks for nodes with a certificate of the old root. */
-const lookInterval: Micros = 3 * second;
+const checkInterval: Micros = 3 * second;
 /** The number of nodes that the leader asks to renew at a time. */
 const batch = 30;
 /** The duration of a renewal: a node waits half a second before its request, which is served quickly. */
-const renewalTakes: readonly [Micros, Micros] = [550 * millisecond, 900 * millisecond];
+const renewalDuration: readonly [Micros, Micros] = [550 * millisecond, 900 * millisecond];
 /** The time that a node takes to learn the new root and report that it trusts it. */
-const hearingTakes: readonly [Micros, Micros] = [50 * millisecond, 250 * millisecond];
+const trustUpdateDuration: readonly [Micros, Micros] = [50 * millisecond, 250 * millisecond];
 
 /**
  * Returns the TLS information for a node's description: its own if that differs from the cluster's, as during a
@@ -29,20 +29,20 @@ export function nodeTLSInfo(cluster: StoredCluster | undefined, node: StoredNode
  */
 export class RootRotation implements ControlLoop {
   readonly #context: ControlContext;
-  readonly #hears: (nodeID: string) => boolean;
+  readonly #isReachable: (nodeID: string) => boolean;
   #watch: Watch | undefined;
   /** The new root's public key, or undefined if no rotation is in progress. */
   #target: string | undefined;
   #begun: Micros = 0;
-  #look: Timer | undefined;
-  readonly #told = new Set<string>();
+  #checkTimer: Timer | undefined;
+  readonly #renewalRequested = new Set<string>();
   /** The timers of nodes that are about to report new TLS information. */
   readonly #busy = new Map<string, Timer>();
 
   /** `isReachable` returns true if the leader can reach a node. */
-  constructor(context: ControlContext, hears: (nodeID: string) => boolean) {
+  constructor(context: ControlContext, isReachable: (nodeID: string) => boolean) {
     this.#context = context;
-    this.#hears = hears;
+    this.#isReachable = isReachable;
   }
 
   start(): void {
@@ -66,11 +66,11 @@ export class RootRotation implements ControlLoop {
   }
 
   #forget(): void {
-    this.#look?.cancel();
-    this.#look = undefined;
+    this.#checkTimer?.cancel();
+    this.#checkTimer = undefined;
     for (const timer of this.#busy.values()) timer.cancel();
     this.#busy.clear();
-    this.#told.clear();
+    this.#renewalRequested.clear();
   }
 
   #clusterChanged(): void {
@@ -86,11 +86,11 @@ export class RootRotation implements ControlLoop {
   #nodeChanged(nodeID: string, removed: boolean): void {
     const node = removed ? undefined : this.#context.store.get('node', nodeID);
     if (this.#target === undefined) {
-      if (node?.TLSInfo && node.Status.State === 'ready') this.#describeLater(nodeID, hearingTakes);
-    } else if (!node) this.#lookLater();
+      if (node?.TLSInfo && node.Status.State === 'ready') this.#describeLater(nodeID, trustUpdateDuration);
+    } else if (!node) this.#scheduleCheck();
     else if (!this.#isDone(node) && node.Status.State === 'ready') {
-      if (this.#told.has(nodeID)) this.#describeLater(nodeID, renewalTakes);
-      this.#lookLater();
+      if (this.#renewalRequested.has(nodeID)) this.#describeLater(nodeID, renewalDuration);
+      this.#scheduleCheck();
     }
   }
 
@@ -99,11 +99,11 @@ export class RootRotation implements ControlLoop {
   }
 
   /** Schedules the next check, a whole number of intervals after the rotation's start. */
-  #lookLater(): void {
+  #scheduleCheck(): void {
     const { sim, store } = this.#context;
-    const passed = (sim.now - this.#begun) % lookInterval;
-    this.#look ??= store.after(lookInterval - passed, () => {
-      this.#look = undefined;
+    const passed = (sim.now - this.#begun) % checkInterval;
+    this.#checkTimer ??= store.after(checkInterval - passed, () => {
+      this.#checkTimer = undefined;
       this.#reconcile();
     });
   }
@@ -115,12 +115,12 @@ export class RootRotation implements ControlLoop {
       this.#finish();
       return;
     }
-    const next = others.filter(({ ID }) => !this.#told.has(ID)).slice(0, batch);
-    for (const { ID } of next) this.#told.add(ID);
+    const next = others.filter(({ ID }) => !this.#renewalRequested.has(ID)).slice(0, batch);
+    for (const { ID } of next) this.#renewalRequested.add(ID);
     // Unreachable nodes renew when they return, so they need no polling.
     const present = others.filter(({ Status }) => Status.State === 'ready');
-    for (const { ID } of present) if (this.#told.has(ID)) this.#describeLater(ID, renewalTakes);
-    if (present.length > 0 || others.some(({ ID }) => !this.#told.has(ID))) this.#lookLater();
+    for (const { ID } of present) if (this.#renewalRequested.has(ID)) this.#describeLater(ID, renewalDuration);
+    if (present.length > 0 || others.some(({ ID }) => !this.#renewalRequested.has(ID))) this.#scheduleCheck();
   }
 
   /** After a random delay, updates a node's TLS information with its new certificate or root. */
@@ -130,7 +130,7 @@ export class RootRotation implements ControlLoop {
     const timer = store.after(random.integer(least, most), () => {
       this.#busy.delete(nodeID);
       const node = store.get('node', nodeID);
-      if (node && this.#hears(nodeID)) store.update((tx) => this.#describe(tx, node));
+      if (node && this.#isReachable(nodeID)) store.update((tx) => this.#describe(tx, node));
     });
     this.#busy.set(nodeID, timer);
   }

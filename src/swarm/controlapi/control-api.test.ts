@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { ContainerSpec } from '../../api';
 import type { StoredService, StoredTask } from '../objects';
 import { StoreError } from '../store';
-import type { Given } from './testing/testbed';
+import type { SpecOverrides } from './testing/testbed';
 import { addTask, api, newControlAPI, refusal, refused, sim, spec, store } from './testing/testbed';
 
 beforeEach(newControlAPI);
@@ -46,8 +46,8 @@ describe('creating services', () => {
     expect(api.createService(spec(mode(50_000))).ID).toBeTruthy();
   });
 
-  const resources = (Limits: object): Given => ({ task: { Resources: { Limits } } });
-  it.each<[Given, string]>([
+  const resources = (Limits: object): SpecOverrides => ({ task: { Resources: { Limits } } });
+  it.each<[SpecOverrides, string]>([
     [resources({ NanoCPUs: -1_000_000_000 }), 'InvalidArgument: invalid cpu value -1: Must be at least 0.001'],
     [resources({ NanoCPUs: 100_000 }), 'InvalidArgument: invalid cpu value 0.0001: Must be at least 0.001'],
     [resources({ NanoCPUs: 1_000 }), 'InvalidArgument: invalid cpu value 1e-06: Must be at least 0.001'],
@@ -118,7 +118,7 @@ describe('creating services', () => {
   });
 
   it('API-25: checks go in SwarmKit’s order', () => {
-    const wrong: Given = {
+    const wrong: SpecOverrides = {
       Name: '-',
       task: { Resources: { Limits: { MemoryBytes: 1 } }, RestartPolicy: { Delay: -1 } },
       container: { Image: '' },
@@ -128,7 +128,7 @@ describe('creating services', () => {
     expect(refused({ ...wrong, Name: 'a', task: { RestartPolicy: { Delay: -1 } } })).toMatch(/restart-delay/);
     // The remaining checks run in 20.10's order: references, image, mode, update, ports.
     const Secrets = [{ SecretID: '', SecretName: 's' }];
-    const job: Given = {
+    const job: SpecOverrides = {
       Mode: { GlobalJob: {} },
       UpdateConfig: { Parallelism: 1, Delay: -1 },
       EndpointSpec: { Mode: 'dnsrr', Ports: [{ TargetPort: 80 }] },
@@ -324,7 +324,7 @@ describe('creating services', () => {
 });
 
 describe('updating services', () => {
-  const update = (service: StoredService, given: Given, rollback = false) =>
+  const update = (service: StoredService, given: SpecOverrides, rollback = false) =>
     api.updateService(service.ID, store.get('service', service.ID)!.Version.Index, spec(given), { rollback });
 
   it('ORCH-94: keeps the previous spec, takes the version, clears the status', () => {

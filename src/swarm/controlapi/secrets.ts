@@ -96,7 +96,7 @@ function usersOf(store: Store, list: 'Secrets' | 'Configs', member: 'SecretID' |
   const names: string[] = [];
   for (const { Spec } of store.all('service')) {
     const references: readonly object[] = Spec.TaskTemplate.ContainerSpec?.[list] ?? [];
-    if (references.some((one) => (one as Record<string, unknown>)[member] === id)) names.push(Spec.Name);
+    if (references.some((reference) => (reference as Record<string, unknown>)[member] === id)) names.push(Spec.Name);
   }
   return names;
 }

@@ -140,8 +140,8 @@ function isJob(spec: ServiceSpec): boolean {
 }
 
 /** Compares parts of specs deeply, ignoring key order and absent fields. An empty list counts as absent. */
-function same(one: unknown, other: unknown): boolean {
-  return canonical(one) === canonical(other);
+function same(value: unknown, other: unknown): boolean {
+  return canonical(value) === canonical(other);
 }
 
 function canonical(value: unknown): string {

@@ -63,15 +63,15 @@ export function validateNetworks(store: Store, { TaskTemplate }: ServiceSpec): v
 /** Throws unless every secret and config that a service refers to exists under the given name (API-25). */
 export function checkReferences(store: Store, { TaskTemplate }: ServiceSpec): void {
   const { Secrets = [], Configs = [] } = TaskTemplate?.ContainerSpec ?? {};
-  const secrets = Secrets.filter((one) => store.get('secret', one.SecretID)?.Spec.Name !== one.SecretName);
+  const secrets = Secrets.filter((secret) => store.get('secret', secret.SecretID)?.Spec.Name !== secret.SecretName);
   refuseMissing(
     'secret',
-    secrets.map((one) => one.SecretName),
+    secrets.map((secret) => secret.SecretName),
   );
-  const configs = Configs.filter((one) => store.get('config', one.ConfigID)?.Spec.Name !== one.ConfigName);
+  const configs = Configs.filter((config) => store.get('config', config.ConfigID)?.Spec.Name !== config.ConfigName);
   refuseMissing(
     'config',
-    configs.map((one) => one.ConfigName),
+    configs.map((config) => config.ConfigName),
   );
 }
 

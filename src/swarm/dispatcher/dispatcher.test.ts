@@ -90,7 +90,7 @@ function join(id: string, agent: Agent = new TestAgent()): Session {
   return session;
 }
 
-function one(): { agent: TestAgent; session: Session } {
+function startWithNode(): { agent: TestAgent; session: Session } {
   addNode('n1');
   dispatcher.start();
   settle();
@@ -100,13 +100,13 @@ function one(): { agent: TestAgent; session: Session } {
 
 describe('sessions', () => {
   it('ORCH-105: registration sets READY and refreshes description and address', () => {
-    one();
+    startWithNode();
     expect(node('n1')).toMatchObject({ Description: description, Status: { State: 'ready', Addr: '10.0.0.9' } });
     expect(node('n1').Status.Message).toBeUndefined();
   });
 
   it('ORCH-105: an orderly end of the dispatcher turns nodes DISCONNECTED', () => {
-    const { agent } = one();
+    const { agent } = startWithNode();
     dispatcher.stop();
     expect(node('n1').Status).toEqual({
       State: 'disconnected',
@@ -117,7 +117,7 @@ describe('sessions', () => {
   });
 
   it('ORCH-105: when the end cannot be written, sessions end all the same', () => {
-    const { agent } = one();
+    const { agent } = startWithNode();
     store.guard = () => {
       throw new StatusError('Unknown', 'no quorum');
     };
@@ -127,7 +127,7 @@ describe('sessions', () => {
   });
 
   it('CTRL-33: errors of nodes and sessions that are not known', () => {
-    const { session } = one();
+    const { session } = startWithNode();
     expect(() => dispatcher.register('n2', description, '', new TestAgent())).toThrow(/node not registered$/);
     expect(() => dispatcher.describe('n2', description)).toThrow(/node not registered$/);
     dispatcher.stop();
@@ -150,7 +150,7 @@ describe('sessions', () => {
   });
 
   it('a description that changed is stored, an equal one is not written', () => {
-    one();
+    startWithNode();
     const before = node('n1');
     dispatcher.describe('n1', { ...description });
     settle();
@@ -162,7 +162,7 @@ describe('sessions', () => {
   });
 
   it('agents hear of changes of role, spec and load balancers, and of the removal of their node', () => {
-    const { agent } = one();
+    const { agent } = startWithNode();
     expect(agent.nodes).toEqual([]);
     store.update((tx) =>
       tx.update('node', { ...node('n1'), Attachments: [{ NetworkID: 'x', Address: '10.0.0.3/24' }] }),
@@ -181,14 +181,14 @@ describe('sessions', () => {
 
 describe('heartbeats', () => {
   it('ORCH-101: nothing runs while all is well', () => {
-    one();
+    startWithNode();
     settle(second);
     sim.runFor(minute); // the registration timeout has passed
     expect(sim.next).toBeUndefined();
   });
 
   it('ORCH-101: DOWN with `heartbeat failure` between 2 and 3 periods of 4.5 to 5.5 s after the cut', () => {
-    const { agent } = one();
+    const { agent } = startWithNode();
     sim.runFor(100 * second);
     dispatcher.setReachable('n1', false);
     const cut = sim.now;
@@ -226,7 +226,7 @@ describe('heartbeats', () => {
   });
 
   it('ORCH-101: a short cut goes unnoticed; statuses and assignments come through afterwards', () => {
-    const { agent, session } = one();
+    const { agent, session } = startWithNode();
     addTask('t', 'n1', 'assigned');
     settle();
     dispatcher.setReachable('n1', false);
@@ -245,7 +245,7 @@ describe('heartbeats', () => {
   });
 
   it('ORCH-101, CTRL-24: an agent that closes its session is missed after the grace', () => {
-    const { agent, session } = one();
+    const { agent, session } = startWithNode();
     session.close();
     sim.runFor(5 * second);
     expect(node('n1').Status.State).toBe('ready');
@@ -264,7 +264,7 @@ describe('heartbeats', () => {
   });
 
   it('ORCH-102: the tasks of a node that is down keep their observed state', () => {
-    one();
+    startWithNode();
     addTask('t', 'n1', 'running');
     dispatcher.setReachable('n1', false);
     sim.runFor(minute);
@@ -272,7 +272,7 @@ describe('heartbeats', () => {
   });
 
   it('ORCH-103: after 24 h DOWN, tasks from ASSIGNED to RUNNING become ORPHANED, only their state', () => {
-    one();
+    startWithNode();
     addTask('running', 'n1', 'running');
     addTask('done', 'n1', 'complete');
     addTask('assigned', 'n1', 'assigned');
@@ -289,7 +289,7 @@ describe('heartbeats', () => {
   });
 
   it('ORCH-103: a node that came back within 24 h keeps its tasks; the time starts anew with each leader', () => {
-    one();
+    startWithNode();
     addTask('t', 'n1', 'running');
     dispatcher.setReachable('n1', false);
     sim.runFor(23 * hour);
@@ -352,7 +352,7 @@ describe('assignments', () => {
   });
 
   it('ORCH-124: changes come in batches, 100 ms after the last', () => {
-    const { agent } = one();
+    const { agent } = startWithNode();
     addTask('a', 'n1', 'assigned');
     sim.runFor(80 * millisecond);
     addTask('b', 'n1', 'assigned');
@@ -364,7 +364,7 @@ describe('assignments', () => {
   });
 
   it('ORCH-124: a batch of 100 changes does not wait', () => {
-    const { agent } = one();
+    const { agent } = startWithNode();
     for (let index = 0; index < 250; index++) addTask(`t${index}`, 'n1', 'assigned');
     sim.runFor(0);
     expect(agent.received.slice(1).map(({ update }) => update.length)).toEqual([100, 100]);
@@ -373,7 +373,7 @@ describe('assignments', () => {
   });
 
   it('ORCH-13: agents are told of desired states, not of their own statuses; removal only when the task is gone', () => {
-    const { agent, session } = one();
+    const { agent, session } = startWithNode();
     addTask('t', 'n1', 'assigned');
     settle();
     session.report([{ taskID: 't', status: status('running') }]);
@@ -388,7 +388,7 @@ describe('assignments', () => {
   });
 
   it('a task that comes and goes within a batch is only removed', () => {
-    const { agent } = one();
+    const { agent } = startWithNode();
     addTask('t', 'n1', 'assigned');
     store.update((tx) => tx.remove('task', 't'));
     settle();
@@ -398,7 +398,7 @@ describe('assignments', () => {
 
 describe('statuses', () => {
   it('ORCH-124: statuses are committed together after 100 ms, with the time of receipt', () => {
-    const { session } = one();
+    const { session } = startWithNode();
     addTask('a', 'n1', 'assigned');
     addTask('b', 'n1', 'assigned');
     settle();
@@ -415,7 +415,7 @@ describe('statuses', () => {
   });
 
   it('ORCH-124: 10,000 statuses are committed at once', () => {
-    const { session } = one();
+    const { session } = startWithNode();
     for (let index = 0; index < 10_000; index++) addTask(`t${index}`, 'n1', 'assigned');
     settle();
     const reports = Array.from({ length: 10_000 }, (_, index) => ({ taskID: `t${index}`, status: status('accepted') }));
@@ -426,7 +426,7 @@ describe('statuses', () => {
   });
 
   it('ORCH-12: states never go back; the same state with another message is taken', () => {
-    const { session } = one();
+    const { session } = startWithNode();
     addTask('t', 'n1', 'running');
     settle();
     session.report([{ taskID: 't', status: status('starting') }]);
@@ -442,7 +442,7 @@ describe('statuses', () => {
   });
 
   it('statuses of unknown tasks and of tasks of other nodes are ignored', () => {
-    const { session } = one();
+    const { session } = startWithNode();
     addTask('other', 'n2', 'assigned');
     session.report([
       { taskID: 'other', status: status('running') },
@@ -453,7 +453,7 @@ describe('statuses', () => {
   });
 
   it('CTRL-10: no transaction changes more than 200 objects', () => {
-    const { session } = one();
+    const { session } = startWithNode();
     const ids = Array.from({ length: 450 }, (_, index) => `t${index}`);
     for (const id of ids) addTask(id, 'n1', 'assigned');
     settle();
@@ -465,7 +465,7 @@ describe('statuses', () => {
   });
 
   it('CTRL-7: without a quorum statuses are kept and written when there is one again', () => {
-    const { session } = one();
+    const { session } = startWithNode();
     addTask('t', 'n1', 'assigned');
     settle();
     store.guard = () => {

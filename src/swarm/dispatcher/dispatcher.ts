@@ -60,7 +60,7 @@ export interface StoredSession {
 }
 
 /** A no-op agent for restored sessions that were already closed. */
-const nobody: Agent = { assign: () => {}, nodeChanged: () => {}, sessionEnded: () => {} };
+const noAgent: Agent = { assign: () => {}, nodeChanged: () => {}, sessionEnded: () => {} };
 
 interface NodeUpdate {
   readonly description: NodeDescription;
@@ -119,9 +119,9 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     if (!leads) return;
     this.#begin();
     for (const [nodeID, at] of Object.entries(down)) this.#orphanAt(nodeID, at);
-    if (unknown) this.#missAt(unknown.until, unknown.nodes);
+    if (unknown) this.#expireUnknownAt(unknown.until, unknown.nodes);
     for (const [nodeID, session] of Object.entries(sessions)) {
-      if (session.closed) this.#resume(nodeID, session, nobody).closed = true;
+      if (session.closed) this.#resume(nodeID, session, noAgent).closed = true;
     }
   }
 
@@ -191,11 +191,11 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     }
     if (this.#unknown.size === 0) return;
     this.#writeStates([...this.#unknown], 'unknown', leadershipChange);
-    this.#missAt(sim.now + unknownGrace(this.#period()), this.#unknown);
+    this.#expireUnknownAt(sim.now + unknownGrace(this.#period()), this.#unknown);
   }
 
   /** Marks these nodes DOWN at `time`, unless they have registered by then. */
-  #missAt(time: Micros, nodes: Iterable<string>): void {
+  #expireUnknownAt(time: Micros, nodes: Iterable<string>): void {
     this.#unknown = new Set(nodes);
     this.#unknownTimer = this.#context.sim.at(time, () => {
       const missing = [...this.#unknown];
@@ -247,7 +247,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
   }
 
   /** Commits the agents' pending reports now, without waiting for the batch interval. */
-  writeDown(): void {
+  flushUpdates(): void {
     if (this.#taskUpdates.size + this.#nodeUpdates.size > 0) this.#processUpdates();
   }
 
@@ -281,7 +281,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
    * Returns true if the leader receives a node's messages. A node that has left sends none, though it still counts as
    * READY.
    */
-  hears(nodeID: string): boolean {
+  isConnected(nodeID: string): boolean {
     return !this.#unreachable.has(nodeID) && !this.#sessions.get(nodeID)?.closed;
   }
 
@@ -432,7 +432,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
       this.#inBatches([...taskUpdates], (tx, [taskID, status]) => {
         const place = this.#context.store.placeOf('task', taskID);
         const task = place < 0 ? undefined : this.#context.store.at('task', place);
-        if (!task || !isNews(task, status)) return;
+        if (!task || !isStatusChange(task, status)) return;
         const next = copyOfTask(task);
         next.Status = appliedStatus(status, AppliedAt);
         tx.replace('task', next, place);
@@ -510,7 +510,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
 }
 
 /** Returns true if a status advances or changes the stored one. A state never goes back (ORCH-12). */
-function isNews(task: StoredTask, status: TaskStatus): boolean {
+function isStatusChange(task: StoredTask, status: TaskStatus): boolean {
   const known = task.Status;
   const order = compareTaskStates(status.State, known.State);
   if (order !== 0) return order > 0;

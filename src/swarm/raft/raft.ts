@@ -11,7 +11,7 @@ const electionTicks = 10;
 /**
  * The time for which managers still assume that a lost leader is alive. Leaderless ticks count from its end (CTRL-4).
  */
-const believe = electionTicks * tick;
+const leaderGracePeriod = electionTicks * tick;
 /** The longest time that a request waits for a leader (CTRL-4). */
 const requestTimeout = 20 * second;
 
@@ -133,7 +133,7 @@ export class Raft {
   errorFor(nodeID: string): StatusError | undefined {
     if (nodeID === this.#leader) return undefined;
     const away = this.#members.get(nodeID)?.awaySince;
-    return this.error ?? leaderless(this.#context.sim.now, away === undefined ? undefined : away + believe);
+    return this.error ?? leaderless(this.#context.sim.now, away === undefined ? undefined : away + leaderGracePeriod);
   }
 
   /**
@@ -219,11 +219,11 @@ export class Raft {
   transferLeadership(): boolean {
     const leader = this.#leader;
     if (leader === undefined || !this.hasQuorum) return false;
-    const heirs = this.#reachable().filter((id) => id !== leader);
-    if (heirs.length === 0) return false;
-    const heir = this.#context.random.pick(heirs);
+    const successors = this.#reachable().filter((id) => id !== leader);
+    if (successors.length === 0) return false;
+    const successor = this.#context.random.pick(successors);
     this.#lose();
-    this.#lead(heir);
+    this.#lead(successor);
     return true;
   }
 
@@ -234,11 +234,11 @@ export class Raft {
     if (this.#leader !== undefined && !leader?.reachable) this.#lose();
     const quorate = this.hasQuorum && this.#members.size > 0;
     if (this.#leader !== undefined) {
-      if (quorate) this.#unstick();
+      if (quorate) this.#resumeWrites();
       else this.#stepDownLater();
       return;
     }
-    if (this.#members.size === 0) this.#unstick();
+    if (this.#members.size === 0) this.#resumeWrites();
     else if (quorate) this.#electLater();
     else this.#cancelElection();
   }
@@ -291,7 +291,7 @@ export class Raft {
     return [...this.#members.values()].filter(({ reachable }) => reachable).map(({ nodeID }) => nodeID);
   }
 
-  #unstick(): void {
+  #resumeWrites(): void {
     this.#leaderlessFrom = undefined;
     this.#stepDown?.cancel();
     this.#stepDown = undefined;
@@ -301,7 +301,7 @@ export class Raft {
   #lead(nodeID: string): void {
     this.#cancelElection();
     this.#leader = nodeID;
-    this.#unstick();
+    this.#resumeWrites();
     this.leadership.becomeLeader(nodeID);
   }
 
@@ -309,7 +309,7 @@ export class Raft {
     const leader = this.#leader;
     if (leader === undefined) return;
     this.#leader = undefined;
-    this.#leaderlessFrom ??= this.#context.sim.now + believe;
+    this.#leaderlessFrom ??= this.#context.sim.now + leaderGracePeriod;
     this.#stepDown?.cancel();
     this.#stepDown = undefined;
     this.leadership.loseLeadership(leader);

@@ -10,10 +10,10 @@ import type { Raft } from './raft';
 
 /** The delay before retrying a role change that failed (CTRL-20). */
 const retryInterval = 5 * second;
-const promotionTakes: readonly [Micros, Micros] = [second, 3 * second];
-const demotionTakes: readonly [Micros, Micros] = [second / 200, second / 30];
+const promotionDuration: readonly [Micros, Micros] = [second, 3 * second];
+const demotionDuration: readonly [Micros, Micros] = [second / 200, second / 30];
 /** The time from a node's new certificate to its raft membership. Its requests are refused meanwhile (CTRL-62). */
-const managerStarts: Micros = second / 5;
+const managerStartDuration: Micros = second / 5;
 /**
  * The number of extra writes to a node just after its role changed, as it requests a certificate, receives it and
  * registers with it (recorded).
@@ -42,11 +42,11 @@ export class RoleManager implements ControlLoop {
   start(): void {
     if (this.#watch) return;
     const { store } = this.#context;
-    for (const node of store.all('node')) this.#look(node);
+    for (const node of store.all('node')) this.#checkNode(node);
     this.#watch = store.watch(['node'], (changes) => {
       for (const { action, object } of changes) {
         const node = action === 'remove' ? undefined : store.get('node', object.ID);
-        if (node) this.#look(node);
+        if (node) this.#checkNode(node);
         else this.#forget(object.ID);
       }
     });
@@ -59,10 +59,10 @@ export class RoleManager implements ControlLoop {
     this.#pending.clear();
   }
 
-  #look(node: StoredNode): void {
+  #checkNode(node: StoredNode): void {
     if (this.#isSettled(node)) this.#forget(node.ID);
     else if (!this.#pending.has(node.ID)) {
-      const [least, most] = node.Spec.Role === 'manager' ? promotionTakes : demotionTakes;
+      const [least, most] = node.Spec.Role === 'manager' ? promotionDuration : demotionDuration;
       this.#reconcileLater(node.ID, this.#context.random.integer(least, most));
     }
   }
@@ -103,7 +103,7 @@ export class RoleManager implements ControlLoop {
     if (node.Status.State !== 'ready') return retryInterval;
     if (node.Role === 'worker') {
       this.#setRole(node);
-      return managerStarts;
+      return managerStartDuration;
     }
     this.#raft.addMember(node.ID, joinHostPort(node.Status.Addr ?? '', managerPort));
     return undefined;

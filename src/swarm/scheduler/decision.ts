@@ -2,7 +2,7 @@ import type { Micros } from '../../sim';
 import type { NodeSet } from './node-set';
 import type { Requirements } from './requirements';
 
-export interface Run {
+export interface SchedulerRun {
   readonly at: Micros;
   /** The node set that the run used. Each new leader has its own. */
   readonly set: NodeSet;
@@ -10,7 +10,7 @@ export interface Run {
 
 /** A scheduler run's outcome for one or more tasks. */
 export interface Ruling {
-  readonly run: Run;
+  readonly run: SchedulerRun;
   readonly outcome: 'assigned' | 'confirmed' | 'pending';
   readonly message: string;
 }

@@ -104,7 +104,7 @@ const constraint: Filter = {
   name: 'Constraint',
   fixed: true,
   enabled: ({ constraints }) => constraints.length > 0,
-  check: ({ constraints }, { node }) => constraints.every((one) => constraintHolds(one, node)),
+  check: ({ constraints }, { node }) => constraints.every((candidate) => constraintHolds(candidate, node)),
   value: ({ constraints }, { node }) => {
     const failed = failedConstraint(constraints, node);
     if (!failed) return constraints.map(constraintText).join(', ');

@@ -1,7 +1,7 @@
 import type { NodeInfo } from './node-info';
 
 /** The callbacks needed to place tasks on the nodes of one spread-tree leaf. */
-export interface Walk {
+export interface PlacementCallbacks {
   /** Returns the next best node, each only once, or undefined at the end. */
   next(): NodeInfo | undefined;
   passes(info: NodeInfo): boolean;
@@ -14,7 +14,7 @@ export interface Walk {
  * Places up to `n` tasks on at most `limit` candidates, and returns the number placed (SCHED-43, SCHED-45). Fills a
  * node until the next is strictly better; after the last node, continues round-robin.
  */
-export function placeOnNodes(n: number, limit: number, walk: Walk): number {
+export function placeOnNodes(n: number, limit: number, walk: PlacementCallbacks): number {
   const list: NodeInfo[] = [];
   let complete = false;
   /** Returns true if the candidate at `index` exists, fetching candidates as needed. */

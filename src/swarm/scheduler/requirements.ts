@@ -88,10 +88,12 @@ const lastRead = new WeakMap<StoredTask['Spec'], { readonly task: StoredTask; re
  * Returns true if two tasks of one spec have the same ports and networks. Relies on unchanged parts being identical
  * objects.
  */
-function isAlike(one: StoredTask, other: StoredTask): boolean {
-  const [a = noAttachments, b = noAttachments] = [one.NetworksAttachments, other.NetworksAttachments];
+function isAlike(task: StoredTask, other: StoredTask): boolean {
+  const [a = noAttachments, b = noAttachments] = [task.NetworksAttachments, other.NetworksAttachments];
   return (
-    one.Endpoint === other.Endpoint && a.length === b.length && a.every(({ Network }, at) => Network === b[at]!.Network)
+    task.Endpoint === other.Endpoint &&
+    a.length === b.length &&
+    a.every(({ Network }, at) => Network === b[at]!.Network)
   );
 }
 

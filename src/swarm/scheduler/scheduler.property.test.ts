@@ -4,7 +4,7 @@ import type { StoredNode } from '../objects';
 import { Cluster } from './testing/testbed';
 
 /** The requirements of one generated group of tasks. */
-interface Wish {
+interface GroupSpec {
   readonly service: number;
   readonly count: number;
   readonly cpus: number;
@@ -15,13 +15,13 @@ interface Wish {
 }
 
 interface Step {
-  readonly wish: Wish;
+  readonly wish: GroupSpec;
   /** The indexes of tasks to end and of nodes to toggle between active and drained, before the group is added. */
   readonly end: readonly number[];
   readonly flip: readonly number[];
 }
 
-const wish: fc.Arbitrary<Wish> = fc.record({
+const wish: fc.Arbitrary<GroupSpec> = fc.record({
   service: fc.nat(3),
   count: fc.integer({ min: 1, max: 9 }),
   cpus: fc.constantFrom(0, 0, 0.5, 1),
@@ -45,7 +45,7 @@ interface Placed {
   readonly id: string;
   readonly service: string;
   readonly node: number;
-  readonly wish: Wish;
+  readonly wish: GroupSpec;
 }
 
 /** A naive implementation of SCHED-10 to 18 and 40 to 45, which recounts everything each time. */
@@ -64,10 +64,10 @@ class Naive {
     return [...this.placed.values()].filter((task) => task.node === node);
   }
 
-  passes(wished: Wish, service: string, node: number): boolean {
+  passes(wished: GroupSpec, service: string, node: number): boolean {
     const here = this.#on(node);
     const { cpus, memory, zone } = this.nodes[node]!;
-    const sum = (pick: (one: Wish) => number) => here.reduce((total, task) => total + pick(task.wish), 0);
+    const sum = (pick: (one: GroupSpec) => number) => here.reduce((total, task) => total + pick(task.wish), 0);
     return (
       this.active[node]! &&
       (wished.cpus === 0 || wished.cpus <= cpus - sum((one) => one.cpus)) &&
@@ -89,7 +89,7 @@ class Naive {
     return serviceA < serviceB || (serviceA === serviceB && totalA < totalB);
   }
 
-  place(wished: Wish, service: string, ids: readonly string[]): void {
+  place(wished: GroupSpec, service: string, ids: readonly string[]): void {
     const all = this.nodes.map((_, index) => index);
     const suitable = all.filter((index) => this.active[index] && ['', this.nodes[index]!.zone].includes(wished.zone));
     const order = ids.length > suitable.length ? all.sort((a, b) => turnOf(a, suitable) - turnOf(b, suitable)) : all;

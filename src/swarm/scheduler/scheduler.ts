@@ -6,7 +6,7 @@ import type { ControlContext, ControlLoop } from '../control-loop';
 import type { StoredTask } from '../objects';
 import type { Change, Committed, Watch, Writable } from '../store';
 import { copyOfTask, newStatus } from '../store';
-import type { Ruling, Run } from './decision';
+import type { Ruling, SchedulerRun } from './decision';
 import { explainDecision, explainUndecided } from './explain';
 import { filters } from './filters';
 import { explainNoNode, scheduleGroup, scheduleOne } from './group-scheduler';
@@ -74,7 +74,7 @@ export class Scheduler implements ControlLoop {
   #returned = 0;
   /** True if only this run has changed the store, so the entries' tasks are current. */
   #upToDate = false;
-  #thisRun: Run;
+  #thisRun: SchedulerRun;
   #assigned: Ruling;
   #confirmed: Ruling;
   #timer: Timer | undefined;
@@ -338,13 +338,13 @@ export class Scheduler implements ControlLoop {
       }
     }
     this.#next = next;
-    if (next) this.#goOn();
+    if (next) this.#continueRun();
   }
 
   /** Continues the run once the watch has delivered all changes, so that the entries are current. */
-  #goOn(): void {
+  #continueRun(): void {
     this.#timer = this.#context.store.after(0, () => {
-      if (this.#watch?.behind) this.#goOn();
+      if (this.#watch?.behind) this.#continueRun();
       else this.#run();
     });
   }
@@ -361,7 +361,7 @@ export class Scheduler implements ControlLoop {
   }
 
   /** In a replay, returns the task's recorded node if it still passes the filters. */
-  #nodeBefore(task: StoredTask, { requirements }: WaitingGroup): NodeInfo | undefined {
+  #recordedNode(task: StoredTask, { requirements }: WaitingGroup): NodeInfo | undefined {
     const { given } = this.#context.random;
     const info = given.replays ? this.#set.find(given.recorded(`node ${task.ID}`) ?? '') : undefined;
     const fits = info && firstFailure(requirements, info, this.#set.serviceTasks(task.ServiceID ?? '', info)) < 0;
@@ -372,7 +372,7 @@ export class Scheduler implements ControlLoop {
   #assignOne(group: WaitingGroup, entry: TaskEntry): void {
     const task = this.#waiting(entry);
     const info =
-      task && (this.#nodeBefore(task, group) ?? scheduleOne(this.#set, group, this.#thisRun.at, this.#firstNode()));
+      task && (this.#recordedNode(task, group) ?? scheduleOne(this.#set, group, this.#thisRun.at, this.#firstNode()));
     if (info) this.#place(entry, task, group.load, info, group.requirements, this.#assigned);
     if (info || !task) this.#queue.end(group, entry);
     else this.#noSuitableNode(group, [entry], [task]);
@@ -384,7 +384,7 @@ export class Scheduler implements ControlLoop {
     const tasks: StoredTask[] = [];
     for (const entry of group.entries()) {
       const task = this.#waiting(entry);
-      const info = task && this.#nodeBefore(task, group);
+      const info = task && this.#recordedNode(task, group);
       if (info) this.#place(entry, task!, group.load, info, group.requirements, this.#assigned);
       if (task && !info) {
         entries.push(entry);

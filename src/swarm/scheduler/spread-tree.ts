@@ -38,14 +38,14 @@ export function branchReaders(preferences: readonly string[]): ((node: StoredNod
   return preferences.flatMap((descriptor) => branchReader(descriptor) ?? []);
 }
 
-interface Growing {
+interface BranchDraft {
   tasks: number;
   nodes: Bits;
-  readonly children: Map<string, Growing>;
+  readonly children: Map<string, BranchDraft>;
 }
 
 export function spreadTree(set: NodeSet, load: ServiceLoad, readers: ((node: StoredNode) => string)[]): Branch {
-  const grow = (): Growing => ({ tasks: 0, nodes: new Uint32Array(set.words), children: new Map() });
+  const grow = (): BranchDraft => ({ tasks: 0, nodes: new Uint32Array(set.words), children: new Map() });
   const root = grow();
   for (const info of set.nodes) {
     if (info.removed) continue;
@@ -68,7 +68,7 @@ export function spreadTree(set: NodeSet, load: ServiceLoad, readers: ((node: Sto
   return finish(root);
 }
 
-function finish(branch: Growing): Branch {
+function finish(branch: BranchDraft): Branch {
   return { tasks: branch.tasks, nodes: branch.nodes, branches: [...branch.children.values()].map(finish) };
 }
 

@@ -5,9 +5,9 @@ import type { NodeInfo } from './node-info';
 import type { Requirements } from './requirements';
 
 /** The maximum number of distinct requirements in the cache. */
-const remembered = 512;
+const maxCached = 512;
 
-interface Remembered {
+interface CacheEntry {
   bits: Bits;
   /** The number of node changes that `bits` reflects. */
   seen: number;
@@ -19,10 +19,10 @@ interface Remembered {
  */
 export class Suitability {
   readonly #nodes: readonly NodeInfo[];
-  readonly #known = new Map<string, Remembered>();
+  readonly #known = new Map<string, CacheEntry>();
   /** The requirements of the last query, which the next query often repeats. */
   #last: Requirements | undefined;
-  #lastKnown: Remembered | undefined;
+  #lastKnown: CacheEntry | undefined;
   #changed: number[] = [];
 
   constructor(nodes: readonly NodeInfo[]) {
@@ -43,17 +43,17 @@ export class Suitability {
     let known = this.#known.get(task.fixedKey);
     if (!known) {
       known = { bits: new Uint32Array((this.#nodes.length >>> 5) + 1), seen: this.#changed.length };
-      if (this.#known.size >= remembered) this.#known.delete(this.#known.keys().next().value!);
+      if (this.#known.size >= maxCached) this.#known.delete(this.#known.keys().next().value!);
       this.#known.set(task.fixedKey, known);
-      for (let index = 0; index < this.#nodes.length; index++) this.#look(task, known, index);
+      for (let index = 0; index < this.#nodes.length; index++) this.#checkNode(task, known, index);
     }
-    for (; known.seen < this.#changed.length; known.seen++) this.#look(task, known, this.#changed[known.seen]!);
+    for (; known.seen < this.#changed.length; known.seen++) this.#checkNode(task, known, this.#changed[known.seen]!);
     this.#last = task;
     this.#lastKnown = known;
     return known.bits;
   }
 
-  #look(task: Requirements, known: Remembered, index: number): void {
+  #checkNode(task: Requirements, known: CacheEntry, index: number): void {
     const info = this.#nodes[index]!;
     known.bits = withWords(known.bits, (index >>> 5) + 1);
     const suits = !info.removed && fixedFilters.every((filter) => !filter.enabled(task) || filter.check(task, info, 0));

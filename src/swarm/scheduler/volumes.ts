@@ -57,7 +57,9 @@ export class VolumeSet {
   choose(mounts: readonly ClusterMount[], node: StoredNode): readonly VolumeAttachment[] | undefined {
     const chosen: VolumeAttachment[] = [];
     for (const mount of mounts) {
-      const volume = this.#candidates(mount.source).find((one) => this.unfit(one, mount, node) === undefined);
+      const volume = this.#candidates(mount.source).find(
+        (candidate) => this.unfit(candidate, mount, node) === undefined,
+      );
       if (!volume) return undefined;
       chosen.push({ ID: volume.ID, Source: mount.source, Target: mount.target });
     }
@@ -69,7 +71,7 @@ export class VolumeSet {
     for (const mount of mounts) {
       const candidates = this.#candidates(mount.source);
       if (candidates.length === 0) return `there is no volume ${mount.source}`;
-      const reasons = candidates.map((one) => this.unfit(one, mount, node));
+      const reasons = candidates.map((candidate) => this.unfit(candidate, mount, node));
       if (reasons.every((reason) => reason !== undefined)) return reasons[0];
     }
     return undefined;

@@ -31,7 +31,7 @@ export class KeyIndex<T extends Meta> {
   /** Returns the objects with this key, by ID. The result is valid only until the next write. */
   find(key: Key): ReadonlyMap<string, T> {
     const first = this.#firsts.get(key);
-    return first === undefined ? nothing : new Found(this.#objects, this.#rings, first);
+    return first === undefined ? nothing : new IndexView(this.#objects, this.#rings, first);
   }
 
   /** Returns the objects with both keys, by ID. The result is valid only until the next write. */
@@ -43,7 +43,7 @@ export class KeyIndex<T extends Meta> {
     if (!parts) {
       // Most keys have a single object, which needs no map.
       if (this.#rings.size(first) === 1) {
-        return partOf(this.#objects[first]!) === part ? new Found(this.#objects, this.#rings, first) : nothing;
+        return partOf(this.#objects[first]!) === part ? new IndexView(this.#objects, this.#rings, first) : nothing;
       }
       parts = new Map();
       this.#parts.set(key, parts);
@@ -52,7 +52,7 @@ export class KeyIndex<T extends Meta> {
       }
     }
     const firstOfPart = parts.get(part);
-    return firstOfPart === undefined ? nothing : new Found(this.#objects, this.#partRings, firstOfPart);
+    return firstOfPart === undefined ? nothing : new IndexView(this.#objects, this.#partRings, firstOfPart);
   }
 
   added(place: number, object: T): void {
@@ -111,7 +111,7 @@ function leave(firsts: Map<Key, number>, rings: Rings, key: Key | undefined, pla
 }
 
 /** A read-only map, by ID, over the objects of one index key. */
-class Found<T extends Meta> implements ReadonlyMap<string, T> {
+class IndexView<T extends Meta> implements ReadonlyMap<string, T> {
   readonly #objects: readonly (T | undefined)[];
   readonly #rings: Rings;
   readonly #first: number;

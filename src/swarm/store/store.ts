@@ -99,7 +99,7 @@ function changesOf(changes: readonly Committed[], all: number, kinds: number): r
  * The maximum number of changes delivered to a watcher per event. Events can't be interrupted, so a huge commit would
  * otherwise block the host. The rest follow at the same virtual time, after the events already due.
  */
-const mostAtOnce = 500;
+const maxChangesPerEvent = 500;
 
 type NamedKind = 'service' | 'network' | 'secret' | 'config' | 'volume';
 type Named = StoredObjects[NamedKind];
@@ -322,13 +322,13 @@ export class Store {
       due: false,
       deliver: () => {
         const { inbox, heard } = watcher;
-        const end = heard + mostAtOnce;
+        const end = heard + maxChangesPerEvent;
         const more = inbox.length > end && this.#watchers.has(watcher);
         watcher.heard = more ? end : 0;
         watcher.due = more;
         if (more) this.#sim.after(0, watcher.wake);
         else watcher.inbox = noChanges;
-        if (this.#watchers.has(watcher)) react(inbox.length > mostAtOnce ? inbox.slice(heard, end) : inbox);
+        if (this.#watchers.has(watcher)) react(inbox.length > maxChangesPerEvent ? inbox.slice(heard, end) : inbox);
       },
       wake: () => this.#whenWritable(watcher.deliver),
     };

@@ -7,7 +7,7 @@ import type { StoredTask, StoredVolume } from '../objects';
 import type { Change, Watch } from '../store';
 
 /** The time that a driver takes to create, publish or unpublish a volume. */
-const driverTakes: Micros = 200 * millisecond;
+const driverDelay: Micros = 200 * millisecond;
 
 /**
  * Creates, publishes, unpublishes and deletes cluster volumes through their drivers (ORCH-130). As in the engine, a
@@ -48,7 +48,7 @@ export class VolumeManager implements ControlLoop {
 
   #later(id: string): void {
     if (this.#pending.has(id)) return;
-    const timer = this.#context.store.after(driverTakes, () => {
+    const timer = this.#context.store.after(driverDelay, () => {
       this.#pending.delete(id);
       const volume = this.#context.store.get('volume', id);
       if (volume) this.#settle(volume);

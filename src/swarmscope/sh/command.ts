@@ -17,15 +17,15 @@ import { machineTools } from '../../machine-tools';
 import { FittedScript } from '../../tutorials/fitted-script';
 import type { Running } from '../../unix';
 import { checkWritable } from '../write-files';
+import { connected, simulated, simulatedInThread } from './backend';
 import { interactive } from './interactive';
 import { readShellOptions, shellUsage } from './options';
 import { Rehearsal } from './rehearsal';
 import { pipedScript, withFirstLine } from './script-file';
 import { StandardInput } from './standard-input';
-import { connected, simulated, simulatedAside } from './world';
 
 /** The variables that would point the user's docker at another engine, which must only be used if named explicitly. */
-const leading = ['DOCKER_HOST', 'DOCKER_CONTEXT', 'DOCKER_TLS', 'DOCKER_TLS_VERIFY', 'DOCKER_CERT_PATH'];
+const engineVariables = ['DOCKER_HOST', 'DOCKER_CONTEXT', 'DOCKER_TLS', 'DOCKER_TLS_VERIFY', 'DOCKER_CERT_PATH'];
 
 const windows = process.platform === 'win32';
 
@@ -33,7 +33,7 @@ function environment(simulated: boolean): Record<string, string> {
   const given = process.env as Record<string, string>;
   const { DOCKER_HOST: _, ...env } = windows ? shellVariables(given) : given;
   if (!simulated) return { ...env, DOCKER_CONTEXT: 'default' };
-  return Object.fromEntries(Object.entries(env).filter(([name]) => !leading.includes(name)));
+  return Object.fromEntries(Object.entries(env).filter(([name]) => !engineVariables.includes(name)));
 }
 
 /**
@@ -46,14 +46,14 @@ function waitedTooLong(limit: number): string {
 
 const withoutSwarm = 'The simulated swarm is there already. To begin without one: swarmscope sh --no-init';
 
-export interface ShellPlace {
+export interface ShellIo {
   readonly cwd: string;
   stdout(bytes: Uint8Array): void;
   stderr(bytes: Uint8Array): void;
   isTerminal?(descriptor: 1 | 2): boolean;
 }
 
-const here: ShellPlace = {
+const here: ShellIo = {
   cwd: process.cwd(),
   stdout: (bytes) => void process.stdout.write(bytes),
   stderr: (bytes) => void process.stderr.write(bytes),
@@ -61,16 +61,17 @@ const here: ShellPlace = {
 };
 
 /** The virtual milliseconds that background commands may keep running after the script ends. */
-const afterwards = 60_000;
+const backgroundGrace = 60_000;
 
 /** Resolves when the script's background processes have ended or are idle, or when the grace period is over. */
 async function settled({ process: { pid, processes } }: Running, { clock }: ShellMachine): Promise<void> {
-  const end = clock.now() + afterwards;
-  while (processes.list().some((one) => one.pid > pid && !one.isIdle) && clock.now() < end) await clock.sleep(100);
+  const end = clock.now() + backgroundGrace;
+  while (processes.list().some((other) => other.pid > pid && !other.isIdle) && clock.now() < end)
+    await clock.sleep(100);
 }
 
 /** Runs `swarmscope sh` and returns the shell's exit status. */
-export async function sh(args: readonly string[], place: ShellPlace = here): Promise<number> {
+export async function sh(args: readonly string[], place: ShellIo = here): Promise<number> {
   const given = readShellOptions(args);
   if (!given) {
     process.stdout.write(shellUsage);
@@ -91,7 +92,7 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
   const rehearsal = given.isStrict ? new Rehearsal() : undefined;
   const script = rehearsal ? undefined : new FittedScript(given, place.cwd, piped, say);
   const wanted = { ...given, ...script?.expected, ...(prompts && { speed: given.speed ?? 1 }) };
-  const own = prompts && !rehearsal ? simulatedAside : simulated;
+  const own = prompts && !rehearsal ? simulatedInThread : simulated;
   const backup = new Backup(shownPath(place.cwd), wanted.argv[1] ?? 'prompt');
   const guarded = (rehearsal ?? backup).files;
   const world =
@@ -100,13 +101,13 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
       : await connected(wanted.host);
   const input = new StandardInput(world.clock.hold);
   const env = environment(world.simulated);
-  let isTold = false;
+  let hasWarned = false;
   const keeps = (file: string): void => {
     const isInside = file.startsWith(`${shownPath(place.cwd)}/`);
     const where = isInside ? "isn't in a folder of this script alone" : "is outside of this script's folder";
     const why = `${where}: the real one stays as it is, and ${wanted.machine} has the change`;
-    if (!isTold) say(`# ${file} ${why}\n`);
-    isTold = true;
+    if (!hasWarned) say(`# ${file} ${why}\n`);
+    hasWarned = true;
   };
   const hostname = await world.hostname();
   const { files, sync } = terminalFiles({
@@ -142,13 +143,13 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
   };
   const machine = (script ?? rehearsal!).onMachine(plain, world.engines, world.meet);
   let shell: Running | undefined;
-  let isCut = false;
+  let isStopped = false;
   const interrupted = (): void => {
-    isCut = true;
+    isStopped = true;
     shell?.typed(2);
   };
   const ended = (): void => {
-    isCut = true;
+    isStopped = true;
     shell?.end(143);
   };
   const words = withFirstLine(wanted.argv, place.cwd, piped);
@@ -172,8 +173,8 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
           stdout: (text) => place.stdout(bytesOf(text)),
           stderr: (text) => print(advised(text)),
           ended: (code) => {
-            const isOver = isCut || !shell || !world.late;
-            isCut = true;
+            const isOver = isStopped || !shell || !world.late;
+            isStopped = true;
             if (isOver) resolve(code);
             else void Promise.race([settled(shell!, machine), world.late]).then(() => resolve(code));
           },
@@ -181,8 +182,8 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
       );
       void world.late?.then(() => {
         // Don't time out while the script waits for the user's input.
-        if (input.awaited || isCut) return;
-        isCut = true;
+        if (input.awaited || isStopped) return;
+        isStopped = true;
         say(waitedTooLong(wanted.limit));
         shell?.end(124);
       });

@@ -12,10 +12,10 @@ const stuckAfter = 500;
 export class FastForward {
   #stopped = false;
   #held = 0;
-  #tell!: () => void;
+  #signalLate!: () => void;
   /** Resolves when the script has exceeded its time limit or is stuck. */
   readonly late = new Promise<void>((resolve) => {
-    this.#tell = resolve;
+    this.#signalLate = resolve;
   });
 
   /** `limit` is in microseconds of virtual time. */
@@ -49,7 +49,7 @@ export class FastForward {
       // The script may still be waiting for the real disk or for the user's input.
       if (this.work() !== done) still = 0;
       done = this.work();
-      if (++still === stuckAfter) this.#tell();
+      if (++still === stuckAfter) this.#signalLate();
       await new Promise<void>((resolve) => void live.host.schedule(1, resolve));
     }
   }

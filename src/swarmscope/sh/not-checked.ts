@@ -22,7 +22,7 @@ const texts: Readonly<Record<LabUnchecked['kind'], (subject: string) => string>>
 export const uncheckedLines = (all: readonly LabUnchecked[]): readonly string[] => [
   ...new Set(
     Object.entries(texts).flatMap(([kind, text]) =>
-      all.filter((one) => one.kind === kind).map(({ subject }) => text(subject)),
+      all.filter((item) => item.kind === kind).map(({ subject }) => text(subject)),
     ),
   ),
 ];

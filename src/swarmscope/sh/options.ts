@@ -33,7 +33,7 @@ Options:
                     scripts end as early as possible
 `;
 
-export interface Wanted extends Given {
+export interface ShellCommandOptions extends Given {
   /** The script's time limit, in microseconds of virtual time. */
   readonly limit: number;
   readonly speed?: number;
@@ -49,7 +49,7 @@ export interface Wanted extends Given {
 /**
  * Parses the options of `sh`, up to `-c` or the script's name. Returns undefined for `--help`, and throws UsageError.
  */
-export function readShellOptions(args: readonly string[]): Wanted | undefined {
+export function readShellOptions(args: readonly string[]): ShellCommandOptions | undefined {
   const options = {
     strict: { type: 'boolean' },
     cluster: { type: 'string' },

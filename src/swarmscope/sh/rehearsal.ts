@@ -15,7 +15,7 @@ import { noteUnchecked, uncheckedIn } from '../../sim/unchecked';
 import { copySwarm } from '../../stack/trial/copy-swarm';
 import { readClusterFile } from '../stack-files';
 import { observed, uncheckedLines } from './not-checked';
-import type { Wanted } from './options';
+import type { ShellCommandOptions } from './options';
 
 const section = (title: string, lines: readonly string[]): string =>
   `${title}:${lines.length === 0 ? ' nothing' : ''}\n${lines.map((line) => `  ${oneLine(line)}\n`).join('')}`;
@@ -33,7 +33,7 @@ export class Rehearsal {
     cluster: file,
     swarm: { seed, images, profile },
     hasProfile,
-  }: Wanted): Promise<readonly string[] | undefined> {
+  }: ShellCommandOptions): Promise<readonly string[] | undefined> {
     if (file === undefined) return undefined;
     const cluster = await readClusterFile(file);
     const version = hasProfile || cluster.engine === undefined ? profile : profileFor(cluster.engine);
@@ -89,7 +89,7 @@ export class Rehearsal {
   /** Returns the final report: the files that would have changed, and the unchecked items. */
   report(cwd: string): string {
     for (const engine of this.#cluster?.engines ?? [])
-      if (engine.swarmAddress !== engine.address && !engine.hasMore(engine.swarmAddress))
+      if (engine.swarmAddress !== engine.address && !engine.hasExtraAddress(engine.swarmAddress))
         noteUnchecked(
           this,
           'other',

@@ -1,8 +1,8 @@
 import type { EngineClient } from '../../client/engine-client';
 import { userFiles } from '../../client/node/user-files';
 import type { Transport } from '../../client/transport';
-import type { Ask, UserFiles } from '../../client/user-files';
-import { bringsService, routeOf } from '../../client/user-files';
+import type { SendRequest, UserFiles } from '../../client/user-files';
+import { hasServiceSpec, routeOf } from '../../client/user-files';
 import type { Files } from '../../unix/files';
 
 /**
@@ -17,10 +17,10 @@ export function sharedFolders(
 ): (asked: string) => UserFiles['before'] {
   return (asked) => async (method, path, body) => {
     const route = routeOf(path);
-    if (method !== 'POST' || !(route === '/containers/create' || bringsService(route))) return;
-    const ask: Ask = async (method, path, body) => transportFor(asked).request({ method, path, body });
+    if (method !== 'POST' || !(route === '/containers/create' || hasServiceSpec(route))) return;
+    const ask: SendRequest = async (method, path, body) => transportFor(asked).request({ method, path, body });
     for (const { Hostname: machine, hasNat } of await lab.nodes())
-      if (hasNat && (machine === asked || bringsService(route)))
+      if (hasNat && (machine === asked || hasServiceSpec(route)))
         await userFiles(folders, ask, { machine }, files).before(method, path, body);
   };
 }

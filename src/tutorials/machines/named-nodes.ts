@@ -2,7 +2,7 @@ import type { Node, ServiceSpec } from '../../api';
 import { isCalled } from '../../cli/shell/engines';
 import type { EngineClient } from '../../client/engine-client';
 import type { UserFiles } from '../../client/user-files';
-import { bringsService, routeOf } from '../../client/user-files';
+import { hasServiceSpec, routeOf } from '../../client/user-files';
 import { closest } from '../../formats/spelling';
 import type { Constraint } from '../../swarm/constraint';
 import { nodeMatches, parseConstraints } from '../../swarm/constraint';
@@ -40,7 +40,7 @@ function namesIn(method: string, path: string, body: unknown): readonly string[]
 
 /** The names in the constraints of one `form` that a request gives a service. */
 function constrained(method: string, path: string, body: unknown, form: RegExp): readonly string[] {
-  if (method !== 'POST' || !bringsService(routeOf(path))) return [];
+  if (method !== 'POST' || !hasServiceSpec(routeOf(path))) return [];
   return [...JSON.stringify(body ?? '').matchAll(form)].map(([, name]) => name!);
 }
 

@@ -4,7 +4,7 @@ import os from 'node:os';
 import { homeOf } from '../../client/machine-disk';
 import { shownPath } from '../../client/node/disk';
 import { homeFolder } from '../../client/node/home';
-import { isUsers } from '../../client/node/terminal-files';
+import { isUserPath } from '../../client/node/terminal-files';
 import type { Files } from '../../unix/files';
 import { callsMachineTool } from '../pages/machine-calls';
 import { stepsOf } from '../pages/page-steps';
@@ -32,7 +32,7 @@ export function homeOfPage(page: string, cwd: string): Home | undefined {
   const user = userAtHome(page);
   if (user === undefined) return undefined;
   const folders = [cwd, os.tmpdir(), homeFolder(), process.env.HOME ?? cwd].map((folder) => shownPath(folder));
-  return isUsers(homeOf(user), folders) ? undefined : { user, path: homeOf(user) };
+  return isUserPath(homeOf(user), folders) ? undefined : { user, path: homeOf(user) };
 }
 
 /** Files in which that home shows a real folder and keeps what is written, as after a login. Logins from there show the real one, too. */

@@ -1,7 +1,7 @@
 import type { ImageSummary } from '../../api';
 import { descriptionLabel } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { bringsService, routeOf } from '../../client/user-files';
+import { hasServiceSpec, routeOf } from '../../client/user-files';
 import { officialImages } from '../../daemon/images/catalogue/official';
 import { loginImage } from '../../daemon/images/own-registry';
 import type { Expected } from './expected';
@@ -66,7 +66,7 @@ export function unbuiltImages(
     passing = undefined;
     if (passed !== undefined) await lab.removeFault(passed);
     // A service may describe its image itself.
-    const spec = faults.size > 0 && bringsService(route) ? JSON.stringify(body) : '';
+    const spec = faults.size > 0 && hasServiceSpec(route) ? JSON.stringify(body) : '';
     for (const [image, id] of spec.includes(descriptionLabel) ? faults : [])
       if (spec.includes(`"${image}`) && faults.delete(image)) await lab.removeFault(id);
     const server = route === '/auth' && (body as { readonly serveraddress?: string } | undefined)?.serveraddress;

@@ -1,4 +1,4 @@
-import { allOf, FarBytes, longestText } from '../../formats/far-bytes';
+import { allOf, LazyBytes, longestText } from '../../formats/lazy-bytes';
 import { bytesOf, contentOf, joinBytes } from '../../formats/octets';
 
 /** A file, folder or symbolic link of a tar archive. Devices are not among them: containers here have none. */
@@ -16,7 +16,7 @@ export interface TarEntry {
   /** Seconds since the Unix epoch. */
   readonly time: number;
   /** Empty for folders and links. Many bytes of a large archive stay where they are until somebody reads them. */
-  readonly data: Uint8Array | FarBytes;
+  readonly data: Uint8Array | LazyBytes;
 }
 
 const block = 512;
@@ -29,8 +29,8 @@ export function writeTar(entries: Iterable<TarEntry>, named = false): Uint8Array
 }
 
 /** As `writeTar`. Many bytes are read when somebody reads them of the archive. */
-export function farTar(entries: Iterable<TarEntry>, named = false): Uint8Array | FarBytes {
-  const parts: (Uint8Array | FarBytes)[] = [];
+export function farTar(entries: Iterable<TarEntry>, named = false): Uint8Array | LazyBytes {
+  const parts: (Uint8Array | LazyBytes)[] = [];
   for (const entry of entries) {
     const name = entry.kind === 'folder' ? `${entry.name}/` : entry.name;
     const bytes = bytesOf(name);
@@ -46,12 +46,12 @@ export function farTar(entries: Iterable<TarEntry>, named = false): Uint8Array |
       parts.push(padded(pax));
     }
     parts.push(header(bytes.slice(0, longestName), entry, types[entry.kind], target.slice(0, longestName), named));
-    if (entry.data instanceof FarBytes) parts.push(entry.data, new Uint8Array(-entry.data.length & (block - 1)));
+    if (entry.data instanceof LazyBytes) parts.push(entry.data, new Uint8Array(-entry.data.length & (block - 1)));
     else if (entry.data.length > 0) parts.push(padded(entry.data));
   }
   parts.push(new Uint8Array(2 * block));
-  const isFar = (part: Uint8Array | FarBytes) => part instanceof FarBytes;
-  return parts.some(isFar) ? FarBytes.joined(parts) : joinBytes(parts as Uint8Array[]);
+  const isFar = (part: Uint8Array | LazyBytes) => part instanceof LazyBytes;
+  return parts.some(isFar) ? LazyBytes.joined(parts) : joinBytes(parts as Uint8Array[]);
 }
 
 /** `length key=value\n`, where the length counts itself. */
@@ -118,14 +118,14 @@ interface ReadOptions {
  * lose a leading `./` or `/`, unless they are wanted as they stand there.
  */
 export function readTar(archive: Uint8Array, options?: ReadOptions): NearEntry[];
-export function readTar(archive: Uint8Array | FarBytes, options?: ReadOptions): TarEntry[];
+export function readTar(archive: Uint8Array | LazyBytes, options?: ReadOptions): TarEntry[];
 export function readTar(
-  given: Uint8Array | FarBytes,
+  given: Uint8Array | LazyBytes,
   { asNamed = false, links = false }: ReadOptions = {},
 ): TarEntry[] {
-  const bytes = FarBytes.of(given);
+  const bytes = LazyBytes.of(given);
   const entries: TarEntry[] = [];
-  const isLarge = (content: FarBytes) => given instanceof FarBytes && content.length > longestText;
+  const isLarge = (content: LazyBytes) => given instanceof LazyBytes && content.length > longestText;
   const nameOf = (whole: string) => whole.replace(asNamed ? /\/+$/ : /^(\.?\/)+|\/+$/g, '');
   let longName: string | undefined;
   let longTarget: string | undefined;

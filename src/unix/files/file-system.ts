@@ -1,6 +1,6 @@
-import type { Content } from '../../formats/far-bytes';
-import { FarBytes, longestText } from '../../formats/far-bytes';
-import { asText, bytesOf, keptOf } from '../../formats/octets';
+import type { Content } from '../../formats/lazy-bytes';
+import { LazyBytes, longestText } from '../../formats/lazy-bytes';
+import { asText, bytesOf, toStoredContent } from '../../formats/octets';
 import type { Micros } from '../../sim';
 import type { FileFacts, FileStat } from './file-facts';
 import { fileStat, pipeBit, usualFileMode, usualFolderMode } from './file-facts';
@@ -130,7 +130,7 @@ export class FileSystem {
     const place = (path: string): string => (path.startsWith('/var/run') ? this.#followed(path) : path);
     const own = Object.entries(files).map(([path, content]) => {
       const isLong = typeof content === 'string' && content.length > longestText;
-      return [place(path), isLong ? FarBytes.of(bytesOf(content)) : content] as const;
+      return [place(path), isLong ? LazyBytes.of(bytesOf(content)) : content] as const;
     });
     this.#own = new Map(own);
     this.#folders = new Set(folders.map(place));
@@ -155,7 +155,7 @@ export class FileSystem {
   }
 
   /** As `bytes`, without reading many bytes that stand elsewhere. */
-  farBytes(path: string): Uint8Array | FarBytes | undefined {
+  farBytes(path: string): Uint8Array | LazyBytes | undefined {
     const content = this.#content(path);
     return typeof content === 'string' ? bytesOf(content) : content;
   }
@@ -174,8 +174,8 @@ export class FileSystem {
   }
 
   /** Throws the text of the reason (`Read-only file system`, `Is a directory`). */
-  write(path: string, given: string | Uint8Array | FarBytes): void {
-    const content = typeof given === 'string' ? given : keptOf(given);
+  write(path: string, given: string | Uint8Array | LazyBytes): void {
+    const content = typeof given === 'string' ? given : toStoredContent(given);
     const mounted = this.#mounted(path);
     if (mounted) {
       if (mounted.readOnly) throw new Error('Read-only file system');

@@ -1,4 +1,4 @@
-import { cellsOf, steering } from '../../formats/cells';
+import { cellsOf, escapeSequences } from '../../formats/cells';
 
 /** A place on the screen, from the start of the prompt. */
 export interface Place {
@@ -9,7 +9,7 @@ export interface Place {
 /** Where the cursor stands after writing text from a place on, on a screen that is so wide. */
 export function placeAfter(from: Place, text: string, columns: number): Place {
   let { row, column } = from;
-  for (const character of text.replace(steering, '')) {
+  for (const character of text.replace(escapeSequences, '')) {
     if (character === '\n') {
       row++;
       column = 0;

@@ -20,7 +20,7 @@ export const cksum: Program = function* (process) {
       continue;
     }
     let crc = 0;
-    for (const piece of bytes.passing()) for (const byte of piece) crc = added(crc, byte);
+    for (const piece of bytes.reusedPieces()) for (const byte of piece) crc = added(crc, byte);
     for (let left = bytes.length; left > 0; left = Math.floor(left / 256)) crc = added(crc, left % 256);
     process.stdout(`${~crc >>> 0} ${bytes.length}${name === undefined ? '' : ` ${name}`}\n`);
   }

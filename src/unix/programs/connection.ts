@@ -1,4 +1,4 @@
-import type { Unreached } from '../../api';
+import type { UnreachableCause } from '../../api';
 import type { Micros } from '../../sim';
 import { second } from '../../sim';
 import { moreInput } from '../input';
@@ -17,7 +17,7 @@ export const kernelTimeout: Micros = 134 * second;
 /** A kernel asks three times with ARP before it gives up. */
 export const arpTimeout: Micros = 3_070_000;
 
-export type Failure = 'refused' | 'timeout' | Unreached;
+export type Failure = 'refused' | 'timeout' | UnreachableCause;
 
 type Unanswered = Exclude<HttpOutcome, { kind: 'answer' }>;
 

@@ -1,4 +1,4 @@
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import { bytesOf, contentOf } from '../../formats/octets';
 import { whyUnread } from '../files';
 import { normalizePath } from '../files/file-system';
@@ -89,8 +89,8 @@ export const dd: Program = function* (process) {
       const isDevice = normalizePath(to, process.cwd).startsWith('/dev/');
       const whole =
         !isDevice && process.outside?.isReal?.()
-          ? FarBytes.of(deviceBytes(process, path, bs * count))
-          : FarBytes.zeros(bs * count);
+          ? LazyBytes.of(deviceBytes(process, path, bs * count))
+          : LazyBytes.zeros(bs * count);
       if (!writeFile(process, to, isDevice ? '' : whole)) return 1;
       if (given.get('status') === 'none') return 0;
       process.stderr(`${count}+0 records in\n${count}+0 records out\n`);
@@ -105,7 +105,7 @@ export const dd: Program = function* (process) {
   } else if (from === undefined || path === '/dev/stdin') {
     const parts: Uint8Array[] = [];
     yield* givenBytes(process, '-', { skip: skip * bs, most: count * bs }, (part) => parts.push(part));
-    taken = FarBytes.joined(parts).all();
+    taken = LazyBytes.joined(parts).all();
   } else {
     const content = textAt(process.fs, path);
     if (content === undefined) {

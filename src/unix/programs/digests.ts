@@ -2,7 +2,7 @@ import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { assumedText } from '../../api';
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import { bytesOf } from '../../formats/octets';
 import { whyUnread } from '../files';
 import { normalizePath } from '../files/file-system';
@@ -17,8 +17,8 @@ import { derive } from '../run-command';
 export const hashes = { md5sum: md5, sha1sum: sha1, sha256sum: sha256, sha512sum: sha512 };
 
 /** The bytes of a file or of the input. Undefined after it was said why there are none. */
-export function* octetsOf(process: Process, name: string | undefined): Run<FarBytes | undefined> {
-  if (name === undefined || name === '-') return FarBytes.of(bytesOf(yield* readAll(process)));
+export function* octetsOf(process: Process, name: string | undefined): Run<LazyBytes | undefined> {
+  if (name === undefined || name === '-') return LazyBytes.of(bytesOf(yield* readAll(process)));
   const path = normalizePath(name, process.cwd);
   const command = process.argv[0];
   const gnu = isGnu(process);
@@ -34,7 +34,7 @@ export function* octetsOf(process: Process, name: string | undefined): Run<FarBy
     process.stderr(gnu ? `${command}: ${name}: ${why}\n` : `${command}: can't open '${name}': ${why}\n`);
     return undefined;
   }
-  return FarBytes.of(typeof found === 'string' ? bytesOf(found) : found);
+  return LazyBytes.of(typeof found === 'string' ? bytesOf(found) : found);
 }
 
 const plural = (count: number, one: string, more: string) => `${count} ${count === 1 ? one : more}`;

@@ -1,4 +1,4 @@
-import type { EngineWay } from '../../api';
+import type { EngineLookup } from '../../api';
 import type { Process, Program } from '../process';
 import { namedEngine, ownEnginePort } from '../remote-commands';
 import type { Run } from '../run-command';
@@ -7,7 +7,7 @@ import { addressesOf, serverOf } from './dns-client';
 import { httpRequest } from './http';
 
 /** Looks an engine's TCP address up on the container's own networks. */
-function* wayTo(process: Process, host: string, port: number): Run<EngineWay> {
+function* wayTo(process: Process, host: string, port: number): Run<EngineLookup> {
   const [address] = yield* addressesOf(process, host);
   if (address === undefined) {
     const lookup = `lookup ${host} on ${serverOf(process)}:53: no such host`;

@@ -1,4 +1,4 @@
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import { bytesOf, contentOf } from '../../formats/octets';
 import type { Files } from '../files';
 import { whyUnread } from '../files';
@@ -52,7 +52,7 @@ export function* givenBytes(
     const { ended } = input;
     const bytes = bytesOf(input.take());
     const wanted = bytes.subarray(Math.max(0, skip - seen), skip + most - seen);
-    held = held.length > 0 ? FarBytes.joined([held, wanted]).all() : wanted;
+    held = held.length > 0 ? LazyBytes.joined([held, wanted]).all() : wanted;
     seen += bytes.length;
     const over = seen - skip - most;
     // The next reader gets the rest.

@@ -1,6 +1,6 @@
 import { Gunzip, Gzip, gzipSync, ZipPassThrough } from 'fflate';
 import { assumedText } from '../../api';
-import { FarBytes, longestArchive } from '../../formats/far-bytes';
+import { LazyBytes, longestArchive } from '../../formats/lazy-bytes';
 import { bytesOf, contentOf } from '../../formats/octets';
 import { whyUnread, writeLike } from '../files';
 import { normalizePath } from '../files/file-system';
@@ -77,7 +77,7 @@ export function decompressed(bytes: Uint8Array): Uint8Array {
   // Zeros may follow, as BSD's tar writes them. The file itself ends with at most nine.
   const last = bytes.findLastIndex((byte) => byte !== 0) + 1;
   if (!isWhole || !Array.from({ length: 10 }, (_, more) => last + more).some(endsAt)) throw new Error(why);
-  return FarBytes.joined(parts).all();
+  return LazyBytes.joined(parts).all();
 }
 
 /** The library works out CRC-32 only for the entries of zip files. */

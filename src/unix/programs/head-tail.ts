@@ -1,4 +1,4 @@
-import { longestArchive } from '../../formats/far-bytes';
+import { longestArchive } from '../../formats/lazy-bytes';
 import { bytesOf, contentOf as textOf } from '../../formats/octets';
 import { second } from '../../sim';
 import { written } from '../file-watch';

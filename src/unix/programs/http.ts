@@ -1,4 +1,12 @@
-import type { Broken, KeptConnection, LabHolder, SocketProxy, TlsAnswer, TlsOffer, Unreached } from '../../api';
+import type {
+  ConnectionFailure,
+  KeptConnection,
+  LabDelayingContainer,
+  SocketProxy,
+  TlsAnswer,
+  TlsOffer,
+  UnreachableCause,
+} from '../../api';
 import { assumedText } from '../../api';
 import type { DatabaseProtocol } from '../../api/lab-http';
 import type { Micros } from '../../sim';
@@ -83,7 +91,7 @@ export interface HttpAnswer {
 }
 
 /** An application that works on a request while its client waits. */
-export interface Holder extends LabHolder {
+export interface Holder extends LabDelayingContainer {
   /** Whether its container still runs. */
   runs(): Run<boolean>;
 }
@@ -122,8 +130,8 @@ export type HttpOutcome =
   | {
       readonly kind: 'refused' | 'unreachable';
       readonly hops: readonly string[];
-      readonly cause?: Unreached | undefined;
-      readonly broken?: Broken | undefined;
+      readonly cause?: UnreachableCause | undefined;
+      readonly broken?: ConnectionFailure | undefined;
       /** The port is a container's published one. On loopback, docker-proxy accepts the connection before the container refuses it. */
       readonly isProxied?: boolean | undefined;
       readonly isOfBalancer?: boolean | undefined;

@@ -1,4 +1,4 @@
-import { longestArchive } from '../../formats/far-bytes';
+import { longestArchive } from '../../formats/lazy-bytes';
 import { mountTable, readShares, replicaDevice, shareOptions, shareType } from '../../formats/mount-table';
 import { normalizePath } from '../files/file-system';
 import { isGnu } from '../gnu';

@@ -1,5 +1,5 @@
 import { messageOf } from '../../api/errors';
-import type { FarBytes } from '../../formats/far-bytes';
+import type { LazyBytes } from '../../formats/lazy-bytes';
 import { noteWritten } from '../file-watch';
 import { normalizePath } from '../files/file-system';
 import { moreInput } from '../input';
@@ -9,8 +9,8 @@ import type { Descriptor } from '../pipe';
 import type { Process, Program } from '../process';
 import { screenOf } from '../shell/redirect';
 
-/** Writes a file from the start or at its end; tells what went wrong. Only a plain file takes `FarBytes`, and only from its start. */
-export function writeFile(process: Process, name: string, given: string | FarBytes, append = false): boolean {
+/** Writes a file from the start or at its end; tells what went wrong. Only a plain file takes `LazyBytes`, and only from its start. */
+export function writeFile(process: Process, name: string, given: string | LazyBytes, append = false): boolean {
   const path = normalizePath(name, process.cwd);
   const content = typeof given === 'string' ? given : '';
   if (/^\/dev\/(null|stdout|stderr|full)$/.test(path)) {

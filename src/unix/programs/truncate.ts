@@ -1,4 +1,4 @@
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import { bytesOf } from '../../formats/octets';
 import { whyUnread } from '../files';
 import { readOptions, usage } from '../options';
@@ -16,12 +16,12 @@ export const truncate: Program = (process) => {
   return onFiles(process, options.operands, (path) => {
     const content = given === 0 && sign === '' && process.fs.stat(path)?.kind === 'file' ? '' : process.fs.read(path);
     if (content === undefined && options.has('c')) return;
-    const old = FarBytes.of(bytesOf(content ?? ''));
+    const old = LazyBytes.of(bytesOf(content ?? ''));
     // `-s -2` takes two octets away, and `-s +2` adds them.
     const bytes = sign === '' ? given : Math.max(0, old.length + Number(`${sign}${given}`));
     if (bytes > longestFile(process)) throw new Error('No space left on device');
     const kept = Math.min(old.length, bytes);
-    process.fs.write(path, FarBytes.joined([old.part(0, kept), FarBytes.zeros(bytes - kept)]));
+    process.fs.write(path, LazyBytes.joined([old.part(0, kept), LazyBytes.zeros(bytes - kept)]));
   });
 };
 
@@ -47,7 +47,7 @@ export const fallocate: Program = (process) => {
     if (options.has('n') || size > most || size <= (fs.stat(path)?.size ?? 0)) return;
     const content = fs.read(path);
     if (content === undefined) throw new Error(whyUnread(fs, path));
-    const old = FarBytes.of(bytesOf(content));
-    fs.write(path, FarBytes.joined([old, FarBytes.zeros(size - old.length)]));
+    const old = LazyBytes.of(bytesOf(content));
+    fs.write(path, LazyBytes.joined([old, LazyBytes.zeros(size - old.length)]));
   });
 };

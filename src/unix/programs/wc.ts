@@ -1,4 +1,4 @@
-import { FarBytes } from '../../formats/far-bytes';
+import { LazyBytes } from '../../formats/lazy-bytes';
 import { contentOf } from '../../formats/octets';
 import { whyUnread } from '../files';
 import { byteLength } from '../files/file-facts';
@@ -95,7 +95,7 @@ export const wc: Program = function* (process) {
     const path = normalizePath(file, process.cwd);
     // A character may lie across two pieces; all else can be counted in each.
     const far = file === '-' || options.has('m') ? undefined : process.fs.farBytes?.(path);
-    const isFar = far instanceof FarBytes;
+    const isFar = far instanceof LazyBytes;
     const content = file === '-' ? undefined : isFar ? '' : textAt(process.fs, path);
     if (content === undefined && file !== '-') {
       const why = whyUnread(process.fs, path);
@@ -106,7 +106,7 @@ export const wc: Program = function* (process) {
     const counter = new Counter(shown.includes('w'));
     if (content === undefined) yield* counter.addAll(process);
     else if (isFar)
-      for (const piece of far.passing()) {
+      for (const piece of far.reusedPieces()) {
         counter.add(contentOf(piece));
         if (process.turn) yield process.turn();
       }

@@ -1,14 +1,14 @@
 /** Keeps the displayed DNS answer or table current while the simulation changes. */
 import { messageOf } from '../../api/errors';
 import { t } from '../model/l10n';
-import type { AskOptions } from './asking';
-import { askDns, askEveryNode, askEveryService, unasked, viewpointOf } from './asking';
 import { askerNear, replacementOf } from './model/asker';
 import type { ClientCaches } from './model/client-cache';
 import { shortName } from './model/names';
 import { resultText } from './model/result';
 import { endsOf } from './model/targets';
-import type { Answer, Asker, Everywhere, NodeAnswer, Question } from './protocol';
+import type { Answer, AnswerTable, Asker, NodeAnswer, Question } from './protocol';
+import type { AskOptions } from './queries';
+import { answerWithoutAsker, askDns, askEveryNode, askEveryService, queryContextOf } from './queries';
 import { NameWatch } from './watch';
 
 export interface Follower {
@@ -52,7 +52,7 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
       if (!asker || !isSame) {
         const { replies: _, ...now } = asker
           ? await askDns({ ...question, from: asker.id }, asker, caches, options)
-          : { ...unasked(question, service!, options.directory), replies: [] };
+          : { ...answerWithoutAsker(question, service!, options.directory), replies: [] };
         const first = answer.asker === '' ? undefined : { result: resultText(answer), ends: endsOf(answer.finding) };
         answer = { ...now, service: answer.service, first: answer.first ?? first };
       }
@@ -64,7 +64,7 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
 }
 
 /** Rebuilds the table after each change of the swarm, since any row may be affected. */
-export function followTable(table: Everywhere, container: string, how: FollowOptions<Everywhere>): Follower {
+export function followTable(table: AnswerTable, container: string, how: FollowOptions<AnswerTable>): Follower {
   const { question, by } = table;
   const summary = ({ answer, finding }: NodeAnswer) =>
     [answer, finding?.isGood, ...endsOf(finding).map(({ address }) => address)].join();
@@ -107,10 +107,10 @@ function follow<Shown>(
   let listed: AskOptions | undefined;
   const watch: NameWatch = new NameWatch(question, {
     rest,
-    async look() {
+    async findAsker() {
       listed = await options(abort.signal);
       const asker = askerIn(listed);
-      return asker && { resolver: listed.resolver, view: viewpointOf(asker, listed) };
+      return asker && { resolver: listed.resolver, view: queryContextOf(asker, listed) };
     },
     async changed() {
       const halted = listed ? await renew(watch, listed, askerIn(listed)).catch(messageOf) : watch.lines[0]?.text;

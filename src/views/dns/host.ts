@@ -2,9 +2,7 @@ import { messageOf } from '../../api/errors';
 import { t } from '../model/l10n';
 import type { RowObject } from '../model/rows';
 import { byName } from '../model/rows';
-import type { Shown } from '../shown';
-import type { Asked, AskOptions, Resolver } from './asking';
-import { askDns, askEveryNode, askEveryService, unasked, viewpointOf } from './asking';
+import type { ViewContext } from '../view-context';
 import type { Follower } from './follow';
 import { followAnswer, followTable } from './follow';
 import type { LastAsker } from './model/asker';
@@ -14,9 +12,11 @@ import { digArguments, questionName } from './model/dig';
 import { Directory } from './model/directory';
 import { knownNames, shortName } from './model/names';
 import { resultText } from './model/result';
-import type { Answer, Asker, Everywhere, FromPage, OpenResolver, Question, ToPage } from './protocol';
+import type { Answer, AnswerTable, Asker, FromPage, OpenResolver, Question, ToPage } from './protocol';
+import type { AnswerWithReplies, AskOptions, Resolver } from './queries';
+import { answerWithoutAsker, askDns, askEveryNode, askEveryService, queryContextOf } from './queries';
 import type { RealSwarm } from './real';
-import { compared, expectedResolver } from './real';
+import { compareWithExpected, expectedResolver } from './real';
 import { pageStrings } from './strings';
 import { NameWatch } from './watch';
 
@@ -25,7 +25,7 @@ const askerKey = 'swarmscope.dns.asker';
 const historyLength = 50;
 
 /** The services that the editor or the site provides to the DNS panel. */
-export interface DnsPlace {
+export interface DnsEnvironment {
   readonly visible: boolean;
   readonly readOnly: boolean;
   readonly opensResolvers: boolean;
@@ -46,28 +46,28 @@ export interface DnsPlace {
 
 /** The back end of the DNS panel. It sends queries, keeps their history and watches a name. */
 export class DnsHost {
-  readonly #shown: Pick<Shown, 'client' | 'model'>;
-  readonly #place: DnsPlace;
+  readonly #context: Pick<ViewContext, 'client' | 'model'>;
+  readonly #environment: DnsEnvironment;
   readonly #caches = new ClientCaches();
   #history: readonly Answer[];
   #askers: readonly Asker[] = [];
   /** The container that the panel sends its queries from. */
-  #asking: LastAsker | undefined;
+  #lastAsker: LastAsker | undefined;
   #running: AbortController | undefined;
   #refresh: ReturnType<typeof setTimeout> | undefined;
-  #everywhere: Everywhere | undefined;
+  #everywhere: AnswerTable | undefined;
   #watch: NameWatch | undefined;
   /** The history index of the displayed answer. */
-  #front = 0;
+  #frontIndex = 0;
   #follower: Follower | undefined;
   #halted: string | undefined;
   #resolvers: readonly OpenResolver[] = [];
   /** Messages to post after the next state message. */
   #pending: ToPage[] = [];
 
-  constructor(shown: Pick<Shown, 'client' | 'model'>, place: DnsPlace) {
-    this.#shown = shown;
-    this.#place = place;
+  constructor(context: Pick<ViewContext, 'client' | 'model'>, place: DnsEnvironment) {
+    this.#context = context;
+    this.#environment = place;
     this.#history = (place.memory.get(historyKey) as Answer[] | undefined) ?? [];
   }
 
@@ -76,7 +76,7 @@ export class DnsHost {
     // Cached answers don't carry over to another history.
     if (/^\/lab\/(reset|rewind|journal|fork|branches|moment)/.test(path)) this.#caches.clear();
     this.#watch?.touch();
-    if (this.#place.visible) this.#follower?.touch();
+    if (this.#environment.visible) this.#follower?.touch();
     else this.#unfollow();
     this.#refreshSoon();
   }
@@ -88,14 +88,14 @@ export class DnsHost {
     this.#running?.abort();
     this.#unwatch();
     this.#bringToFront(0);
-    this.#asking = undefined;
+    this.#lastAsker = undefined;
   }
 
   /** Runs a query for a service or container. Without either, only focuses the form. */
   async open({ service, container }: { readonly service?: string; readonly container?: string }): Promise<void> {
     try {
-      if (container !== undefined) await this.#busy((options) => this.#askFrom(container, options));
-      else if (service !== undefined) await this.#busy((options) => this.#askNear(service, options));
+      if (container !== undefined) await this.#runExclusive((options) => this.#askFrom(container, options));
+      else if (service !== undefined) await this.#runExclusive((options) => this.#askNear(service, options));
       else this.#pending.push({ kind: 'fill' });
     } catch (error) {
       this.#pending.push({ kind: 'failed', message: messageOf(error) });
@@ -104,7 +104,7 @@ export class DnsHost {
   }
 
   /** Runs a query and shows the answer. Throws if the engine refuses it. */
-  async ask(question: Question): Promise<Asked> {
+  async ask(question: Question): Promise<AnswerWithReplies> {
     const answer = await this.#ask(question, await this.#options());
     await this.#sendState();
     return answer;
@@ -120,7 +120,7 @@ export class DnsHost {
   }
 
   async #act(message: FromPage): Promise<unknown> {
-    const { lab } = this.#shown.client;
+    const { lab } = this.#context.client;
     switch (message.kind) {
       case 'ready':
         return undefined;
@@ -131,21 +131,21 @@ export class DnsHost {
       case 'clear':
         this.#bringToFront(0);
         this.#caches.clear();
-        return this.#keep([]);
+        return this.#saveHistory([]);
       case 'createService':
-        return this.#place.createService();
+        return this.#environment.createService();
       case 'front':
         return this.#bringToFront(message.index);
       case 'askNear':
-        return this.#busy((options) => this.#askNear(message.name, options));
+        return this.#runExclusive((options) => this.#askNear(message.name, options));
       case 'ask':
         await this.#remember(message.question.from);
-        return this.#busy((options) => this.#ask(message.question, options));
+        return this.#runExclusive((options) => this.#ask(message.question, options));
       case 'askForReal':
-        return this.#busy((options) => this.#askForReal(message.question, options));
+        return this.#runExclusive((options) => this.#askForReal(message.question, options));
       case 'everyNode':
       case 'everyService':
-        return this.#busy(async (options) => {
+        return this.#runExclusive(async (options) => {
           const { kind, question } = message;
           const table = await (kind === 'everyNode'
             ? askEveryNode(question, this.#asker(question.from), options)
@@ -166,7 +166,7 @@ export class DnsHost {
       case 'openResolver': {
         const { name, from } = message.question;
         const { address } = await lab.openResolver({ container: from });
-        return this.#place.post({
+        return this.#environment.post({
           kind: 'told',
           message: digCommand(address, { ...message.question, name: name || 'web' }),
         });
@@ -175,17 +175,17 @@ export class DnsHost {
         return lab.closeResolver(message.id);
       case 'copyResolver': {
         const open = this.#resolvers.find(({ id }) => id === message.id);
-        return open && this.#place.copy(open.command);
+        return open && this.#environment.copy(open.command);
       }
     }
   }
 
   /** Aborts the running job and runs `work`, with progress and cancellation. */
-  async #busy(work: (options: AskOptions) => Promise<unknown>): Promise<void> {
+  async #runExclusive(work: (options: AskOptions) => Promise<unknown>): Promise<void> {
     this.#running?.abort();
     const running = new AbortController();
     this.#running = running;
-    const progress = (done: number, of: number) => this.#place.post({ kind: 'busy', done, of });
+    const progress = (done: number, of: number) => this.#environment.post({ kind: 'busy', done, of });
     progress(0, 1);
     try {
       await work({ ...(await this.#options(running.signal)), progress });
@@ -198,13 +198,13 @@ export class DnsHost {
 
   /** Lists the running containers again, for the next query. */
   async #options(signal?: AbortSignal): Promise<AskOptions> {
-    await this.#place.start();
-    const { real } = this.#place;
-    const resolver: Resolver = real ? expectedResolver(real, this.#shown.model, signal) : this.#shown.client.lab;
+    await this.#environment.start();
+    const { real } = this.#environment;
+    const resolver: Resolver = real ? expectedResolver(real, this.#context.model, signal) : this.#context.client.lab;
     this.#askers = (await resolver.containers())
       .filter(({ state }) => state === 'running')
       .map(({ id, name, node, networks }) => ({ id, name, node, networks }));
-    return { resolver, signal, directory: new Directory(this.#shown.model.objects, this.#askers) };
+    return { resolver, signal, directory: new Directory(this.#context.model.objects, this.#askers) };
   }
 
   /** Finds a container by ID, ID prefix, name, task ID, `service.slot` or service name. */
@@ -222,8 +222,8 @@ export class DnsHost {
   async #ask(
     question: Question,
     options: AskOptions,
-    more?: (answer: Asked) => Promise<Pick<Answer, 'real' | 'service'>>,
-  ): Promise<Asked> {
+    more?: (answer: AnswerWithReplies) => Promise<Pick<Answer, 'real' | 'service'>>,
+  ): Promise<AnswerWithReplies> {
     const asker = this.#asker(question.from);
     const once = options.resolver.real !== undefined && ({ times: 1, cache: 'none' } as const);
     const answer = await askDns({ ...question, from: asker.id, ...once }, asker, this.#caches, options);
@@ -240,15 +240,15 @@ export class DnsHost {
       directory.services.find(({ Spec }) => Spec.Name === wanted) ??
       directory.services.find((other) => directory.memberships(other).some(({ names }) => names.includes(wanted)));
     if (!service) throw new Error(t('The service is gone.'));
-    const asker = askerNear(service, directory, this.#asking?.id);
+    const asker = askerNear(service, directory, this.#lastAsker?.id);
     const question = plainQuestion(asker?.id ?? '', name);
     await this.#fill(question);
     if (asker) await this.#ask(question, options, async () => ({ service: service.ID }));
     else
       await this.#add({
-        ...unasked(question, service, directory),
+        ...answerWithoutAsker(question, service, directory),
         service: service.ID,
-        expectedOn: this.#place.real?.name,
+        expectedOn: this.#environment.real?.name,
       });
   }
 
@@ -271,45 +271,45 @@ export class DnsHost {
 
   async #add(answer: Answer): Promise<void> {
     this.#bringToFront(0);
-    await this.#keep([answer, ...this.#history].slice(0, historyLength));
+    await this.#saveHistory([answer, ...this.#history].slice(0, historyLength));
     this.#pending.push({ kind: 'show', what: 'answer' });
   }
 
   #bringToFront(index: number): void {
     this.#unfollow();
-    this.#front = index;
+    this.#frontIndex = index;
     this.#everywhere = undefined;
   }
 
   /** Keeps the displayed table or answer in sync with the simulation. */
   #follow(): Follower | undefined {
-    if (this.#place.real) return undefined;
+    if (this.#environment.real) return undefined;
     const how = { options: (signal: AbortSignal) => this.#options(signal), rest: this.#askers.length / 10 };
-    const shown = (halted: string | undefined) => {
+    const context = (halted: string | undefined) => {
       this.#halted = halted;
       this.#refreshSoon();
     };
     const table = this.#everywhere;
     if (table) {
-      const container = this.#askers.find(({ id }) => id === table.question.from)?.name ?? this.#asking?.name ?? '';
+      const container = this.#askers.find(({ id }) => id === table.question.from)?.name ?? this.#lastAsker?.name ?? '';
       return followTable(table, container, {
         ...how,
         rest: 500 + how.rest,
         show: (now, halted) => {
           this.#everywhere = now;
-          shown(halted);
+          context(halted);
         },
       });
     }
-    let answer = this.#answers[this.#front];
+    let answer = this.#answers[this.#frontIndex];
     return (
       answer &&
       followAnswer(answer, this.#caches, {
         ...how,
         show: (now, halted) => {
-          if (now !== answer) void this.#keep(this.#history.map((kept) => (kept === answer ? now : kept)));
+          if (now !== answer) void this.#saveHistory(this.#history.map((kept) => (kept === answer ? now : kept)));
           answer = now;
-          shown(halted);
+          context(halted);
         },
       })
     );
@@ -322,23 +322,24 @@ export class DnsHost {
   }
 
   async #askForReal(question: Question, options: AskOptions): Promise<void> {
-    const { real, readOnly } = this.#place;
+    const { real, readOnly } = this.#environment;
     if (!real) return;
     if (readOnly) throw new Error(t('This swarm is read only.'));
     const asker = this.#asker(question.from);
     const { name, type } = question;
     const got = await real.ask({ task: asker.id, name: questionName(name, type), type }, options.signal);
-    const view = viewpointOf(asker, options);
-    if (got) await this.#ask(question, options, async (answer) => ({ real: await compared(answer, got, view) }));
+    const view = queryContextOf(asker, options);
+    if (got)
+      await this.#ask(question, options, async (answer) => ({ real: await compareWithExpected(answer, got, view) }));
   }
 
-  async #keep(history: readonly Answer[]): Promise<void> {
+  async #saveHistory(history: readonly Answer[]): Promise<void> {
     this.#history = history;
-    await this.#place.memory.update(historyKey, history);
+    await this.#environment.memory.update(historyKey, history);
   }
 
   get #answers(): Answer[] {
-    return this.#history.filter(({ expectedOn }) => expectedOn === this.#place.real?.name);
+    return this.#history.filter(({ expectedOn }) => expectedOn === this.#environment.real?.name);
   }
 
   async #fix(label: string): Promise<void> {
@@ -351,36 +352,36 @@ export class DnsHost {
       .flatMap((finding) => finding?.causes.flatMap(({ fixes = [] }) => fixes) ?? [])
       .find((offered) => offered.label === label);
     if (!fix || fix.kind === 'ask') return;
-    const { client, model } = this.#shown;
+    const { client, model } = this.#context;
     const ids = fix.kind === 'network' ? fix.services : [fix.service];
     const found = await Promise.all(ids.map((id) => client.services.inspect(id)));
     const services = found.map(({ ID, Spec }): RowObject => ({ type: 'service', id: ID, name: Spec.Name }));
     const directory = new Directory(model.objects, this.#askers);
     const joined = directory.memberships(found[0]!).map(({ network }) => network);
     if (fix.kind === 'command') {
-      await this.#place.run(fix.command, services[0]!);
+      await this.#environment.run(fix.command, services[0]!);
       if (fix.command === 'showLogs') return;
     } else if (fix.kind === 'network') {
-      if (joined.length === 0 && !(await this.#place.createNetwork(fix.name, services))) return;
+      if (joined.length === 0 && !(await this.#environment.createNetwork(fix.name, services))) return;
     } else if (!joined.some(({ Id }) => Id === fix.network)) {
       const { Id, Name } = await client.networks.inspect(fix.network);
-      if (!(await this.#place.connect(services[0]!, { type: 'network', id: Id, name: Name }))) return;
+      if (!(await this.#environment.connect(services[0]!, { type: 'network', id: Id, name: Name }))) return;
     }
     // On a real swarm, answers don't update themselves, so a watch shows when the fix takes effect.
-    const answer = this.#answers[this.#front];
-    if (this.#place.real && answer?.asker && !this.#everywhere) this.#startWatch(answer.question, answer.asker);
+    const answer = this.#answers[this.#frontIndex];
+    if (this.#environment.real && answer?.asker && !this.#everywhere) this.#startWatch(answer.question, answer.asker);
   }
 
   /** Copies a `dig` command: for the container's open resolver, or else with `docker exec`. */
   async #copyDig(question: Question): Promise<void> {
     const open = (await this.#openResolvers()).find(({ answering }) => answering?.id === question.from);
-    if (open) return this.#place.copy(digCommand(open.address, question));
+    if (open) return this.#environment.copy(digCommand(open.address, question));
     const { name, node } = this.#asker(question.from);
-    return this.#place.copy(`docker exec ${name} dig ${digArguments(question)}`, node);
+    return this.#environment.copy(`docker exec ${name} dig ${digArguments(question)}`, node);
   }
 
   async #openResolvers() {
-    return this.#place.opensResolvers ? this.#shown.client.lab.resolvers() : [];
+    return this.#environment.opensResolvers ? this.#context.client.lab.resolvers() : [];
   }
 
   /** Watches a name, replacing an earlier watch. If the container ends, another task of its service takes over. */
@@ -389,11 +390,11 @@ export class DnsHost {
     this.#watch = new NameWatch(question, {
       changed: () => this.#refreshSoon(),
       // Each poll lists all containers and copies a real swarm, so space the polls out.
-      rest: (this.#place.real ? 2_000 : 0) + this.#askers.length / 10,
-      look: async () => {
+      rest: (this.#environment.real ? 2_000 : 0) + this.#askers.length / 10,
+      findAsker: async () => {
         const options = await this.#options();
         const asker = replacementOf(container, options.directory.askers);
-        return asker && { resolver: options.resolver, view: viewpointOf(asker, options) };
+        return asker && { resolver: options.resolver, view: queryContextOf(asker, options) };
       },
     });
     this.#pending.push({ kind: 'show', what: 'watch' });
@@ -405,18 +406,21 @@ export class DnsHost {
   }
 
   /** Selects the container to query from, with a message for the user if it changed. */
-  #choose(): { readonly selected: string; readonly told?: string } {
-    const next = successorOf((this.#place.memory.get(askerKey) as LastAsker | undefined) ?? this.#asking, this.#askers);
+  #chooseAsker(): { readonly selected: string; readonly told?: string } {
+    const next = successorOf(
+      (this.#environment.memory.get(askerKey) as LastAsker | undefined) ?? this.#lastAsker,
+      this.#askers,
+    );
     if (!next) return { selected: '' };
-    const before = this.#asking;
-    this.#asking = describeAsker(next.id, this.#askers);
+    const before = this.#lastAsker;
+    this.#lastAsker = describeAsker(next.id, this.#askers);
     if (before === undefined || before.id === next.id) return { selected: next.id };
     const name = shortName(next.name);
     const isBack = this.#askers.some(({ id }) => id === before.id);
     return {
       selected: next.id,
       told:
-        isBack || (before.slot && before.slot === this.#asking.slot)
+        isBack || (before.slot && before.slot === this.#lastAsker.slot)
           ? t('{0} was replaced. You now ask from the new one on {1}.', name, next.node)
           : t(
               '{0} is gone. You now ask from {1} on {2}.',
@@ -428,12 +432,12 @@ export class DnsHost {
   }
 
   async #remember(from: string): Promise<void> {
-    this.#asking = describeAsker(from, this.#askers);
-    await this.#place.memory.update(askerKey, this.#asking);
+    this.#lastAsker = describeAsker(from, this.#askers);
+    await this.#environment.memory.update(askerKey, this.#lastAsker);
   }
 
   #refreshSoon(): void {
-    if (!this.#place.visible) return;
+    if (!this.#environment.visible) return;
     this.#refresh ??= setTimeout(() => {
       this.#refresh = undefined;
       void this.#sendState();
@@ -441,7 +445,7 @@ export class DnsHost {
   }
 
   async #sendState(): Promise<void> {
-    const place = this.#place;
+    const place = this.#environment;
     if (!place.visible) return;
     try {
       await this.#options();
@@ -455,10 +459,10 @@ export class DnsHost {
       this.#fail(error);
       return;
     }
-    const { services, tasks, networks } = this.#shown.model.objects;
+    const { services, tasks, networks } = this.#context.model.objects;
     const wanted = tasks.values().filter((task) => task.DesiredState === 'running');
     this.#askers = this.#askers.toSorted((a, b) => byName(a.node, b.node) || byName(a.name, b.name));
-    const { selected, told } = this.#choose();
+    const { selected, told } = this.#chooseAsker();
     const watch = this.#watch;
     this.#follower ??= this.#follow();
     place.post({
@@ -482,7 +486,7 @@ export class DnsHost {
   }
 
   #fail(error: unknown): void {
-    this.#place.post({ kind: 'failed', message: messageOf(error) });
+    this.#environment.post({ kind: 'failed', message: messageOf(error) });
   }
 }
 

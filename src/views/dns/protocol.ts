@@ -1,11 +1,11 @@
 import type { ClientCache } from './model/client-cache';
 import { clientCaches } from './model/client-cache';
-import { isAddress, readTyped } from './model/typed';
+import { isAddress, parseQueryInput } from './model/query-input';
 
 /** Messages between the DNS panel's webview and its host. Both sides treat messages as untrusted. */
 
 export const recordTypes = ['A', 'AAAA', 'PTR', 'MX', 'SRV', 'TXT', 'ANY'] as const;
-const mostAsks = 1_000;
+const maxQueries = 1_000;
 
 /** A DNS query as the user enters it. */
 export interface Question {
@@ -94,7 +94,7 @@ export interface NodeAnswer {
 }
 
 /** The answers to one DNS query from every node or every service. */
-export interface Everywhere {
+export interface AnswerTable {
   readonly by: 'node' | 'service';
   readonly question: Question;
   readonly at: string;
@@ -113,7 +113,7 @@ export interface WatchLine {
   readonly removed: readonly Target[];
 }
 
-export interface Watched {
+export interface WatchState {
   readonly question: Question;
   readonly finding?: Finding;
   readonly lines: readonly WatchLine[];
@@ -174,8 +174,8 @@ export type ToPage =
       readonly halted?: string;
       /** True while a query is running. */
       readonly busy: boolean;
-      readonly everywhere?: Everywhere;
-      readonly watch?: Watched;
+      readonly everywhere?: AnswerTable;
+      readonly watch?: WatchState;
       /** The name of the current real swarm; empty for a simulation. */
       readonly real: string;
       readonly readOnly: boolean;
@@ -238,10 +238,10 @@ export function readQuestion(value: unknown): Question | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const { from, name, type = 'A', times = 1, cache = 'none' } = value as Record<string, unknown>;
   if (!isText(from, 200) || !isText(name, 300) || !isText(type, 20)) return undefined;
-  if (typeof times !== 'number' || !Number.isInteger(times) || times < 1 || times > mostAsks) return undefined;
+  if (typeof times !== 'number' || !Number.isInteger(times) || times < 1 || times > maxQueries) return undefined;
   const kept = clientCaches.find((known) => known === cache);
   if (!kept) return undefined;
-  const { host, ...request } = readTyped(name);
+  const { host, ...request } = parseQueryInput(name);
   const wanted = type.trim().toUpperCase();
   return { from, cache: kept, name: host, ...request, type: isAddress(host) ? 'PTR' : wanted, times };
 }

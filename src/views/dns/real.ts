@@ -4,13 +4,13 @@ import type { DnsQuestion, RealAnswer } from '../../diagnosis/probe/ask';
 import type { ClusterModel } from '../model/cluster-model';
 import { t } from '../model/l10n';
 import { nodeName, taskName } from '../model/task-rows';
-import type { Asked, Resolver } from './asking';
-import { replyOf } from './asking';
+import { answerText } from './model/answer-table';
 import { isRunning } from './model/directory';
-import { answerText } from './model/everywhere';
-import type { Reply, Viewpoint } from './model/finding';
+import type { QueryContext, Reply } from './model/finding';
 import { findingOf } from './model/finding';
 import type { Answer, Asker, Cause } from './protocol';
+import type { AnswerWithReplies, Resolver } from './queries';
+import { replyOf } from './queries';
 
 /** The DNS panel's access to a real swarm. */
 export interface RealSwarm {
@@ -71,13 +71,17 @@ function withoutGuesses({ reply, trace, troubles }: LabDnsResponse): LabDnsRespo
     trace: trace
       .filter(({ hop }) => kept.includes(hop))
       .map((hop) =>
-        hop.hop === 'record' ? { ...hop, records: hop.records.map((one) => ({ ...one, since: '' })) } : hop,
+        hop.hop === 'record' ? { ...hop, records: hop.records.map((record) => ({ ...record, since: '' })) } : hop,
       ),
     troubles,
   };
 }
 
-export async function compared(expected: Asked, got: RealAnswer, view: Viewpoint): Promise<Answer['real']> {
+export async function compareWithExpected(
+  expected: AnswerWithReplies,
+  got: RealAnswer,
+  view: QueryContext,
+): Promise<Answer['real']> {
   const { name, type } = expected.question;
   const answers = got.answers.map((data) => ({ name, type, ttl: 0, data }));
   const reply = replyOf({ rcode: got.rcode as DnsRcode, answers });

@@ -3,25 +3,25 @@ import { EngineApiError } from '../../client/transport';
 import { parseTimestamp, second } from '../../sim';
 import { moment } from '../model/age';
 import { t } from '../model/l10n';
-import type { Resolver } from './asking';
-import { ownedText, replyOf } from './asking';
+import { answerText } from './model/answer-table';
 import { ClientCaches, cacheKey } from './model/client-cache';
 import { questionName } from './model/dig';
-import { answerText } from './model/everywhere';
-import type { Viewpoint } from './model/finding';
+import type { QueryContext } from './model/finding';
 import { findingOf } from './model/finding';
 import { endsOf, missingIn } from './model/targets';
 import type { Finding, Question, Target, WatchLine } from './protocol';
+import type { Resolver } from './queries';
+import { replyOf, textWithOwners } from './queries';
 
 /** Polling delays in wall milliseconds: short after a change, then longer while gossip is pending. */
-const pace = { debounce: 60, fastest: 200, slowest: 5_000, atMost: 2 ** 30 } as const;
+const delays = { debounce: 60, fastest: 200, slowest: 5_000, atMost: 2 ** 30 } as const;
 /** The virtual time after which a watch stops waiting for gossip, which a fault must be blocking. */
-const patience = 60 * second;
-const mostLines = 200;
+const gossipTimeout = 60 * second;
+const maxLines = 200;
 
 export interface WatchOptions {
   /** Returns the container to query from: the original or its successor, if there is one. */
-  readonly look: () => Promise<{ readonly resolver: Resolver; readonly view: Viewpoint } | undefined>;
+  readonly findAsker: () => Promise<{ readonly resolver: Resolver; readonly view: QueryContext } | undefined>;
   /** The minimum wall time between two polls, in milliseconds. */
   readonly rest: number;
   /** Called after each poll. The next poll waits for it. */
@@ -48,11 +48,11 @@ export class NameWatch {
   #ends: readonly Target[] = [];
   #lines: WatchLine[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #wait: number = pace.fastest;
+  #wait: number = delays.fastest;
   #since = 0;
-  #looking = false;
+  #isPolling = false;
   #again = false;
-  #over = false;
+  #isStopped = false;
 
   constructor(question: Question, options: WatchOptions) {
     this.question = question;
@@ -71,49 +71,49 @@ export class NameWatch {
 
   /** Schedules a poll after a change of the cluster. */
   touch(): void {
-    this.#wait = pace.fastest;
+    this.#wait = delays.fastest;
     this.#since = 0;
-    this.#plan(pace.debounce);
+    this.#schedule(delays.debounce);
   }
 
   stop(): void {
-    this.#over = true;
+    this.#isStopped = true;
     clearTimeout(this.#timer);
     this.#timer = undefined;
   }
 
-  #plan(delay: number): void {
-    if (this.#over) return;
+  #schedule(delay: number): void {
+    if (this.#isStopped) return;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(
       () => {
         this.#timer = undefined;
-        void this.#look();
+        void this.#poll();
       },
-      Math.min(delay, pace.atMost),
+      Math.min(delay, delays.atMost),
     );
   }
 
   /** Runs one poll at a time. A change during a poll triggers another poll. */
-  async #look(): Promise<void> {
-    if (this.#looking) {
+  async #poll(): Promise<void> {
+    if (this.#isPolling) {
       this.#again = true;
       return;
     }
-    this.#looking = true;
+    this.#isPolling = true;
     try {
-      const delay = await this.#once();
-      if (delay !== undefined && !this.#timer) this.#plan(delay);
+      const delay = await this.#pollOnce();
+      if (delay !== undefined && !this.#timer) this.#schedule(delay);
     } catch (error) {
       // The container ended during the poll. The next poll uses its successor.
       if (error instanceof EngineApiError && error.status === 404 && this.#finding) {
         this.#finding = undefined;
-        this.#plan(pace.fastest);
-      } else this.#note('', error instanceof Error ? error.message : String(error), true);
+        this.#schedule(delays.fastest);
+      } else this.#addLine('', error instanceof Error ? error.message : String(error), true);
     } finally {
-      if (!this.#over) await this.#options.changed();
+      if (!this.#isStopped) await this.#options.changed();
       await new Promise((resolve) => setTimeout(resolve, this.#options.rest));
-      this.#looking = false;
+      this.#isPolling = false;
       if (this.#again) {
         this.#again = false;
         this.touch();
@@ -122,11 +122,11 @@ export class NameWatch {
   }
 
   /** Polls and logs the answer. Returns the delay until the next poll, if one is needed. */
-  async #once(): Promise<number | undefined> {
+  async #pollOnce(): Promise<number | undefined> {
     const { name, type, cache } = this.question;
-    const look = await this.#options.look();
+    const look = await this.#options.findAsker();
     if (!look) {
-      this.#note('', t('Waiting: the container that asks is gone.'), true);
+      this.#addLine('', t('Waiting: the container that asks is gone.'), true);
       return undefined;
     }
     const { resolver, view } = look;
@@ -152,37 +152,37 @@ export class NameWatch {
           ? finding.sentence
           : truth;
     if (kept && answerText(kept.reply) !== truth)
-      this.#note(
+      this.#addLine(
         found.now,
-        `${text} · ${t('the client still uses {0}', await ownedText(kept.reply, view))}`,
+        `${text} · ${t('the client still uses {0}', await textWithOwners(kept.reply, view))}`,
         true,
         finding,
       );
-    else this.#note(found.now, text, !finding.isGood, finding);
+    else this.#addLine(found.now, text, !finding.isGood, finding);
     if (clock.paused) return undefined;
     const waits = [this.#untilSteady(found.steadyUntil, now, clock.speed)];
     if (kept && Number.isFinite(kept.until))
-      waits.push(clock.speed === 0 ? pace.slowest : (kept.until - now) / 1_000 / clock.speed + 20);
+      waits.push(clock.speed === 0 ? delays.slowest : (kept.until - now) / 1_000 / clock.speed + 20);
     const known = waits.filter((wait) => wait !== undefined);
-    return known.length > 0 ? Math.max(pace.debounce, Math.min(...known)) : undefined;
+    return known.length > 0 ? Math.max(delays.debounce, Math.min(...known)) : undefined;
   }
 
   #untilSteady(steadyUntil: string | undefined, now: number, speed: number): number | undefined {
     if (steadyUntil === undefined) return undefined;
     const until = parseTimestamp(steadyUntil);
     if (until > now && speed > 0) return (until - now) / 1_000 / speed + 20;
-    if (now - this.#since > patience) return undefined;
+    if (now - this.#since > gossipTimeout) return undefined;
     const wait = this.#wait;
-    this.#wait = Math.min(pace.slowest, wait * 1.6);
+    this.#wait = Math.min(delays.slowest, wait * 1.6);
     return wait;
   }
 
-  #note(at: string, text: string, bad: boolean, finding?: Finding): void {
-    if (this.#over) return;
+  #addLine(at: string, text: string, bad: boolean, finding?: Finding): void {
+    if (this.#isStopped) return;
     const ends = finding ? endsOf(finding) : this.#ends;
     const [added, removed] = [missingIn(this.#ends, ends), missingIn(ends, this.#ends)];
     if (text !== this.#lines[0]?.text || bad !== this.#lines[0].bad || added.length + removed.length > 0)
-      this.#lines = [{ at: at && moment(at).slice(11), text, bad, added, removed }, ...this.#lines].slice(0, mostLines);
+      this.#lines = [{ at: at && moment(at).slice(11), text, bad, added, removed }, ...this.#lines].slice(0, maxLines);
     // A removed task is logged under the name that it had when it was added.
     this.#ends = [...missingIn(removed, this.#ends), ...added];
     this.#finding = finding;

@@ -13,14 +13,14 @@ export const assumedImageAdvice = (): string =>
 export class AssumedImages {
   readonly #client: EngineClient;
   readonly #objects: ClusterState;
-  readonly #found: (services: ReadonlySet<string>) => void;
+  readonly #onFound: (services: ReadonlySet<string>) => void;
   readonly #assumed = new Map<string, boolean>();
 
   /** `found` is called with the services whose images are only assumed. */
   constructor(client: EngineClient, objects: ClusterState, found: (services: ReadonlySet<string>) => void) {
     this.#client = client;
     this.#objects = objects;
-    this.#found = found;
+    this.#onFound = found;
   }
 
   /** Returns true if a container's image is only assumed to work. An image described by a label isn't assumed. */
@@ -29,7 +29,7 @@ export class AssumedImages {
   }
 
   /** Looks up the images of changed services. */
-  async look(services: Iterable<string>): Promise<void> {
+  async check(services: Iterable<string>): Promise<void> {
     const users = new Map<string, Set<string>>();
     for (const id of services) {
       const image = this.#objects.services.get(id)?.Spec.TaskTemplate.ContainerSpec?.Image;
@@ -44,6 +44,6 @@ export class AssumedImages {
       this.#assumed.set(name, assumed);
       if (assumed) for (const id of users.get(name) ?? []) found.add(id);
     }
-    if (found.size > 0) this.#found(found);
+    if (found.size > 0) this.#onFound(found);
   }
 }

@@ -68,7 +68,7 @@ export const checkSubnet: Check = (text) => {
 };
 
 /** Suggests a subnet for a text that lacks the prefix length or names a host address. */
-export function meantSubnet(text: string): string | undefined {
+export function suggestSubnet(text: string): string | undefined {
   const [address = '', length] = text.replace(/\/$/, '').split('/');
   const isFour = ipaddr.IPv4.isValidFourPartDecimal(address);
   const bits = length ?? (isFour ? '24' : '64');
@@ -90,7 +90,7 @@ export function checkGateway(subnet: string): Check {
 }
 
 /** Builds a check from one of the docker command's parsers. Returns the parser's error, or the result of `judge`. */
-function readable<T>(read: (text: string) => T, judge?: (value: T) => string | undefined): Check {
+function checkByParsing<T>(read: (text: string) => T, judge?: (value: T) => string | undefined): Check {
   return (text) => {
     try {
       const value = read(text.trim());
@@ -102,35 +102,35 @@ function readable<T>(read: (text: string) => T, judge?: (value: T) => string | u
 }
 
 /** Checks comma-separated constraints, each `key==value` or `key!=value` (SCHED-30, SCHED-31). */
-export const checkConstraints: Check = readable((text) => parseConstraints(splitList(text)));
+export const checkConstraints: Check = checkByParsing((text) => parseConstraints(splitList(text)));
 
 /** Checks `NAME=value` variables, separated by spaces and quoted as in a shell. */
-export const checkEnv: Check = readable(splitWords, (words) => {
+export const checkEnv: Check = checkByParsing(splitWords, (words) => {
   const bad = words.find((word) => word.startsWith('='));
   return bad === undefined ? undefined : `invalid environment variable: ${bad}`;
 });
 
-export const checkLabels: Check = readable(splitWords, (words) => {
+export const checkLabels: Check = checkByParsing(splitWords, (words) => {
   const bad = words.find((word) => word.startsWith('='));
   return bad === undefined ? undefined : `invalid label '${bad}': empty name`;
 });
 
-export const checkWords: Check = readable(splitWords);
+export const checkWords: Check = checkByParsing(splitWords);
 
 /** `negative` is the error message for a duration below 0. */
 export function checkDuration(negative: string): Check {
-  const check = readable(parseDuration, (time) => (time < 0 ? negative : undefined));
+  const check = checkByParsing(parseDuration, (time) => (time < 0 ? negative : undefined));
   return (text) => (text === '' ? undefined : check(text));
 }
 
 /** Checks a task's memory limit or reservation (SCHED-60). */
-export const checkMemory: Check = readable(
+export const checkMemory: Check = checkByParsing(
   (text) => (text === '' ? 0 : parseSize(text)),
   (bytes) => (bytes !== 0 && bytes < 4 * 2 ** 20 ? `invalid memory value ${bytes}: Must be at least 4MiB` : undefined),
 );
 
 /** Checks a task's CPU limit or reservation (SCHED-60). */
-export const checkCpus: Check = readable(
+export const checkCpus: Check = checkByParsing(
   (text) => (text === '' ? 0 : parseCpus(text)),
   (nano) => (nano !== 0 && nano < 1e6 ? `invalid cpu value ${nano / 1e9}: Must be at least 0.001` : undefined),
 );

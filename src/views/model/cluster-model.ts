@@ -7,14 +7,14 @@ import type { Change } from './cluster-state';
 import { ClusterState, isEmpty, noChange } from './cluster-state';
 import { DataListing, isData } from './data-listing';
 import { Health } from './health';
-import { NextLook } from './next-look';
+import { RefreshTimer } from './refresh-timer';
 import { settlingServices } from './settling';
-import { Stale, some } from './stale';
+import { hasAny, StaleSet } from './stale-set';
 import { TaskListing } from './task-listing';
 import { WaitReasons } from './wait-reasons';
 
 /** Refresh delays, in wall milliseconds. */
-const pace = {
+const delays = {
   /** Events within this time share one refresh. */
   debounce: 40,
   /** The minimum time between the starts of two refreshes. */
@@ -24,7 +24,7 @@ const pace = {
    * change.
    */
   lively: 700,
-  patience: 9_000,
+  livelyFor: 9_000,
   /** The polling interval for unsettled tasks that haven't changed for a while. */
   slow: 4_000,
   /** The polling interval for a settled real swarm. */
@@ -35,7 +35,7 @@ const pace = {
 };
 
 /** Limits the polls for docker_gwbridge, which some engines never create, as on Windows. */
-const mostBridgeLooks = 10;
+const maxBridgePolls = 10;
 
 export type ModelState = 'stopped' | 'starting' | 'running' | 'failed';
 
@@ -58,8 +58,8 @@ export class ClusterModel {
   #clockReadAt = 0;
   /** Milliseconds by which a real engine's clock is ahead of this machine's. */
   #skew = 0;
-  #stale = new Stale();
-  readonly #next = new NextLook(() => this.#look());
+  #stale = new StaleSet();
+  readonly #timer = new RefreshTimer(() => this.#refreshInBackground());
   readonly #tasks: TaskListing;
   /** The reasons why tasks wait, where the engine's lists give none. */
   readonly waits: WaitReasons;
@@ -69,7 +69,7 @@ export class ClusterModel {
   /** The time at which a refresh last found a change. */
   #changedAt = 0;
   readonly #unsure = new Set<string>();
-  #bridgeLooks = 0;
+  #bridgePolls = 0;
   /** The number of consecutive refused listings. */
   #refused = 0;
   /** True if the present changed while an earlier moment was shown. */
@@ -80,7 +80,7 @@ export class ClusterModel {
   #abort: AbortController | undefined;
   #requests = 0;
   /** True if only the managers' store is listed, because the rest of the displayed moment isn't known yet. */
-  #glancing = false;
+  #listsOnly = false;
   /** Removed objects that listeners haven't been notified of yet. */
   #gone: Change = noChange();
 
@@ -94,9 +94,9 @@ export class ClusterModel {
     );
     this.data = new DataListing(client, () => this.redraw());
     this.#tasks = new TaskListing(client, this.objects, {
-      tell: (change) => this.#tell(change),
-      opened: () => this.#opened(),
-      worked: (milliseconds) => this.#next.rest(2 * milliseconds),
+      onChange: (change) => this.#emitIfChanged(change),
+      onOpened: () => this.#opened(),
+      onFinished: (milliseconds) => this.#timer.throttle(2 * milliseconds),
     });
   }
 
@@ -131,8 +131,8 @@ export class ClusterModel {
   }
 
   /** Returns true if no refresh is running or scheduled. */
-  get isResting(): boolean {
-    return this.#state === 'running' && !this.#refreshing && !this.#next.isPlanned;
+  get isIdle(): boolean {
+    return this.#state === 'running' && !this.#refreshing && !this.#timer.isScheduled;
   }
 
   /** Returns the cluster's current time, which is virtual for a simulation. */
@@ -171,15 +171,15 @@ export class ClusterModel {
         (signal) => this.#client.system.events({ signal }),
         (event) => {
           if (isData(event.Type)) this.data.touch();
-          return this.#stale.take(event);
+          return this.#stale.addEvent(event);
         },
       );
       void this.#follow(
         abort,
         (signal) => this.#client.lab.changes(signal),
-        (change) => this.#stale.change(change),
+        (change) => this.#stale.addLabChanges(change),
       );
-      this.#stale = Stale.everything();
+      this.#stale = StaleSet.everything();
       const opened = new Promise<void>((done) => {
         this.#opened = done;
       });
@@ -188,7 +188,7 @@ export class ClusterModel {
       if (abort.signal.aborted) return;
       this.#state = 'running';
       this.#emit({ ...noChange(), clock: true });
-      listed.catch((error: unknown) => this.#lost(error));
+      listed.catch((error: unknown) => this.#onRefreshError(error));
     } catch (error) {
       this.fail(error);
       throw error;
@@ -206,25 +206,25 @@ export class ClusterModel {
   stop(): void {
     this.#abort?.abort();
     this.#abort = undefined;
-    this.#next.cancel();
+    this.#timer.cancel();
     this.#state = 'stopped';
     this.#clock = undefined;
-    this.#glancing = false;
-    this.#stale = new Stale();
+    this.#listsOnly = false;
+    this.#stale = new StaleSet();
     this.#clear();
   }
 
   async refresh(): Promise<void> {
-    this.#glancing = false;
+    this.#listsOnly = false;
     if (!this.#abort) return;
-    this.#stale = Stale.everything();
+    this.#stale = StaleSet.everything();
     await this.#refresh();
   }
 
   /**
    * Discards all objects and lists them again, since in another history the same ID and version may be another object.
    */
-  async anew(): Promise<void> {
+  async reload(): Promise<void> {
     this.#clear();
     await this.refresh();
     this.#emit({ ...noChange(), clock: true });
@@ -234,10 +234,10 @@ export class ClusterModel {
    * Lists only nodes, services, tasks and swarm networks until the next `refresh`. For an earlier moment, these are
    * available at once.
    */
-  async glance(): Promise<void> {
+  async refreshLists(): Promise<void> {
     if (!this.#abort || this.#swarm !== 'active') return;
-    this.#stale = Stale.everything();
-    this.#glancing = true;
+    this.#stale = StaleSet.everything();
+    this.#listsOnly = true;
     await this.#refresh();
   }
 
@@ -248,14 +248,14 @@ export class ClusterModel {
       this.#stale.services = 'all';
       this.#stale.tasks = 'all';
     } else this.#stale.addService(serviceID);
-    this.#soon();
+    this.#refreshSoon();
   }
 
   /** Schedules a full refresh, for changes that have no event. */
   touchAll(): void {
     if (!this.#abort) return;
-    this.#stale = Stale.everything();
-    this.#soon();
+    this.#stale = StaleSet.everything();
+    this.#refreshSoon();
   }
 
   /** Makes the views redraw, although no object has changed. */
@@ -271,51 +271,51 @@ export class ClusterModel {
     this.touch();
   }
 
-  /** Reads a stream, and reopens it when it breaks. `take` marks stale objects, and returns true if there are any. */
+  /** Reads a stream, and reopens it when it breaks. `addEvent` marks stale objects, and returns true if there are any. */
   async #follow<T>(
     abort: AbortController,
     open: (signal: AbortSignal) => AsyncIterable<T>,
-    take: (told: T) => boolean,
+    take: (message: T) => boolean,
   ): Promise<void> {
     const { signal } = abort;
     while (!signal.aborted) {
       const began = Date.now();
       try {
-        for await (const told of open(signal)) {
+        for await (const message of open(signal)) {
           if (signal.aborted) return;
           // An earlier moment doesn't change, so only note the missed event.
           if (this.#clock?.present) this.#missed = true;
-          else if (take(told)) this.#soon();
+          else if (take(message)) this.#refreshSoon();
         }
       } catch (error) {
         if (error instanceof EngineApiError && error.status === 404) return; // A real engine has no such stream.
         // The stream broke. The full refresh below recovers missed events.
       }
-      const wait = Date.now() - began > pace.reconnect ? pace.again : pace.reconnect;
+      const wait = Date.now() - began > delays.reconnect ? delays.again : delays.reconnect;
       do await new Promise((done) => setTimeout(done, wait));
       while (this.#swarm === 'off' && !signal.aborted);
       if (signal.aborted || this.#state !== 'running') continue;
-      this.#stale = Stale.everything();
-      this.#soon();
+      this.#stale = StaleSet.everything();
+      this.#refreshSoon();
     }
   }
 
-  #soon(): void {
+  #refreshSoon(): void {
     // The node may just have joined a swarm, so list everything.
-    if (this.#swarm !== 'active') this.#stale = Stale.everything();
-    this.#next.planSoon(pace.debounce);
+    if (this.#swarm !== 'active') this.#stale = StaleSet.everything();
+    this.#timer.scheduleThrottled(delays.debounce);
   }
 
   /** Starts a refresh without waiting. An unreachable real engine fails the model, and a refusal is retried. */
-  #look(): void {
-    this.#refresh().catch((error: unknown) => this.#lost(error));
+  #refreshInBackground(): void {
+    this.#refresh().catch((error: unknown) => this.#onRefreshError(error));
   }
 
-  #lost(error: unknown): void {
+  #onRefreshError(error: unknown): void {
     if (this.#state === 'running' && !this.#clock && !(error instanceof EngineApiError)) this.fail(error);
     else if (this.#abort) {
-      this.#stale = Stale.everything(); // The failed refresh left its objects stale.
-      this.#next.planSoon(this.#refused++ === 0 ? pace.again : pace.reconnect);
+      this.#stale = StaleSet.everything(); // The failed refresh left its objects stale.
+      this.#timer.scheduleThrottled(this.#refused++ === 0 ? delays.again : delays.reconnect);
     }
   }
 
@@ -334,22 +334,22 @@ export class ClusterModel {
 
   async #list(abort: AbortController): Promise<void> {
     const stale = this.#stale;
-    this.#stale = new Stale();
+    this.#stale = new StaleSet();
     // Only a real swarm needs guessing: a simulation names the services whose tasks changed.
-    if (!this.#clock) stale.spread(this.objects);
+    if (!this.#clock) stale.addAffectedServices(this.objects);
     this.#requests++;
-    this.#next.rest(pace.apart);
+    this.#timer.throttle(delays.apart);
     if (this.#lacksBridge) {
       stale.networks = true;
-      this.#bridgeLooks++;
+      this.#bridgePolls++;
     }
     if (stale.watched.size > 0) {
       const tasks = await this.#tasks.tasksOf(stale.watched);
       if (abort.signal.aborted) return;
-      for (const id of this.objects.withOtherTasks(tasks, stale.watched)) stale.addService(id);
-      if (stale.isEmpty) return this.#planNext();
+      for (const id of this.objects.servicesWithChangedTasks(tasks, stale.watched)) stale.addService(id);
+      if (stale.isEmpty) return this.#scheduleNext();
     }
-    const full = !this.#glancing && stale.nodes && stale.services === 'all' && stale.tasks === 'all';
+    const full = !this.#listsOnly && stale.nodes && stale.services === 'all' && stale.tasks === 'all';
     if (full) {
       this.#missed = false;
       this.data.touch();
@@ -367,14 +367,14 @@ export class ClusterModel {
     const { services: staleServices, tasks: staleTasks } = stale;
     const [nodes, services, networks, containers, clock] = await Promise.all([
       stale.nodes && control ? this.#client.nodes.list() : undefined,
-      control && some(staleServices)
+      control && hasAny(staleServices)
         ? this.#client.services.list({
             status: true,
             ...(staleServices !== 'all' && { filters: { id: [...staleServices] } }),
           })
         : undefined,
       stale.networks ? this.#listNetworks() : undefined,
-      stale.networks && !this.#glancing
+      stale.networks && !this.#listsOnly
         ? this.#client.containers.list({ filters: { 'is-task': ['false'] } })
         : undefined,
       full || this.#clock ? this.#client.lab.clock().catch(() => undefined) : undefined,
@@ -414,23 +414,23 @@ export class ClusterModel {
     }
     if (full || clock) this.#clock = clock;
     const changed = change.services;
-    if (control && some(staleTasks)) await this.#tasks.list(staleTasks, change, abort.signal);
-    else this.#tell(change);
+    if (control && hasAny(staleTasks)) await this.#tasks.list(staleTasks, change, abort.signal);
+    else this.#emitIfChanged(change);
     this.#refused = 0;
     if (abort.signal.aborted) return;
-    this.#note(changed, staleTasks);
-    this.health.look();
-    this.#planNext();
+    this.#trackChanges(changed, staleTasks);
+    this.health.diagnose();
+    this.#scheduleNext();
   }
 
   /**
    * Tracks changed services. A real swarm's are polled until stable, since counts and tasks are listed at different
    * times.
    */
-  #note(changed: ReadonlySet<string>, looked: ReadonlySet<string> | 'all'): void {
+  #trackChanges(changed: ReadonlySet<string>, looked: ReadonlySet<string> | 'all'): void {
     if (this.#clock) {
-      if (!this.#clock.present) this.waits.look(changed);
-      void this.assumed.look(changed).catch(() => {});
+      if (!this.#clock.present) this.waits.check(changed);
+      void this.assumed.check(changed).catch(() => {});
       return;
     }
     if (looked === 'all') this.#unsure.clear();
@@ -441,7 +441,7 @@ export class ClusterModel {
 
   /** Lists the networks. In lists-only mode, only swarm networks are known, so local networks are kept. */
   async #listNetworks(): Promise<readonly NetworkResource[]> {
-    if (!this.#glancing) return this.#client.networks.list();
+    if (!this.#listsOnly) return this.#client.networks.list();
     const own = this.objects.networks.values().filter(({ Scope }) => Scope !== 'swarm');
     return [...(await this.#client.networks.list({ scope: ['swarm'] })), ...own];
   }
@@ -475,10 +475,10 @@ export class ClusterModel {
   }
 
   /** Schedules the next refresh, if one is needed. */
-  #planNext(): void {
-    if (this.#missed && !this.#clock?.present) this.#stale = Stale.everything();
+  #scheduleNext(): void {
+    if (this.#missed && !this.#clock?.present) this.#stale = StaleSet.everything();
     if (!this.#stale.isEmpty) {
-      this.#next.planSoon(pace.debounce);
+      this.#timer.scheduleThrottled(delays.debounce);
       return;
     }
     const bridge = this.#lacksBridge && !this.#clock?.paused;
@@ -487,10 +487,10 @@ export class ClusterModel {
     const settling = this.#clock ? [] : settlingServices(this.objects);
     const unsure = [...this.#unsure];
     const restless = settling.length + unsure.length > 0;
-    const lively = bridge || Date.now() - this.#changedAt < pace.patience;
-    let delay = restless || bridge ? (lively ? pace.lively : pace.slow) : pace.idle;
-    if (unsure.some((id) => !this.objects.isOfOneMoment(id))) delay = pace.apart;
-    this.#next.plan(delay, () => {
+    const lively = bridge || Date.now() - this.#changedAt < delays.livelyFor;
+    let delay = restless || bridge ? (lively ? delays.lively : delays.slow) : delays.idle;
+    if (unsure.some((id) => !this.objects.countMatchesTasks(id))) delay = delays.apart;
+    this.#timer.schedule(delay, () => {
       for (const id of unsure) this.#stale.addService(id);
       for (const id of settling) this.#stale.watched.add(id);
       if (restless || bridge) return;
@@ -503,7 +503,7 @@ export class ClusterModel {
    * Returns true while docker_gwbridge is missing. Engines create it shortly after joining a swarm, without an event.
    */
   get #lacksBridge(): boolean {
-    if (this.#swarm !== 'active' || this.#clock?.present || this.#bridgeLooks > mostBridgeLooks) return false;
+    if (this.#swarm !== 'active' || this.#clock?.present || this.#bridgePolls > maxBridgePolls) return false;
     return !this.objects.networks.values().some(({ Name }) => Name === 'docker_gwbridge');
   }
 
@@ -521,7 +521,7 @@ export class ClusterModel {
   }
 
   /** Emits a change unless it is empty. Returns true if it was emitted. */
-  #tell(change: Change): boolean {
+  #emitIfChanged(change: Change): boolean {
     if (isEmpty(change)) return false;
     this.health.touch(change.services);
     this.#emit(change);

@@ -69,14 +69,14 @@ export class ClusterState {
   }
 
   /** Returns true if a service's running count matches its tasks, which are listed slightly later. */
-  isOfOneMoment(service: string): boolean {
+  countMatchesTasks(service: string): boolean {
     const counted = this.services.get(service)?.ServiceStatus?.RunningTasks;
     const running = this.tasksOfService(service).filter(({ Status }) => Status.State === 'running').length;
     return counted === undefined || counted === running;
   }
 
   /** Returns the services whose known tasks differ from a full listing of their tasks. */
-  withOtherTasks(listing: readonly Task[], services: Iterable<string>): Set<string> {
+  servicesWithChangedTasks(listing: readonly Task[], services: Iterable<string>): Set<string> {
     const missing = new Map([...services].map((id) => [id, this.countOfService(id).all]));
     const others = new Set<string>();
     for (const task of listing) {
@@ -109,13 +109,13 @@ export class ClusterState {
         change.tasks.add(id);
         if (before) {
           noteTask(change, before);
-          leave(this.#byService, before.ServiceID, before);
-          leave(this.#byNode, before.NodeID, before);
+          removeFromIndex(this.#byService, before.ServiceID, before);
+          removeFromIndex(this.#byNode, before.NodeID, before);
         }
         if (after) {
           noteTask(change, after);
-          enter(this.#byService, after.ServiceID, after);
-          enter(this.#byNode, after.NodeID, after);
+          addToIndex(this.#byService, after.ServiceID, after);
+          addToIndex(this.#byNode, after.NodeID, after);
         }
       }
       yield;
@@ -135,7 +135,7 @@ function noteTask(change: Change, { ServiceID, NodeID, NetworksAttachments = [] 
   for (const { Network } of NetworksAttachments) change.networks.add(Network.ID);
 }
 
-function enter(index: Map<string, TaskGroup>, key: string | undefined, task: Task): void {
+function addToIndex(index: Map<string, TaskGroup>, key: string | undefined, task: Task): void {
   if (!key) return;
   let group = index.get(key);
   if (!group) {
@@ -145,7 +145,7 @@ function enter(index: Map<string, TaskGroup>, key: string | undefined, task: Tas
   group.add(task);
 }
 
-function leave(index: Map<string, TaskGroup>, key: string | undefined, task: Task): void {
+function removeFromIndex(index: Map<string, TaskGroup>, key: string | undefined, task: Task): void {
   const group = key ? index.get(key) : undefined;
   group?.delete(task);
   if (key && group?.all === 0) index.delete(key);

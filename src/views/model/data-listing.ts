@@ -4,7 +4,7 @@ import type { DataType, RowObject } from './rows';
 import { byName } from './rows';
 
 export const dataTypes: readonly DataType[] = ['secret', 'config', 'volume'];
-export const isData = (type: string): type is DataType => dataTypes.some((one) => one === type);
+export const isData = (type: string): type is DataType => dataTypes.some((candidate) => candidate === type);
 
 export interface DataObject extends RowObject {
   readonly created?: string;
@@ -30,7 +30,7 @@ export class DataListing {
   ) {}
 
   named(type: DataType): DataObject[] {
-    return this.#objects.filter((one) => one.type === type);
+    return this.#objects.filter((object) => object.type === type);
   }
 
   async read(): Promise<void> {

@@ -1,28 +1,28 @@
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import type { Followed, Verdict } from '../../diagnosis/wait';
+import type { Verdict, WatchedService } from '../../diagnosis/wait';
 import { DeploymentWatch } from '../../diagnosis/wait';
-import { inWords } from '../../formats/message';
+import { formatMessage } from '../../formats/message';
 import type { ClusterModel } from './cluster-model';
 import { observationOf, quickStateOf } from './health';
 import { t } from './l10n';
 import { describe } from './rows';
 
 /** The docker command's polling interval (API-110), in wall milliseconds. */
-const LOOK = 200;
+const pollInterval = 200;
 /** The wait ends when no further task starts running for this long, in cluster milliseconds. */
-const stalled = 10 * 60_000;
+const stallTimeout = 10 * 60_000;
 
 export interface FollowOptions {
   /** True to stop when all tasks first run, without the verification period. */
   readonly untilRunning?: boolean;
   /** The cluster milliseconds for which the remaining services may be sick, since one may be waiting for another. */
-  readonly patience: number;
+  readonly sickTimeout: number;
   readonly signal?: AbortSignal;
   readonly report?: (text: string) => void;
 }
 
-export interface Ending {
+export interface FollowResult {
   /**
    * `left` means that the signal aborted. `unknown` means that the services are neither ready nor sick, and make no
    * progress.
@@ -38,12 +38,12 @@ export async function followServices(
   client: EngineClient,
   model: ClusterModel,
   ids: readonly string[],
-  { untilRunning, patience, signal, report }: FollowOptions,
-): Promise<Ending> {
+  { untilRunning, sickTimeout, signal, report }: FollowOptions,
+): Promise<FollowResult> {
   if (ids.length === 0) return { outcome: 'ready' };
-  const watch = new DeploymentWatch({ patience, followsRollback: true, judge: quickStateOf });
+  const watch = new DeploymentWatch({ sickTimeout, followsRollback: true, judge: quickStateOf });
   let best = { done: -1, at: 0 };
-  for (; !signal?.aborted; await new Promise((done) => setTimeout(done, LOOK))) {
+  for (; !signal?.aborted; await new Promise((done) => setTimeout(done, pollInterval))) {
     const [services, clock] = await Promise.all([
       client.services.list({ filters: { id: ids } }),
       model.simulated ? client.lab.clock() : undefined,
@@ -51,7 +51,7 @@ export async function followServices(
     if (services.length === 0) return { outcome: 'removed' };
     const tasks = await client.tasks.list({ service: services.map(({ ID }) => ID) });
     const now = Date.parse(clock?.now ?? model.now());
-    const verdict = watch.look(services, tasks, observationOf(model.objects, now));
+    const verdict = watch.evaluate(services, tasks, observationOf(model.objects, now));
     if (verdict.outcome === 'failed') return failure(verdict);
     const waiting = verdict.services.filter(
       ({ state }) => state.kind !== 'well' && !(untilRunning && state.isVerifying),
@@ -67,7 +67,7 @@ export async function followServices(
       waiting.find(({ state }) => !state.isVerifying) ??
       waiting[0]!;
     const { Delay = 0, Monitor = 0 } = service.Spec.UpdateConfig ?? {};
-    if (now - best.at > stalled + (Delay + Monitor) / 1e6)
+    if (now - best.at > stallTimeout + (Delay + Monitor) / 1e6)
       return {
         outcome: 'unknown',
         text: t('{0} isn’t ready after ten minutes without progress. Its row shows the state.', service.Spec.Name),
@@ -77,7 +77,7 @@ export async function followServices(
     report?.(
       describe(
         `${done}/${sum('wanted')}`,
-        hasNews && state.reason && inWords(state.reason, t),
+        hasNews && state.reason && formatMessage(state.reason, t),
         clock?.paused && t('time is paused'),
       ),
     );
@@ -85,7 +85,7 @@ export async function followServices(
   return { outcome: 'left' };
 }
 
-function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>): Ending {
+function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>): FollowResult {
   const { service, finding } = failures[0]!;
   if (finding.code === 'update-paused') {
     const { State, Message } = service.UpdateStatus!;
@@ -97,15 +97,15 @@ function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>)
     .map((other) => other.service.Spec.Name)
     .join(', ');
   const sentences = [
-    inWords(finding.message, t),
-    inWords(finding.fix, t),
+    formatMessage(finding.message, t),
+    formatMessage(finding.fix, t),
     others && t('These services are sick too: {0}.', others),
   ];
   return { outcome: 'failed', text: sentences.join(' ').trim(), service };
 }
 
 /** Returns the result for healthy services, which may still have been rolled back or run nowhere. */
-function success(services: readonly Followed[]): Ending {
+function success(services: readonly WatchedService[]): FollowResult {
   const failures = services.flatMap((followed) =>
     followed.state.findings
       .filter(({ code, severity }) => code === 'runs-nowhere' && severity !== 'note')

@@ -40,7 +40,7 @@ async function shows(name: string, text: RegExp): Promise<void> {
   );
 }
 const ending = (id: string) =>
-  followServices(client, model, [id], { patience: 0, report: () => void client.lab.step({ milliseconds: 11_000 }) });
+  followServices(client, model, [id], { sickTimeout: 0, report: () => void client.lab.step({ milliseconds: 11_000 }) });
 
 it.each([
   ['loop', crash, /^0\/1 · exits with 1, \d times or more/],

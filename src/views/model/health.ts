@@ -9,7 +9,7 @@ import type { ClusterState } from './cluster-state';
 /** The interval for rechecking findings that depend on time, and the longest slice of work, in wall milliseconds. */
 const pace = { again: 3_000, slice: 8 };
 /** A service with more tasks than this is diagnosed from a sample of its troubled slots. */
-const mostTasks = 2_000;
+const maxTasks = 2_000;
 
 /** Converts the model's objects to the input of the diagnosis. */
 export function observationOf({ nodes, services, networks, tasks }: ClusterState, now: number): Observation {
@@ -29,8 +29,8 @@ export function observationOf({ nodes, services, networks, tasks }: ClusterState
 /** Diagnoses a service. For a very large service it samples the slots, so that the editor doesn't stall. */
 export function quickStateOf(service: Service, tasks: readonly Task[] | undefined, swarm: Observation): ServiceState {
   const wanted = service.Spec.Mode?.Replicated?.Replicas;
-  if (!tasks || tasks.length <= mostTasks || wanted === undefined) return stateOf(service, tasks, swarm);
-  const sample = troubled(tasks).filter(({ DesiredState }) => DesiredState !== 'remove');
+  if (!tasks || tasks.length <= maxTasks || wanted === undefined) return stateOf(service, tasks, swarm);
+  const sample = tasksOfTroubledSlots(tasks).filter(({ DesiredState }) => DesiredState !== 'remove');
   const Replicas = new Set(sample.filter(isLive).map(({ Slot }) => Slot)).size;
   const state = stateOf({ ...service, Spec: { ...service.Spec, Mode: { Replicated: { Replicas } } } }, sample, swarm);
   let running = 0;
@@ -39,7 +39,7 @@ export function quickStateOf(service: Service, tasks: readonly Task[] | undefine
   return { ...state, running, wanted, ...(isShort && { kind: 'changing', reason: say('starting') }) };
 }
 
-function troubled(tasks: readonly Task[]): Task[] {
+function tasksOfTroubledSlots(tasks: readonly Task[]): Task[] {
   const slotOf = ({ Slot, NodeID }: Task) => Slot || NodeID;
   const waiting = tasks.filter(({ Status, DesiredState }) => Status.State !== 'running' && DesiredState !== 'shutdown');
   const slots = new Set(
@@ -52,7 +52,7 @@ function troubled(tasks: readonly Task[]): Task[] {
 export class Health {
   readonly #states = new Map<string, ServiceState>();
   readonly #due = new Set<string>();
-  readonly #restless = new Set<string>();
+  readonly #unsettled = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -81,17 +81,17 @@ export class Health {
   }
 
   /** Diagnoses the changed and unsettled services. Call it after their tasks are listed. */
-  look(): void {
-    this.touch(this.#restless);
-    this.#work();
+  diagnose(): void {
+    this.touch(this.#unsettled);
+    this.#diagnoseDue();
   }
 
   clear(): void {
     clearTimeout(this.#timer);
-    for (const kept of [this.#states, this.#due, this.#restless]) kept.clear();
+    for (const kept of [this.#states, this.#due, this.#unsettled]) kept.clear();
   }
 
-  #work(swarm = this.#observe()): void {
+  #diagnoseDue(swarm = this.#observe()): void {
     clearTimeout(this.#timer);
     const end = performance.now() + pace.slice;
     const changed = new Set<string>();
@@ -103,19 +103,19 @@ export class Health {
       if (before === undefined ? this.of(id) : summary() !== before) changed.add(id);
       if (performance.now() > end) break;
     }
-    if (this.#due.size > 0) this.#timer = setTimeout(() => this.#work(swarm));
-    else if (this.#restless.size > 0) this.#timer = setTimeout(() => this.look(), pace.again);
+    if (this.#due.size > 0) this.#timer = setTimeout(() => this.#diagnoseDue(swarm));
+    else if (this.#unsettled.size > 0) this.#timer = setTimeout(() => this.diagnose(), pace.again);
     if (changed.size > 0) this.changed(changed);
   }
 
   #judge(id: string, swarm: Observation): void {
     const { objects } = this.model;
-    for (const kept of [this.#states, this.#due, this.#restless]) kept.delete(id);
+    for (const kept of [this.#states, this.#due, this.#unsettled]) kept.delete(id);
     const service = objects.services.get(id);
     if (!service) return;
     const state = quickStateOf(service, objects.tasksOfService(id), swarm);
     this.#states.set(id, state);
-    if (state.kind === 'changing' || state.kind === 'sick') this.#restless.add(id);
+    if (state.kind === 'changing' || state.kind === 'sick') this.#unsettled.add(id);
   }
 
   #observe(): Observation {

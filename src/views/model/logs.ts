@@ -1,4 +1,4 @@
-import { inWords } from '../../formats/message';
+import { formatMessage } from '../../formats/message';
 import type { ClusterModel } from './cluster-model';
 import { t } from './l10n';
 import { nodeName } from './task-rows';
@@ -24,7 +24,7 @@ export function whyNoLog(model: ClusterModel, type: 'service' | 'task', id: stri
   const started = tasks.filter(({ Status }) => Status.ContainerStatus?.ContainerID && Status.State !== 'rejected');
   if (started.length === 0) {
     const finding = type === 'service' ? model.health.of(id) : undefined;
-    const cause = finding ? inWords(finding.message, t) : tasks.find(({ Status }) => Status.Err)?.Status.Err;
+    const cause = finding ? formatMessage(finding.message, t) : tasks.find(({ Status }) => Status.Err)?.Status.Err;
     return `${t('There is no log, because no container has started.')} ${cause ?? ''}`.trim();
   }
   const lost = started.filter(({ NodeID = '' }) => objects.nodes.get(NodeID)?.Status.State !== 'ready');

@@ -18,7 +18,7 @@ export function readMenuRow(argument: unknown): RowObject | undefined {
   if (typeof argument !== 'object' || argument === null || !('webview' in argument) || !('row' in argument))
     return undefined;
   const { type, id, name, containerID, node } = (argument.row ?? {}) as Record<string, unknown>;
-  const known = types.find((one) => one === type);
+  const known = types.find((candidate) => candidate === type);
   if (!known || typeof id !== 'string' || typeof name !== 'string') return undefined;
   return {
     type: known,

@@ -1,5 +1,5 @@
 import type { NetworkResource, Service, Task } from '../../api';
-import { someOf } from '../../diagnosis/finding';
+import { shortList } from '../../diagnosis/finding';
 import { capitalized } from '../../formats/words';
 import type { ClusterModel } from './cluster-model';
 import { taskContainers } from './container-rows';
@@ -128,7 +128,7 @@ export class NetworkRows implements RowSource {
         id: `${parent.id}/${row.id}`,
         description: describe(
           vip ? t('VIP {0}', vip) : this.#withoutVip(service, there, network),
-          answersTo(network, namesOf(service, network)),
+          dnsNamesText(network, namesOf(service, network)),
         ),
         folding: there.length > 0 ? 'folded' : 'none',
       };
@@ -140,7 +140,7 @@ export class NetworkRows implements RowSource {
     const running = tasks.filter(({ Status }) => Status.State === 'running');
     return describe(
       t('DNS round robin'),
-      someOf(running.map((task) => addressOf(task, Id)!.split('/')[0]!).sort(byName), 3),
+      shortList(running.map((task) => addressOf(task, Id)!.split('/')[0]!).sort(byName), 3),
     );
   }
 
@@ -158,7 +158,7 @@ export class NetworkRows implements RowSource {
       const { State, ContainerStatus } = task.Status;
       const names = [`${made.object?.name}.${task.ID}`, ContainerStatus?.ContainerID?.slice(0, 12) ?? ''];
       const answers =
-        State === 'running' ? answersTo(this.#model.objects.networks.get(network), names) : capitalized(State);
+        State === 'running' ? dnsNamesText(this.#model.objects.networks.get(network), names) : capitalized(State);
       return { ...made, description: describe(addressOf(task, network), nodeName(this.#model, task.NodeID), answers) };
     });
   }
@@ -192,7 +192,7 @@ export class NetworkRows implements RowSource {
       kind: 'container',
       object: { type: 'container', id, name, containerID: id, node: this.#model.nodeName },
       label: name,
-      description: describe(address, t('on {0}', this.#model.nodeName), answersTo(network, names)),
+      description: describe(address, t('on {0}', this.#model.nodeName), dnsNamesText(network, names)),
       icon: { name: 'package', color: colors.good },
       context: ' container running ',
       folding: 'none',
@@ -207,7 +207,7 @@ function namesOf({ Spec }: Service, { Id }: NetworkResource): string[] {
 }
 
 /** Joins DNS names. Returns undefined for ingress and the built-in networks, which have no DNS. */
-function answersTo(network: NetworkResource | undefined, names: readonly string[]): string | undefined {
+function dnsNamesText(network: NetworkResource | undefined, names: readonly string[]): string | undefined {
   if (!network || network.Ingress || ['bridge', 'host', 'none'].includes(network.Name)) return undefined;
   return [...new Set(names)].filter(Boolean).join(', ');
 }

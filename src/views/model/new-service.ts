@@ -52,7 +52,7 @@ export function newServices(text: string, services: readonly Service[]): NewServ
   const used = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*$/, '') ?? []);
   const known = wellKnown.map(({ image, purpose }) => ({ image, purpose: purpose() }));
   const own = [...new Set(used)]
-    .filter((image) => !known.some((one) => one.image === image.replace(/:latest$/, '')))
+    .filter((image) => !known.some((suggestion) => suggestion.image === image.replace(/:latest$/, '')))
     .map((image) => ({ image, purpose: t('runs here already') }));
   const isNamed = ({ image }: { image: string }) => Number(image.split(/[ :]/)[0] === first);
   return [...known, ...own]

@@ -4,7 +4,7 @@ export interface Scope extends Iterable<string> {
 }
 
 /** An object that was added, changed or removed. */
-export interface Replaced<T> {
+export interface ObjectChange<T> {
   readonly id: string;
   readonly before?: T;
   readonly after?: T;
@@ -37,14 +37,18 @@ export class ObjectTable<T> {
    * Replaces the objects in `scope` (by default all) with a listing, and removes the unlisted ones. Unchanged objects
    * keep their identity. Returns the old and new version of each changed object.
    */
-  replace(listing: readonly T[], scope?: Scope): Replaced<T>[] {
+  replace(listing: readonly T[], scope?: Scope): ObjectChange<T>[] {
     return [...this.replacing(listing, scope)].flat();
   }
 
   /** Works like `replace`, but yields after about `atOnce` objects, so that other work can run. */
-  *replacing(listing: readonly T[], scope?: Scope, atOnce = Number.POSITIVE_INFINITY): Generator<Replaced<T>[], void> {
+  *replacing(
+    listing: readonly T[],
+    scope?: Scope,
+    atOnce = Number.POSITIVE_INFINITY,
+  ): Generator<ObjectChange<T>[], void> {
     const known = scope?.size ?? this.#objects.size;
-    let changes: Replaced<T>[] = [];
+    let changes: ObjectChange<T>[] = [];
     let kept = 0;
     let looked = 0;
     for (const after of listing) {

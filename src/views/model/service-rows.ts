@@ -1,7 +1,7 @@
 import type { Service } from '../../api';
 import type { ServiceState } from '../../diagnosis';
 import { isUpdating } from '../../diagnosis/observation';
-import { inWords } from '../../formats/message';
+import { formatMessage } from '../../formats/message';
 import { assumedImageAdvice } from './assumed-images';
 import type { ClusterModel } from './cluster-model';
 import { taskContainers } from './container-rows';
@@ -126,7 +126,7 @@ export function reasonOf({ health }: ClusterModel, service: Service): string | u
   const state = health.stateOf(service.ID);
   const isStarting = state?.kind === 'changing' && !isUpdating(service);
   const reason = (isStarting ? undefined : state?.reason) ?? health.of(service.ID)?.reason;
-  return reason && inWords(reason, t);
+  return reason && formatMessage(reason, t);
 }
 
 /** Describes what a service's name resolves to. Skips the ingress network, which has no DNS. */

@@ -12,13 +12,13 @@ export function statusText(model: ClusterModel, real?: string, guest = false, co
   if (model.state === 'failed') return `$(error) ${t('Swarm')}`;
   if (model.state === 'stopped') return `$(server-environment) ${t('Swarm')}`;
   if (model.swarm === 'off') return `$(server-environment) ${t('all nodes are off')}`;
-  if (model.swarm !== 'active') return `$(server-environment) ${model.nodeName}: ${standingText(model)}`;
+  if (model.swarm !== 'active') return `$(server-environment) ${model.nodeName}: ${noSwarmReason(model)}`;
   const rest = guest && !model.clock?.present ? ` $(lock) ${t('READ ONLY')}` : timeText(model);
   const mark = copy === undefined ? '' : `${t('COPY OF {0}', copy)} · `;
   return `$(server-environment) ${mark}${nodesText(model)}${rest}`;
 }
 
-function standingText({ swarm }: ClusterModel): string {
+function noSwarmReason({ swarm }: ClusterModel): string {
   if (swarm === 'worker') return t('worker');
   return swarm === 'locked' ? t('locked') : t('no swarm');
 }
@@ -33,7 +33,7 @@ function nodesText(model: ClusterModel): string {
 function realText(model: ClusterModel): string {
   if (model.state === 'failed') return ` · ${t('not connected')}`;
   if (model.state !== 'running') return ' · …';
-  return ` · ${model.swarm === 'active' ? nodesText(model) : standingText(model)}`;
+  return ` · ${model.swarm === 'active' ? nodesText(model) : noSwarmReason(model)}`;
 }
 
 function timeText(model: ClusterModel): string {

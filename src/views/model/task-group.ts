@@ -50,7 +50,7 @@ export class TaskGroup implements TaskCounts {
       this.live += by;
       if (task.Status.Err) this.stuck += by;
     }
-    const node = whereItMoves(task);
+    const node = unsettledNodeOf(task);
     if (node === undefined) return;
     const count = (this.#moving.get(node) ?? 0) + by;
     if (count > 0) this.#moving.set(node, count);
@@ -62,7 +62,7 @@ export class TaskGroup implements TaskCounts {
  * Returns the node of an unsettled task: a live task that isn't running as desired. Returns '' for an ended task that
  * awaits removal.
  */
-function whereItMoves({ Status, DesiredState, NodeID = '' }: Task): string | undefined {
+function unsettledNodeOf({ Status, DesiredState, NodeID = '' }: Task): string | undefined {
   if (isTerminal(Status.State)) return DesiredState === 'remove' ? '' : undefined;
   return Status.State === 'running' && DesiredState === 'running' ? undefined : NodeID;
 }

@@ -2,18 +2,18 @@ import type { Task } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import type { Change, ClusterState } from './cluster-state';
 import { noChange } from './cluster-state';
-import { askAhead, mostTasks, sliceServices } from './task-slices';
+import { prefetch, sliceServices, tasksPerSlice } from './task-slices';
 
 /** The interval at which a long task listing reports changes, in wall milliseconds. */
-const telling = 150;
+const reportInterval = 150;
 
 export interface TaskListener {
   /** Receives a change. Returns false if it was empty. */
-  tell(change: Change): boolean;
+  onChange(change: Change): boolean;
   /** Called when everything except the tasks is listed, and those will take a while. */
-  opened(): void;
+  onOpened(): void;
   /** Called with the duration of a long task listing. */
-  worked(milliseconds: number): void;
+  onFinished(milliseconds: number): void;
 }
 
 /** Lists the tasks of services, in slices if there are many. */
@@ -37,33 +37,33 @@ export class TaskListing {
     const slices = sliceServices(known, this.#objects);
     let change = before;
     if (slices.length <= 1) {
-      const taken = await this.#take(stale, await this.tasksOf(stale), change, signal);
-      return taken && this.#listener.tell(change);
+      const taken = await this.#store(stale, await this.tasksOf(stale), change, signal);
+      return taken && this.#listener.onChange(change);
     }
-    let changed = this.#listener.tell(change);
-    this.#listener.opened();
+    let changed = this.#listener.onChange(change);
+    this.#listener.onOpened();
     change = noChange();
     const began = Date.now();
-    let told = began;
+    let reportedAt = began;
     // List removed services too, so that their tasks disappear once they have stopped.
     const gone = [...this.#objects.serviceIDsOfTasks()].filter((id) => !this.#objects.services.get(id));
     const parts = [...slices, ...(gone.length > 0 ? [gone] : [])].map((slice) => new Set(slice));
-    for await (const [services, tasks] of askAhead(parts, (part) => this.tasksOf(part))) {
-      if (!(await this.#take(services, tasks, change, signal))) return false;
-      if (Date.now() - told > telling) {
-        changed = this.#listener.tell(change) || changed;
+    for await (const [services, tasks] of prefetch(parts, (part) => this.tasksOf(part))) {
+      if (!(await this.#store(services, tasks, change, signal))) return false;
+      if (Date.now() - reportedAt > reportInterval) {
+        changed = this.#listener.onChange(change) || changed;
         change = noChange();
-        told = Date.now();
+        reportedAt = Date.now();
       }
       await new Promise((done) => setTimeout(done));
       if (signal.aborted) return false;
     }
-    this.#listener.worked(Date.now() - began);
-    return this.#listener.tell(change) || changed;
+    this.#listener.onFinished(Date.now() - began);
+    return this.#listener.onChange(change) || changed;
   }
 
   /** Stores the tasks of some or all services. Returns false if aborted. */
-  async #take(
+  async #store(
     services: Set<string> | 'all',
     tasks: readonly Task[],
     change: Change,
@@ -72,8 +72,8 @@ export class TaskListing {
     const scope = services === 'all' ? undefined : services;
     if (signal.aborted) return false;
     // Yield between steps, since a single service may have too many tasks for one step.
-    for (const _ of this.#objects.replacingTasks(change, tasks, scope, mostTasks)) {
-      if (tasks.length > mostTasks) await new Promise((done) => setTimeout(done));
+    for (const _ of this.#objects.replacingTasks(change, tasks, scope, tasksPerSlice)) {
+      if (tasks.length > tasksPerSlice) await new Promise((done) => setTimeout(done));
       if (signal.aborted) return false;
     }
     return true;

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { askAhead } from './task-slices';
+import { prefetch } from './task-slices';
 
 const slices = Array.from({ length: 20 }, (_, index) => index);
 
 it('asks for some slices ahead, gives the answers in order, and ends with the first that fails', async () => {
   let asked = 0;
   const seen: number[] = [];
-  const answers = askAhead(slices, async (slice) => {
+  const answers = prefetch(slices, async (slice) => {
     asked++;
     if (slice >= 15) throw new Error('gone');
     return slice * 2;

@@ -1,6 +1,6 @@
 import type { Trouble } from '../../api';
 import { describeTrouble } from '../../diagnosis/causes';
-import { inWords } from '../../formats/message';
+import { formatMessage } from '../../formats/message';
 import type { Translate } from './l10n';
 
 /** Returns true if a healthy swarm has this trouble too, so that it harms only some applications. */
@@ -12,5 +12,5 @@ export const isByDesign = (trouble: Trouble): boolean =>
 /** Returns the cause of a trouble and its fix, as plain text. */
 export function troubleText(trouble: Trouble, t: Translate): { readonly cause: string; readonly fix: string } {
   const { cause, fix } = describeTrouble(trouble);
-  return { cause: inWords(cause, t), fix: inWords(fix, t) };
+  return { cause: formatMessage(cause, t), fix: formatMessage(fix, t) };
 }

@@ -3,7 +3,7 @@ import type { EngineClient } from '../../client/engine-client';
 import type { ClusterState } from './cluster-state';
 
 /** A task that stays `new` for this many wall milliseconds counts as stuck. */
-const patience = 1_000;
+const stuckAfter = 1_000;
 
 /**
  * Finds out why unscheduled tasks wait for addresses, ports or networks. A real engine only logs that, but a simulation
@@ -12,14 +12,14 @@ const patience = 1_000;
 export class WaitReasons {
   readonly #client: EngineClient;
   readonly #objects: ClusterState;
-  readonly #found: (service: string) => void;
+  readonly #onFound: (service: string) => void;
   readonly #reasons = new Map<string, { readonly task: string; readonly text: string }>();
   readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
 
   constructor(client: EngineClient, objects: ClusterState, found: (service: string) => void) {
     this.#client = client;
     this.#objects = objects;
-    this.#found = found;
+    this.#onFound = found;
   }
 
   of({ ServiceID = '', Status }: Task): string | undefined {
@@ -27,7 +27,7 @@ export class WaitReasons {
   }
 
   /** Checks changed services for stuck tasks. */
-  look(services: Iterable<string>): void {
+  check(services: Iterable<string>): void {
     for (const id of services) {
       const known = this.#reasons.get(id);
       if (known && this.#objects.tasks.get(known.task)?.Status.State !== 'new') this.#reasons.delete(id);
@@ -37,7 +37,7 @@ export class WaitReasons {
         setTimeout(() => {
           this.#timers.delete(id);
           void this.#ask(id).catch(() => {});
-        }, patience),
+        }, stuckAfter),
       );
     }
   }
@@ -56,7 +56,7 @@ export class WaitReasons {
     const text = full[0] ?? message;
     if (!text || this.#objects.tasks.get(task.ID)?.Status.State !== 'new') return;
     this.#reasons.set(service, { task: task.ID, text });
-    this.#found(service);
+    this.#onFound(service);
   }
 
   #waiting(service: string): Task | undefined {

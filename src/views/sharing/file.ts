@@ -4,7 +4,7 @@ import { finish } from '../../formats/steps';
 
 /** The file format for sharing a cluster with its history: the journal, with the origin in its header. */
 
-export const longest = 64 * 2 ** 20;
+export const maxFileBytes = 64 * 2 ** 20;
 
 export interface Origin {
   /** The version of the extension that wrote the file. */
@@ -30,7 +30,7 @@ export function* toFileInSteps(journal: readonly string[], origin: Origin): Gene
 
 /** Parses an untrusted shared file. Throws if it is invalid. */
 export function fromFile(bytes: Uint8Array): SharedCluster {
-  if (bytes.length > longest) throw new Error(`the file is longer than ${longest / 2 ** 20} MB`);
+  if (bytes.length > maxFileBytes) throw new Error(`the file is longer than ${maxFileBytes / 2 ** 20} MB`);
   const lines = new TextDecoder().decode(bytes).split('\n');
   const filled = lines.filter((line) => line.trim() !== '');
   const { damage, entries, header } = readJournal(filled);
@@ -45,6 +45,6 @@ export function fromFile(bytes: Uint8Array): SharedCluster {
 
 function readOrigin(value: unknown): Partial<Origin> {
   const { by, at } = (value ?? {}) as Record<string, unknown>;
-  const text = (one: unknown) => (typeof one === 'string' ? one.slice(0, 100) : undefined);
+  const text = (field: unknown) => (typeof field === 'string' ? field.slice(0, 100) : undefined);
   return { ...(text(by) && { by: text(by)! }), ...(text(at) && { at: text(at)! }) };
 }

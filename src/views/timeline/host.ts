@@ -2,22 +2,22 @@ import type { LabEvent, LabTimeline } from '../../api';
 import { writeMoment } from '../../engine/past/moment';
 import { parseTimestamp } from '../../sim';
 import { clockTime } from '../model/status';
-import type { Shown } from '../shown';
-import { columns, finest } from './model/axis';
+import type { ViewContext } from '../view-context';
+import { bucketCount, columns } from './model/axis';
 import { eventText, historyText, toneOf, whoText, whyText } from './model/texts';
 import { setPace, stepTime } from './pace';
 import type { EventRow, FromPage, HistoryChoice, ToPage } from './protocol';
 import { pageStrings } from './strings';
 
 /** The most events that are listed around the displayed moment. */
-const mostRows = 200;
+const maxRows = 200;
 /** The wall milliseconds between a change and the next read of the history. */
-const soon = 250;
+const refreshDelay = 250;
 
 const milliseconds = (time: string): number => parseTimestamp(time) / 1_000;
 
 /** The container of the timeline's webview: an editor panel, or a part of the site. */
-export interface TimelinePlace {
+export interface TimelineEnvironment {
   readonly visible: boolean;
   /** True if another window owns the cluster. */
   readonly guest: boolean;
@@ -28,8 +28,8 @@ export interface TimelinePlace {
  * Sends the history to the timeline's webview, and handles its navigation. The environment handles its other messages.
  */
 export class TimelineHost {
-  readonly #shown: Shown;
-  readonly #place: TimelinePlace;
+  readonly #context: ViewContext;
+  readonly #environment: TimelineEnvironment;
   readonly #stop: readonly (() => void)[];
   #ready = false;
   #detail = false;
@@ -39,10 +39,13 @@ export class TimelineHost {
   #refresh: ReturnType<typeof setTimeout> | undefined;
   #sending: Promise<void> | undefined;
 
-  constructor(shown: Shown, place: TimelinePlace) {
-    this.#shown = shown;
-    this.#place = place;
-    this.#stop = [shown.model.onDidChange(() => this.soon()), shown.travel.onDidChange(() => this.soon(0))];
+  constructor(context: ViewContext, environment: TimelineEnvironment) {
+    this.#context = context;
+    this.#environment = environment;
+    this.#stop = [
+      context.model.onDidChange(() => this.refreshSoon()),
+      context.travel.onDidChange(() => this.refreshSoon(0)),
+    ];
   }
 
   dispose(): void {
@@ -53,7 +56,7 @@ export class TimelineHost {
   /** Sends the full state to a newly loaded webview. */
   begin(): void {
     this.#ready = true;
-    this.soon(0);
+    this.refreshSoon(0);
   }
 
   /** Stops sending, because the webview has closed. */
@@ -66,16 +69,16 @@ export class TimelineHost {
     this.#only = only;
     // A single object has few events, so show every step.
     if (only) this.#detail = true;
-    this.soon(0);
+    this.refreshSoon(0);
   }
 
   event(id: number): LabEvent | undefined {
-    return this.#events.find((one) => one.id === id);
+    return this.#events.find((candidate) => candidate.id === id);
   }
 
   /** Handles the webview's navigation and filter messages. */
   async answer(message: FromPage): Promise<void> {
-    const { travel } = this.#shown;
+    const { travel } = this.#context;
     switch (message.kind) {
       case 'go':
         travel.pause();
@@ -89,16 +92,16 @@ export class TimelineHost {
         await travel.present();
         break;
       case 'play':
-        await setPace(this.#shown, { paused: false });
+        await setPace(this.#context, { paused: false });
         break;
       case 'pause':
-        await setPace(this.#shown, { paused: true });
+        await setPace(this.#context, { paused: true });
         break;
       case 'speed':
-        await setPace(this.#shown, { speed: message.speed });
+        await setPace(this.#context, { speed: message.speed });
         break;
       case 'next':
-        await stepTime(this.#shown);
+        await stepTime(this.#context);
         break;
       case 'previous':
         await travel.step(-1);
@@ -114,12 +117,12 @@ export class TimelineHost {
         await travel.returnTo(message.branch);
         break;
     }
-    this.soon(0);
+    this.refreshSoon(0);
   }
 
   /** Schedules an update of the webview. */
-  soon(delay = soon): void {
-    if (!this.#ready || !this.#place.visible) return;
+  refreshSoon(delay = refreshDelay): void {
+    if (!this.#ready || !this.#environment.visible) return;
     clearTimeout(this.#refresh);
     this.#refresh = setTimeout(() => {
       this.#sending = (this.#sending ?? Promise.resolve())
@@ -131,14 +134,14 @@ export class TimelineHost {
   }
 
   async #send(): Promise<void> {
-    const { model, travel, client } = this.#shown;
+    const { model, travel, client } = this.#context;
     const { clock } = model;
-    if (!this.#place.visible || !clock) return;
+    if (!this.#environment.visible || !clock) return;
     const { moment } = travel;
     const [timeline, branches] = await Promise.all([
       client.lab.timeline({
-        limit: mostRows,
-        parts: finest,
+        limit: maxRows,
+        parts: bucketCount,
         detail: this.#detail,
         ...(this.#only && { of: this.#only.id }),
         ...(moment !== undefined && { around: moment.split('/')[0] }),
@@ -152,7 +155,7 @@ export class TimelineHost {
       strings: pageStrings(),
       now: milliseconds(timeline.now),
       ...(past !== undefined && { past }),
-      guest: this.#place.guest,
+      guest: this.#environment.guest,
       running: moment === undefined ? !clock.paused : travel.playing,
       speed: moment === undefined ? clock.speed : travel.speed,
       going: travel.going,
@@ -167,11 +170,11 @@ export class TimelineHost {
       ...(this.#only && { only: this.#only.name }),
       branches: branches.map((branch): HistoryChoice => ({ id: branch.id, label: historyText(branch) })),
     });
-    if (timeline.read < timeline.now) this.soon();
+    if (timeline.read < timeline.now) this.refreshSoon();
   }
 
   #post(message: ToPage): void {
-    if (this.#ready) this.#place.post(message);
+    if (this.#ready) this.#environment.post(message);
   }
 }
 

@@ -1,10 +1,10 @@
 import type { LabClock } from '../../api';
 import { writeMoment } from '../../engine/past/moment';
 import { parseTimestamp } from '../../sim';
-import type { Shown } from '../shown';
+import type { ViewContext } from '../view-context';
 
 /** Pauses or resumes time, or changes its speed. In the past, it controls playback instead. */
-export async function setPace(shown: Shown, change: { paused?: boolean; speed?: number }): Promise<LabClock> {
+export async function setPace(shown: ViewContext, change: { paused?: boolean; speed?: number }): Promise<LabClock> {
   const { travel, model } = shown;
   if (travel.moment !== undefined && model.clock) {
     if (change.speed !== undefined) travel.speed = change.speed;
@@ -18,7 +18,7 @@ export async function setPace(shown: Shown, change: { paused?: boolean; speed?: 
 }
 
 /** Advances virtual time to the next event, or by some milliseconds, and then pauses. */
-export async function stepTime(shown: Shown, milliseconds?: number): Promise<LabClock> {
+export async function stepTime(shown: ViewContext, milliseconds?: number): Promise<LabClock> {
   const { travel, model } = shown;
   if (travel.moment !== undefined && model.clock) {
     if (milliseconds === undefined) await travel.step(1);

@@ -72,7 +72,7 @@ export type FromPage =
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
   const { kind, time, moment, speed, on, id, branch } = message as Record<string, unknown>;
-  const known = plain.find((one) => one === kind);
+  const known = plain.find((candidate) => candidate === kind);
   if (known) return { kind: known };
   const text = (value: unknown): value is string => typeof value === 'string' && value.length <= 100;
   if (kind === 'go' && typeof time === 'number' && Number.isFinite(time) && Math.abs(time) < 8e15)

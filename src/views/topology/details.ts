@@ -14,8 +14,8 @@ import { modeOf, networkName, replicasOf } from '../model/service-rows';
 import { nodeName, taskName } from '../model/task-rows';
 import { conditionOf } from './model/feed';
 import type { Keys } from './model/keys';
+import { rowOf } from './object-rows';
 import type { Action, Details, Fact } from './protocol';
-import { rowOf } from './things';
 
 type Line = readonly [name: string, text: string | undefined | false, key?: number];
 
@@ -23,7 +23,7 @@ type Line = readonly [name: string, text: string | undefined | false, key?: numb
 export function detailsOf(model: ClusterModel, keys: Keys, key: number): Details | undefined {
   const row = rowOf(model, keys, key);
   const { nodes, services, networks, tasks, containers } = model.objects;
-  const id = keys.thing(key)?.id ?? '';
+  const id = keys.objectOf(key)?.id ?? '';
   const make = (kind: string, title: string, lines: readonly Line[]): Details => ({
     key,
     kind,
@@ -87,7 +87,7 @@ function containerLines(model: ClusterModel, keys: Keys, container: ContainerSum
     [
       t('Node'),
       model.nodeName,
-      keys.find(model.objects.nodes.values().find((one) => hostname(one) === model.nodeName)?.ID),
+      keys.find(model.objects.nodes.values().find((node) => hostname(node) === model.nodeName)?.ID),
     ],
     ...Object.entries(NetworkSettings.Networks).map(
       ([name, { NetworkID, IPAddress }]): Line => [name, IPAddress || t('no address'), keys.find(NetworkID)],

@@ -2,23 +2,23 @@ import { EngineApiError } from '../../client/transport';
 import { t } from '../model/l10n';
 import { menuContext } from '../model/menu-row';
 import type { Row } from '../model/rows';
-import type { Shown } from '../shown';
-import { Containers } from './containers';
+import type { ViewContext } from '../view-context';
+import { ContainerFeed } from './container-feed';
 import { detailsOf } from './details';
+import { ColorSchemes } from './model/color-schemes';
 import { Feed } from './model/feed';
 import { Keys } from './model/keys';
-import { Liveries } from './model/liveries';
-import { dnsPath, httpPath, Places } from './model/trace';
-import type { Action, Drop, Emptiness, FromPage, ToPage } from './protocol';
+import { dnsPath, httpPath, KeyLookup } from './model/trace';
+import { rowOf } from './object-rows';
+import type { Action, Drop, EmptyState, FromPage, ToPage } from './protocol';
 import { pageStrings } from './strings';
-import { rowOf } from './things';
 
 /** The number of objects per message, which takes two or three milliseconds to pack. */
-const slice = 800;
+const objectsPerMessage = 800;
 /** The number of unacknowledged messages, which is enough for the first diagram of most clusters. */
-const ahead = 5;
+const maxInFlight = 5;
 /** Changes within this many milliseconds are sent together. */
-const gathering = 60;
+const batchDelay = 60;
 
 /** The command to run when a node is dropped on a new availability. */
 export const dropCommands: Readonly<Record<Drop, string>> = {
@@ -28,14 +28,14 @@ export const dropCommands: Readonly<Record<Drop, string>> = {
 };
 
 /** The container of the topology's webview: an editor tab, or a part of the site. */
-export interface TopologyPlace {
+export interface TopologyEnvironment {
   readonly visible: boolean;
   post(message: ToPage): void;
   /** Adapts the actions of the details pane to this environment. */
   offer(actions: readonly Action[]): readonly Action[];
   /** The services' colours, as saved in the last session. */
-  readonly liveries: unknown;
-  keepLiveries(liveries: unknown): void;
+  readonly colorSchemes: unknown;
+  saveColorSchemes(colorSchemes: unknown): void;
 }
 
 /**
@@ -43,16 +43,16 @@ export interface TopologyPlace {
  * cluster.
  */
 export class TopologyHost {
-  readonly #shown: Shown;
-  readonly #place: TopologyPlace;
+  readonly #context: ViewContext;
+  readonly #environment: TopologyEnvironment;
   readonly #keys = new Keys();
-  readonly #liveries: Liveries;
+  readonly #colorSchemes: ColorSchemes;
   readonly #feed: Feed;
-  readonly #containers: Containers;
+  readonly #containers: ContainerFeed;
   readonly #stop: () => void;
   #ready = false;
   /** The number of messages that the webview hasn't acknowledged yet. */
-  #waiting = 0;
+  #inFlight = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #selected = 0;
   /** The ID of the object to select once the webview has it. */
@@ -62,18 +62,18 @@ export class TopologyHost {
   /** Identifies the cluster of the last `begin` message, to detect a switch. */
   #began = '';
 
-  constructor(shown: Shown, place: TopologyPlace) {
-    this.#shown = shown;
-    this.#place = place;
-    const { model } = shown;
-    this.#liveries = new Liveries(place.liveries);
-    this.#feed = new Feed(model, this.#keys, this.#liveries);
-    this.#containers = new Containers(model, this.#keys);
+  constructor(context: ViewContext, environment: TopologyEnvironment) {
+    this.#context = context;
+    this.#environment = environment;
+    const { model } = context;
+    this.#colorSchemes = new ColorSchemes(environment.colorSchemes);
+    this.#feed = new Feed(model, this.#keys, this.#colorSchemes);
+    this.#containers = new ContainerFeed(model, this.#keys);
     this.#stop = model.onDidChange((change) => {
       // The webview's data belongs to another cluster or time, so force a reset.
       if (model.state === 'starting') this.#began = '';
       this.#feed.changed(change);
-      this.soon();
+      this.sendSoon();
     });
   }
 
@@ -84,28 +84,28 @@ export class TopologyHost {
 
   /** Returns the tree row of an object in the diagram. */
   row(key: number): Row | undefined {
-    return rowOf(this.#shown.model, this.#keys, key);
+    return rowOf(this.#context.model, this.#keys, key);
   }
 
   /** Returns the action for a pressed button of the details pane, if it is offered and enabled. */
   offered(key: number, action: string): Action | undefined {
-    const actions = detailsOf(this.#shown.model, this.#keys, key)?.actions ?? [];
-    return this.#place.offer(actions).find(({ id, disabled }) => id === action && !disabled);
+    const actions = detailsOf(this.#context.model, this.#keys, key)?.actions ?? [];
+    return this.#environment.offer(actions).find(({ id, disabled }) => id === action && !disabled);
   }
 
   /** Selects the object with this ID, as soon as the webview has it. */
   select(id: string): void {
     this.#wanted = id;
-    this.soon();
+    this.sendSoon();
   }
 
   /** Schedules sending the pending changes as one batch. */
-  soon(): void {
-    if (!this.#ready || !this.#place.visible) return;
+  sendSoon(): void {
+    if (!this.#ready || !this.#environment.visible) return;
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
       this.#send();
-    }, gathering);
+    }, batchDelay);
   }
 
   /** Sends the full state to a newly loaded webview. */
@@ -119,7 +119,7 @@ export class TopologyHost {
   async answer(message: FromPage): Promise<void> {
     switch (message.kind) {
       case 'taken':
-        this.#waiting = Math.max(0, this.#waiting - 1);
+        this.#inFlight = Math.max(0, this.#inFlight - 1);
         setImmediate(() => this.#send());
         break;
       case 'select':
@@ -128,7 +128,7 @@ export class TopologyHost {
         break;
       case 'menu': {
         const row = this.row(message.key);
-        if (row) this.#place.post({ kind: 'menu', key: message.key, context: menuContext(row) });
+        if (row) this.#environment.post({ kind: 'menu', key: message.key, context: menuContext(row) });
         break;
       }
       case 'trace':
@@ -139,42 +139,42 @@ export class TopologyHost {
 
   /** Sends a few slices. Each acknowledgement allows one more, so that neither side falls behind. */
   #send(): void {
-    if (!this.#ready || !this.#place.visible) return;
-    this.#tellBeginning();
-    this.#noticeMoment();
-    while (this.#waiting < ahead) {
-      const message = this.#containers.next(!this.#feed.isEmpty) ?? this.#feed.next(slice);
+    if (!this.#ready || !this.#environment.visible) return;
+    this.#resetIfNeeded();
+    this.#sendMoment();
+    while (this.#inFlight < maxInFlight) {
+      const message = this.#containers.next(!this.#feed.isEmpty) ?? this.#feed.next(objectsPerMessage);
       if (!message) break;
-      this.#waiting++;
-      this.#place.post(message);
+      this.#inFlight++;
+      this.#environment.post(message);
     }
-    if (this.#waiting > 0) return;
-    const remembered = this.#liveries.remember();
-    if (remembered !== undefined) this.#place.keepLiveries(remembered);
+    if (this.#inFlight > 0) return;
+    const remembered = this.#colorSchemes.takeSnapshot();
+    if (remembered !== undefined) this.#environment.saveColorSchemes(remembered);
     const key = this.#keys.find(this.#wanted);
-    if (this.#shown.model.state === 'running') this.#wanted = undefined;
-    if (key !== 0) this.#place.post({ kind: 'select', key });
+    if (this.#context.model.state === 'running') this.#wanted = undefined;
+    if (key !== 0) this.#environment.post({ kind: 'select', key });
     else this.#showDetails();
   }
 
   /** Notifies the webview of a new moment, and of whether playback led to it. */
-  #noticeMoment(): void {
-    const { moment, playing } = this.#shown.travel;
+  #sendMoment(): void {
+    const { moment, playing } = this.#context.travel;
     if (moment === this.#moment) return;
     this.#moment = moment;
-    this.#place.post({ kind: 'moment', played: playing });
+    this.#environment.post({ kind: 'moment', played: playing });
   }
 
   /** Resets the webview when it should show another cluster, or none. */
-  #tellBeginning(): void {
-    const { real = '', model } = this.#shown;
-    const empty = emptiness(this.#shown);
+  #resetIfNeeded(): void {
+    const { real = '', model } = this.#context;
+    const empty = emptyStateOf(this.#context);
     const began = JSON.stringify([real, model.simulated, empty]);
     if (began === this.#began) return;
     this.#began = began;
-    this.#waiting = 0;
+    this.#inFlight = 0;
     this.#selected = 0;
-    this.#place.post({
+    this.#environment.post({
       kind: 'begin',
       strings: pageStrings(),
       real,
@@ -187,42 +187,42 @@ export class TopologyHost {
 
   #showDetails(): void {
     if (this.#selected === 0) return;
-    const details = detailsOf(this.#shown.model, this.#keys, this.#selected);
-    const actions = this.#place.offer(details?.actions ?? []);
-    this.#place.post({ kind: 'details', ...(details && { details: { ...details, actions } }) });
+    const details = detailsOf(this.#context.model, this.#keys, this.#selected);
+    const actions = this.#environment.offer(details?.actions ?? []);
+    this.#environment.post({ kind: 'details', ...(details && { details: { ...details, actions } }) });
   }
 
   /** Traces an HTTP request if `question` contains `//` or comes from outside, and otherwise a DNS query. */
   async #trace(from: number, question: string): Promise<void> {
-    const { client, model } = this.#shown;
-    const places = new Places(model.objects, this.#keys);
-    const thing = this.#keys.thing(from);
+    const { client, model } = this.#context;
+    const places = new KeyLookup(model.objects, this.#keys);
+    const thing = this.#keys.objectOf(from);
     const asker = thing?.type === 'task' || thing?.type === 'container' ? thing.id : undefined;
-    const tell = (message: string): void => this.#place.post({ kind: 'told', message });
+    const showMessage = (message: string): void => this.#environment.post({ kind: 'told', message });
     // The key 0 means outside the swarm. Another key may name a task that doesn't exist at this moment.
     if (from !== 0 && asker === undefined) {
-      tell(t('The sender has no container at this moment.'));
+      showMessage(t('The sender has no container at this moment.'));
       return;
     }
     try {
       if (question.includes('//') || asker === undefined) {
         const url = question.includes('//') ? question : `http://${question}`;
         const response = await client.lab.http({ url, ...(asker !== undefined && { from: asker }) });
-        this.#place.post({ kind: 'path', path: httpPath(url, response, places) });
+        this.#environment.post({ kind: 'path', path: httpPath(url, response, places) });
       } else {
         const response = await client.lab.dns({ from: asker, name: question });
-        this.#place.post({ kind: 'path', path: dnsPath(question, response, places) });
+        this.#environment.post({ kind: 'path', path: dnsPath(question, response, places) });
       }
     } catch (error) {
       const isGone = asker !== undefined && error instanceof EngineApiError && error.status === 404;
       const why = error instanceof Error ? error.message : String(error);
-      tell(isGone ? t('The sender has no container at this moment.') : why);
+      showMessage(isGone ? t('The sender has no container at this moment.') : why);
     }
   }
 }
 
 /** Explains a missing diagram, with an action that helps. */
-export function emptiness({ model, real }: Shown): Emptiness | undefined {
+export function emptyStateOf({ model, real }: ViewContext): EmptyState | undefined {
   if (model.state === 'failed') {
     const action = real === undefined ? undefined : { id: 'reconnect', title: t('Reconnect') };
     return { text: t('Can’t show the swarm: {0}', model.failure), ...(action && { action }) };

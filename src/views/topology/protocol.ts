@@ -1,5 +1,5 @@
 import type { Cause } from '../dns/protocol';
-import type { NetworkLook, NodeLook, ServiceLook } from './model/look';
+import type { NetworkItem, NodeItem, ServiceItem } from './model/items';
 
 /** Messages between the topology's webview and its host. The webview's messages are untrusted. */
 
@@ -54,7 +54,7 @@ export interface Path {
 }
 
 /** The message and action that the webview shows instead of a diagram. */
-export interface Emptiness {
+export interface EmptyState {
   readonly text: string;
   readonly action?: Action;
 }
@@ -68,13 +68,13 @@ export type ToPage =
       readonly real: string;
       /** True if queries and requests can be traced. */
       readonly traces: boolean;
-      readonly empty?: Emptiness;
+      readonly empty?: EmptyState;
     }
   | {
       readonly kind: 'things';
-      readonly nodes: readonly NodeLook[];
-      readonly services: readonly ServiceLook[];
-      readonly networks: readonly NetworkLook[];
+      readonly nodes: readonly NodeItem[];
+      readonly services: readonly ServiceItem[];
+      readonly networks: readonly NetworkItem[];
       readonly gone: readonly number[];
     }
   /** `tasks` is packed by `packTasks`. */

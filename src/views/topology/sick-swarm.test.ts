@@ -4,9 +4,9 @@ import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import { ClusterModel } from '../model/cluster-model';
 import { makeSickSwarm, sickServices } from '../model/testing/sick-swarm';
+import { ColorSchemes } from './model/color-schemes';
 import { Feed } from './model/feed';
 import { Keys } from './model/keys';
-import { Liveries } from './model/liveries';
 
 it('the page learns the sick services, true counts, and one colour for each stack', async () => {
   const simulation = await openSimulation({ host: nodeTimers, paused: true });
@@ -18,13 +18,13 @@ it('the page learns the sick services, true counts, and one colour for each stac
   });
   await makeSickSwarm((request) => client.transport.request(request));
   await model.start();
-  const feed = new Feed(model, new Keys(), new Liveries());
+  const feed = new Feed(model, new Keys(), new ColorSchemes());
   feed.begin();
   const message = feed.next(800);
   const services = message?.kind === 'things' ? message.services : [];
   const sick = services.filter(({ sickness }) => sickness).map(({ name }) => name);
   expect(sick.sort()).toEqual(Object.keys(sickServices));
   expect(services.find(({ name }) => name === 'mail_db')).toMatchObject({ running: 0, desired: 1 });
-  expect(new Set(services.map(({ stack, livery }) => `${stack} ${livery}`)).size).toBe(8);
-  expect(new Set(services.map(({ livery }) => livery)).size).toBe(8);
+  expect(new Set(services.map(({ stack, colorScheme }) => `${stack} ${colorScheme}`)).size).toBe(8);
+  expect(new Set(services.map(({ colorScheme }) => colorScheme)).size).toBe(8);
 }, 120_000);

@@ -29,17 +29,17 @@ export function say(name: string, ...values: (string | number)[]): string {
 }
 
 /** Stores the translated texts, and fills in all elements with `data-text`, `data-label` or `data-hint`. */
-export function speak(texts: Readonly<Record<string, string>>): void {
+export function applyStrings(texts: Readonly<Record<string, string>>): void {
   strings = texts;
-  for (const one of document.querySelectorAll<HTMLElement>('[data-text]'))
-    one.textContent = say(one.dataset.text ?? '');
-  for (const one of document.querySelectorAll<HTMLElement>('[data-label]')) {
-    const label = say(one.dataset.label ?? '');
-    one.setAttribute('aria-label', label);
-    if (one.tagName === 'BUTTON') one.title = label;
+  for (const labelled of document.querySelectorAll<HTMLElement>('[data-text]'))
+    labelled.textContent = say(labelled.dataset.text ?? '');
+  for (const labelled of document.querySelectorAll<HTMLElement>('[data-label]')) {
+    const label = say(labelled.dataset.label ?? '');
+    labelled.setAttribute('aria-label', label);
+    if (labelled.tagName === 'BUTTON') labelled.title = label;
   }
-  for (const one of document.querySelectorAll<HTMLInputElement>('[data-hint]'))
-    one.placeholder = say(one.dataset.hint ?? '');
+  for (const input of document.querySelectorAll<HTMLInputElement>('[data-hint]'))
+    input.placeholder = say(input.dataset.hint ?? '');
 }
 
 /** Shows the badge of a real swarm, or hides it if `name` is empty. */

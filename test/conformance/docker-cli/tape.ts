@@ -1,5 +1,5 @@
 import type {
-  RawLine,
+  RawConnection,
   StreamedAnswer,
   Transport,
   TransportRequest,
@@ -46,7 +46,7 @@ export class RecordingTransport implements Transport {
     return { ...answer, chunks: this.#kept(request, answer.status, answer.chunks) };
   }
 
-  async hijack(request: TransportRequest): Promise<RawLine> {
+  async hijack(request: TransportRequest): Promise<RawConnection> {
     const line = await this.#tried(request, () => this.inner.hijack(request));
     return {
       output: this.#kept(request, 101, line.output),
@@ -98,7 +98,7 @@ export class ReplayingTransport implements Transport {
     return { status: status!, headers: {}, chunks: once(bytes) };
   }
 
-  async hijack(request: TransportRequest): Promise<RawLine> {
+  async hijack(request: TransportRequest): Promise<RawConnection> {
     const { bytes = '' } = this.#next(request);
     return { output: once(bytes), write: () => {}, end: () => {}, close: () => {} };
   }

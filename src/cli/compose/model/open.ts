@@ -1,5 +1,5 @@
 import { textOf } from '../../../formats/text';
-import type { Unset } from '../../../stack/compose/dotenv';
+import type { OnUnset } from '../../../stack/compose/dotenv';
 import { parseDotEnv } from '../../../stack/compose/dotenv';
 import { absolute, folderOf } from '../../../stack/compose/paths';
 import type { Lookup } from '../../../stack/compose/template';
@@ -167,7 +167,7 @@ async function withLabelFiles(files: HostFiles, project: Project): Promise<Proje
 }
 
 /** Adds what the files of `env_file` say to the services' own variables, which win. */
-export async function withEnvFiles(files: HostFiles, project: Project, unset?: Unset): Promise<Project> {
+export async function withEnvFiles(files: HostFiles, project: Project, unset?: OnUnset): Promise<Project> {
   const services = await eachService(project.services, async ({ env_file: list, ...service }) => {
     const own = service.environment ?? {};
     const variables: Record<string, string> = {};

@@ -1,4 +1,4 @@
-import { FarBytes } from '../../../formats/far-bytes';
+import { LazyBytes } from '../../../formats/lazy-bytes';
 import { humanSize } from '../../../formats/units';
 import { goQuote } from '../../../template/literals';
 import type { TarEntry } from '../../../unix/archive/tar';
@@ -63,7 +63,7 @@ async function copyOut(cli: Cli, api: Api, given: Place, target: string, follows
     else chunks.push(chunk);
   }
   if (target === '-') return;
-  const archive = FarBytes.joined(chunks.splice(0)).all();
+  const archive = LazyBytes.joined(chunks.splice(0)).all();
   const entries = readTar(archive, { asNamed: true, links: true });
   const stray = strayName(entries);
   if (stray !== undefined) throw new CliError(`invalid path in the engine's archive: ${stray}`);

@@ -1,11 +1,11 @@
-import type { RawLine } from '../../../client/transport';
-import { DetachKeys, parseDetachKeys, usualDetachKeys } from '../../../engine/routes/detach-keys';
+import type { RawConnection } from '../../../client/transport';
+import { DetachKeys, defaultDetachKeys, parseDetachKeys } from '../../../engine/routes/detach-keys';
 import type { Api } from '../api';
 import type { Cli } from '../cli';
 import { copyFrames } from '../streams';
 
 export interface Interaction {
-  readonly line: RawLine;
+  readonly line: RawConnection;
   readonly tty: boolean;
   /** Whether what is typed goes to the container. */
   readonly input: boolean;
@@ -36,7 +36,7 @@ export async function interact(cli: Cli, interaction: Interaction): Promise<'end
 async function type(cli: Cli, { line, tty, detachKeys }: Interaction): Promise<'detached' | undefined> {
   const keys = parseDetachKeys(detachKeys);
   if (!keys) cli.warn(`invalid detach escape keys, using default: Unknown character: '${detachKeys}'`);
-  const watch = tty ? new DetachKeys(keys ?? usualDetachKeys) : undefined;
+  const watch = tty ? new DetachKeys(keys ?? defaultDetachKeys) : undefined;
   for (;;) {
     const chunk = await cli.process.stdin.read(true);
     if (!chunk) break;

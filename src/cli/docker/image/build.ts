@@ -1,7 +1,7 @@
 import { readDockerfile } from '../../../daemon/build/dockerfile';
 import { writtenSources } from '../../../daemon/build/sources';
-import { longestArchive } from '../../../formats/far-bytes';
 import { IgnoreList } from '../../../formats/ignore-list';
+import { longestArchive } from '../../../formats/lazy-bytes';
 import { humanSize } from '../../../formats/units';
 import type { TarEntry } from '../../../unix/archive/tar';
 import { writeTar } from '../../../unix/archive/tar';

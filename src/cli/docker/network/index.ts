@@ -1,6 +1,6 @@
 import type { NetworkResource } from '../../../api';
 import { inKeyOrder } from '../../../api';
-import { addressFault } from '../../../formats/go-addresses';
+import { addressParseError } from '../../../formats/go-addresses';
 import { compareNatural } from '../../../formats/natural';
 import { GoTime } from '../../../template';
 import { DaemonError, part } from '../api';
@@ -63,7 +63,7 @@ const list: Handler = async ({ cli, flags }) => {
 
 const create: Handler = async ({ cli, command, flags, operands }) => {
   const isNewer = flags.anyChanged('subnet', 'gateway') && (await cli.isNewer());
-  const wrong = isNewer ? flags.all('gateway').find((one) => addressFault(one) !== undefined) : undefined;
+  const wrong = isNewer ? flags.all('gateway').find((one) => addressParseError(one) !== undefined) : undefined;
   if (wrong !== undefined) {
     const why = `invalid string being converted to IP address: ${wrong}`;
     throw flagError(command, `invalid argument ${JSON.stringify(wrong)} for "--gateway" flag: ${why}`);

@@ -1,4 +1,4 @@
-import { prefixFault } from '../../../formats/go-addresses';
+import { prefixParseError } from '../../../formats/go-addresses';
 import { parseAddress, parsePrefix } from '../../../network/ipam/prefix';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
@@ -18,7 +18,7 @@ export function addressPools(flags: FlagValues, isNewer: boolean): readonly Pool
     throw new CliError('every ip-range or gateway must have a corresponding subnet');
   }
   // The docker command of 29 reads subnets by itself.
-  const fault = isNewer ? subnets.map(prefixFault).find((one) => one !== undefined) : undefined;
+  const fault = isNewer ? subnets.map(prefixParseError).find((one) => one !== undefined) : undefined;
   if (fault !== undefined) throw new CliError(fault);
   const pools: Pool[] = [];
   for (const Subnet of subnets) {

@@ -1,5 +1,5 @@
 import type { Node, Service, Task } from '../../../api';
-import { Stability } from '../../../client/convergence';
+import { StabilityMonitor } from '../../../client/convergence';
 import { terminated } from '../../host-process';
 import type { Api } from '../api';
 import { part } from '../api';
@@ -44,7 +44,7 @@ class Watch {
   /** Time until the next look, in milliseconds. */
   pause = pause;
   #follower: Follower | undefined;
-  readonly #stability = new Stability();
+  readonly #stability = new StabilityMonitor();
   #rollback = false;
   /** Whether the same was shown for a while. */
   #isTold = false;
@@ -66,7 +66,7 @@ class Watch {
       if (!this.#isTold) this.show(message);
     });
     if (this.#readStatus(service)) return true;
-    const left = this.#stability.left(service, this.now());
+    const left = this.#stability.timeLeft(service, this.now());
     if (left !== undefined && left <= 0) {
       this.#verify(`Service ${this.id} converged`);
       if (this.#last) this.show(this.#last);
@@ -117,7 +117,7 @@ class Watch {
     const state = this.#stability.note(this.converged, this.now());
     if (state === 'relapsed') this.#verify('Detected task failure');
     if (state !== 'stable') return false;
-    const left = this.#stability.left(service, this.now())!;
+    const left = this.#stability.timeLeft(service, this.now())!;
     if (left >= 0) this.#verify(`Waiting ${Math.ceil(left / 1_000) || 1} seconds to verify that tasks are stable...`);
     return false;
   }

@@ -1,5 +1,12 @@
 import type { Credentials } from '../../../client/registry-login';
-import { asHeader, authsOfEnvironment, credentialsFor, hostOf, hub, serverOf } from '../../../client/registry-login';
+import {
+  authsOfEnvironment,
+  credentialsFor,
+  dockerHub,
+  encodeAuthHeader,
+  hostOf,
+  serverOf,
+} from '../../../client/registry-login';
 import { shortestHubPassword } from '../../../formats/reference';
 import { toBase64 } from '../../../sim/base64';
 import { madeUpPassword } from '../../../unix/programs/passwords';
@@ -15,7 +22,7 @@ const passwordHint = `# The simulated Docker Hub takes any password of ${shortes
 
 /** Who the user is on Docker Hub; empty when there is nobody. */
 export async function userOf(cli: Cli): Promise<string> {
-  return credentialsFor(await cli.settings(), hub)?.username ?? '';
+  return credentialsFor(await cli.settings(), dockerHub)?.username ?? '';
 }
 
 /** Says so where a helper program has the user's real login at a registry, or is to get it (`isNew`). */
@@ -53,20 +60,20 @@ function loginsFor(cli: Cli, stored: Settings, image: string): Settings {
 function authFor(settings: Settings, image: string): string {
   const server = serverOf(image);
   const found = credentialsFor(settings, server);
-  return asHeader(found ? { ...found, serveraddress: server } : {});
+  return encodeAuthHeader(found ? { ...found, serveraddress: server } : {});
 }
 
 /** All logins, for the base images of a build (header `X-Registry-Config`). */
 export function allAuths(cli: Cli, { auths }: Settings): string {
   const settings = { auths: { ...auths, ...authsOfEnvironment(cli.process.env) } };
   const all = Object.keys(settings.auths).map((server) => [server, credentialsFor(settings, server)]);
-  return asHeader(Object.fromEntries(all));
+  return encodeAuthHeader(Object.fromEntries(all));
 }
 
 /** Settings of a user who has logged in to the registries that most people push to. */
 export function settingsOf(username: string): string {
   const auth = base64(`${username}:${madeUpPassword(username)}`);
-  const servers = [hub, 'ghcr.io', 'quay.io', 'registry.gitlab.com'];
+  const servers = [dockerHub, 'ghcr.io', 'quay.io', 'registry.gitlab.com'];
   return JSON.stringify({ auths: Object.fromEntries(servers.map((server) => [server, { auth }])) }, undefined, '\t');
 }
 
@@ -90,7 +97,7 @@ export const login: Handler = async ({ cli, flags, operands }) => {
   }
   const asked = operands[0] ?? '';
   const isHub = asked === '' || asked === 'docker.io';
-  const server = isHub ? hub : hostOf(asked);
+  const server = isHub ? dockerHub : hostOf(asked);
   refuseHelper(aboutHelper(cli, await cli.settings(), server, true));
   const stored = credentialsFor(await cli.settings(), server);
   const given = {
@@ -110,11 +117,14 @@ export const login: Handler = async ({ cli, flags, operands }) => {
         ).catch(async (error) => {
           // A script's own login takes the place of the assumed one, also when Docker Hub refuses it.
           const isAssumed =
-            !cli.process.isReal && server === hub && stored && stored.password === madeUpPassword(stored.username);
+            !cli.process.isReal &&
+            server === dockerHub &&
+            stored &&
+            stored.password === madeUpPassword(stored.username);
           // A reader puts a valid password in the place of a placeholder.
           const isMeant = !cli.process.guesses?.isPlaceholder(given.password);
           const isRefused = error instanceof DaemonError && error.httpStatus === 401;
-          if (isAssumed && isMeant && isRefused) await forget(cli, [hub]);
+          if (isAssumed && isMeant && isRefused) await forget(cli, [dockerHub]);
           const { clock, isReal, stderr } = cli.process;
           const isAtPrompt = !isReal && clock.timeout === undefined && stderr.isTerminal;
           if (!isAtPrompt || !isRefused || !error.message.includes('//registry-1.docker.io/')) throw error;
@@ -144,7 +154,7 @@ async function typedIn(cli: Cli, server: string, given: Credentials, before: str
   }
   let { username, password } = given;
   if (username === '') {
-    if (server === hub) {
+    if (server === dockerHub) {
       cli.out(
         "Log in with your Docker ID or email address to push and pull images from Docker Hub. If you don't have a Docker ID, head over to https://hub.docker.com/ to create one.\n",
       );
@@ -197,10 +207,10 @@ async function keep(cli: Cli, auths: Settings['auths']): Promise<void> {
 
 export const logout: Handler = async ({ cli, operands }) => {
   const asked = operands[0] ?? '';
-  const server = asked === '' ? hub : hostOf(asked);
+  const server = asked === '' ? dockerHub : hostOf(asked);
   refuseHelper(aboutHelper(cli, await cli.settings(), server));
   cli.out(`Removing login credentials for ${server}\n`);
-  await forget(cli, asked === '' ? [hub] : [asked, server, `http://${server}`, `https://${server}`]);
+  await forget(cli, asked === '' ? [dockerHub] : [asked, server, `http://${server}`, `https://${server}`]);
   return 0;
 };
 

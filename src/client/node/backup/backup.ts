@@ -4,9 +4,18 @@ import { makeFolder } from '../../../engine/listeners/make-folder';
 import { isAtOrBelow } from '../../../formats/paths';
 import type { Files } from '../../../unix/files';
 import { normalizePath, withoutLinks } from '../../../unix/files/paths';
-import { disk, placeOf, shownPath } from '../disk';
-import type { Change, FileState, RunHead } from './journal';
-import { dropOldRuns, fileOfRun, hasEffect, keptBytes, removeRun, runsFolder, stateOf, summaryOf } from './journal';
+import { disk, fsPath, shownPath } from '../disk';
+import type { Change, FileState, RunHeader } from './journal';
+import {
+  dropOldRuns,
+  fileOfRun,
+  hasEffect,
+  maxBackupBytes,
+  removeRun,
+  runsFolder,
+  stateOf,
+  summaryOf,
+} from './journal';
 
 const followed = (path: string): string => withoutLinks(disk, path);
 const unfollowed = (path: string): string => withoutLinks(disk, path, false);
@@ -45,7 +54,9 @@ export class Backup {
     rename: (from, to) => {
       const [sources, target] = [this.#removed(from), unfollowed(to)];
       // A folder can't replace a link, and the paths below that link are different files.
-      const targets = disk.readLink(target) ? [target] : sources.map((one) => target + one.slice(sources[0]!.length));
+      const targets = disk.readLink(target)
+        ? [target]
+        : sources.map((source) => target + source.slice(sources[0]!.length));
       this.#change([...sources, ...targets], () => disk.rename!(from, to), new Set(sources));
     },
   };
@@ -95,11 +106,11 @@ export class Backup {
     const unknown = states.filter(([path, { fingerprint }]) => this.#changes.get(path)?.after !== fingerprint);
     let changes: readonly Change[];
     try {
-      if (unknown.reduce((sum, [, state]) => sum + bytesOf(state), this.#bytes) > keptBytes)
-        throw new Error(`a run keeps at most ${keptBytes / 1024 ** 3} GB`);
-      for (const [path, state] of unknown) this.#keep(path, state);
+      if (unknown.reduce((sum, [, state]) => sum + bytesOf(state), this.#bytes) > maxBackupBytes)
+        throw new Error(`a run keeps at most ${maxBackupBytes / 1024 ** 3} GB`);
+      for (const [path, state] of unknown) this.#saveOriginal(path, state);
       changes = states.map(([path]) => this.#changes.get(path)!);
-      for (const change of changes) this.#note(change, { number: change.number });
+      for (const change of changes) this.#appendToJournal(change, { number: change.number });
     } catch (error) {
       throw new Error(`Can't keep the original in ${runsFolder()}, so it stays as it is: ${messageOf(error)}`);
     }
@@ -108,24 +119,24 @@ export class Backup {
     } finally {
       for (const change of changes) {
         change.after = stateOf(change.path).fingerprint;
-        this.#note(change, { number: change.number, after: change.after });
+        this.#appendToJournal(change, { number: change.number, after: change.after });
       }
     }
   }
 
-  #keep(path: string, before: FileState): void {
+  #saveOriginal(path: string, before: FileState): void {
     const change = { number: ++this.#count, path, before, after: before.fingerprint };
     if (before.kind === 'file') {
       const copy = fileOfRun(this.#open().id, change.number);
-      fs.copyFileSync(placeOf(path), copy, fs.constants.COPYFILE_FICLONE);
+      fs.copyFileSync(fsPath(path), copy, fs.constants.COPYFILE_FICLONE);
       fs.chmodSync(copy, 0o600);
     }
-    this.#note(change, change);
+    this.#appendToJournal(change, change);
     this.#bytes += bytesOf(before);
     this.#changes.set(path, change);
   }
 
-  #note({ before }: Change, line: Partial<Change>): void {
+  #appendToJournal({ before }: Change, line: Partial<Change>): void {
     try {
       // The newline comes first, because a full disk may have truncated the previous line.
       fs.appendFileSync(this.#open().descriptor, `\n${JSON.stringify(line)}`);
@@ -137,7 +148,7 @@ export class Backup {
 
   #open(): { readonly id: string; readonly descriptor: number } {
     if (this.#journal) return this.#journal;
-    const head: RunHead = { folder: followed(this.folder), name: this.name, started: Date.now() };
+    const head: RunHeader = { folder: followed(this.folder), name: this.name, started: Date.now() };
     const id = `${head.started.toString(36).padStart(9, '0')}-${crypto.randomUUID().slice(0, 4)}`;
     makeFolder(fileOfRun(id, ''), 0o700);
     fs.writeFileSync(fileOfRun(id, 'journal'), JSON.stringify(head), { mode: 0o600 });

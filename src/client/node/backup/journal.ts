@@ -3,12 +3,12 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { disk, placeOf } from '../disk';
+import { disk, fsPath } from '../disk';
 import { stateFolder } from '../home';
 
-export const keptDays = 14;
+export const retentionDays = 14;
 /** The size limit of backups, both for one run and for all runs together. */
-export const keptBytes = 2 * 1024 ** 3;
+export const maxBackupBytes = 2 * 1024 ** 3;
 
 /** Larger files are compared by size and modification time instead of a hash. */
 const largestHashed = 64 * 1024;
@@ -38,14 +38,14 @@ export function stateOf(file: string): FileState {
   const { kind, mode, size, modified, target } = stat;
   if (kind === 'link') return { ...stat, kind, fingerprint: `link ${target}` };
   if (kind === 'folder') return { ...stat, kind, fingerprint: `folder ${mode}` };
-  const { dev, ino, nlink } = fs.lstatSync(placeOf(file), { bigint: true });
+  const { dev, ino, nlink } = fs.lstatSync(fsPath(file), { bigint: true });
   const inode = `${dev}:${ino}`;
   if (kind !== 'file') return { kind: 'device', fingerprint: `device ${inode}`, inode };
   const content =
     size > largestHashed || disk.denies?.(file, 4)
       ? Math.round(modified / 1_000)
       : createHash('sha256')
-          .update(fs.readFileSync(placeOf(file)))
+          .update(fs.readFileSync(fsPath(file)))
           .digest('base64')
           .slice(0, 16);
   return { ...stat, kind, fingerprint: `file ${mode} ${size} ${content}`, inode, links: Number(nlink) };
@@ -60,7 +60,7 @@ export interface Change {
   after?: string | undefined;
 }
 
-export interface RunHead {
+export interface RunHeader {
   readonly folder: string;
   /** The script's name. Commands aren't stored, since they may contain passwords. */
   readonly name: string;
@@ -68,7 +68,7 @@ export interface RunHead {
   readonly started: number;
 }
 
-export interface Run extends RunHead {
+export interface Run extends RunHeader {
   readonly id: string;
   readonly changes: readonly Change[];
   /** True if the run was undone. Its backup stays for the files that weren't restored. */
@@ -88,9 +88,9 @@ export const hasEffect = ({ before, after }: Change): boolean => after !== befor
  */
 export function summaryOf(changes: readonly Change[]): Record<'changed' | 'created', readonly string[]> {
   const pathsOf = (areNew: boolean): string[] => {
-    const all = changes.filter((one) => hasEffect(one) && (one.before.kind === 'none') === areNew);
-    const folders = new Set(all.map((one) => path.posix.dirname(one.path)));
-    return all.map((one) => one.path).filter((one) => !folders.has(one));
+    const all = changes.filter((change) => hasEffect(change) && (change.before.kind === 'none') === areNew);
+    const folders = new Set(all.map((change) => path.posix.dirname(change.path)));
+    return all.map((change) => change.path).filter((file) => !folders.has(file));
   };
   return { changed: pathsOf(false), created: pathsOf(true) };
 }
@@ -105,7 +105,7 @@ function runIds(): string[] {
 }
 
 /** Parses a journal line, tolerating the partial line that a killed run may leave. */
-function parsed(line = ''): Partial<RunHead & Change> {
+function parseLine(line = ''): Partial<RunHeader & Change> {
   try {
     return Object(JSON.parse(line));
   } catch {
@@ -116,12 +116,12 @@ function parsed(line = ''): Partial<RunHead & Change> {
 function readRun(id: string, isWanted: (folder: string) => boolean): Run | undefined {
   if (!fs.existsSync(fileOfRun(id, 'journal'))) return undefined;
   const lines = fs.readFileSync(fileOfRun(id, 'journal'), 'utf8').split('\n');
-  const { folder, name, started } = parsed(lines.shift());
+  const { folder, name, started } = parseLine(lines.shift());
   if (typeof folder !== 'string' || typeof name !== 'string' || typeof started !== 'number' || !isWanted(folder))
     return undefined;
   const [byNumber, byPath] = [new Map<number, Change>(), new Map<string, Change>()];
   for (const line of lines) {
-    const { number, path: file, before, after } = parsed(line);
+    const { number, path: file, before, after } = parseLine(line);
     if (typeof number !== 'number') continue;
     if (typeof file === 'string' && typeof before?.fingerprint === 'string') {
       const change = { number, path: file, before };
@@ -151,8 +151,9 @@ function sizeOf(id: string): number {
 /** Deletes expired backups, and the oldest backups above the size limit. Never deletes the run `spared`. */
 export function dropOldRuns(spared: string): void {
   let bytes = sizeOf(spared);
-  for (const id of runIds().filter((one) => one !== spared)) {
+  for (const id of runIds().filter((candidate) => candidate !== spared)) {
     bytes += sizeOf(id);
-    if (bytes > keptBytes || Date.now() - fs.statSync(fileOfRun(id, '')).mtimeMs > keptDays * 86_400_000) removeRun(id);
+    if (bytes > maxBackupBytes || Date.now() - fs.statSync(fileOfRun(id, '')).mtimeMs > retentionDays * 86_400_000)
+      removeRun(id);
   }
 }

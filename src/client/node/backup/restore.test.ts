@@ -8,7 +8,7 @@ import type { Files } from '../../../unix/files';
 import { MemoryOverlay } from '../../memory-overlay';
 import { disk } from '../disk';
 import { Backup } from './backup';
-import { fileOfRun, keptBytes, keptDays, listRuns, runsFolder } from './journal';
+import { fileOfRun, listRuns, maxBackupBytes, retentionDays, runsFolder } from './journal';
 import { restoreRun } from './restore';
 
 let top = '';
@@ -171,15 +171,15 @@ it("refuses a change whose original it can't keep, and a change of the originals
   const { files } = new Backup(at(), 'test');
   expect(() => files.write(at('a'), '')).toThrow("Can't keep the original");
   expect(() => files.remove(top)).toThrow('keeps the originals');
-  fs.truncateSync(at('d/a'), keptBytes + 1);
+  fs.truncateSync(at('d/a'), maxBackupBytes + 1);
   expect(() => files.remove(at('d'))).toThrow('at most 2 GB');
   files.write(at('n'), 'new');
   expect(['a', 'd/d/a', 'n'].map((one) => disk.read(at(one)))).toEqual(['first a', 'first d/d/a', 'new']);
 });
 
 it.each([
-  ['age', (id: string) => fs.utimesSync(fileOfRun(id, ''), 0, Date.now() / 1_000 - keptDays * 86_400 - 60)],
-  ['size', (id: string) => fs.writeFileSync(fileOfRun(id, 'size'), `${keptBytes}`)],
+  ['age', (id: string) => fs.utimesSync(fileOfRun(id, ''), 0, Date.now() / 1_000 - retentionDays * 86_400 - 60)],
+  ['size', (id: string) => fs.writeFileSync(fileOfRun(id, 'size'), `${maxBackupBytes}`)],
 ])('drops old runs by %s', (_, spoil) => {
   const run = (text: string) => {
     const backup = new Backup(at(), text);

@@ -2,27 +2,27 @@ import fs from 'node:fs';
 import { messageOf } from '../../../api/errors';
 import { keepFacts } from '../../../unix/files';
 import { normalizePath, withoutLinks } from '../../../unix/files/paths';
-import { disk, placeOf } from '../disk';
+import { disk, fsPath } from '../disk';
 import type { Change, FileState, Run } from './journal';
 import { absent, fileOfRun, hasEffect, removeRun, stateOf, summaryOf } from './journal';
 import { Transaction } from './transaction';
 
 /** A file that wasn't restored. */
-export interface LeftFile {
+export interface SkippedFile {
   readonly path: string;
   readonly original?: string;
   /** The error that stopped the whole restore. If absent, the file was skipped because it changed after the run. */
   readonly error?: string;
 }
 
-export interface Restored {
+export interface RestoreResult {
   readonly restored: readonly string[];
   readonly removed: readonly string[];
-  readonly left: readonly LeftFile[];
+  readonly left: readonly SkippedFile[];
 }
 
 /** A change within this many milliseconds after a killed run's last journal line is attributed to that run. */
-const lastWrite = 1_000;
+const killedRunGrace = 1_000;
 
 const isBehindLink = (path: string): boolean => withoutLinks(disk, path, false) !== path;
 const presentState = (path: string): FileState => (isBehindLink(path) ? absent : stateOf(path));
@@ -31,13 +31,13 @@ const presentState = (path: string): FileState => (isBehindLink(path) ? absent :
 function isUntouched({ id }: Run, { path, after }: Change, now: FileState): boolean {
   if (after !== undefined) return now.fingerprint === after;
   const killed = fs.statSync(fileOfRun(id, 'journal')).mtimeMs;
-  return now.kind === 'none' || fs.lstatSync(placeOf(path)).ctimeMs <= killed + lastWrite;
+  return now.kind === 'none' || fs.lstatSync(fsPath(path)).ctimeMs <= killed + killedRunGrace;
 }
 
 const parentOf = (path: string): string => normalizePath('..', path);
 
 /** Returns true for a folder to which its owner lacks full access. The restore grants it temporarily. */
-const isClosed = ({ kind, mode }: FileState): boolean => kind === 'folder' && (mode! & 0o700) !== 0o700;
+const isLockedFolder = ({ kind, mode }: FileState): boolean => kind === 'folder' && (mode! & 0o700) !== 0o700;
 
 /** Returns true if replacing the file would change its owner, or if its folder isn't writable. */
 function isIrreplaceable(path: string, { uid }: FileState): boolean {
@@ -51,27 +51,27 @@ function isIrreplaceable(path: string, { uid }: FileState): boolean {
 class Restoration {
   readonly #files = new Transaction();
   /** The changes to undo, by path, with each folder before its content. */
-  readonly #due = new Map<string, Change>();
+  readonly #pending = new Map<string, Change>();
   readonly #present = new Map<string, FileState>();
   /** The current path of each file that is restored by reusing its inode instead of a copy. */
-  readonly #kept = new Map<Change, string>();
+  readonly #reused = new Map<Change, string>();
   readonly #drafts = new Map<Change, string>();
   /** The temporary names of the paths that were set aside. */
   readonly #aside = new Map<string, string>();
-  readonly #left: LeftFile[] = [];
+  readonly #left: SkippedFile[] = [];
   #current: Change | undefined;
 
   constructor(private readonly run: Run) {}
 
-  async attempt(): Promise<Restored> {
+  async attempt(): Promise<RestoreResult> {
     const fromTop = this.run.changes.toSorted((a, b) => (a.path < b.path ? -1 : 1));
     try {
       await this.#each(fromTop, (change) => this.#examine(change));
-      await this.#each([...this.#due.values()].reverse(), (change) => this.#leaveFilledFolder(change));
-      this.#findKept();
-      await this.#each([...this.#due.values()], (change) => this.#prepare(change));
-      await this.#each([...this.#due.values()].reverse(), (change) => this.#clear(change));
-      await this.#each([...this.#due.values()], (change) => this.#bringBack(change));
+      await this.#each([...this.#pending.values()].reverse(), (change) => this.#skipNonEmptyFolder(change));
+      this.#findReusable();
+      await this.#each([...this.#pending.values()], (change) => this.#prepare(change));
+      await this.#each([...this.#pending.values()].reverse(), (change) => this.#clear(change));
+      await this.#each([...this.#pending.values()], (change) => this.#bringBack(change));
     } catch (error) {
       this.#files.rollBack();
       // Strips the temporary file names from Node's error message.
@@ -80,10 +80,10 @@ class Restoration {
     }
     this.#files.commit();
     for (const { path } of fromTop.toReversed()) {
-      const state = this.#due.get(path)?.before ?? this.#present.get(path)!;
-      if (state.kind === 'folder' && (this.#due.has(path) || isClosed(state))) keepFacts(disk, path, state);
+      const state = this.#pending.get(path)?.before ?? this.#present.get(path)!;
+      if (state.kind === 'folder' && (this.#pending.has(path) || isLockedFolder(state))) keepFacts(disk, path, state);
     }
-    const { changed, created } = summaryOf([...this.#due.values()]);
+    const { changed, created } = summaryOf([...this.#pending.values()]);
     return { restored: changed, removed: created, left: this.#left };
   }
 
@@ -96,12 +96,12 @@ class Restoration {
     }
   }
 
-  #leftFile({ path, before, number }: Change): LeftFile {
+  #leftFile({ path, before, number }: Change): SkippedFile {
     return { path, ...(before.kind === 'file' && { original: fileOfRun(this.run.id, number) }) };
   }
 
-  #leave(change: Change): void {
-    this.#due.delete(change.path);
+  #skip(change: Change): void {
+    this.#pending.delete(change.path);
     this.#left.push(this.#leftFile(change));
   }
 
@@ -109,26 +109,26 @@ class Restoration {
     const { path, before } = change;
     const now = presentState(path);
     this.#present.set(path, now);
-    if (isClosed(now)) this.#files.setMode(path, now.mode! | 0o700);
+    if (isLockedFolder(now)) this.#files.setMode(path, now.mode! | 0o700);
     if (!hasEffect(change) || now.fingerprint === before.fingerprint) return;
-    if (isUntouched(this.run, change, now)) this.#due.set(path, change);
-    else this.#leave(change);
+    if (isUntouched(this.run, change, now)) this.#pending.set(path, change);
+    else this.#skip(change);
   }
 
   /** Skips a folder that the run created if it now contains other files. */
-  #leaveFilledFolder(change: Change): void {
+  #skipNonEmptyFolder(change: Change): void {
     const { path, before } = change;
     if (before.kind === 'folder' || this.#present.get(path)!.kind !== 'folder') return;
-    if (disk.list(path).some((name) => !this.#due.has(`${path}/${name}`))) this.#leave(change);
+    if (disk.list(path).some((name) => !this.#pending.has(`${path}/${name}`))) this.#skip(change);
   }
 
   /** Finds the files that the run moved or wrote through a hard link, and the pipes that it moved. */
-  #findKept(): void {
-    const unclaimed = new Set(this.#due.keys());
+  #findReusable(): void {
+    const unclaimed = new Set(this.#pending.keys());
     const pathByInode = new Map([...unclaimed].map((path) => [this.#present.get(path)!.inode, path]));
     // Without recorded inodes, a file counts as written in place only if the run moved nothing.
     const mayHaveMoved = this.run.changes.some((change) => change.after === absent.fingerprint && hasEffect(change));
-    for (const change of this.#due.values()) {
+    for (const change of this.#pending.values()) {
       const { path, before } = change;
       if (before.kind !== 'file' && before.kind !== 'device') continue;
       const stayed = before.inode ? this.#present.get(path)!.inode === before.inode : !mayHaveMoved;
@@ -137,33 +137,33 @@ class Restoration {
       const now = this.#present.get(place)!;
       const needsWriting = now.kind === 'file' && (now.links! > 1 || isIrreplaceable(place, now));
       if (now.kind !== before.kind || (now.fingerprint !== before.fingerprint && !needsWriting)) continue;
-      this.#kept.set(change, place);
+      this.#reused.set(change, place);
       unclaimed.delete(place);
     }
     // Pipes are never deleted, because a copy can't restore them.
-    for (const change of this.#due.values())
-      if (unclaimed.has(change.path) && this.#present.get(change.path)!.kind === 'device') this.#leave(change);
+    for (const change of this.#pending.values())
+      if (unclaimed.has(change.path) && this.#present.get(change.path)!.kind === 'device') this.#skip(change);
   }
 
   /** Returns the nearest parent folder that exists now and survives the restore. */
-  #lastingFolder(path: string): string {
+  #survivingFolder(path: string): string {
     const folder = parentOf(path);
-    const goes = this.#due.has(folder) && this.#due.get(folder)!.before.kind !== 'folder';
-    return !goes && presentState(folder).kind === 'folder' ? folder : this.#lastingFolder(folder);
+    const goes = this.#pending.has(folder) && this.#pending.get(folder)!.before.kind !== 'folder';
+    return !goes && presentState(folder).kind === 'folder' ? folder : this.#survivingFolder(folder);
   }
 
   #prepare(change: Change): void {
     const { path, before, number } = change;
-    if (before.kind === 'file' && !this.#kept.has(change))
-      this.#drafts.set(change, this.#files.draft(fileOfRun(this.run.id, number), this.#lastingFolder(path), before));
+    if (before.kind === 'file' && !this.#reused.has(change))
+      this.#drafts.set(change, this.#files.draft(fileOfRun(this.run.id, number), this.#survivingFolder(path), before));
   }
 
   #clear(change: Change): void {
     const { path, before, number } = change;
     const { kind } = this.#present.get(path)!;
-    if (kind === 'none' || this.#kept.get(change) === path || (kind === 'folder' && before.kind === kind)) return;
+    if (kind === 'none' || this.#reused.get(change) === path || (kind === 'folder' && before.kind === kind)) return;
     try {
-      this.#aside.set(path, this.#files.setAside(path, this.#lastingFolder(path)));
+      this.#aside.set(path, this.#files.setAside(path, this.#survivingFolder(path)));
     } catch (error) {
       // A file that is a mount point can't be renamed.
       if ((error as NodeJS.ErrnoException).code !== 'EBUSY' || before.kind !== 'file') throw error;
@@ -185,10 +185,10 @@ class Restoration {
 
   #bringBack(change: Change): void {
     const { path, before, number } = change;
-    const kept = this.#kept.get(change);
+    const kept = this.#reused.get(change);
     if (before.kind === 'none') return;
     if (before.kind === 'device' && !kept) {
-      this.#leave(change);
+      this.#skip(change);
       return;
     }
     if (isBehindLink(path)) throw new Error('a symbolic link has taken the place of its folder');
@@ -205,7 +205,7 @@ class Restoration {
  * Undoes a run: restores the originals and removes the files that it created. Files changed since the run are skipped.
  * After an error nothing has changed, and the restore can be retried.
  */
-export async function restoreRun(run: Run): Promise<Restored> {
+export async function restoreRun(run: Run): Promise<RestoreResult> {
   const result = await new Restoration(run).attempt();
   const { left } = result;
   if (left.some(({ error }) => error)) return result;

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { attempt } from '../../../api/errors';
 import { keepFacts } from '../../../unix/files';
-import { disk, placeOf } from '../disk';
+import { disk, fsPath } from '../disk';
 import type { FileState } from './journal';
 
 /** Changes to real files that can be rolled back. Nothing is deleted before `commit`. */
@@ -12,7 +12,7 @@ export class Transaction {
   draft(original: string, folder: string, facts: FileState): string {
     const draft = this.#temporaryIn(folder);
     this.#undo.push(() => disk.remove(draft));
-    fs.copyFileSync(original, placeOf(draft), fs.constants.COPYFILE_FICLONE);
+    fs.copyFileSync(original, fsPath(draft), fs.constants.COPYFILE_FICLONE);
     keepFacts(disk, draft, facts);
     return draft;
   }
@@ -30,7 +30,7 @@ export class Transaction {
 
   create(path: string, make: () => void): void {
     make();
-    this.#undo.push(() => (disk.readLink(path) ? disk.remove(path) : fs.rmdirSync(placeOf(path))));
+    this.#undo.push(() => (disk.readLink(path) ? disk.remove(path) : fs.rmdirSync(fsPath(path))));
   }
 
   setMode(path: string, mode: number): void {
@@ -43,7 +43,7 @@ export class Transaction {
   overwrite(path: string, original: string, facts: FileState): void {
     const { mode, modified, uid, gid } = disk.stat(path)!;
     this.setMode(path, mode | 0o600);
-    const old = fs.readFileSync(placeOf(path));
+    const old = fs.readFileSync(fsPath(path));
     this.#undo.push(() => writeInto(path, old, { mode, modified, uid, gid }));
     writeInto(path, fs.readFileSync(original), facts);
   }
@@ -66,8 +66,8 @@ export class Transaction {
 
 /** Overwrites a file and truncates it last, so that the old content still has its space if the disk fills up. */
 function writeInto(path: string, content: Uint8Array, facts: Parameters<typeof keepFacts>[2]): void {
-  fs.writeFileSync(placeOf(path), content, { flag: 'r+' });
-  const descriptor = fs.openSync(placeOf(path), 'r+');
+  fs.writeFileSync(fsPath(path), content, { flag: 'r+' });
+  const descriptor = fs.openSync(fsPath(path), 'r+');
   try {
     fs.ftruncateSync(descriptor, content.length);
   } finally {

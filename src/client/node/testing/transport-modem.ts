@@ -1,13 +1,13 @@
 import { Duplex, Readable } from 'node:stream';
 import Modem from 'docker-modem';
-import type { RawLine, Transport, TransportRequest } from '../../transport';
+import type { RawConnection, Transport, TransportRequest } from '../../transport';
 import { EngineApiError } from '../../transport';
 
 /**
  * The internal methods of docker-modem that send a request and handle its response. Its type declarations omit them.
  */
-interface Inside {
-  buildRequest(options: Built, context: Modem.DialOptions, data: Data, callback: Modem.RequestCallback): void;
+interface ModemInternals {
+  buildRequest(options: BuiltRequest, context: Modem.DialOptions, data: Data, callback: Modem.RequestCallback): void;
   buildPayload(
     error: null,
     isStream: boolean,
@@ -20,7 +20,7 @@ interface Inside {
   ): void;
 }
 
-interface Built {
+interface BuiltRequest {
   readonly path: string;
   readonly method: string;
   readonly headers: Record<string, string>;
@@ -36,7 +36,7 @@ type Data = string | Buffer | NodeJS.ReadableStream | undefined;
 export function modemOn(transport: Transport): Modem {
   // A socket path stops docker-modem from adding a host to URLs. The socket is never opened.
   const modem = new Modem({ socketPath: 'in-process', host: undefined, port: undefined });
-  const inside = modem as unknown as Inside;
+  const inside = modem as unknown as ModemInternals;
   inside.buildRequest = (options, context, data, callback) => {
     send(transport, inside, options, context, data, callback).catch((error: Error) => callback(error, null));
   };
@@ -45,8 +45,8 @@ export function modemOn(transport: Transport): Modem {
 
 async function send(
   transport: Transport,
-  inside: Inside,
-  options: Built,
+  inside: ModemInternals,
+  options: BuiltRequest,
   { isStream = false, statusCodes = {}, hijack, openStdin }: Modem.DialOptions,
   data: Data,
   callback: Modem.RequestCallback,
@@ -55,13 +55,13 @@ async function send(
     method: options.method as TransportRequest['method'],
     path: options.path,
     headers: options.headers,
-    body: await wholeOf(data),
+    body: await readBody(data),
     ...(options.signal && { signal: options.signal }),
   };
   const finish = (streams: boolean, response: object, body: unknown) =>
     inside.buildPayload(null, streams, statusCodes, false, {}, response, body, callback);
   try {
-    if (hijack || openStdin) callback(null, lineStream(await transport.hijack(request)));
+    if (hijack || openStdin) callback(null, toDuplex(await transport.hijack(request)));
     else if (isStream) {
       const { status, headers, chunks } = await transport.open(request);
       finish(true, Object.assign(Readable.from(chunks, { objectMode: false }), { statusCode: status, headers }), null);
@@ -76,14 +76,14 @@ async function send(
 }
 
 /** Reads a whole body, even a tar stream, because a transport can't stream requests. */
-async function wholeOf(data: Data): Promise<string | Buffer | undefined> {
+async function readBody(data: Data): Promise<string | Buffer | undefined> {
   if (data === undefined || typeof data === 'string' || Buffer.isBuffer(data)) return data;
   const chunks: Buffer[] = [];
   for await (const chunk of data) chunks.push(Buffer.from(chunk));
   return Buffer.concat(chunks);
 }
 
-function lineStream(line: RawLine): Duplex {
+function toDuplex(line: RawConnection): Duplex {
   const output = line.output[Symbol.asyncIterator]();
   return new Duplex({
     read() {

@@ -22,7 +22,7 @@ const behavioursOf = ({ behaviour = {}, variants = {} }: Entry): Named[] => [
   ...Object.values(variants).flatMap(behavioursOf),
 ];
 const behaviours = ([...entries.values()] as Entry[]).flatMap(behavioursOf);
-const namesOf = (field: keyof Named) => [...new Set(behaviours.flatMap((one) => one[field] ?? []))];
+const namesOf = (field: keyof Named) => [...new Set(behaviours.flatMap((behaviour) => behaviour[field] ?? []))];
 
 /** The server names that the catalogue uses, which a user's description may use too. */
 export const serverNames = { site: namesOf('site'), server: namesOf('server') };

@@ -22,7 +22,7 @@ export const usualPorts: Readonly<Record<string, number>> = {
  * The ports of well-known servers, for an unknown image whose command names such a server. Its default command is the
  * image's name.
  */
-export const ofServers: ReadonlyMap<string, number> = new Map(
+export const serverPorts: ReadonlyMap<string, number> = new Map(
   Object.entries({
     mariadb: 3306,
     mariadbd: 3306,
@@ -55,7 +55,7 @@ export const execLines: Readonly<Record<string, readonly [line: number, isBash?:
 /**
  * The folders in which official images install their programs. A variable of the image identifies it as such an image.
  */
-export const homes: readonly (readonly [variable: string, folder: string, programs: RegExp])[] = [
+export const programFolders: readonly (readonly [variable: string, folder: string, programs: RegExp])[] = [
   ['GOLANG_VERSION', '/usr/local/go/bin', /^go(?:fmt)?$/],
   ['HTTPD_VERSION', '/usr/local/apache2/bin', /^(?:apachectl|htpasswd|httpd)$/],
   ['NGINX_VERSION', '/usr/sbin', /^nginx$/],
@@ -67,7 +67,7 @@ export const homes: readonly (readonly [variable: string, folder: string, progra
 ];
 
 /** Matches the tools that query a server or read its data, and then exit. */
-export const client =
+export const clientTools =
   /(?:^|[-_])(?:admin|aof|cli|client|dump|dumpall|export|import|rdb|restore|shell|tool)$|ctl$|^(?:bsondump|mariadb-(?:backup|binlog|check|upgrade)|mariabackup|mysql(?:binlog|check|_upgrade)|pgbench|reindexdb|cowsay|cqlsh|createdb|influx|mosquitto_\w+|nodetool)$/;
 
 /** Matches a server's one-off helper tools, whose names start with the server's. */
@@ -75,11 +75,11 @@ export const serverHelper =
   /^(?:(?:elasticsearch|kibana|logstash|opensearch)-(?:cert(?:gen|util)|encryption-keys|keystore|plugin|(?:re)?set(?:up)?-passwords?|users)|kafka-(?:acls|configs|consumer-groups|storage|topics)(?:\.sh)?|jenkins-plugin-cli|neo4j-admin)$/;
 
 /** Matches the checks and clients with which scripts wait for a container's server. */
-export const asksOwnServer =
+export const serverCheckTools =
   /health|^(?:clickhouse-client|cqlsh|cypher-shell|etcdctl|influx|kafka-topics(?:\.sh)?|nodetool|rpk|zkServer\.sh)$/;
 
 /** Matches unsimulated database tools, which must not appear to have done their work. */
-export const ofDatabases =
+export const databaseTools =
   /^(?:bsondump|initdb|mariabackup|mariadb-(?:backup|binlog|check|upgrade)|mongo(?:stat|top)|mysql(?:binlog|check|sh|_upgrade)|pg_basebackup|pgbench|(?:redis|valkey|keydb)-(?:benchmark|check-aof|check-rdb)|reindexdb)$/;
 
 /** Matches the commands that a loop repeats until a database answers. */
@@ -104,7 +104,7 @@ export const plainServers =
   /^(?:docker\.io\/)?(?:library\/)?(caddy|haproxy|httpd|mariadb|memcached|mongo|mysql|nginx|postgres|redis)(?:[:@]|$)/;
 
 /** Alternative names of server programs. */
-export const secondNames = new Map([['redis-server', 'redis-sentinel']]);
+export const serverAliases = new Map([['redis-server', 'redis-sentinel']]);
 
 /** The original names that forks keep for their servers. */
 export const formerNames = new Map([['valkey-server', 'redis-server']]);

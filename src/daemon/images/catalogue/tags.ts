@@ -6,22 +6,22 @@ import { isBefore } from '../releases';
 import { oracleRelease } from '../system-files';
 import { entries } from './entries';
 
-const general = new Set(['bash', 'curl', 'git', 'gpg', 'perl', 'wget']);
+const commonTools = new Set(['bash', 'curl', 'git', 'gpg', 'perl', 'wget']);
 
 /** For each common tool, the images whose scripts need it, so that their Alpine variants have it too. */
-const needed: Readonly<Record<string, RegExp>> = {
+const toolsKeptOnAlpine: Readonly<Record<string, RegExp>> = {
   bash: /^(?:ghost|maven|postgis\/postgis|postgres|rabbitmq|timescale\/timescaledb|wordpress)$/,
   curl: /^(?:nextcloud|php|wordpress)$/,
 };
 
 /** Adapts an image's base system and tools to its tag. All tags share the image's own programs. */
-export function adapted(image: ImageDefinition, name: string, tag: string): ImageDefinition {
+export function adaptedToTag(image: ImageDefinition, name: string, tag: string): ImageDefinition {
   if (image.base === 'alpine' && namesDebian(tag)) return { ...image, base: 'debian' };
   if (image.base !== 'debian') return image;
   const isAlpine = hasWord(tag, 'alpine');
   if (!isAlpine && !hasWord(tag, 'slim')) return image;
   const tools = image.tools?.filter(
-    (tool) => !general.has(tool) || (!isAlpine && tool === 'bash') || needed[tool]?.test(name),
+    (tool) => !commonTools.has(tool) || (!isAlpine && tool === 'bash') || toolsKeptOnAlpine[tool]?.test(name),
   );
   // Compilers and similar tools are most of a large image, and `alpine` and `slim` tags omit them.
   const size = Math.round(image.size * (image.size > 400_000_000 ? 0.14 : 0.3));
@@ -30,15 +30,15 @@ export function adapted(image: ImageDefinition, name: string, tag: string): Imag
 
 const compilers = 'ar as c++ cc cpp g++ gcc ld make nm objcopy objdump pkg-config ranlib readelf strip';
 
-const ofScm = 'free gpg hg openssl pgrep pkill ps python3 scp ssh ssh-add ssh-agent ssh-keygen ssh-keyscan svn top';
+const scmTools = 'free gpg hg openssl pgrep pkill ps python3 scp ssh ssh-add ssh-agent ssh-keygen ssh-keyscan svn top';
 
-const ofBuildpack = `${compilers} ${ofScm} autoconf automake autoreconf bzip2 convert file patch pg_config unzip xz`;
+const buildpackTools = `${compilers} ${scmTools} autoconf automake autoreconf bzip2 convert file patch pg_config unzip xz`;
 
 /** The build tools in the full images of languages. Most come from `buildpack-deps`. */
 const buildTools = new Map([
-  ['golang', `${compilers} ${ofScm}`],
+  ['golang', `${compilers} ${scmTools}`],
   ['php', `${compilers} autoconf file openssl xz`],
-  ...['node', 'python', 'ruby'].map((name) => [name, ofBuildpack] as const),
+  ...['node', 'python', 'ruby'].map((name) => [name, buildpackTools] as const),
 ]);
 
 export function withBuildTools(image: ImageDefinition, tag: string): ImageDefinition {
@@ -60,7 +60,8 @@ export function withRuntime(image: ImageDefinition, described: ImageDefinition, 
   if (!usual || described.releases) return image;
   const series = /(?<![a-z])php(\d\.\d)/.exec(tag)?.[1];
   const version =
-    (entries.get('php') as Partial<ImageDefinition>).releases?.find((one) => one.startsWith(`${series}.`)) ?? usual;
+    (entries.get('php') as Partial<ImageDefinition>).releases?.find((release) => release.startsWith(`${series}.`)) ??
+    usual;
   const env = image.env!.map((pair) => (isOfPhp(pair) ? `PHP_VERSION=${version}` : pair));
   const { headers, logs } = image.behaviour;
   const said = (text: string): string => text.replace(`PHP/${usual}`, `PHP/${version}`);
@@ -98,7 +99,7 @@ const lastVersions = new Map<string, string>([
  * Resolves a tag to the version that it stands for. Images of PostgreSQL extensions name the server's version, as in
  * `0.8.0-pg15`.
  */
-export function meantTag(repository: string, given: string, like: string | undefined): string {
+export function resolveTag(repository: string, given: string, like: string | undefined): string {
   const server = like?.startsWith('postgres:') && /(?<![a-z])pg(\d+(?:\.\d+)?)/i.exec(given)?.[1];
   return server ? `${server}-${given}` : (lastVersions.get(`${repository}:${given}`) ?? given);
 }
@@ -114,7 +115,7 @@ export const tagWords = new Set(
 );
 
 /** Official images whose releases have code names, so new tag words keep appearing. */
-export const named = new Set(['debian', 'node', 'traefik', 'ubuntu']);
+export const codenamedImages = new Set(['debian', 'node', 'traefik', 'ubuntu']);
 
 /** Matches Elastic's images, which have only version tags. */
 export const isElastic = /^(?:elasticsearch|kibana|logstash|docker\.elastic\.co\/.*)$/;
@@ -123,5 +124,5 @@ export const isElastic = /^(?:elasticsearch|kibana|logstash|docker\.elastic\.co\
  * Matches versions that don't exist: a wrong major version where it hasn't changed for years, or a version without its
  * dots.
  */
-export const noVersion =
+export const invalidVersion =
   /^(?:(?:nginx|busybox):(?!1\.)|httpd:(?!2\.)|alpine:(?![23]\.))\d+\.\d|^(?:httpd|mariadb|mongo|mysql|nginx|node|php|postgres|python|redis):\d{3}/;

@@ -1,14 +1,14 @@
 import { attempt } from '../../../api/errors';
-import { extracted } from '../../../daemon/build/copy';
+import { extractArchive } from '../../../daemon/build/copy';
 import { readDockerfile } from '../../../daemon/build/dockerfile';
-import { isOfSecrets } from '../../../daemon/build/secrets';
+import { isSecretEntry } from '../../../daemon/build/secrets';
 import { contextSources, usedEntries } from '../../../daemon/build/sources';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import type { NearEntry } from '../../../unix/archive/tar';
 import { writeTar } from '../../../unix/archive/tar';
 import { normalizePath } from '../../../unix/files/file-system';
-import type { LeftOut } from './left-out';
-import { dockerfileWithout, fileWithout } from './passwords';
+import { redactDockerfile, redactFile } from './passwords';
+import type { Redactor } from './redactor';
 
 const rewritten = (entries: readonly NearEntry[], change: (entry: NearEntry, text: string) => string): Uint8Array =>
   writeTar(
@@ -20,20 +20,20 @@ const rewritten = (entries: readonly NearEntry[], change: (entry: NearEntry, tex
   );
 
 /** Removes the secrets from an archive that is copied into a container's folder. */
-export const archiveWithout = (left: LeftOut, body: Uint8Array, folder: string): Uint8Array =>
-  rewritten(extracted(body) ?? [], ({ name }, text) => fileWithout(left, normalizePath(`${folder}/${name}`), text));
+export const redactArchive = (left: Redactor, body: Uint8Array, folder: string): Uint8Array =>
+  rewritten(extractArchive(body) ?? [], ({ name }, text) => redactFile(left, normalizePath(`${folder}/${name}`), text));
 
 /**
  * Removes from a build context its secrets and the files that its Dockerfile doesn't use. `triggers` maps earlier
  * images to their ONBUILD instructions, and receives those of this image.
  */
-export function contextWithout(
-  left: LeftOut,
+export function redactBuildContext(
+  left: Redactor,
   body: Uint8Array,
   query: URLSearchParams,
   triggers: Map<string, readonly string[]>,
 ): Uint8Array {
-  const entries = extracted(body) ?? [];
+  const entries = extractArchive(body) ?? [];
   const dockerfile = query.get('dockerfile') || 'Dockerfile';
   const own = usedEntries(entries, [dockerfile]).find(({ kind }) => kind === 'file');
   const instructions = attempt(() => own && readDockerfile(contentOf(own.data))) ?? [];
@@ -45,10 +45,10 @@ export function contextWithout(
   for (const name of query.getAll('t')) triggers.set(/:[^/]*$/.test(name) ? name : `${name}:latest`, made);
   const used = new Set(usedEntries(entries, [dockerfile, `${dockerfile}.dockerignore`, '.dockerignore', ...sources]));
   return rewritten(
-    entries.filter((entry) => used.has(entry) || isOfSecrets(entry)),
+    entries.filter((entry) => used.has(entry) || isSecretEntry(entry)),
     (entry, text) => {
-      if (isOfSecrets(entry)) return left.secret(text);
-      return entry === own ? left.within(dockerfileWithout(left, text)) : fileWithout(left, `/${entry.name}`, text);
+      if (isSecretEntry(entry)) return left.secret(text);
+      return entry === own ? left.within(redactDockerfile(left, text)) : redactFile(left, `/${entry.name}`, text);
     },
   );
 }

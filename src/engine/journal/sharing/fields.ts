@@ -2,8 +2,8 @@ import { shownMember, shownText } from '../../../formats/credentials';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import { fromBase64, toBase64 } from '../../../sim/base64';
 import { digestForm } from '../blobs';
-import type { LeftOut } from './left-out';
-import { fileWithout, pairsWithout, variableWithout } from './passwords';
+import { redactFile, redactPairs, redactVariable } from './passwords';
+import type { Redactor } from './redactor';
 
 /** The position of a string in a request body or state record. A list's elements have the list's name. */
 export interface Field {
@@ -22,26 +22,26 @@ const free =
 const naming = /(?:name|image|user|id|source|target|aliases)$/i;
 
 /** An all-zero private key without a public part, so that it is accepted with any certificate. */
-const silentKey = `-----BEGIN EC PRIVATE KEY-----\nMCUCAQEEI${'A'.repeat(43)}\n-----END EC PRIVATE KEY-----\n`;
+const placeholderKey = `-----BEGIN EC PRIVATE KEY-----\nMCUCAQEEI${'A'.repeat(43)}\n-----END EC PRIVATE KEY-----\n`;
 
 /**
  * Copies a value without the credentials in its commands, labels and options. `change` maps each string, and `apart`
  * maps each blob digest.
  */
 export function mapFields(
-  left: LeftOut,
+  left: Redactor,
   value: unknown,
   change: (text: string, field: Field) => string,
   apart?: (digest: string, field: Field) => string,
 ): unknown {
-  const copy = (one: unknown, field: Field): unknown => {
-    if (typeof one === 'string') return change(one, field);
-    if (typeof one !== 'object' || one === null) return one;
-    if (Array.isArray(one))
-      return one.map((member, at) =>
-        copy(member, typeof one[at - 1] === 'string' ? { ...field, before: one[at - 1] } : field),
+  const copy = (item: unknown, field: Field): unknown => {
+    if (typeof item === 'string') return change(item, field);
+    if (typeof item !== 'object' || item === null) return item;
+    if (Array.isArray(item))
+      return item.map((member, at) =>
+        copy(member, typeof item[at - 1] === 'string' ? { ...field, before: item[at - 1] } : field),
       );
-    const owner = one as Field['owner'];
+    const owner = item as Field['owner'];
     if (apart && typeof owner.blob === 'string' && digestForm.test(owner.blob))
       return { ...owner, blob: apart(owner.blob, field) };
     const result = { ...owner };
@@ -69,17 +69,17 @@ export function inBase64(data: string, change: (text: string) => string): string
 /**
  * Removes the secrets from a field's text. `isOfSecret` is true if the field belongs to a secret rather than a config.
  */
-export function fieldWithout(left: LeftOut, text: string, field: Field, isOfSecret: boolean): string {
+export function redactField(left: Redactor, text: string, field: Field, isOfSecret: boolean): string {
   const { name, above, isFree, before } = field;
   const rest = (shown: string) => left.within(shown, isFree, before);
   left.name(name);
-  if (above === 'files') return fileWithout(left, name, text);
+  if (above === 'files') return redactFile(left, name, text);
   if (/^(?:spec)?$/i.test(above) && /^data$/i.test(name))
     return inBase64(text, (content) => (isOfSecret ? left.secret(content) : left.within(content)));
-  if (/^env$/i.test(name)) return rest(variableWithout(left, text));
+  if (/^env$/i.test(name)) return rest(redactVariable(left, text));
   if (/^action$/i.test(name) && text.startsWith('exec_')) return rest(shownText(text, left.hide));
-  if (name === 'createdBy') return rest(pairsWithout(left, text));
-  if (/^signingCAKey$/i.test(name)) return text.includes('PRIVATE KEY') ? silentKey : text;
+  if (name === 'createdBy') return rest(redactPairs(left, text));
+  if (/^signingCAKey$/i.test(name)) return text.includes('PRIVATE KEY') ? placeholderKey : text;
   if (!isFree && naming.test(name)) left.name(text);
   return rest(text);
 }

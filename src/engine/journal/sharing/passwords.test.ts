@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { LeftOut } from './left-out';
-import { fileWithout, valueWithout } from './passwords';
+import { redactFile, redactValue } from './passwords';
+import { Redactor } from './redactor';
 
 it.each([
   ['/Dockerfile', '\uFEFFarg A_TOKEN=@\r\nENV B=1 \\\r\n# why\r\n  C_PASS="@"\r\nENV D_TOKEN=$A_TOKEN\r\n'],
@@ -9,11 +9,11 @@ it.each([
   ['/root/.npmrc', '//registry.test/:_authToken=@\n'],
 ])('%s loses its passwords, and nothing else', (path, text) => {
   const filled = (password: string) => text.replace(/(?<!@)@/g, password);
-  expect(fileWithout(new LeftOut(), path, filled('hunter2'))).toBe(filled('left-out-1'));
+  expect(redactFile(new Redactor(), path, filled('hunter2'))).toBe(filled('left-out-1'));
 });
 
 it("a container's login to a registry is left out", () => {
-  expect(fileWithout(new LeftOut(), '/root/.docker/config.json', '{"auths":{"r":{"auth":"YTpi"}}}')).toBe('{}');
+  expect(redactFile(new Redactor(), '/root/.docker/config.json', '{"auths":{"r":{"auth":"YTpi"}}}')).toBe('{}');
 });
 
 it.each([
@@ -25,7 +25,7 @@ it.each([
   ['Hunter22', '\0Hunter22\0', '\0xxxxxxxx\0'],
   ['k'.repeat(300), `<${'k'.repeat(300)}>`, '<left-out-1>'],
 ])('other texts lose a password where it is one: %#', (password, text, shown) => {
-  const left = new LeftOut();
+  const left = new Redactor();
   left.secret(password);
   left.name('shop_web');
   left.close();
@@ -33,7 +33,7 @@ it.each([
 });
 
 it('a secret that is too large for the engine stays too large', () => {
-  expect(new LeftOut().secret('é'.repeat(300_000)).length).toBe(600_000);
+  expect(new Redactor().secret('é'.repeat(300_000)).length).toBe(600_000);
 });
 
 it.each([
@@ -46,5 +46,5 @@ it.each([
   ['FLASK_APP', 'main:app'],
   ['SCHEDULE', '*/5 * * * *'],
 ])('the variable %s keeps the parts that its program needs', (name, value) => {
-  expect(valueWithout(new LeftOut(), name, value.replace('§', 'Zx81kQp0'))).toBe(value.replace('§', 'left-out-1'));
+  expect(redactValue(new Redactor(), name, value.replace('§', 'Zx81kQp0'))).toBe(value.replace('§', 'left-out-1'));
 });

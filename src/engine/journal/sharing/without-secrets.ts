@@ -1,7 +1,7 @@
 import type { StoredDisk } from '../../../daemon/host-disk';
 import { shownMember } from '../../../formats/credentials';
-import { FarBytes } from '../../../formats/far-bytes';
 import { parsed } from '../../../formats/json';
+import { LazyBytes } from '../../../formats/lazy-bytes';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import { finish } from '../../../formats/steps';
 import { fromBase64 } from '../../../sim/base64';
@@ -12,11 +12,11 @@ import { bodyOf } from '../entries';
 import type { JournalEntry, RequestEntry } from '../format';
 import { isInput, isRequest } from '../format';
 import { blobLine, digestsOf, isBlobLine, readBlobLine } from '../with-blobs';
-import { archiveWithout, contextWithout } from './archives';
+import { redactArchive, redactBuildContext } from './archives';
 import type { Field } from './fields';
-import { fieldWithout, inBase64, mapFields } from './fields';
-import { LeftOut } from './left-out';
-import { dockerfileWithout, isSecretFile, valueWithout } from './passwords';
+import { inBase64, mapFields, redactField } from './fields';
+import { isSecretFile, redactDockerfile, redactValue } from './passwords';
+import { Redactor } from './redactor';
 
 /** Removes the secrets from a journal's lines, for sharing. `docs/sharing.md` lists what is removed. */
 export const withoutSecrets = (lines: readonly string[]): string[] => finish(leaveOutSecrets(lines));
@@ -36,7 +36,7 @@ export function* leaveOutSecrets([head, ...lines]: readonly string[]): Generator
   cleaner.close();
   const shown = [head];
   const written = new Set<string>();
-  for (const line of lines.filter((one) => !isBlobLine(one))) {
+  for (const line of lines.filter((candidate) => !isBlobLine(candidate))) {
     const cleaned = JSON.stringify(cleaner.clean(JSON.parse(line)));
     for (const digest of digestsOf(cleaned)) {
       const bytes = blobs.get(digest);
@@ -51,7 +51,7 @@ export function* leaveOutSecrets([head, ...lines]: readonly string[]): Generator
 
 /** Processes each line twice: before `close` it collects the secrets, and afterwards its results are final. */
 class Cleaner {
-  readonly #left = new LeftOut();
+  readonly #redactor = new Redactor();
   readonly #configs = new Set<unknown>();
   readonly #triggers = new Map<string, readonly string[]>();
   /** The machines' files, and the paths of those that containers mount as secrets. */
@@ -65,18 +65,18 @@ class Cleaner {
   close(): void {
     this.#isClosed = true;
     for (const [path, text] of this.#files) this.#machineFile(path, text);
-    this.#left.close();
+    this.#redactor.close();
   }
 
   clean(line: JournalEntry | StateRecord): unknown {
     if ('kind' in line) return this.#record(line);
     if (isRequest(line)) return this.#request(line);
     if (!isInput(line) || line.input === undefined) return line;
-    return { ...line, input: inBase64(line.input, (text) => this.#left.within(text)) };
+    return { ...line, input: inBase64(line.input, (text) => this.#redactor.within(text)) };
   }
 
   #record({ dockerFolder: _, hostFiles, ...record }: StateRecord): unknown {
-    const left = this.#left;
+    const left = this.#redactor;
     if (record.kind === 'config') this.#configs.add(record.ID);
     const { ID, name, onBuild } = (record.value ?? record) as { ID?: string; name?: string; onBuild?: string[] };
     if (name && onBuild) this.#triggers.set(name, onBuild);
@@ -113,7 +113,7 @@ class Cleaner {
    */
   #machineFile(path: string, text: string): string {
     if (!this.#isClosed) this.#files.push([path, text]);
-    return this.#secretFiles.has(path) ? this.#left.secret(text) : '';
+    return this.#secretFiles.has(path) ? this.#redactor.secret(text) : '';
   }
 
   #field(text: string, field: Field, isOfSecret: boolean): string {
@@ -121,7 +121,7 @@ class Cleaner {
       const [source, target = ''] = field.name === 'Binds' ? text.split(':') : [field.owner.Source, text];
       if (isSecretFile(target)) this.#secretFiles.add(source);
     }
-    return fieldWithout(this.#left, text, field, isOfSecret);
+    return redactField(this.#redactor, text, field, isOfSecret);
   }
 
   #request(entry: RequestEntry): RequestEntry {
@@ -144,14 +144,14 @@ class Cleaner {
 
   /** Returns a request's path with the secrets removed from its query, or undefined if nothing changes. */
   #path(start: string, query: URLSearchParams): string | undefined {
-    const left = this.#left;
+    const left = this.#redactor;
     // Drop the fingerprints, so that the recipient's own files at the same paths don't count as the swarm's.
     if (start.endsWith('/files') && query.has('copies')) return start;
-    const argument = (value: string, { name }: Field) => left.within(valueWithout(left, name, value));
+    const argument = (value: string, { name }: Field) => left.within(redactValue(left, name, value));
     const shown = new URLSearchParams();
     for (const [name, value] of query) {
       if (name === 'buildargs') shown.append(name, JSON.stringify(mapFields(left, parsed(value), argument)) ?? value);
-      else if (name === 'changes') shown.append(name, left.within(dockerfileWithout(left, value)));
+      else if (name === 'changes') shown.append(name, left.within(redactDockerfile(left, value)));
       else shown.append(name, left.within(value, false));
       if (/^(?:name|t|repo|fromImage)$/.test(name)) left.name(value);
     }
@@ -159,27 +159,27 @@ class Cleaner {
   }
 
   #body(path: string, query: URLSearchParams, body: Uint8Array): Uint8Array {
-    if (path === '/build') return contextWithout(this.#left, body, query, this.#triggers);
-    if (path.endsWith('/archive')) return archiveWithout(this.#left, body, query.get('path') ?? '');
+    if (path === '/build') return redactBuildContext(this.#redactor, body, query, this.#triggers);
+    if (path.endsWith('/archive')) return redactArchive(this.#redactor, body, query.get('path') ?? '');
     // An image archive stays unchanged, because its digests must match its files.
     if (path.startsWith('/images/')) return body;
     const text = contentOf(body);
     const json = parsed(text);
-    return bytesOf(json === undefined ? this.#left.within(text) : JSON.stringify(this.#json(path, json)));
+    return bytesOf(json === undefined ? this.#redactor.within(text) : JSON.stringify(this.#json(path, json)));
   }
 
   #json(path: string, body: unknown): unknown {
     const isDisk = /^\/lab\/nodes\/[^/]+\/files$/.test(path);
-    return mapFields(this.#left, body, (text, field) => {
+    return mapFields(this.#redactor, body, (text, field) => {
       if (isDisk) return this.#machineFile(field.above || field.name, text);
       const isLogin = path === '/auth' && /^(?:password|identitytoken|registrytoken|auth)$/i.test(field.name);
-      return isLogin ? this.#left.secret(text) : this.#field(text, field, path.startsWith('/secrets/'));
+      return isLogin ? this.#redactor.secret(text) : this.#field(text, field, path.startsWith('/secrets/'));
     });
   }
 
   #put(bytes: Uint8Array): string {
     if (!this.#isClosed) return '';
-    const digest = ownDigest(FarBytes.of(bytes));
+    const digest = ownDigest(LazyBytes.of(bytes));
     this.blobs.set(digest, bytes);
     return digest;
   }

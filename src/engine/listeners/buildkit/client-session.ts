@@ -1,6 +1,6 @@
 import type http2 from 'node:http2';
 import { posix } from 'node:path';
-import { FarBytes, longestArchive } from '../../../formats/far-bytes';
+import { LazyBytes, longestArchive } from '../../../formats/lazy-bytes';
 import type { TarEntry } from '../../../unix/archive/tar';
 import { Spool } from '../spool';
 import { call, codes, frame, GrpcError } from './grpc';
@@ -54,7 +54,7 @@ export class ClientSession {
       // The client sends a symbolic link together with its target.
       let path = posix.normalize(name);
       for (let hops = 0; hops < 40; hops++) {
-        const entry = entries.find((one) => one.name === path);
+        const entry = entries.find((candidate) => candidate.name === path);
         if (entry?.kind === 'file') return textOf(entry);
         if (entry?.target === undefined) break;
         path = posix.resolve('/', posix.dirname(path), entry.target).slice(1);
@@ -112,14 +112,14 @@ export class ClientSession {
       stream.end(frame({ 1: packets.finish }));
     }
     if (!isComplete) throw new Error('unexpected EOF');
-    const all = FarBytes.of(spool.end());
+    const all = LazyBytes.of(spool.end());
     return listed.flatMap(({ entry, parts }) =>
-      entry ? [{ ...entry, data: FarBytes.joined(parts.map(([from, to]) => all.part(from, to))) }] : [],
+      entry ? [{ ...entry, data: LazyBytes.joined(parts.map(([from, to]) => all.part(from, to))) }] : [],
     );
   }
 
   /** Fetches the archive that the client reads from its standard input. */
-  async upload({ host, pathname }: URL): Promise<Uint8Array | FarBytes> {
+  async upload({ host, pathname }: URL): Promise<Uint8Array | LazyBytes> {
     const headers = { urlhost: host, urlpath: pathname };
     const spool = new Spool();
     for await (const piece of call(this.connection, '/moby.upload.v1.Upload/Pull', headers, this.signal).answers) {
@@ -162,5 +162,5 @@ const longestFile = 2 ** 20;
 
 export function textOf({ name, data }: TarEntry): string {
   if (data.length > longestFile) throw new Error(`${name} is larger than 1 MiB`);
-  return new TextDecoder().decode(FarBytes.of(data).all());
+  return new TextDecoder().decode(LazyBytes.of(data).all());
 }

@@ -7,11 +7,11 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { messageOf } from '../../../api/errors';
 import type { Profile } from '../../../api/profile';
-import type { Door } from './door';
+import type { Options } from './build-options';
+import { optionsOf, outputOf } from './build-options';
+import type { EngineCaller } from './engine-caller';
 import type { Call, Method } from './grpc';
 import { codes, GrpcError, unary } from './grpc';
-import type { Options } from './order';
-import { optionsOf, outputOf } from './order';
 import type { Fields } from './protobuf';
 import { encode, pairs } from './protobuf';
 import type { Sessions } from './sessions';
@@ -54,7 +54,11 @@ async function until({ signal: event }: AbortController, { signal }: Call): Prom
   if (!event.aborted) await once(event, 'abort', { signal });
 }
 
-export function controlMethods(door: Door, profile: Profile, sessions: Sessions): ReadonlyMap<string, Method> {
+export function controlMethods(
+  caller: EngineCaller,
+  profile: Profile,
+  sessions: Sessions,
+): ReadonlyMap<string, Method> {
   const builds = new Map<string, Build>();
   /** Finds or creates a build, since its calls may come in any order, even after its end. */
   const buildOf = (ref: string): Build => {
@@ -88,7 +92,7 @@ export function controlMethods(door: Door, profile: Profile, sessions: Sessions)
       if (!options) return {};
       const sessionFor = (folder: string) =>
         sessions.get(options.get(`local-sessionid:${folder}`) ?? request.text(5), signal);
-      return { 1: pairs(await solve({ door, profile, options, output, status: build.status, signal, sessionFor })) };
+      return { 1: pairs(await solve({ caller, profile, options, output, status: build.status, signal, sessionFor })) };
     } catch (error) {
       build.status.end(signal.aborted ? 'context canceled' : messageOf(error));
       throw error;
@@ -98,8 +102,8 @@ export function controlMethods(door: Door, profile: Profile, sessions: Sessions)
   });
 
   const worker = async (): Promise<Fields> => {
-    const { Arch } = await door.get<{ Arch: string }>('/version');
-    const bridge = await door.get<{ IPAM?: { Config?: { Gateway?: string }[] } }>('/networks/bridge');
+    const { Arch } = await caller.get<{ Arch: string }>('/version');
+    const bridge = await caller.get<{ IPAM?: { Config?: { Gateway?: string }[] } }>('/networks/bridge');
     const labels = pairs({
       'org.mobyproject.buildkit.worker.moby.host-gateway-ip': bridge.IPAM?.Config?.[0]?.Gateway ?? '',
       ...(profile.containerdStore && { 'org.mobyproject.buildkit.worker.snapshotter': 'overlayfs' }),

@@ -5,7 +5,7 @@ import type { ProfileName } from '../../../api/profile';
 import { profiles } from '../../../api/profile';
 import type { RequestHandler } from '../http-listener';
 import { controlMethods } from './control';
-import { Door } from './door';
+import { EngineCaller } from './engine-caller';
 import { answer, maxSessionMemory } from './grpc';
 import { Sessions } from './sessions';
 
@@ -13,11 +13,11 @@ import { Sessions } from './sessions';
  * One node's BuildKit server. It speaks gRPC on the connections that `POST /grpc` and `POST /session` have hijacked.
  */
 export class BuildKit {
-  readonly #door: Door;
+  readonly #caller: EngineCaller;
   readonly #sessions = new Sessions();
 
   constructor(handle: RequestHandler) {
-    this.#door = new Door(handle);
+    this.#caller = new EngineCaller(handle);
   }
 
   /** Serves a hijacked connection until it closes. `rest` holds the bytes that were already read from it. */
@@ -33,7 +33,7 @@ export class BuildKit {
   }
 
   #serve(socket: net.Socket, profile: ProfileName): void {
-    const methods = controlMethods(this.#door, profiles[profile], this.#sessions);
+    const methods = controlMethods(this.#caller, profiles[profile], this.#sessions);
     const server = http2.createServer({ maxSessionMemory, settings: { maxConcurrentStreams: 1_000 } });
     server.on('stream', (stream, headers) => void answer(stream, headers, methods.get(headers[':path'] ?? '')));
     server.on('session', (connection) => connection.once('close', () => socket.destroy()));

@@ -73,15 +73,17 @@ export class Message {
   }
 
   #all(field: number): Buffer[] {
-    return this.#fields.flatMap(([one, value]) => (one === field && typeof value !== 'bigint' ? [value] : []));
+    return this.#fields.flatMap(([candidate, value]) =>
+      candidate === field && typeof value !== 'bigint' ? [value] : [],
+    );
   }
 
   has(field: number): boolean {
-    return this.#fields.some(([one]) => one === field);
+    return this.#fields.some(([candidate]) => candidate === field);
   }
 
   number(field: number): number {
-    const [, value] = this.#fields.findLast(([one]) => one === field) ?? [];
+    const [, value] = this.#fields.findLast(([candidate]) => candidate === field) ?? [];
     return typeof value === 'bigint' ? Number(BigInt.asIntN(64, value)) : 0;
   }
 

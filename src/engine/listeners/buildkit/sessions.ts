@@ -7,7 +7,7 @@ import type { Call } from './grpc';
 import { frame, maxSessionMemory } from './grpc';
 
 /** The milliseconds that a build waits for its session, which arrives on another connection. */
-const patience = 10_000;
+const sessionTimeout = 10_000;
 /** The HTTP/2 flow control window: the bytes that a client may send ahead. */
 const window = 2 ** 20;
 
@@ -57,7 +57,7 @@ export class Sessions {
   /** Returns a session for the build that `signal` ends. Throws if the session doesn't arrive in time. */
   async get(id: string, signal: AbortSignal): Promise<ClientSession> {
     if (!this.#open.has(id))
-      await once(this.#arrivals, `session ${id}`, { signal: AbortSignal.timeout(patience) }).catch(() => {});
+      await once(this.#arrivals, `session ${id}`, { signal: AbortSignal.timeout(sessionTimeout) }).catch(() => {});
     const connection = this.#open.get(id);
     if (!connection) throw new Error(`no active session for ${id}`);
     return new ClientSession(connection, signal);

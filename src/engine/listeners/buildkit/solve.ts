@@ -1,22 +1,22 @@
 /** One build for a BuildKit client. Its files are sent as one `POST /build`, and the response becomes its progress. */
 import { messageOf } from '../../../api/errors';
 import type { Profile } from '../../../api/profile';
+import { StepFailure, showBuildProgress, showExportStep } from '../../../daemon/build/buildkit-progress';
 import type { Instruction } from '../../../daemon/build/dockerfile';
 import { directives, readDockerfile } from '../../../daemon/build/dockerfile';
 import { planOf, wholeName } from '../../../daemon/build/plan';
-import { retell, StepFailure, tellExport } from '../../../daemon/build/retell';
 import { mountsOf } from '../../../daemon/build/run-mounts';
+import type { Options, Output } from './build-options';
+import { checkSyntax, queryOf, withPrefix } from './build-options';
 import type { ClientSession } from './client-session';
-import type { Door } from './door';
+import type { EngineCaller } from './engine-caller';
 import { codes, GrpcError } from './grpc';
-import type { Options, Output } from './order';
-import { checkSyntax, queryOf, withPrefix } from './order';
 import type { Sources } from './sources';
 import { sourcesOf } from './sources';
 import type { Status } from './status';
 
 export interface Job {
-  readonly door: Door;
+  readonly caller: EngineCaller;
   readonly profile: Profile;
   readonly options: Options;
   readonly output: Output;
@@ -33,11 +33,11 @@ interface ListedImage {
 
 /** Builds the image, and returns the exporter's metadata about it. */
 export async function solve(job: Job): Promise<Record<string, string>> {
-  const { door, profile, options, output, status, signal } = job;
+  const { caller, profile, options, output, status, signal } = job;
   const sources = await sourcesOf(options, status, job.sessionFor);
   const [, syntax] = /^#\s*syntax\s*=\s*(\S+)/im.exec(directives(sources.text.split(/\r?\n/))) ?? [];
   if (syntax !== undefined) checkSyntax(syntax);
-  const images = await door.get<ListedImage[]>('/images/json');
+  const images = await caller.get<ListedImage[]>('/images/json');
   const before = new Set(images.flatMap(({ Id, RepoTags }) => [Id, ...(RepoTags ?? [])]));
   const own = output.names.map(wholeName);
   const passing: string[] = [];
@@ -51,13 +51,13 @@ export async function solve(job: Job): Promise<Record<string, string>> {
     }
     const body = await sources.archive(plan.copies, await secretsFor(job, instructions));
     const path = `/build?${queryOf(options, output, sources.dockerfile)}`;
-    const answer = door.progress({ path, headers: { 'content-type': 'application/x-tar' }, body, signal });
-    const id = await retell(answer, status, { instructions, plan, pulled: passing });
+    const answer = caller.progress({ path, headers: { 'content-type': 'application/x-tar' }, body, signal });
+    const id = await showBuildProgress(answer, status, { instructions, plan, pulled: passing });
     if (!output.keep) {
       passing.unshift(id);
       return {};
     }
-    tellExport(status, id, output.names, profile.containerdStore);
+    showExportStep(status, id, output.names, profile.containerdStore);
     // Without containerd's image store, the client does the push itself.
     if (output.push && profile.containerdStore) for (const name of own) await push(job, name);
     return {
@@ -66,10 +66,10 @@ export async function solve(job: Job): Promise<Record<string, string>> {
       ...(own.length > 0 && { 'image.name': own.join(',') }),
     };
   } catch (error) {
-    throw placed(error, sources, instructions);
+    throw withSourceLines(error, sources, instructions);
   } finally {
     // Remove the temporary images, because real BuildKit keeps them in its cache and not in the image list.
-    for (const name of passing) if (!before.has(name) && !own.includes(wholeName(name))) await door.forget(name);
+    for (const name of passing) if (!before.has(name) && !own.includes(wholeName(name))) await caller.removeImage(name);
   }
 }
 
@@ -77,7 +77,7 @@ export async function solve(job: Job): Promise<Record<string, string>> {
 async function secretsFor({ options, sessionFor }: Job, instructions: readonly Instruction[]) {
   const args = new Map(Object.entries(withPrefix(options, 'build-arg:')));
   const ids = new Set(
-    instructions.flatMap((one) => mountsOf(one, args, '/')).flatMap(({ secret }) => secret?.id ?? []),
+    instructions.flatMap((instruction) => mountsOf(instruction, args, '/')).flatMap(({ secret }) => secret?.id ?? []),
   );
   const secrets = new Map<string, Uint8Array>();
   for (const id of ids) {
@@ -87,12 +87,12 @@ async function secretsFor({ options, sessionFor }: Job, instructions: readonly I
   return ids.size > 0 ? secrets : undefined;
 }
 
-async function push({ door, status, signal, sessionFor }: Job, name: string): Promise<void> {
+async function push({ caller, status, signal, sessionFor }: Job, name: string): Promise<void> {
   status.begin(`pushing ${name}`);
   const [, repository = '', host = '', tag = ''] = /^(([^/]*).*):(.*)$/.exec(name) ?? [];
   const account = await (await sessionFor('')).account(host === 'docker.io' ? 'registry-1.docker.io' : host);
   const path = `/images/${repository}/push?tag=${tag}`;
-  for await (const { error } of door.progress({ path, headers: { 'x-registry-auth': account }, signal }))
+  for await (const { error } of caller.progress({ path, headers: { 'x-registry-auth': account }, signal }))
     if (error !== undefined) throw new Error(`failed to push ${name}: ${error}`);
   status.end();
 }
@@ -100,7 +100,7 @@ async function push({ door, status, signal, sessionFor }: Job, name: string): Pr
 /**
  * Attaches the Dockerfile's source to an error that has a line number, so that the client prints and marks the lines.
  */
-function placed(error: unknown, { filename, text }: Sources, instructions: readonly Instruction[]): unknown {
+function withSourceLines(error: unknown, { filename, text }: Sources, instructions: readonly Instruction[]): unknown {
   const message = messageOf(error);
   const [, unreadable] = /^dockerfile parse error on line (\d+)/.exec(message) ?? [];
   const first = error instanceof StepFailure ? error.instruction.line : Number(unreadable);

@@ -1,13 +1,13 @@
 import { posix } from 'node:path';
 import { withSecrets } from '../../../daemon/build/secrets';
-import { FarBytes } from '../../../formats/far-bytes';
+import { LazyBytes } from '../../../formats/lazy-bytes';
 import { farTar, readTar } from '../../../unix/archive/tar';
 import { archiveIn } from '../../router/body';
 import { Spool } from '../spool';
+import type { Options } from './build-options';
+import { refusal } from './build-options';
 import type { ClientSession } from './client-session';
 import { checkSize, textOf } from './client-session';
-import type { Options } from './order';
-import { refusal } from './order';
 import type { Status } from './status';
 
 type Secrets = ReadonlyMap<string, Uint8Array>;
@@ -20,11 +20,11 @@ export interface Sources {
   /** The Dockerfile's name in the archive. */
   readonly dockerfile: string;
   /** Fetches the context. With `isShown`, for a Dockerfile that copies from it, the client shows that as a step. */
-  archive(isShown: boolean, secrets?: Secrets): Promise<Uint8Array | FarBytes>;
+  archive(isShown: boolean, secrets?: Secrets): Promise<Uint8Array | LazyBytes>;
 }
 
 /** The Dockerfile's name in the context archive. The builder reads it, but COPY never sees it. */
-const guest = '.dockerfile.0';
+const hiddenDockerfile = '.dockerfile.0';
 
 /** Fetches the Dockerfile. `sessionFor` returns the session that offers the named folder. */
 export async function sourcesOf(
@@ -65,9 +65,9 @@ export async function sourcesOf(
     if (isShown) status.begin('[internal] load build context');
     const entries = await (await sessionFor('context')).folder('context', ownIgnored ?? ignored);
     const bytes = entries.reduce((sum, { data }) => sum + data.length, 0);
-    const own = { name: guest, kind: 'file', mode: 0o600, time: 0, data: Buffer.from(text) } as const;
-    const all = [...entries.filter(({ name }) => name !== guest), own];
-    const packed = FarBytes.of(farTar(secrets ? withSecrets(all, secrets) : all));
+    const own = { name: hiddenDockerfile, kind: 'file', mode: 0o600, time: 0, data: Buffer.from(text) } as const;
+    const all = [...entries.filter(({ name }) => name !== hiddenDockerfile), own];
+    const packed = LazyBytes.of(farTar(secrets ? withSecrets(all, secrets) : all));
     checkSize(packed.length);
     const spool = new Spool();
     for (const piece of packed.pieces()) spool.write(piece);
@@ -75,5 +75,5 @@ export async function sourcesOf(
     status.end();
     return spool.end();
   };
-  return { filename, text, dockerfile: guest, archive };
+  return { filename, text, dockerfile: hiddenDockerfile, archive };
 }

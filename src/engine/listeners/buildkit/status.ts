@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Writable } from 'node:stream';
-import type { StepDisplay } from '../../../daemon/build/retell';
-import { mostWaiting } from '../raw-line';
+import type { StepDisplay } from '../../../daemon/build/buildkit-progress';
+import { mostWaiting } from '../raw-connection';
 import { frame } from './grpc';
 import type { Fields } from './protobuf';
 

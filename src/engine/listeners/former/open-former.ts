@@ -10,7 +10,8 @@ const name = 'format-1.cjs.gz';
 
 function load(): FrozenModule {
   // The file is beside the bundle, or beside this source.
-  const file = [name, path.join('former', name)].map((one) => path.join(__dirname, one)).find(fs.existsSync) ?? name;
+  const file =
+    [name, path.join('former', name)].map((candidate) => path.join(__dirname, candidate)).find(fs.existsSync) ?? name;
   const source = gunzipSync(fs.readFileSync(file)).toString('utf8');
   return new Script(`(function (module, exports, require) {${source}\n})`, { filename: name }).runInThisContext();
 }

@@ -2,12 +2,12 @@ import type { CType, SocketCalls } from './socket-calls';
 import { readSocketName } from './socket-name';
 
 /** The number of datagrams that one system call receives or sends. */
-const most = 64;
+const batchSize = 64;
 /** The buffer size for one datagram, which none exceeds. The OS commits memory only when it is written to. */
-const room = 65_536;
+const slotSize = 65_536;
 
 /** The handlers for received datagrams. A message's memory is reused after the call. */
-export interface Answering {
+export interface DatagramHandlers {
   /** Returns the reply if it is available at once. */
   quick(message: Uint8Array): Uint8Array | undefined;
   /** Handles a message that has no quick reply, with its sender's address. */
@@ -22,7 +22,7 @@ export class Datagrams {
   readonly #calls: SocketCalls;
   readonly #socket: number;
   // The kernel writes to the buffers that the headers point to, so the buffers must live as long as the headers.
-  readonly #messages = Buffer.allocUnsafeSlow(most * room);
+  readonly #messages = Buffer.allocUnsafeSlow(batchSize * slotSize);
   readonly #names: Buffer;
   readonly #pieces: Structs;
   readonly #headers: Structs;
@@ -32,12 +32,12 @@ export class Datagrams {
     this.#calls = calls;
     this.#socket = socket;
     const { koffi, iovec, mmsghdr } = calls;
-    this.#names = Buffer.alloc(most * nameSize);
+    this.#names = Buffer.alloc(batchSize * nameSize);
     this.#pieces = new Structs(calls, iovec, 'iov_len');
     this.#headers = new Structs(calls, mmsghdr, 'msg_len');
     const [messages, names, pieces] = [this.#messages, this.#names, this.#pieces.memory].map(koffi.address);
-    for (let index = 0; index < most; index++) {
-      this.#pieces.write(index, { iov_base: messages! + BigInt(index * room), iov_len: room });
+    for (let index = 0; index < batchSize; index++) {
+      this.#pieces.write(index, { iov_base: messages! + BigInt(index * slotSize), iov_len: slotSize });
       const msg_hdr = {
         msg_name: names! + BigInt(index * nameSize),
         msg_namelen: nameSize,
@@ -52,12 +52,12 @@ export class Datagrams {
   }
 
   /** Answers up to 64 messages, and returns their number. */
-  answer({ quick, slow }: Answering): number {
-    const came = this.#calls.receive(this.#socket, this.#headers.memory, most);
-    const nameSize = this.#names.length / most;
+  answer({ quick, slow }: DatagramHandlers): number {
+    const came = this.#calls.receive(this.#socket, this.#headers.memory, batchSize);
+    const nameSize = this.#names.length / batchSize;
     let replies = 0;
     for (let index = 0; index < came; index++) {
-      const start = index * room;
+      const start = index * slotSize;
       const message = this.#messages.subarray(start, start + this.#headers.size(index));
       const reply = quick(message);
       const name = index * nameSize;
@@ -67,13 +67,13 @@ export class Datagrams {
         continue;
       }
       // Replies are packed into the first slots, whose messages were already read.
-      this.#messages.set(reply, replies * room);
+      this.#messages.set(reply, replies * slotSize);
       this.#pieces.setSize(replies, reply.length);
       if (replies < index) this.#names.copyWithin(replies * nameSize, name, name + nameSize);
       replies++;
     }
     this.#send(replies);
-    for (let index = 0; index < replies; index++) this.#pieces.setSize(index, room);
+    for (let index = 0; index < replies; index++) this.#pieces.setSize(index, slotSize);
     return Math.max(0, came);
   }
 
@@ -98,7 +98,7 @@ class Structs {
   constructor({ koffi }: SocketCalls, type: CType, field: string) {
     this.#koffi = koffi;
     this.#type = type;
-    this.memory = Buffer.alloc(most * koffi.sizeof(type));
+    this.memory = Buffer.alloc(batchSize * koffi.sizeof(type));
     this.#words = new Uint32Array(this.memory.buffer, this.memory.byteOffset, this.memory.length / 4);
     this.#stride = koffi.sizeof(type) / 4;
     this.#field = koffi.offsetof(type, field) / 4;

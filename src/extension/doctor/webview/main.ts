@@ -7,13 +7,13 @@ declare function acquireVsCodeApi(): { postMessage(id: string): void };
 
 const api = acquireVsCodeApi();
 
-function holding<T extends HTMLElement>(parent: T, children: readonly (Node | string)[]): T {
+function withChildren<T extends HTMLElement>(parent: T, children: readonly (Node | string)[]): T {
   parent.append(...children);
   return parent;
 }
 
 const list = (lines: readonly string[]) =>
-  holding(
+  withChildren(
     make('ul'),
     lines.map((line) => make('li', '', line)),
   );
@@ -25,33 +25,33 @@ function button({ id, label, hint = '', isOff = false }: Button): HTMLElement {
 }
 
 function card({ severity, badge, message, evidence, fix, command, links }: Card): HTMLElement {
-  return holding(Object.assign(make('details', severity), { open: severity !== 'note' }), [
-    holding(make('summary'), [make('strong', '', badge), ' ', message]),
+  return withChildren(Object.assign(make('details', severity), { open: severity !== 'note' }), [
+    withChildren(make('summary'), [make('strong', '', badge), ' ', message]),
     ...(evidence.length > 0 ? [list(evidence)] : []),
     make('p', '', fix),
     ...(command ? [make('pre', '', command)] : []),
-    holding(make('div', 'links'), links.map(button)),
+    withChildren(make('div', 'links'), links.map(button)),
   ]);
 }
 
 function table({ title, header, rows, legend }: PageTable): HTMLElement {
-  const grid = holding(make('table'), [
-    holding(
+  const grid = withChildren(make('table'), [
+    withChildren(
       make('tr'),
       header.map((text) => make('th', '', text)),
     ),
     ...rows.map((row) =>
-      holding(
+      withChildren(
         make('tr'),
         row.map(({ text, isBad }, index) => make(index === 0 ? 'th' : 'td', isBad ? 'bad' : '', text)),
       ),
     ),
   ]);
-  return holding(make('section'), [make('h2', '', title), grid, make('p', 'legend', legend)]);
+  return withChildren(make('section'), [make('h2', '', title), grid, make('p', 'legend', legend)]);
 }
 
 let shown: PageReport | undefined;
-const same = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
+const same = (value: unknown, other: unknown) => JSON.stringify(value) === JSON.stringify(other);
 
 /** Renders the report only if it changed, so that progress messages don't fold its notes or drop a selection. */
 function showReport(report: PageReport | undefined): void {
@@ -69,7 +69,7 @@ function showReport(report: PageReport | undefined): void {
     make('h2', '', unchecked.title),
     list(unchecked.lines),
   );
-  tables[report.tables.findIndex((one) => !before?.tables.some((old) => same(old, one)))]?.scrollIntoView({
+  tables[report.tables.findIndex((current) => !before?.tables.some((old) => same(old, current)))]?.scrollIntoView({
     block: 'nearest',
   });
 }

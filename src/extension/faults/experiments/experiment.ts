@@ -2,14 +2,14 @@ import type { LabFaultRequest, Node, Service, Task } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
 import { hostname } from '../../../views/model/node-rows';
 
-export interface Look {
+export interface ClusterSnapshot {
   readonly nodes: readonly Node[];
   readonly services: readonly Service[];
   readonly tasks: readonly Task[];
 }
 
 /** An experiment's node, service and task, chosen before anything breaks. */
-export interface Scene extends Look {
+export interface ExperimentTarget extends ClusterSnapshot {
   /** The node's host name. */
   readonly node: string;
   readonly nodeID: string;
@@ -24,11 +24,11 @@ export interface Expectation {
   readonly within: number;
   /** True if the condition must hold until the deadline, not just once. */
   readonly lasting?: boolean;
-  readonly holds: (now: Look, scene: Scene, client: EngineClient) => boolean | Promise<boolean>;
+  readonly holds: (now: ClusterSnapshot, target: ExperimentTarget, client: EngineClient) => boolean | Promise<boolean>;
 }
 
 /** The faults that an experiment injects, and an optional service update. */
-interface Breaking {
+interface Disruption {
   readonly faults: readonly LabFaultRequest[];
   /** The image that the service is updated to. Healing rolls the update back. */
   readonly image?: string;
@@ -41,14 +41,14 @@ export interface Experiment {
   readonly does: string;
   readonly watch: string;
   /** Returns the reason why the experiment can't run on this cluster, if any. */
-  readonly missing?: (look: Look) => string | undefined;
+  readonly missing?: (snapshot: ClusterSnapshot) => string | undefined;
   /** The node to target. The default is a worker with tasks. */
   readonly about?: 'leader';
-  readonly breaks: (scene: Scene) => Breaking;
+  readonly breaks: (target: ExperimentTarget) => Disruption;
   readonly expects: readonly Expectation[];
 }
 
-export async function lookAt(client: EngineClient): Promise<Look> {
+export async function takeSnapshot(client: EngineClient): Promise<ClusterSnapshot> {
   const [nodes, services, tasks] = await Promise.all([
     client.nodes.list(),
     client.services.list({ status: true }),
@@ -60,10 +60,10 @@ export async function lookAt(client: EngineClient): Promise<Look> {
 /**
  * Chooses the eligible node with the most tasks, and a service with a task there. Returns undefined if there is none.
  */
-export function sceneOf(look: Look, about?: 'leader'): Scene | undefined {
-  const running = look.tasks.filter(({ Status }) => Status.State === 'running');
+export function chooseTarget(snapshot: ClusterSnapshot, about?: 'leader'): ExperimentTarget | undefined {
+  const running = snapshot.tasks.filter(({ Status }) => Status.State === 'running');
   const count = ({ ID }: Node) => running.filter(({ NodeID }) => NodeID === ID).length;
-  const wanted = look.nodes.filter((node) =>
+  const wanted = snapshot.nodes.filter((node) =>
     about === 'leader' ? node.ManagerStatus?.Leader === true : node.Spec.Role === 'worker' && count(node) > 0,
   );
   const node = wanted.sort((a, b) => count(b) - count(a) || (hostname(a) < hostname(b) ? -1 : 1))[0];
@@ -71,10 +71,10 @@ export function sceneOf(look: Look, about?: 'leader'): Scene | undefined {
   const size = ({ ServiceStatus }: Service) => ServiceStatus?.DesiredTasks ?? 0;
   const chosen = running
     .flatMap((task) => {
-      const service = look.services.find(({ ID }) => ID === task.ServiceID);
+      const service = snapshot.services.find(({ ID }) => ID === task.ServiceID);
       const near = about === 'leader' || task.NodeID === node.ID;
       return service?.Spec.Mode?.Replicated && near ? [{ task, service }] : [];
     })
     .sort((a, b) => size(b.service) - size(a.service))[0];
-  return chosen && { ...look, node: hostname(node), nodeID: node.ID, service: chosen.service, task: chosen.task };
+  return chosen && { ...snapshot, node: hostname(node), nodeID: node.ID, service: chosen.service, task: chosen.task };
 }

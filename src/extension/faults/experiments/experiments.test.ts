@@ -25,7 +25,7 @@ describe('the guided experiments', () => {
     while (!run.decided) {
       // Requests block while there is no leader, so keep advancing the time.
       let looked = false;
-      const look = run.look().finally(() => {
+      const look = run.check().finally(() => {
         looked = true;
       });
       do await trial.pass(500);
@@ -48,7 +48,7 @@ describe('the guided experiments', () => {
     const trial = await cluster(1);
     const run = await ExperimentRun.start(trial.client, experiments().find(({ id }) => id === 'worker')!);
     await trial.pass(50_000);
-    await run.look();
+    await run.check();
     expect(run.outcomes.map(({ state }) => state)).toEqual(['seen', 'seen']);
     await trial.close();
   });
@@ -59,7 +59,7 @@ describe('the guided experiments', () => {
     await trial.client.lab.power(run.about.node, 'off');
     while (!run.decided) {
       await trial.pass(500);
-      await run.look();
+      await run.check();
     }
     const [outcome] = run.outcomes;
     expect(outcome!.state).toBe('missed');

@@ -1,45 +1,47 @@
 import type { Service } from '../../../api';
 import { t } from '../../../views/model/l10n';
-import type { Expectation, Experiment, Look, Scene } from './experiment';
-import { sceneOf } from './experiment';
+import type { ClusterSnapshot, Expectation, Experiment, ExperimentTarget } from './experiment';
+import { chooseTarget } from './experiment';
 
 const second = 1_000;
 const minute = 60 * second;
 
-const nodeOf = ({ nodes }: Look, { nodeID }: Scene) => nodes.find(({ ID }) => ID === nodeID);
-const now = ({ services }: Look, { service }: Scene): Service | undefined =>
+const nodeOf = ({ nodes }: ClusterSnapshot, { nodeID }: ExperimentTarget) => nodes.find(({ ID }) => ID === nodeID);
+const now = ({ services }: ClusterSnapshot, { service }: ExperimentTarget): Service | undefined =>
   services.find(({ ID }) => ID === service.ID);
 /** Counts the service's running tasks on live nodes. The service's own count includes tasks on lost nodes. */
-const runs = ({ nodes, tasks }: Look, { service }: Scene): number => {
+const runningCount = ({ nodes, tasks }: ClusterSnapshot, { service }: ExperimentTarget): number => {
   const down = new Set(nodes.filter(({ Status }) => Status.State === 'down').map(({ ID }) => ID));
   const running = tasks.filter(({ ServiceID, Status }) => ServiceID === service.ID && Status.State === 'running');
   return running.filter(({ NodeID = '' }) => !down.has(NodeID)).length;
 };
-const wants = (look: Look, scene: Scene): number => now(look, scene)?.ServiceStatus?.DesiredTasks ?? 0;
+const desiredCount = (snapshot: ClusterSnapshot, target: ExperimentTarget): number =>
+  now(snapshot, target)?.ServiceStatus?.DesiredTasks ?? 0;
 
-const replaced = (look: Look, scene: Scene): boolean =>
-  runs(look, scene) === wants(look, scene) && !look.tasks.some(({ ID }) => ID === scene.task.ID);
+const isReplaced = (snapshot: ClusterSnapshot, target: ExperimentTarget): boolean =>
+  runningCount(snapshot, target) === desiredCount(snapshot, target) &&
+  !snapshot.tasks.some(({ ID }) => ID === target.task.ID);
 
 const stays = (within: number): Expectation => ({
   text: t('The managers notice nothing: the node stays Ready and keeps its tasks'),
   within,
   lasting: true,
-  holds: (look, scene) =>
-    nodeOf(look, scene)?.Status.State === 'ready' && look.tasks.some(({ ID }) => ID === scene.task.ID),
+  holds: (snapshot, target) =>
+    nodeOf(snapshot, target)?.Status.State === 'ready' && snapshot.tasks.some(({ ID }) => ID === target.task.ID),
 });
 
 const down = (within: number): Expectation => ({
   text: t('The managers miss its heartbeats: the node is Down'),
   within,
-  holds: (look, scene) => nodeOf(look, scene)?.Status.State === 'down',
+  holds: (snapshot, target) => nodeOf(snapshot, target)?.Status.State === 'down',
 });
 
 const elsewhere = (within: number): Expectation => ({
   text: t('The service has all its tasks again, on other nodes'),
   within,
-  holds: (look, scene) =>
-    replaced(look, scene) &&
-    !look.tasks.some((task) => task.ServiceID === scene.service.ID && task.NodeID === scene.nodeID),
+  holds: (snapshot, target) =>
+    isReplaced(snapshot, target) &&
+    !snapshot.tasks.some((task) => task.ServiceID === target.service.ID && task.NodeID === target.nodeID),
 });
 
 /** Returns the guided experiments. Their texts are built on each call, in the user's language. */
@@ -74,7 +76,7 @@ export function experiments(): readonly Experiment[] {
         {
           text: t('The service has all its tasks'),
           within: 3 * minute,
-          holds: (look, scene) => runs(look, scene) >= wants(look, scene),
+          holds: (snapshot, target) => runningCount(snapshot, target) >= desiredCount(snapshot, target),
         },
       ],
     },
@@ -92,10 +94,10 @@ export function experiments(): readonly Experiment[] {
         {
           text: t('The container on the lost node still runs'),
           within: 2 * minute,
-          holds: async (look, scene, client) =>
-            replaced(look, scene) &&
+          holds: async (snapshot, target, client) =>
+            isReplaced(snapshot, target) &&
             (await client.lab.containers()).some(
-              ({ node, name, state }) => node === scene.node && name.endsWith(scene.task.ID) && state === 'running',
+              ({ node, name, state }) => node === target.node && name.endsWith(target.task.ID) && state === 'running',
             ),
         },
       ],
@@ -133,7 +135,7 @@ export function experiments(): readonly Experiment[] {
         {
           text: t('A new task replaced the one that crashed'),
           within: minute,
-          holds: replaced,
+          holds: isReplaced,
         },
       ],
     },
@@ -151,12 +153,12 @@ export function experiments(): readonly Experiment[] {
         {
           text: t('The update is paused or rolled back'),
           within: 5 * minute,
-          holds: (look, scene) => /paused|rollback/.test(now(look, scene)?.UpdateStatus?.State ?? ''),
+          holds: (snapshot, target) => /paused|rollback/.test(now(snapshot, target)?.UpdateStatus?.State ?? ''),
         },
         {
           text: t('Most tasks still run the old image'),
           within: 5 * minute,
-          holds: (look, scene) => runs(look, scene) * 2 > wants(look, scene),
+          holds: (snapshot, target) => runningCount(snapshot, target) * 2 > desiredCount(snapshot, target),
         },
       ],
     },
@@ -175,9 +177,9 @@ export function experiments(): readonly Experiment[] {
         {
           text: t('The service runs too few tasks'),
           within: minute,
-          holds: (look, scene) => runs(look, scene) < wants(look, scene),
+          holds: (snapshot, target) => runningCount(snapshot, target) < desiredCount(snapshot, target),
         },
-        { text: t('A new task replaced the one that crashed'), within: 5 * minute, holds: replaced },
+        { text: t('A new task replaced the one that crashed'), within: 5 * minute, holds: isReplaced },
       ],
     },
     {
@@ -185,16 +187,16 @@ export function experiments(): readonly Experiment[] {
       title: t('Make a container unhealthy'),
       does: t('The health check of a container fails from now on.'),
       watch: t('The task, which the swarm replaces after the number of failures that the check allows.'),
-      missing: (look) =>
-        sceneService(look)?.Spec.TaskTemplate.ContainerSpec?.Healthcheck
+      missing: (snapshot) =>
+        sceneService(snapshot)?.Spec.TaskTemplate.ContainerSpec?.Healthcheck
           ? undefined
           : t('This needs a service with a health check. Create one first.'),
       breaks: ({ task }) => ({
         faults: [{ kind: 'unhealthy', container: task.Status.ContainerStatus?.ContainerID ?? '' }],
       }),
-      expects: [{ text: t('The unhealthy task is replaced'), within: 5 * minute, holds: replaced }],
+      expects: [{ text: t('The unhealthy task is replaced'), within: 5 * minute, holds: isReplaced }],
     },
   ];
 }
 
-const sceneService = (look: Look): Service | undefined => sceneOf(look)?.service;
+const sceneService = (snapshot: ClusterSnapshot): Service | undefined => chooseTarget(snapshot)?.service;

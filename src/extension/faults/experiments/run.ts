@@ -1,8 +1,8 @@
 import type { EngineClient } from '../../../client/engine-client';
 import { parseTimestamp } from '../../../sim';
 import { t } from '../../../views/model/l10n';
-import type { Experiment, Scene } from './experiment';
-import { lookAt, sceneOf } from './experiment';
+import type { Experiment, ExperimentTarget } from './experiment';
+import { chooseTarget, takeSnapshot } from './experiment';
 
 export interface Outcome {
   readonly text: string;
@@ -16,28 +16,28 @@ export interface Outcome {
 export class ExperimentRun {
   readonly #client: EngineClient;
   readonly #experiment: Experiment;
-  readonly #scene: Scene;
+  readonly #target: ExperimentTarget;
   readonly #outcomes: Outcome[];
   readonly #began: number;
   readonly #faults: string[] = [];
   #updated = false;
 
-  private constructor(client: EngineClient, experiment: Experiment, scene: Scene, began: number) {
+  private constructor(client: EngineClient, experiment: Experiment, target: ExperimentTarget, began: number) {
     this.#client = client;
     this.#experiment = experiment;
-    this.#scene = scene;
+    this.#target = target;
     this.#began = began;
     this.#outcomes = experiment.expects.map(({ text, within }) => ({ text, within, state: 'waits' }));
   }
 
   /** Injects the experiment's faults. Throws if the experiment can't run on this cluster. */
   static async start(client: EngineClient, experiment: Experiment): Promise<ExperimentRun> {
-    const look = await lookAt(client);
-    const missing = experiment.missing?.(look);
+    const snapshot = await takeSnapshot(client);
+    const missing = experiment.missing?.(snapshot);
     if (missing !== undefined) throw new Error(missing);
-    const scene = sceneOf(look, experiment.about);
-    if (!scene) throw new Error(t('This needs a service with tasks on a worker. Create one with three replicas.'));
-    const run = new ExperimentRun(client, experiment, scene, await timeOf(client));
+    const target = chooseTarget(snapshot, experiment.about);
+    if (!target) throw new Error(t('This needs a service with tasks on a worker. Create one with three replicas.'));
+    const run = new ExperimentRun(client, experiment, target, await timeOf(client));
     try {
       await run.#break();
     } catch (error) {
@@ -56,18 +56,18 @@ export class ExperimentRun {
   }
 
   get about(): { readonly node: string; readonly service: string } {
-    return { node: this.#scene.node, service: this.#scene.service.Spec.Name };
+    return { node: this.#target.node, service: this.#target.service.Spec.Name };
   }
 
   /** Checks the undecided expectations against the cluster's current state. */
-  async look(): Promise<void> {
-    const now = await lookAt(this.#client).catch(() => undefined);
+  async check(): Promise<void> {
+    const now = await takeSnapshot(this.#client).catch(() => undefined);
     const at = (await timeOf(this.#client)) - this.#began;
     for (const [index, { within, lasting, holds }] of this.#experiment.expects.entries()) {
       const before = this.#outcomes[index]!;
       if (before.state !== 'waits') continue;
       // Requests fail during a leader election, which decides nothing before the deadline.
-      const held = now ? await holds(now, this.#scene, this.#client) : lasting === true;
+      const held = now ? await holds(now, this.#target, this.#client) : lasting === true;
       const over = at >= within;
       if (lasting ? !held : !held && over) this.#outcomes[index] = { ...before, state: 'missed', at };
       else if (held && (!lasting || over)) this.#outcomes[index] = { ...before, state: 'seen', at };
@@ -80,16 +80,16 @@ export class ExperimentRun {
     for (const id of this.#faults.splice(0)) await this.#client.lab.removeFault(id).catch(() => {});
     if (!this.#updated) return;
     this.#updated = false;
-    const { ID, Version, Spec, UpdateStatus } = await this.#client.services.inspect(this.#scene.service.ID);
+    const { ID, Version, Spec, UpdateStatus } = await this.#client.services.inspect(this.#target.service.ID);
     if (UpdateStatus?.State.startsWith('rollback')) return;
     await this.#client.services.update(ID, Version.Index, Spec, { rollback: 'previous' });
   }
 
   async #break(): Promise<void> {
-    const { faults, image } = this.#experiment.breaks(this.#scene);
+    const { faults, image } = this.#experiment.breaks(this.#target);
     for (const fault of faults) this.#faults.push((await this.#client.lab.addFault(fault)).id);
     if (image === undefined) return;
-    const { ID, Version, Spec } = await this.#client.services.inspect(this.#scene.service.ID);
+    const { ID, Version, Spec } = await this.#client.services.inspect(this.#target.service.ID);
     const { TaskTemplate } = Spec;
     const ContainerSpec = { ...TaskTemplate.ContainerSpec, Image: image };
     await this.#client.services.update(ID, Version.Index, {

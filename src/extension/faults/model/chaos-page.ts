@@ -1,7 +1,7 @@
 import type { LabFault } from '../../../api';
 import type { Violation } from '../../../stack/chaos/chaos';
 import type { Probe } from '../../../stack/chaos/probes';
-import type { TriedChaos } from '../../../stack/chaos/stack-chaos';
+import type { ChaosResult } from '../../../stack/chaos/stack-chaos';
 import { t } from '../../../views/model/l10n';
 import { code, escapeMarkdown } from '../../../views/model/markdown';
 import { duration } from '../../rollout/model/time';
@@ -12,7 +12,7 @@ const table = (head: readonly string[], rows: readonly (readonly string[])[]): s
 const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 
 /** Renders a chaos report as Markdown: the verdict, the services, names and requests, and the faults. */
-export function chaosPage(report: TriedChaos): string {
+export function chaosPage(report: ChaosResult): string {
   const { seed, lasted, faults, updates, services, probes, violations, doubts } = report;
   const events = [
     ...faults.map(({ at, until, fault, container }) => {
@@ -31,14 +31,14 @@ export function chaosPage(report: TriedChaos): string {
     '',
     t('{0} of chaos on a copy, with seed {1}. Use the same seed to repeat it.', duration(lasted), seed),
     '',
-    ...violations.map((one) => `- ✕ ${violationText(one)}`),
+    ...violations.map((violation) => `- ✕ ${violationText(violation)}`),
     '',
     violations.some(({ kind }) => kind === 'ill')
       ? t('The copy only knows common images. Your own images may behave differently there.')
       : '',
     '',
     ...(doubts.length > 0 ? [t('The copy lacks some parts of the swarm:'), ''] : []),
-    ...doubts.map((one) => `- ${escapeMarkdown(one)}`),
+    ...doubts.map((doubt) => `- ${escapeMarkdown(doubt)}`),
     '',
     `## ${t('Services')}`,
     '',
@@ -52,7 +52,7 @@ export function chaosPage(report: TriedChaos): string {
     ),
     `## ${t('Names and Requests')}`,
     '',
-    askedText(probes),
+    probeSummary(probes),
     '',
     ...table(
       [t('Name or URL'), t('From'), t('Failed')],
@@ -68,7 +68,7 @@ export function chaosPage(report: TriedChaos): string {
 }
 
 /** Summarizes the probes that worked before the chaos. Without probes, it claims no success. */
-function askedText(probes: readonly Probe[]): string {
+function probeSummary(probes: readonly Probe[]): string {
   const failed = probes.filter((probe) => probe.failed > 0).length;
   if (probes.length === 0)
     return t('There was nothing to test: no two services share a network, and no published port answers.');

@@ -1,4 +1,4 @@
-import { element, make, say, speak } from '../../../views/webview/dom';
+import { applyStrings, element, make, say } from '../../../views/webview/dom';
 import { duration } from '../../rollout/model/time';
 import type { Outcome } from '../experiments/run';
 import type { FromPage, ToPage } from '../protocol';
@@ -12,7 +12,7 @@ let state: ToPage | undefined;
 let chosen = '';
 
 /** Sets an element's text only if it changed, so that a screen reader doesn't repeat it. */
-function put(id: string, text: string): void {
+function setText(id: string, text: string): void {
   const place = element(id);
   if (place.textContent !== text) place.textContent = text;
 }
@@ -47,19 +47,19 @@ function show(): void {
     if (button.dataset.id === chosen) button.setAttribute('aria-current', 'true');
     else button.removeAttribute('aria-current');
   }
-  put('name', offer.title);
-  put('does', offer.does);
-  put('watch', offer.watch);
+  setText('name', offer.title);
+  setText('does', offer.does);
+  setText('watch', offer.watch);
   const own = shown?.id === chosen ? shown : undefined;
-  put('break', say(own ? 'again' : 'break'));
+  setText('break', say(own ? 'again' : 'break'));
   element('heal').hidden = !own || own.healed || blocked !== undefined;
   const why = blocked ?? (refusal?.id === chosen ? refusal.text : '');
   element('refusal').hidden = why === '';
-  put('refusal', why);
+  setText('refusal', why);
   element('result').hidden = !own;
   element('healed').hidden = !own?.healed;
-  put('about', own?.about ?? '');
-  put('time', time);
+  setText('about', own?.about ?? '');
+  setText('time', time);
   element<HTMLButtonElement>('break').disabled = blocked !== undefined;
   element('faster').hidden = !slow;
   const outcomes = element('outcomes');
@@ -76,7 +76,7 @@ function show(): void {
 }
 
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
-  if (!state) speak(data.strings);
+  if (!state) applyStrings(data.strings);
   state = data;
   show();
 });

@@ -6,7 +6,7 @@ import { outcomeText } from '../../../views/model/http-outcome';
 import { t } from '../../../views/model/l10n';
 import { code, escapeMarkdown } from '../../../views/model/markdown';
 
-const longestBody = 4_000;
+const maxBodyLength = 4_000;
 
 /** Renders an HTTP request through the cluster as Markdown: its hops, the DNS lookup and the response. */
 export function httpPage(request: LabHttpRequest, from: string, response: LabHttpResponse, now: string): string {
@@ -35,7 +35,7 @@ function answerText({ outcome, headers, body = '', raw }: LabHttpResponse): stri
   const heads = Object.entries(headers ?? {}).map(([name, value]) => `- ${code(`${name}: ${value}`)}`);
   // Indenting by four spaces makes a code block, whatever the text contains.
   const text = body
-    .slice(0, longestBody)
+    .slice(0, maxBodyLength)
     .split(/\r?\n/)
     .map((line) => `    ${line}`)
     .join('\n');

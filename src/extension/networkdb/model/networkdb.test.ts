@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { networkDbPage } from './page';
-import type { KnownEntry, NodeKnowledge } from './read';
+import type { KnownEntry, NodeDatabase } from './read';
 import { compare } from './read';
 
 const start = 1_767_225_600_000_000;
@@ -19,13 +19,13 @@ const entry = (key: string, seconds: number, change: Partial<KnownEntry> = {}): 
   },
   ...change,
 });
-const node = (name: string, entries: KnownEntry[], failed: NodeKnowledge['failed'] = []): NodeKnowledge => ({
+const node = (name: string, entries: KnownEntry[], failed: NodeDatabase['failed'] = []): NodeDatabase => ({
   node: name,
   entries,
   failed,
 });
 const { record: _, ...tombstone } = entry('4', 9, { lamport: 2, reapAt: start + 1800e6 });
-const page = (nodes: NodeKnowledge[]) =>
+const page = (nodes: NodeDatabase[]) =>
   networkDbPage(nodes, { title: 'Compare nodes', now: '2026-01-01T00:01:00Z', networkName: () => 'backend' });
 
 describe('what nodes know, side by side', () => {

@@ -2,7 +2,7 @@ import { timestamp } from '../../../sim';
 import { moment } from '../../../views/model/age';
 import { t } from '../../../views/model/l10n';
 import { cell, escapeMarkdown } from '../../../views/model/markdown';
-import type { ComparedEntry, ComparedNetwork, KnownEntry, NodeKnowledge } from './read';
+import type { ComparedEntry, ComparedNetwork, KnownEntry, NodeDatabase } from './read';
 import { compare } from './read';
 
 /** The mark of a row on which the nodes disagree. */
@@ -19,7 +19,7 @@ export interface PageOptions {
 /**
  * Renders the nodes' NetworkDB entries as Markdown: one table per network, with entries as rows and nodes as columns.
  */
-export function networkDbPage(nodes: readonly NodeKnowledge[], options: PageOptions): string {
+export function networkDbPage(nodes: readonly NodeDatabase[], options: PageOptions): string {
   const networks = compare(nodes);
   const differing = networks.flatMap(({ entries }) => entries).filter(({ differs }) => differs).length;
   return [
@@ -44,7 +44,7 @@ function verdict(differing: number): string {
   return `**${DIFFERENT} ${t('Entries that differ between nodes: {0}. They are marked with {1}.', differing, DIFFERENT)}**`;
 }
 
-function deadText(nodes: readonly NodeKnowledge[]): string {
+function deadText(nodes: readonly NodeDatabase[]): string {
   const lines = nodes.flatMap(({ node, failed }) =>
     failed.map(
       (dead) => `- ${escapeMarkdown(t('{0} considers {1} dead since {2}', node, dead.node, time(dead.since)))}`,
@@ -53,7 +53,7 @@ function deadText(nodes: readonly NodeKnowledge[]): string {
   return lines.join('\n');
 }
 
-function networkTable(name: string, { entries, members }: ComparedNetwork, nodes: readonly NodeKnowledge[]): string {
+function networkTable(name: string, { entries, members }: ComparedNetwork, nodes: readonly NodeDatabase[]): string {
   const many = nodes.length > 1;
   const head = [t('Name'), t('Address'), t('Owner'), ...nodes.map(({ node }) => (many ? node : t('State')))];
   const lines = entries.map((entry) => {
@@ -63,21 +63,21 @@ function networkTable(name: string, { entries, members }: ComparedNetwork, nodes
       // Bold text, not colour, marks a difference.
       return entry.differs ? `**${cell(text)}**` : cell(text);
     });
-    return [nameOf(entry, many), cell(entry.address), cell(whole(entry.owner)), ...cells];
+    return [nameOf(entry, many), cell(entry.address), cell(nonBreaking(entry.owner)), ...cells];
   });
   const table = [head.map(cell), head.map(() => '---'), ...lines].map((line) => `| ${line.join(' | ')} |`);
   return `## ${escapeMarkdown(t('Network {0}', name))}\n\n${table.join('\n')}`;
 }
 
 /** Makes hyphens non-breaking, so that narrow columns don't split a name. */
-const whole = (text: string): string => text.replaceAll('-', '\u2011');
+const nonBreaking = (text: string): string => text.replaceAll('-', '\u2011');
 
 function nameOf(entry: ComparedEntry, many: boolean): string {
   const mark = many && entry.differs ? `**${DIFFERENT}** ` : '';
   // Strip the task's ID from the name, as it means nothing to the user.
   const name = entry.name.replace(/\.[0-9a-z]{25}$/, '') || entry.key.slice(0, 12);
   const text = entry.service && !name.startsWith(`${entry.service}.`) ? `${name} (${entry.service})` : name;
-  return mark + cell(whole(text));
+  return mark + cell(nonBreaking(text));
 }
 
 function knownText(known: KnownEntry | undefined, member: boolean): string {

@@ -1,5 +1,5 @@
 /** The response of `GET /lab/nodes/{id}/networkdb`. Times are microseconds since the epoch. */
-export interface NodeKnowledge {
+export interface NodeDatabase {
   readonly node: string;
   readonly entries: readonly KnownEntry[];
   /** The nodes that this node considers dead. */
@@ -52,7 +52,7 @@ export interface ComparedNetwork {
 }
 
 /** Compares the nodes' entries. Groups them by network ID, and sorts them by service and name. */
-export function compare(nodes: readonly NodeKnowledge[]): ComparedNetwork[] {
+export function compare(nodes: readonly NodeDatabase[]): ComparedNetwork[] {
   const networks = new Map<string, Map<string, (KnownEntry | undefined)[]>>();
   for (const [index, { entries }] of nodes.entries()) {
     for (const entry of entries) {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { nodeTimers } from '../../../engine/listeners/host-timers';
 import { TrialCluster } from '../../../stack/trial/trial-cluster';
-import { filmOf } from './film';
-import { configOf, pastStory, updateStarts } from './past';
+import { configOf, pastUpdate, updateStarts } from './past';
+import { chartOf } from './rollout-chart';
 
 it('ORCH-85: the history of a simulation tells an update as it was, long after it', async () => {
   const trial = await TrialCluster.open({ host: nodeTimers });
@@ -19,9 +19,9 @@ it('ORCH-85: the history of a simulation tells an update as it was, long after i
   const { UpdateStatus } = await services.inspect(ID);
   let past = await lab.servicePast(ID);
   while (past.read < UpdateStatus!.CompletedAt!) past = await lab.servicePast(ID);
-  const film = filmOf(pastStory(past, UpdateStatus!.StartedAt!)!, undefined);
-  expect(film).toMatchObject({ before: 3, lowest: 2, sure: true, outcome: 'completed', failures: [] });
-  expect(film.rows.map(({ bars }) => bars.map(({ fresh, image }) => `${fresh} ${image}`))).toEqual(
+  const rolloutChart = chartOf(pastUpdate(past, UpdateStatus!.StartedAt!)!, undefined);
+  expect(rolloutChart).toMatchObject({ before: 3, lowest: 2, sure: true, outcome: 'completed', failures: [] });
+  expect(rolloutChart.rows.map(({ bars }) => bars.map(({ fresh, image }) => `${fresh} ${image}`))).toEqual(
     Array(3).fill(['false nginx:1.27', 'true nginx:1.28']),
   );
 
@@ -35,7 +35,7 @@ it('ORCH-85: the history of a simulation tells an update as it was, long after i
   while (past.read < last) past = await lab.servicePast(ID);
   const starts = updateStarts(past);
   const images = starts.map((start) => {
-    const { rows, before, outcome } = filmOf(pastStory(past, start)!, configOf(past, start));
+    const { rows, before, outcome } = chartOf(pastUpdate(past, start)!, configOf(past, start));
     return [before, outcome, ...rows[0]!.bars.map(({ image }) => image.replace('nginx:', ''))].join(' ');
   });
   expect(images).toEqual(['3 completed 1.27 1.28', '3 completed 1.28 1.29', '3 rollback_completed 1.29 1.28']);

@@ -1,7 +1,7 @@
 import type { LabServicePast, LabTaskPast, ServiceSpec, UpdateConfig } from '../../../api';
 import { compareTaskStates } from '../../../api';
 import { parseTimestamp } from '../../../sim';
-import type { Course, Story } from './film';
+import type { TaskHistory, UpdateHistory } from './rollout-chart';
 
 /** Returns the start times of a service's updates, oldest first. An automatic rollback belongs to its update. */
 export function updateStarts({ updates }: LabServicePast): readonly string[] {
@@ -26,7 +26,7 @@ export function configOf(past: LabServicePast, started: string): UpdateConfig | 
 }
 
 /** Reconstructs the update starting at `started` from a simulation's complete history. */
-export function pastStory(past: LabServicePast, started: string): Story | undefined {
+export function pastUpdate(past: LabServicePast, started: string): UpdateHistory | undefined {
   const begin = parseTimestamp(started) / 1_000;
   const at = (time: string): number => parseTimestamp(time) / 1_000 - begin;
   // The update's own first entry may be slightly later than `started`.
@@ -42,13 +42,13 @@ export function pastStory(past: LabServicePast, started: string): Story | undefi
   if (broken && next === undefined) return undefined;
   const end = broken ? at(next!) : last.at;
   const before = past.tasks.filter(({ states: [first] }) => first && at(first.at) < 0);
-  const old = new Set(before.filter((task) => alive(task, at)).map(({ version }) => version));
-  const tasks = past.tasks.flatMap((task): Course[] => {
+  const old = new Set(before.filter((task) => wasAlive(task, at)).map(({ version }) => version));
+  const tasks = past.tasks.flatMap((task): TaskHistory[] => {
     const states = task.states.map((step) => ({ at: at(step.at), state: step.state }));
     const present = states.findLast((step) => step.at <= 0);
     const later = states.filter((step) => step.at > 0 && step.at <= end + 1);
-    if (present ? !alive(task, at) : later.length === 0) return [];
-    const stop = task.desired.find((one) => compareTaskStates(one.state, 'running') > 0 && at(one.at) <= end);
+    if (present ? !wasAlive(task, at) : later.length === 0) return [];
+    const stop = task.desired.find((step) => compareTaskStates(step.state, 'running') > 0 && at(step.at) <= end);
     return [
       {
         id: task.id,
@@ -65,7 +65,7 @@ export function pastStory(past: LabServicePast, started: string): Story | undefi
 }
 
 /** Returns true if the task existed and hadn't ended when the update began. */
-function alive(task: LabTaskPast, at: (time: string) => number): boolean {
+function wasAlive(task: LabTaskPast, at: (time: string) => number): boolean {
   const present = task.states.findLast((step) => at(step.at) <= 0);
   return present !== undefined && compareTaskStates(present.state, 'running') <= 0;
 }

@@ -14,7 +14,7 @@ const steps = [100, 200, 500, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800,
 );
 
 /** Returns round tick times from zero to `span`, with at most `maxTicks` intervals. */
-export function ticks(span: number, most: number): number[] {
-  const step = steps.find((one) => span / one <= Math.max(1, most)) ?? steps.at(-1)!;
+export function ticks(span: number, maxTicks: number): number[] {
+  const step = steps.find((candidate) => span / candidate <= Math.max(1, maxTicks)) ?? steps.at(-1)!;
   return Array.from({ length: Math.floor(span / step) + 1 }, (_, index) => index * step);
 }

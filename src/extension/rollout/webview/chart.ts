@@ -1,6 +1,6 @@
 import { say } from '../../../views/webview/dom';
-import type { Bar, Film, Row } from '../model/film';
-import { byReplacement } from '../model/film';
+import type { Bar, RolloutChart, Row } from '../model/rollout-chart';
+import { byReplacement } from '../model/rollout-chart';
 import { duration, ticks } from '../model/time';
 
 /** The time axis: its width in pixels, and its duration. Both sides share one scale, so that they can be compared. */
@@ -14,7 +14,7 @@ const margin = 14;
 const strip = 46;
 const axis = 20;
 /** Rows with a smaller height are too thin to read individually. */
-const crowded = 12;
+const minReadableHeight = 12;
 
 const namespace = 'http://www.w3.org/2000/svg';
 
@@ -36,7 +36,7 @@ function draw<K extends keyof SVGElementTagNameMap>(
 }
 
 /** The SVG chart of one update: the number of running tasks on top, a row for each slot below, and the playhead. */
-export class Chart {
+export class ChartView {
   readonly element = document.createElement('div');
   #scale: Scale = { width: 0, span: 1 };
   #marks: { line: SVGLineElement; veil: SVGRectElement }[] = [];
@@ -47,23 +47,23 @@ export class Chart {
     this.element.setAttribute('role', 'group');
   }
 
-  show(film: Film, scale: Scale, room: number): void {
+  show(chart: RolloutChart, scale: Scale, room: number): void {
     this.#scale = scale;
     this.#marks = [];
-    const label = say('pictureLabel', film.rows.length);
+    const label = say('pictureLabel', chart.rows.length);
     this.element.setAttribute('aria-label', label);
     const height = Math.max(
       5,
       Math.min(
-        film.rows.some(({ bars }) => placed(bars).lanes > 1) ? 38 : 26,
-        Math.floor((room - strip - axis) / Math.max(1, film.rows.length)),
+        chart.rows.some(({ bars }) => assignLanes(bars).lanes > 1) ? 38 : 26,
+        Math.floor((room - strip - axis) / Math.max(1, chart.rows.length)),
       ),
     );
-    const rows = height < crowded ? byReplacement(film.rows) : film.rows;
-    this.element.replaceChildren(this.#top(film), this.#rows(rows, height));
+    const rows = height < minReadableHeight ? byReplacement(chart.rows) : chart.rows;
+    this.element.replaceChildren(this.#top(chart), this.#rows(rows, height));
   }
 
-  at(time: number): void {
+  seek(time: number): void {
     const x = this.#x(time);
     for (const { line, veil } of this.#marks) {
       line.setAttribute('x1', String(x));
@@ -94,7 +94,7 @@ export class Chart {
   }
 
   /** Draws the graph of running tasks, and the time axis. */
-  #top({ running, before, end }: Film): SVGSVGElement {
+  #top({ running, before, end }: RolloutChart): SVGSVGElement {
     const svg = this.#svg('top', strip + axis);
     const most = Math.max(before, 1, ...running.map(([, count]) => count));
     const y = (count: number) => strip - 4 - (count / most) * (strip - 14);
@@ -145,7 +145,7 @@ export class Chart {
 
   /** Draws a slot's tasks in one row. Tasks that overlap in time split its height. */
   #row(svg: SVGSVGElement, bars: readonly Bar[], y: number, height: number): void {
-    const { lanes, places } = placed(bars);
+    const { lanes, places } = assignLanes(bars);
     const gap = height > 12 ? 2 : 1;
     const tall = (height - gap) / Math.max(1, Math.min(lanes, 3));
     for (const { bar, lane } of places)
@@ -198,7 +198,7 @@ export class Chart {
 }
 
 /** Assigns each task a lane in its slot's row, so that overlapping tasks get different lanes. */
-function placed(bars: readonly Bar[]): {
+function assignLanes(bars: readonly Bar[]): {
   readonly lanes: number;
   readonly places: readonly { readonly bar: Bar; readonly lane: number }[];
 } {

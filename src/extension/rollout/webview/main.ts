@@ -1,8 +1,8 @@
-import { element, make, say, showReal, speak } from '../../../views/webview/dom';
+import { applyStrings, element, make, say, showReal } from '../../../views/webview/dom';
 import type { Knobs } from '../model/knob-names';
 import { duration } from '../model/time';
-import type { FromPage, Kept, Side, ToPage, View } from '../protocol';
-import { readKept } from '../protocol';
+import type { FromPage, SavedState, Side, ToPage, View } from '../protocol';
+import { readSavedState } from '../protocol';
 import { SideView } from './side';
 import '../../../views/webview/page.css';
 import './style.css';
@@ -10,19 +10,19 @@ import './style.css';
 declare function acquireVsCodeApi(): {
   postMessage(message: FromPage): void;
   getState(): unknown;
-  setState(state: Kept): void;
+  setState(state: SavedState): void;
 };
 const { postMessage, getState, setState } = acquireVsCodeApi();
 
 /** The duration of a playback, and the debounce delay before a changed setting is tried, in wall-clock milliseconds. */
-const playing = 10_000;
-const rest = 250;
+const playbackTime = 10_000;
+const trialDelay = 250;
 
 const scrubber = element<HTMLInputElement>('scrubber');
 const updates = element<HTMLSelectElement>('updates');
 let service = '';
 let view: View = 'plan';
-let form = readKept(getState())?.form ?? 'picture';
+let form = readSavedState(getState())?.form ?? 'picture';
 let plans: SideView[] = [];
 let past: SideView | undefined;
 let hasPast = false;
@@ -35,27 +35,27 @@ let time = Number.POSITIVE_INFINITY;
 let frame = 0;
 
 const shown = (): SideView[] => (view === 'past' && past ? [past] : plans);
-const span = (): number => Math.max(1, ...shown().map(({ film }) => film?.end ?? 0));
+const span = (): number => Math.max(1, ...shown().map(({ rolloutChart }) => rolloutChart?.end ?? 0));
 
 function ask(side: SideView, kind: 'try' | 'apply' | 'keep' | 'copy' = 'try'): void {
   if (kind === 'try') {
     side.asked = ++asked;
-    side.wait();
+    side.showWaiting();
   }
   postMessage({ kind, side: side.side, asked: side.asked, knobs: side.knobs, fails: side.fails });
 }
 
-function plan(side: Side, with_: Knobs): SideView {
+function plan(side: Side, initialKnobs: Knobs): SideView {
   const made: SideView = new SideView(side, true, {
     changed: () => {
       clearTimeout(timers[side]);
-      timers[side] = setTimeout(() => ask(made), rest);
+      timers[side] = setTimeout(() => ask(made), trialDelay);
     },
     act: (kind) => {
       if (kind !== 'rollback') ask(made, kind);
     },
   });
-  made.knobs = with_;
+  made.knobs = initialKnobs;
   return made;
 }
 
@@ -112,7 +112,7 @@ function seek(): void {
   scrubber.value = String(Math.round((now / whole) * 1_000));
   scrubber.setAttribute('aria-valuetext', duration(now));
   element('time').textContent = whole > 1 ? `${duration(now)} / ${duration(whole)}` : '';
-  for (const side of shown()) side.at(now);
+  for (const side of shown()) side.seek(now);
 }
 
 function play(on: boolean): void {
@@ -125,7 +125,7 @@ function play(on: boolean): void {
   if (time >= span()) time = 0;
   let last = performance.now();
   const step = (now: number): void => {
-    time += ((now - last) / playing) * span();
+    time += ((now - last) / playbackTime) * span();
     last = now;
     if (time >= span()) {
       time = Number.POSITIVE_INFINITY;
@@ -156,7 +156,7 @@ function legend(): void {
 }
 
 function begin(message: Extract<ToPage, { kind: 'begin' }>): void {
-  speak(message.strings);
+  applyStrings(message.strings);
   element('gone').hidden = true;
   document.body.classList.remove('gone');
   service = message.id;
@@ -187,8 +187,8 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
     case 'wrong': {
       const side = plans[data.side];
       if (!side || data.asked !== side.asked) return;
-      if (data.kind === 'wrong') side.wrong(data.message, data.fields);
-      else side.take(data.film, data.notes, data.command);
+      if (data.kind === 'wrong') side.showError(data.message, data.fields);
+      else side.showResult(data.rolloutChart, data.notes, data.command);
       if (view === 'plan') redraw();
       break;
     }
@@ -198,9 +198,9 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
         hasPast = true;
         element('views').hidden = false;
       }
-      past.take(data.film, []);
+      past.showResult(data.rolloutChart, []);
       past.ends = data.earlier === true;
-      if (!data.earlier) live = data.film.live;
+      if (!data.earlier) live = data.rolloutChart.live;
       namePast();
       if (view === 'past') redraw();
       break;

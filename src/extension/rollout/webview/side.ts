@@ -1,13 +1,13 @@
 import { element, make, say } from '../../../views/webview/dom';
-import type { Film } from '../model/film';
-import { countsAt } from '../model/film';
 import type { KnobName, Knobs } from '../model/knob-names';
 import { knobNames } from '../model/knob-names';
+import type { RolloutChart } from '../model/rollout-chart';
+import { countsAt } from '../model/rollout-chart';
 import { duration } from '../model/time';
 import type { Side } from '../protocol';
 import type { Scale } from './chart';
-import { Chart } from './chart';
-import { filmTable } from './table';
+import { ChartView } from './chart';
+import { chartTable } from './table';
 
 const choices: Partial<Record<KnobName, readonly string[]>> = {
   updateOrder: ['stop-first', 'start-first'],
@@ -36,9 +36,9 @@ export class SideView {
   readonly #notes = make('p', 'notes');
   readonly #command = make('p', 'command');
   readonly #buttons = make('div', 'buttons');
-  readonly #chart = new Chart();
+  readonly #chart = new ChartView();
   #image = '';
-  film: Film | undefined;
+  rolloutChart: RolloutChart | undefined;
   /** Hides the buttons of an update that a later one superseded. */
   set ends(ended: boolean) {
     if (ended) this.#buttons.hidden = true;
@@ -132,14 +132,14 @@ export class SideView {
   }
 
   /** Fades the current result while new settings are being tried. */
-  wait(): void {
+  showWaiting(): void {
     this.element.classList.add('waiting');
     const apply = this.#buttons.querySelector<HTMLButtonElement>('[data-act=apply]');
     if (apply) apply.textContent = say(this.knobs.image === this.#image ? 'restart' : 'apply');
-    if (!this.film) this.#verdict.textContent = say('trying');
+    if (!this.rolloutChart) this.#verdict.textContent = say('trying');
   }
 
-  wrong(message: string, fields: Partial<Record<KnobName, string>>): void {
+  showError(message: string, fields: Partial<Record<KnobName, string>>): void {
     this.element.classList.remove('waiting');
     this.#showErrors(fields);
     this.#command.textContent = '';
@@ -147,19 +147,20 @@ export class SideView {
     for (const button of this.#buttons.querySelectorAll('button')) button.disabled = true;
   }
 
-  take(film: Film, notes: readonly string[], command = ''): void {
+  showResult(rolloutChart: RolloutChart, notes: readonly string[], command = ''): void {
     this.#command.textContent = command && `$ ${command}`;
-    this.film = film;
+    this.rolloutChart = rolloutChart;
     this.element.classList.remove('waiting');
     this.#showErrors({});
     const readOnly = document.body.classList.contains('read-only');
     for (const button of this.#buttons.querySelectorAll('button'))
       button.disabled = readOnly && button.dataset.act !== 'copy';
-    this.#verdict.replaceChildren(...verdict(film, this.planned));
+    this.#verdict.replaceChildren(...verdict(rolloutChart, this.planned));
     this.#notes.textContent = notes.join(' ');
     this.#notes.hidden = notes.length === 0;
     if (!this.planned)
-      this.#buttons.hidden = film.outcome === 'rollback_started' || film.outcome === 'rollback_completed';
+      this.#buttons.hidden =
+        rolloutChart.outcome === 'rollback_started' || rolloutChart.outcome === 'rollback_completed';
   }
 
   #showErrors(fields: Partial<Record<KnobName, string>>): void {
@@ -173,9 +174,9 @@ export class SideView {
 
   /** Redraws the chart or the table after its data, size or scale changed. */
   draw(form: 'picture' | 'table', span: number): void {
-    if (!this.film) return;
+    if (!this.rolloutChart) return;
     if (form === 'table') {
-      this.#body.replaceChildren(filmTable(this.film));
+      this.#body.replaceChildren(chartTable(this.rolloutChart));
       return;
     }
     if (this.#body.firstChild !== this.#chart.element) this.#body.replaceChildren(this.#chart.element);
@@ -185,36 +186,36 @@ export class SideView {
     );
     const scale: Scale = { width: Math.max(140, this.#body.clientWidth - 12), span };
     this.#chart.element.style.maxHeight = `${room}px`;
-    this.#chart.show(this.film, scale, room);
+    this.#chart.show(this.rolloutChart, scale, room);
   }
 
-  at(time: number): void {
-    const { film } = this;
-    if (!film) return;
-    this.#chart.at(time);
-    const { running, failures } = countsAt(film, time);
-    const parts: (string | HTMLElement)[] = [say('runningNow', running, film.before)];
-    if (film.borne === undefined) parts.push(` · ${say('failures', failures)} · ${say('uncounted')}`);
+  seek(time: number): void {
+    const { rolloutChart } = this;
+    if (!rolloutChart) return;
+    this.#chart.seek(time);
+    const { running, failures } = countsAt(rolloutChart, time);
+    const parts: (string | HTMLElement)[] = [say('runningNow', running, rolloutChart.before)];
+    if (rolloutChart.borne === undefined) parts.push(` · ${say('failures', failures)} · ${say('uncounted')}`);
     else {
       // Omit the meter if it would have one mark, which adds nothing to the text.
-      const marks = film.borne > 0 ? Math.min(12, film.borne + 1) : 0;
+      const marks = rolloutChart.borne > 0 ? Math.min(12, rolloutChart.borne + 1) : 0;
       this.#meter.replaceChildren(
         ...Array.from({ length: marks }, (_, index) =>
-          make('i', index < failures ? (index >= film.borne! ? 'over' : 'full') : ''),
+          make('i', index < failures ? (index >= rolloutChart.borne! ? 'over' : 'full') : ''),
         ),
       );
       parts.push(
         ` · ${say('failures', failures)} `,
         ...(marks > 0 ? [this.#meter] : ['· ']),
-        ` ${say(film.action === 'rollback' ? 'tooManyBack' : 'tooMany', film.borne + 1)}`,
+        ` ${say(rolloutChart.action === 'rollback' ? 'tooManyBack' : 'tooMany', rolloutChart.borne + 1)}`,
       );
     }
     this.#moment.replaceChildren(...parts);
   }
 }
 
-function verdict(film: Film, planned: boolean): (HTMLElement | string)[] {
-  const { outcome, end, live, before, lowest, sure, message } = film;
+function verdict(rolloutChart: RolloutChart, planned: boolean): (HTMLElement | string)[] {
+  const { outcome, end, live, before, lowest, sure, message } = rolloutChart;
   const names: Record<string, readonly [text: string, tone: string]> = {
     completed: ['completed', 'good'],
     paused: ['paused', 'bad'],

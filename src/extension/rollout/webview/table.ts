@@ -1,8 +1,8 @@
 import { make, say } from '../../../views/webview/dom';
-import type { Film } from '../model/film';
+import type { RolloutChart } from '../model/rollout-chart';
 import { duration } from '../model/time';
 
-export function filmTable({ rows }: Film): HTMLElement {
+export function chartTable({ rows }: RolloutChart): HTMLElement {
   const region = make('div', 'table');
   region.tabIndex = 0;
   region.setAttribute('role', 'group'); // Use a group, not a landmark, because two tables may stand side by side.
@@ -18,11 +18,11 @@ export function filmTable({ rows }: Film): HTMLElement {
   for (const { slot, bars } of rows) {
     for (const bar of bars) {
       const line = make('tr');
-      const course = bar.spans.map(({ phase, from }) => `${duration(from)} ${say(phase)}`);
-      if (bar.failed !== undefined) course.push(`${duration(bar.failed)} ${say('failed')}`);
+      const progress = bar.spans.map(({ phase, from }) => `${duration(from)} ${say(phase)}`);
+      if (bar.failed !== undefined) progress.push(`${duration(bar.failed)} ${say('failed')}`);
       else if (bar.spans.length > 0 && bar.spans.at(-1)!.phase === 'stops')
-        course.push(duration(bar.spans.at(-1)!.until));
-      const texts = [slot, say(bar.fresh ? 'fresh' : 'old'), bar.image, bar.node, course.join(' → ')];
+        progress.push(duration(bar.spans.at(-1)!.until));
+      const texts = [slot, say(bar.fresh ? 'fresh' : 'old'), bar.image, bar.node, progress.join(' → ')];
       line.append(...texts.map((text) => make('td', '', text)));
       body.append(line);
     }

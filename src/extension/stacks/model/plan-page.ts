@@ -1,8 +1,8 @@
 import type { FieldChange } from '../../../stack/compare/compare-stack';
-import { writtenValue } from '../../../stack/compare/written';
+import { formatValue } from '../../../stack/compare/format-value';
 import type { ObjectChange } from '../../../stack/plan/changes';
 import type { Plan, PlannedRollout } from '../../../stack/plan/plan';
-import { alike, planText } from '../../../stack/plan/text';
+import { groupWaitingTasks, planText } from '../../../stack/plan/text';
 import {
   flawsOf,
   hasChanges,
@@ -94,9 +94,13 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
     section(
       t('Changes'),
       objects.length,
-      `<table class="changes">${objects.map((one) => changeRow(one, plan)).join('')}</table>`,
+      `<table class="changes">${objects.map((change) => changeRow(change, plan)).join('')}</table>`,
     ),
-    section(t('Progress of the services'), rollouts.length, rollouts.map((one) => rolloutPart(one, end)).join('')),
+    section(
+      t('Progress of the services'),
+      rollouts.length,
+      rollouts.map((rollout) => rolloutPart(rollout, end)).join(''),
+    ),
     `<details><summary>${htmlText(t('As text'))}</summary><pre>${htmlText(planText(plan))}</pre></details>`,
   ];
   return `<!DOCTYPE html>
@@ -149,14 +153,14 @@ function changeRow({ kind, name, change, fields = [] }: ObjectChange, { services
 /** Formats a changed stack file value as `before → after`. A dash means no value. */
 function valueText({ path, old, new: now }: FieldChange): string {
   const [before, after] = [old, now].map((value) =>
-    value === undefined ? '–' : writtenValue(path, value) || path.at(-1),
+    value === undefined ? '–' : formatValue(path, value) || path.at(-1),
   );
   return old === undefined && now === undefined ? path.join('.') : `${path.join('.')}: ${before} → ${after}`;
 }
 
 function pendingRows(pending: Plan['pending']): string {
   return list(
-    alike(pending).flatMap(({ tasks, more }) => [
+    groupWaitingTasks(pending).flatMap(({ tasks, more }) => [
       ...tasks.map(({ service, slot, state, message, remedies }) => {
         const advice =
           remedies.length > 0 ? `<br><span class="quiet">${remedies.map(htmlText).join('<br>')}</span>` : '';

@@ -1,6 +1,6 @@
 import { ellipsis } from '../../../formats/width';
 import type { PlannedRollout } from '../../../stack/plan/plan';
-import type { TaskCourse } from '../../../stack/trial/rollout';
+import type { RolloutTask } from '../../../stack/trial/rollout';
 import { t } from '../../../views/model/l10n';
 import { htmlText } from './html';
 
@@ -8,11 +8,11 @@ import { htmlText } from './html';
 const row = 20;
 const capacityHeight = 28;
 const axis = 18;
-const most = 40;
+const maxSlots = 40;
 /** The margin left of the bars, in percent. */
 const left = 8;
 /** The longest label on a bar that fits beside the slot's number on a narrow page. */
-const longest = 36;
+const maxLabelLength = 36;
 
 /**
  * Draws a service's rollout as SVG: the number of running tasks over time, then a row of tasks for each slot. `end` is
@@ -20,8 +20,8 @@ const longest = 36;
  */
 export function timelineSvg({ service, tasks, capacity }: PlannedRollout, end: number): string {
   const slots = [...new Set(tasks.map(({ slot }) => slot))];
-  const shown = slots.slice(0, most);
-  const height = capacityHeight + shown.length * row + axis + (slots.length > most ? row : 0);
+  const shown = slots.slice(0, maxSlots);
+  const height = capacityHeight + shown.length * row + axis + (slots.length > maxSlots ? row : 0);
   const at = (time: number) => left + (Math.min(time, end) / end) * (100 - left);
   const percent = (value: number) => `${value.toFixed(2)}%`;
   const highest = Math.max(1, ...capacity.map(({ running }) => running));
@@ -46,7 +46,7 @@ export function timelineSvg({ service, tasks, capacity }: PlannedRollout, end: n
         // In the right half, align a label with its bar's end, so that it overflows to the left.
         const isLate = at(from) > 50;
         const place = isLate ? `x="${percent(at(until) - 0.8)}" text-anchor="end"` : `x="${percent(at(from) + 0.8)}"`;
-        return `<text ${place} y="${y + 14}">${htmlText(ellipsis(text, longest))}</text>`;
+        return `<text ${place} y="${y + 14}">${htmlText(ellipsis(text, maxLabelLength))}</text>`;
       }),
     ];
   });
@@ -74,7 +74,7 @@ interface Bar {
 const shortImage = (image: string): string => ellipsis(image.replace(/@.*$/, '').replace(/^.*\//, ''), 24);
 
 /** Returns a task's bars: waiting, running, and stopping or failed. */
-function barsOf({ states, image, node, stopAt, error }: TaskCourse, end: number): Bar[] {
+function barsOf({ states, image, node, stopAt, error }: RolloutTask, end: number): Bar[] {
   const first = states[0]!.at;
   const ran = states.find(({ state }) => state === 'running')?.at;
   const over = states.find(({ state }) => /^(complete|shutdown|failed|rejected|remove|orphaned)$/.test(state));

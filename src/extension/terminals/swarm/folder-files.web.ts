@@ -6,11 +6,11 @@ import { contentOf } from '../../../formats/octets';
  * The limits on the number of copied files and the size of each. Remote folders are large, and a stack needs little of
  * them.
  */
-const most = { files: 500, bytes: 2 ** 18 };
-const passedOver = /^(?:\.git|node_modules)$/;
+const limits = { files: 500, bytes: 2 ** 18 };
+const skippedFolders = /^(?:\.git|node_modules)$/;
 
 /** The modification time of each file that was copied to the shell. */
-const known = new Map<string, number>();
+const copiedTimes = new Map<string, number>();
 
 let last = Promise.resolve();
 
@@ -21,7 +21,7 @@ export function bringFiles(): Promise<void> {
 }
 
 async function bringAll(): Promise<void> {
-  const left = { files: most.files };
+  const left = { files: limits.files };
   for (const { uri } of vscode.workspace.workspaceFolders ?? []) await bringFolder(uri, left);
 }
 
@@ -31,15 +31,15 @@ async function bringFolder(folder: vscode.Uri, left: { files: number }): Promise
   // Copy files before subfolders: files near the root are needed most.
   for (const [name, type] of entries.sort(([, a], [, b]) => a - b)) {
     const uri = vscode.Uri.joinPath(folder, name);
-    if (type === vscode.FileType.Directory && !passedOver.test(name)) await bringFolder(uri, left);
+    if (type === vscode.FileType.Directory && !skippedFolders.test(name)) await bringFolder(uri, left);
     if (name === 'node_modules' && !disk.isFolder(uri.path)) disk.makeFolder(uri.path);
     if (type !== vscode.FileType.File || left.files-- <= 0) continue;
     try {
       const { mtime, size } = await fs.stat(uri);
-      if (size > most.bytes || known.get(uri.path) === mtime) continue;
+      if (size > limits.bytes || copiedTimes.get(uri.path) === mtime) continue;
       if (!disk.isFolder(folder.path)) disk.makeFolder(folder.path);
       disk.write(uri.path, contentOf(await fs.readFile(uri)));
-      known.set(uri.path, mtime);
+      copiedTimes.set(uri.path, mtime);
     } catch {
       // Skip a file that has vanished or can't be read.
     }

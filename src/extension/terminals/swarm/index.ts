@@ -66,7 +66,7 @@ export class SwarmTerminals {
       const pty = ptyOf(terminal);
       return pty && pty.real === this.#app.real;
     });
-    const terminal = known.find((one) => one === vscode.window.activeTerminal) ?? known.at(-1);
+    const terminal = known.find((candidate) => candidate === vscode.window.activeTerminal) ?? known.at(-1);
     if (!terminal) {
       const options = this.options(await this.firstNode());
       vscode.window.createTerminal(options).show(true);

@@ -2,14 +2,14 @@ import * as vscode from 'vscode';
 import { Backup } from '../../../client/node/backup/backup';
 import type { Run } from '../../../client/node/backup/journal';
 import { listRuns, summaryOf } from '../../../client/node/backup/journal';
-import type { LeftFile, Restored } from '../../../client/node/backup/restore';
+import type { RestoreResult, SkippedFile } from '../../../client/node/backup/restore';
 import { restoreRun } from '../../../client/node/backup/restore';
 import { disk, nativePath, shownPath } from '../../../client/node/disk';
 import { homeFolder } from '../../../client/node/home';
 import { isAtOrBelow, pathFrom } from '../../../formats/paths';
 import { withoutLinks } from '../../../unix/files/paths';
 import { t } from '../../../views/model/l10n';
-import type { Input } from '../../commands/command';
+import type { CommandInput } from '../../commands/command';
 import { notify } from '../../ui/notify';
 import { confirm } from '../../ui/undo';
 
@@ -17,11 +17,11 @@ import { confirm } from '../../ui/undo';
 export const backupIn = (folder: string, name: string): Pick<Backup, 'files' | 'end'> =>
   new Backup(shownPath(folder), name);
 
-const mostNamed = 8;
+const maxNames = 8;
 
 function namesOf({ folder }: Run, paths: readonly string[]): string {
-  const names = paths.slice(0, mostNamed).map((path) => pathFrom(folder, path));
-  return [...names, ...(paths.length > mostNamed ? [`… (${paths.length})`] : [])].join(', ');
+  const names = paths.slice(0, maxNames).map((path) => pathFrom(folder, path));
+  return [...names, ...(paths.length > maxNames ? [`… (${paths.length})`] : [])].join(', ');
 }
 
 function effectsOf(run: Run): readonly string[] {
@@ -47,7 +47,7 @@ async function pick(runs: readonly Run[]): Promise<Run | undefined> {
 }
 
 /** Lists the files that weren't restored, and compares the chosen one with its original. */
-async function showLeft({ folder }: Run, left: readonly LeftFile[]): Promise<void> {
+async function showSkipped({ folder }: Run, left: readonly SkippedFile[]): Promise<void> {
   const items = left.map((file) => ({
     label: pathFrom(folder, file.path),
     description: t('changed since then'),
@@ -64,7 +64,7 @@ async function showLeft({ folder }: Run, left: readonly LeftFile[]): Promise<voi
   else if (files[0]) await vscode.commands.executeCommand('vscode.open', files[0]);
 }
 
-async function report(run: Run, { restored, removed, left }: Restored): Promise<void> {
+async function report(run: Run, { restored, removed, left }: RestoreResult): Promise<void> {
   const done = t('Files restored: {0}. Removed: {1}.', restored.length, removed.length);
   const failed = left.find(({ error }) => error);
   if (failed) {
@@ -72,11 +72,11 @@ async function report(run: Run, { restored, removed, left }: Restored): Promise<
     await notify('error', t('Can’t restore {0}: {1}. No file was changed, so you can try again.', name, failed.error!));
   } else if (left.length === 0) await notify('information', done);
   else if (await notify('warning', `${done} ${t('Left alone: {0}.', left.length)}`, t('Show Files')))
-    await showLeft(run, left);
+    await showSkipped(run, left);
 }
 
 /** Runs *Restore Files…*, which undoes a run that began in the workspace. For a program, it undoes the last one. */
-export async function restoreFiles(input: Input): Promise<Restored | undefined> {
+export async function restoreFiles(input: CommandInput): Promise<RestoreResult | undefined> {
   const open = vscode.workspace.workspaceFolders?.filter(({ uri }) => uri.scheme === 'file') ?? [];
   const folders = open.length > 0 ? open.map(({ uri }) => uri.fsPath) : [homeFolder()];
   const places = folders.map((folder) => withoutLinks(disk, shownPath(folder)));

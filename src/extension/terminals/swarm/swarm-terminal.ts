@@ -18,7 +18,7 @@ export interface SwarmTerminalOptions {
 }
 
 /** The time for which output is buffered, in milliseconds, so that a flood of lines takes few messages. */
-const gathering = 8;
+const outputDelay = 8;
 
 /** The pseudoterminal of a Swarm terminal, whose shell runs in this process. */
 export class SwarmTerminal implements vscode.Pseudoterminal {
@@ -34,7 +34,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
   #size: vscode.TerminalDimensions | undefined;
   #session: Session | undefined;
   /** The input that was typed before the shell started. */
-  #typed = '';
+  #pendingInput = '';
   #closed = false;
   #listening: readonly vscode.Disposable[] = [];
   #shown!: () => void;
@@ -107,14 +107,14 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
       prompt();
     };
     this.#listening = [app.onWillSwitch(leave), app.onDidChangeLab(reset)];
-    if (this.#typed !== '') session.type(this.#typed);
+    if (this.#pendingInput !== '') session.type(this.#pendingInput);
     await library;
     this.#opened(session);
   }
 
   handleInput(text: string): void {
     if (this.#session) this.#session.type(text);
-    else this.#typed += text;
+    else this.#pendingInput += text;
   }
 
   setDimensions(size: vscode.TerminalDimensions): void {
@@ -124,7 +124,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
 
   close(): void {
     this.#closed = true;
-    for (const one of this.#listening) one.dispose();
+    for (const subscription of this.#listening) subscription.dispose();
     this.#session?.close();
     clearTimeout(this.#timer);
   }
@@ -142,7 +142,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       this.#flush();
-    }, gathering);
+    }, outputDelay);
   }
 
   #flush(): void {

@@ -1,6 +1,6 @@
 import type { HttpReply, Server } from '../../../daemon/guest';
 import { usualPorts } from '../../../daemon/images/catalogue/programs';
-import { decoded } from '../../../formats/percent';
+import { percentDecoded } from '../../../formats/percent';
 import type { HttpRequest, Process } from '../../../unix';
 import { httpRequest } from '../../../unix';
 import { withoutHandshake } from '../../common/http';
@@ -168,7 +168,7 @@ export class Nginx implements Server {
       request,
       server,
       http: this.#http,
-      uri: decoded(uri).replace(/\/+/g, '/'),
+      uri: percentDecoded(uri).replace(/\/+/g, '/'),
       args,
       variables: new Map(),
       hops: [],

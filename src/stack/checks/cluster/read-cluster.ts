@@ -3,14 +3,14 @@ import type { NetworkResource, Node, PortConfig, Secret, Service } from '../../.
 import { allArchitectures, architectureOf, kernelName } from '../../../api';
 import { parseStackPorts } from '../../../formats/ports';
 import { parseCpus, parseSize } from '../../../formats/size';
-import { Unreadable, Value } from '../../yaml/reader';
+import { Unreadable, ValueReader } from '../../yaml/reader';
 import { SourceDocument } from '../../yaml/source';
 import type { YamlValue } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import type { ClusterView } from './cluster-view';
 
 /** The most nodes that a cluster description may have, the same as for a simulated cluster. */
-const mostNodes = 2_000;
+const maxNodes = 2_000;
 
 /**
  * Parses a cluster description in either of two forms, or a mix:
@@ -25,7 +25,7 @@ export function readCluster(text: string): ClusterView {
   const json = jsonIn(text);
   if (json !== undefined) {
     try {
-      return readSections(new Value(undefined, [], json));
+      return readSections(new ValueReader(undefined, [], json));
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
     }
@@ -35,7 +35,7 @@ export function readCluster(text: string): ClusterView {
   const problem = document.problems[0];
   if (problem) throw new Error(problem.message);
   try {
-    return readSections(new Value(document, [], document.value));
+    return readSections(new ValueReader(document, [], document.value));
   } catch (error) {
     if (!(error instanceof Unreadable)) throw error;
     const { key, value } = document.locate(error.path);
@@ -52,14 +52,14 @@ function jsonIn(text: string): YamlValue | undefined {
   }
 }
 
-function readSections(root: Value): ClusterView {
-  if (isList(root.value)) return sortedOut(root.items());
+function readSections(root: ValueReader): ClusterView {
+  if (isList(root.value)) return groupByKind(root.items());
   if (!root.isMap) {
     throw new Error('a cluster is described by sections such as "nodes", or by what docker inspect prints');
   }
   if (!root.at('snapshot').isPresent) root.entries(...sections);
-  const read = <T>(key: Section, one: (item: Value) => readonly T[]) =>
-    root.value && key in (root.value as object) ? itemsOf(root.at(key)).flatMap(one) : undefined;
+  const read = <T>(key: Section, readItem: (item: ValueReader) => readonly T[]) =>
+    root.value && key in (root.value as object) ? itemsOf(root.at(key)).flatMap(readItem) : undefined;
   const networks = read('networks', readNetwork);
   return {
     nodes: root.at('nodes').isPresent ? readNodes(root.at('nodes')) : read('nodes', () => []),
@@ -70,23 +70,24 @@ function readSections(root: Value): ClusterView {
     configs: read('configs', readSecret),
     ...(root.at('engine').isPresent ? { engine: root.at('engine').text() } : {}),
     ...(root.at('fingerprints').isPresent ? { fingerprints: root.at('fingerprints').texts() } : {}),
-    ...readMoment(root),
+    ...readSnapshotParts(root),
   };
 }
 
-function readMoment(root: Value): ClusterView {
+function readSnapshotParts(root: ValueReader): ClusterView {
   const [tasks, time, manager, pool] = [root.at('tasks'), root.at('time'), root.at('manager'), root.at('addressPool')];
   if (!tasks.isPresent) return {};
-  const port = (one: Value) => ({
-    container: one.at('container').text(),
-    port: one.at('port').whole(1, 65_535),
-    protocol: one.at('protocol').text(),
+  const port = (entry: ValueReader) => ({
+    container: entry.at('container').text(),
+    port: entry.at('port').whole(1, 65_535),
+    protocol: entry.at('protocol').text(),
   });
-  const range = (one: Value) => (isValidCIDR(one.text()) ? one.text() : one.fail('must be a range such as 10.0.0.0/8'));
+  const range = (entry: ValueReader) =>
+    isValidCIDR(entry.text()) ? entry.text() : entry.fail('must be a range such as 10.0.0.0/8');
   return {
-    tasks: itemsOf(tasks).map((one) => (one.at('Spec').isMap ? fromApi('tasks', one) : one.fail('must be a task'))),
+    tasks: itemsOf(tasks).map((task) => (task.at('Spec').isMap ? fromApi('tasks', task) : task.fail('must be a task'))),
     ...(time.isPresent ? { time: time.text() } : { lacksHistory: true }),
-    volumes: itemsOf(root.at('volumes')).map((one) => fromApi('volumes', one)),
+    volumes: itemsOf(root.at('volumes')).map((volume) => fromApi('volumes', volume)),
     ...(manager.isPresent && {
       manager: {
         nodeID: manager.at('nodeID').text(),
@@ -103,28 +104,28 @@ type Section = (typeof sections)[number];
 const sections = ['nodes', 'services', 'networks', 'secrets', 'configs'] as const;
 
 /** Returns the items of a list, or the entries of a mapping as items named by their keys. */
-function itemsOf(section: Value): readonly Value[] {
+function itemsOf(section: ValueReader): readonly ValueReader[] {
   if (!section.isPresent) return [];
   if (section.isMap) return section.entries().map(([name, item]) => item.named(name));
   return isList(section.value) ? section.items() : section.fail('must be a list');
 }
 
 /** Reads nodes from a list, a mapping, or a count of default nodes. */
-export function readNodes(section: Value): readonly Node[] {
+export function readNodes(section: ValueReader): readonly Node[] {
   if (typeof section.value === 'number' || (typeof section.value === 'string' && /^\d+$/.test(section.value))) {
-    const names = Array.from({ length: section.whole(1, mostNodes) }, (_, index) => `node-${index + 1}`);
+    const names = Array.from({ length: section.whole(1, maxNodes) }, (_, index) => `node-${index + 1}`);
     return names.map((name, index) => node(name, { Role: index === 0 ? 'manager' : 'worker' }));
   }
   const nodes: Node[] = [];
   for (const item of itemsOf(section)) {
     nodes.push(...readNode(item));
-    if (nodes.length > mostNodes) item.fail(`is one too many: at most ${mostNodes} nodes can be described`);
+    if (nodes.length > maxNodes) item.fail(`is one too many: at most ${maxNodes} nodes can be described`);
   }
   return nodes;
 }
 
 /** Groups API objects by kind, recognizing each kind by a field that only it has. */
-function sortedOut(objects: readonly Value[]): ClusterView {
+function groupByKind(objects: readonly ValueReader[]): ClusterView {
   const view: { -readonly [K in Section]?: unknown[] } = {};
   for (const object of objects) {
     if (!object.isMap) object.fail('must be what docker inspect prints');
@@ -147,7 +148,7 @@ function sortedOut(objects: readonly Value[]): ClusterView {
 }
 
 /** The fields that every API object of a kind must have. */
-const relied: Readonly<Record<Section | 'tasks' | 'volumes', readonly (readonly string[])[]>> = {
+const requiredFields: Readonly<Record<Section | 'tasks' | 'volumes', readonly (readonly string[])[]>> = {
   tasks: [['ID'], ['CreatedAt'], ['DesiredState'], ['Status', 'State'], ['Status', 'Timestamp']],
   volumes: [['Name'], ['Driver']],
   nodes: [['ID'], ['Spec', 'Role'], ['Spec', 'Availability'], ['Description', 'Hostname']],
@@ -157,14 +158,14 @@ const relied: Readonly<Record<Section | 'tasks' | 'volumes', readonly (readonly 
   configs: [['ID'], ['Spec', 'Name']],
 };
 
-function fromApi<T>(kind: keyof typeof relied, object: Value): T {
-  for (const path of relied[kind]) path.reduce((value, key) => value.at(key), object).text();
+function fromApi<T>(kind: keyof typeof requiredFields, object: ValueReader): T {
+  for (const path of requiredFields[kind]) path.reduce((value, key) => value.at(key), object).text();
   return object.value as T;
 }
 
-const isApiObject = (item: Value): boolean => item.at('Spec').isMap || item.at('IPAM').isPresent;
+const isApiObject = (item: ValueReader): boolean => item.at('Spec').isMap || item.at('IPAM').isPresent;
 
-function labels(value: Value): Readonly<Record<string, string>> {
+function labels(value: ValueReader): Readonly<Record<string, string>> {
   if (!value.isPresent) return {};
   if (value.isMap) return value.texts();
   if (!isList(value.value)) value.fail('must be a mapping such as {zone: a}, or a list such as [zone=a]');
@@ -183,14 +184,14 @@ const nodeFields = [
   'availability',
 ];
 
-function readNode(item: Value): readonly Node[] {
+function readNode(item: ValueReader): readonly Node[] {
   if (isApiObject(item)) return [fromApi('nodes', item)];
   if (!item.isMap) return [node(item.text(), {})];
   item.entries(...nodeFields, 'status', 'count');
   const name = nameOf(item, 'hostname');
-  const or = <T>(key: string, read: (value: Value) => T, otherwise: T) =>
+  const or = <T>(key: string, read: (value: ValueReader) => T, otherwise: T) =>
     item.at(key).isPresent ? read(item.at(key)) : otherwise;
-  const count = or('count', (value) => value.whole(1, mostNodes), 1);
+  const count = or('count', (value) => value.whole(1, maxNodes), 1);
   const spec: Partial<Node['Spec']> = {
     Role: or('role', (value) => value.oneOf('manager', 'worker'), 'worker'),
     Availability: or('availability', (value) => value.oneOf('active', 'pause', 'drain'), 'active'),
@@ -206,13 +207,13 @@ function readNode(item: Value): readonly Node[] {
   };
   const state = or('status', (value) => value.oneOf('ready', 'down', 'unknown', 'disconnected'), 'ready');
   const names = count === 1 ? [name] : Array.from({ length: count }, (_, index) => `${name}-${index + 1}`);
-  return names.map((one) => node(one, spec, description, state));
+  return names.map((hostname) => node(hostname, spec, description, state));
 }
 
 /** Nodes report the kernel's name for their architecture. */
 const usualPlatform = { OS: 'linux', Architecture: 'x86_64' };
 
-function platform(value: Value): Node['Description']['Platform'] {
+function platform(value: ValueReader): Node['Description']['Platform'] {
   const [os = '', name = '', ...variant] = value.text().split('/');
   const architecture = architectureOf(name);
   if (architecture && variant.length <= 1) return { OS: os, Architecture: kernelName(architecture) };
@@ -233,15 +234,15 @@ function node(
   };
 }
 
-const never = '2000-01-01T00:00:00Z';
-const meta = (ID: string) => ({ ID, Version: { Index: 0 }, CreatedAt: never, UpdatedAt: never });
+const placeholderTime = '2000-01-01T00:00:00Z';
+const meta = (ID: string) => ({ ID, Version: { Index: 0 }, CreatedAt: placeholderTime, UpdatedAt: placeholderTime });
 
-function nameOf(item: Value, other = 'name'): string {
+function nameOf(item: ValueReader, other = 'name'): string {
   const name = item.at('name').isPresent ? item.at('name') : item.at(other);
   return name.isPresent ? name.text() : item.fail('has no name');
 }
 
-function readService(item: Value): Service[] {
+function readService(item: ValueReader): Service[] {
   if (isApiObject(item)) return [fromApi('services', item)];
   if (item.isMap) item.entries('name', 'stack', 'ports', 'networks');
   const name = item.isMap ? nameOf(item) : item.text();
@@ -271,7 +272,7 @@ function readService(item: Value): Service[] {
   ];
 }
 
-function readNetwork(item: Value): NetworkResource[] {
+function readNetwork(item: ValueReader): NetworkResource[] {
   if (isApiObject(item)) return [fromApi('networks', item)];
   if (!item.isMap) return [network(item.text(), undefined, 'swarm')];
   item.entries('name', 'subnet', 'scope', 'driver');
@@ -285,7 +286,7 @@ function network(Name: string, Subnet: string | undefined, scope: NetworkResourc
   return {
     Name,
     Id: Name,
-    Created: never,
+    Created: placeholderTime,
     Scope: scope,
     Driver: 'overlay',
     EnableIPv6: false,
@@ -305,11 +306,11 @@ function network(Name: string, Subnet: string | undefined, scope: NetworkResourc
  * Adds the default ingress network if it is missing: every swarm has it, but descriptions rarely list it (ALLOC-11).
  */
 function withIngress(networks: readonly NetworkResource[]): readonly NetworkResource[] {
-  const has = networks.some((one) => one.Ingress || one.Name === 'ingress');
+  const has = networks.some((candidate) => candidate.Ingress || candidate.Name === 'ingress');
   return has ? networks : [...networks, network('ingress', '10.0.0.0/24', 'swarm')];
 }
 
-function readSecret(item: Value): Secret[] {
+function readSecret(item: ValueReader): Secret[] {
   if (isApiObject(item)) return [fromApi('secrets', item)];
   const name = item.isMap ? nameOf(item) : item.text();
   return [{ ...meta(name), Spec: { Name: name } }];

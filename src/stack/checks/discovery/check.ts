@@ -75,14 +75,14 @@ class ServiceCheck {
       return;
     }
     const found = this.names.find(reference.host);
-    const reachable = found.filter((one) => this.#networks.includes(one.network));
+    const reachable = found.filter((entry) => this.#networks.includes(entry.network));
     if (reachable.length > 0) {
       this.#checkPort(reference, reachable[0]!);
       checkMembers(this.view, this.report, this.name, reference, reachable[0]!);
       checkIdle(this.view, this.report, this.name, reference, reachable[0]!);
       checkLogin(this.view, this.report, this.name, reference, reachable[0]!.service);
     } else if (
-      this.#searched(reference.host).some((name) =>
+      this.#searchNames(reference.host).some((name) =>
         this.names.find(name).some(({ network }) => this.#networks.includes(network)),
       )
     ) {
@@ -118,12 +118,12 @@ class ServiceCheck {
 
   #reportUnreachable(reference: Reference, found: readonly NetworkName[], isDoubtful = false): void {
     const target = found[0]!;
-    const theirs = [...new Set(found.map((one) => one.network))];
+    const theirs = [...new Set(found.map((entry) => entry.network))];
     const severity = reference.certainty === 'sure' && !isDoubtful && !this.#writesFile() ? 'error' : 'warning';
     const related = [{ path: ['services', target.service], message: say('"{0}" is here', target.service) }];
     const fixes = theirs.map((network) => ({
       title: say('Join the network "{0}" with "{1}"', network, this.name),
-      edits: joining(this.view, this.name, network),
+      edits: joinNetworkEdits(this.view, this.name, network),
     }));
     const own = this.#networks.join(', ');
     const bothPublish = this.service.ports?.length && this.view.config.services[target.service]?.ports?.length;
@@ -154,7 +154,7 @@ class ServiceCheck {
   }
 
   #reportUnknown(reference: Reference, host: string): void {
-    const dead = this.names.findDead(host);
+    const dead = this.names.findIgnored(host);
     if (dead) {
       const message =
         dead.by === 'container_name'
@@ -172,7 +172,7 @@ class ServiceCheck {
       this.#add(reference, 'error', 'ignored-name', message, { fixes });
       return;
     }
-    const isSearched = this.#searched(reference.host).length > 0;
+    const isSearched = this.#searchNames(reference.host).length > 0;
     if (this.#checkSpelling(reference, host, isSearched ? 'warning' : 'error')) return;
     if (isSearched) {
       if (!host.includes('.') && reference.certainty === 'sure') this.#checkSearch(reference);
@@ -186,7 +186,7 @@ class ServiceCheck {
   }
 
   /** Returns the host name with each `dns_search` domain appended. */
-  #searched(host: string): string[] {
+  #searchNames(host: string): string[] {
     if (host.endsWith('.')) return [];
     return (this.service.dns_search ?? []).filter((domain) => domain !== '.').map((domain) => `${host}.${domain}`);
   }
@@ -194,7 +194,7 @@ class ServiceCheck {
   /** Warns Alpine services that rely on `dns_search`: with the engine's `ndots:0`, musl never tries a search domain. */
   #checkSearch(reference: Reference): void {
     if (!/alpine/.test(this.service.image ?? '') && describedImage(this.service)?.base !== 'alpine') return;
-    const names = this.#searched(reference.host);
+    const names = this.#searchNames(reference.host);
     const whole = names.find((name) => this.names.isKnown(name)) ?? names[0]!;
     const message = say(
       '"{0}" doesn’t resolve, because Alpine skips "dns_search" with the engine’s ndots:0. Use the whole name, such as "{1}".',
@@ -220,7 +220,7 @@ class ServiceCheck {
 
   /** Reports a host that looks like a misspelt name of a reachable service, and returns true if so. */
   #checkSpelling(reference: Reference, host: string, severity: Severity): boolean {
-    const meant = reference.certainty === 'sure' ? this.names.meantBy(host, this.#networks) : undefined;
+    const meant = reference.certainty === 'sure' ? this.names.suggestName(host, this.#networks) : undefined;
     if (!meant) return false;
     const message = say(
       'No service on the networks of "{0}" has the name "{1}". Did you mean "{2}"?',
@@ -266,7 +266,7 @@ type ReportArguments = [
 /**
  * Returns edits that add a network to a service. A service that listed no networks also stays on the default network.
  */
-function joining(view: StackView, name: string, network: string): TextEdit[] {
+function joinNetworkEdits(view: StackView, name: string, network: string): TextEdit[] {
   const path: Path = ['services', name, 'networks'];
   const { document } = view.sourceOf(path);
   const value = view.at(path);

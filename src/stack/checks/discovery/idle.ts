@@ -6,7 +6,8 @@ import type { NetworkName } from './names';
 import type { Reference } from './references';
 
 /** Database images whose idle connections stay silent for hours. Redis and MongoDB send keep-alives within minutes. */
-const silent = /(?:^|\/)(?:postgres(?:ql)?|postgis|timescaledb|pgvector|mysql(?:-server)?|mariadb|percona)(?:[:@]|$)/;
+const silentImages =
+  /(?:^|\/)(?:postgres(?:ql)?|postgis|timescaledb|pgvector|mysql(?:-server)?|mariadb|percona)(?:[:@]|$)/;
 
 const keepsAlive = ({ sysctls, command, environment }: ComposeService): boolean =>
   /keepalive/i.test(JSON.stringify([sysctls, command, environment]));
@@ -21,7 +22,7 @@ export function checkIdle(
 ): void {
   const { services } = view.config;
   const server = services[target.service]!;
-  if (!silent.test(server.image ?? '') || name === target.service || reference.in.place === 'healthcheck') return;
+  if (!silentImages.test(server.image ?? '') || name === target.service || reference.in.place === 'healthcheck') return;
   const isDirect =
     /^tasks\./i.test(reference.host) ||
     target.kind === 'hostname' ||

@@ -1,4 +1,4 @@
-import { decoded } from '../../../formats/percent';
+import { percentDecoded } from '../../../formats/percent';
 import { parseReference } from '../../../formats/reference';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeService } from '../../compose/types';
@@ -50,7 +50,7 @@ interface Login {
 /** Finds the user and password for an address, in the same text or in variables with the same prefix. */
 function loginFor({ in: text, start }: Reference, beside: () => readonly ServiceText[]): Login | undefined {
   const [, user, password] = /:\/\/([^:@/\s]+):([^@/\s]+)@$/.exec(text.text.slice(0, start)) ?? [];
-  if (user !== undefined) return { user: decoded(user), password: decoded(password!), path: text.path };
+  if (user !== undefined) return { user: percentDecoded(user), password: percentDecoded(password!), path: text.path };
   const inText = (name: RegExp) => name.exec(text.text)?.[1]?.trim();
   const [named, secret] = [inText(/(?:user(?: ?name| ?id)?|uid)=([^;]+)/i), inText(/(?:password|pwd)=([^;]+)/i)];
   if (named && secret) return { user: named, password: secret, path: text.path };

@@ -6,11 +6,11 @@ import type { NetworkName } from './names';
 import type { Reference } from './references';
 
 /** Matches settings for peer discovery, which need each member's address and not a virtual IP. */
-const membership =
+const memberSettings =
   /agent_cluster_addr|seeds?$|seed_hosts|retry-?join|start-?join|(^|[-_.])join$|unicast\.hosts|initial_cluster|(^|[-_.])routes?$|cluster_(members|nodes|peers|address)|wsrep_cluster|gcomm|peers?$/i;
 
 /** Matches settings that list monitoring targets. */
-const collection =
+const targetSettings =
   /(scrape|prometheus|metrics|monitor|exporter)\w*[-_.]?(targets?|hosts?|endpoints?)$|(^|[-_.])targets$/i;
 
 /**
@@ -31,7 +31,7 @@ export function checkMembers(
   if (text.place !== 'environment' && text.place !== 'command') return;
   const before = text.before + text.text.slice(0, start);
   const flag = /-{1,2}([\w.-]+)[\s=]['"]?\S*$/.exec(before)?.[1] ?? '';
-  const looksForAll = (word: string) => (target.service === name ? membership : collection).test(word);
+  const looksForAll = (word: string) => (target.service === name ? memberSettings : targetSettings).test(word);
   const isAgent = /^portainer\/agent(:|$)/.test(service.image ?? '');
   if (!looksForAll(text.key) && !looksForAll(flag) && reference.scheme !== 'gcomm' && !isAgent) return;
   const part = { offset: text.offset + start, length: host.length };

@@ -1,7 +1,7 @@
 import { closest } from '../../../formats/spelling';
 import type { ComposeService } from '../../compose/types';
 import type { StackView } from '../stack-view';
-import { isForeseeable, isHostname } from './task-names';
+import { isHostname, isPredictable } from './task-names';
 
 type NameKind = 'service' | 'alias' | 'hostname';
 
@@ -16,37 +16,37 @@ export interface NetworkName {
 }
 
 /** A name that resolves under Docker Compose but not in a swarm. */
-export interface DeadName {
+export interface IgnoredName {
   readonly service: string;
   readonly by: 'container_name' | 'links';
 }
 
 /** An index of the DNS names of a stack's services and their networks. Names are lower case, as in the resolver. */
 export class StackNames {
-  readonly #live = new Map<string, NetworkName[]>();
+  readonly #resolvable = new Map<string, NetworkName[]>();
   readonly #templates: (readonly [string, ComposeService])[];
-  readonly #dead = new Map<string, DeadName>();
+  readonly #ignored = new Map<string, IgnoredName>();
 
   constructor(readonly view: StackView) {
     this.#templates = view.services.filter(([, { hostname }]) => hostname?.includes('{{'));
     for (const [name, service] of view.services) {
       for (const network of view.networksOf(service)) this.#addNames(name, service, network);
       const container = service.container_name?.toLowerCase();
-      if (container) this.#dead.set(container, { service: name, by: 'container_name' });
+      if (container) this.#ignored.set(container, { service: name, by: 'container_name' });
       for (const link of service.links ?? []) {
         const [target = '', alias] = link.split(':');
-        if (alias) this.#dead.set(alias.toLowerCase(), { service: target, by: 'links' });
+        if (alias) this.#ignored.set(alias.toLowerCase(), { service: target, by: 'links' });
       }
     }
-    for (const name of this.#live.keys()) this.#dead.delete(name);
+    for (const name of this.#resolvable.keys()) this.#ignored.delete(name);
   }
 
   #addNames(name: string, service: ComposeService, network: string): void {
     const add = (text: string, kind: NameKind) => {
       const key = text.toLowerCase();
-      const known = this.#live.get(key) ?? [];
+      const known = this.#resolvable.get(key) ?? [];
       known.push({ service: name, network, kind, called: key });
-      this.#live.set(key, known);
+      this.#resolvable.set(key, known);
     };
     add(name, 'service');
     const full = this.view.fullName(name);
@@ -61,20 +61,20 @@ export class StackNames {
    */
   find(name: string): readonly NetworkName[] {
     const host = name.replace(/\.$/, '');
-    const found = this.#called(bareName(host));
+    const found = this.#ownersOf(bareName(host));
     if (found.length > 0) return found;
     for (let at = host.lastIndexOf('.'); at > 0; at = host.lastIndexOf('.', at - 1)) {
-      const there = this.#called(bareName(host.slice(0, at)));
+      const there = this.#ownersOf(bareName(host.slice(0, at)));
       const on = there.filter(({ network }) => this.#isNetwork(host.slice(at + 1), network));
       if (on.length > 0) return on;
     }
     return [];
   }
 
-  #called(bare: string): readonly NetworkName[] {
-    const found = this.#live.get(bare);
+  #ownersOf(bare: string): readonly NetworkName[] {
+    const found = this.#resolvable.get(bare);
     if (found) return found;
-    const ofTask = this.#ofTask(bare, isForeseeable);
+    const ofTask = this.#serviceOfHostname(bare, isPredictable);
     if (ofTask) {
       const [name, service] = ofTask;
       const networks = this.view.networksOf(service);
@@ -83,22 +83,22 @@ export class StackNames {
     if (this.view.name !== undefined) return [];
     // The stack's name is unknown, so `shop_db` may be the full name of its service `db`.
     for (let at = bare.indexOf('_'); at > 0; at = bare.indexOf('_', at + 1)) {
-      const short = this.#live.get(bare.slice(at + 1))?.filter((one) => one.kind === 'service') ?? [];
-      if (short.length > 0) return short.map((one) => ({ ...one, called: bare }));
+      const short = this.#resolvable.get(bare.slice(at + 1))?.filter((entry) => entry.kind === 'service') ?? [];
+      if (short.length > 0) return short.map((entry) => ({ ...entry, called: bare }));
     }
     return [];
   }
 
-  #ofTask(name: string, counts = (_template: string) => true) {
+  #serviceOfHostname(name: string, acceptsTemplate = (_template: string) => true) {
     return this.#templates.find(([key, service]) => {
       const like = { name: this.view.fullName(key), replicas: this.view.replicasOf(service) };
-      return counts(service.hostname!) && isHostname(service.hostname!, like, name);
+      return acceptsTemplate(service.hostname!) && isHostname(service.hostname!, like, name);
     });
   }
 
   /** Returns true if a hostname template could produce this name, as `hostname: "{{.Node.Hostname}}"` can. */
   mayBeTask(name: string): boolean {
-    return this.#ofTask(bareName(name)) !== undefined;
+    return this.#serviceOfHostname(bareName(name)) !== undefined;
   }
 
   /** Returns true if `name` is the cluster's name for the file's network `key`. The comparison is case-sensitive. */
@@ -107,35 +107,35 @@ export class StackNames {
     return real === undefined ? name.endsWith(`_${key}`) : name === real;
   }
 
-  findDead(name: string): DeadName | undefined {
-    return this.#dead.get(bareName(name));
+  findIgnored(name: string): IgnoredName | undefined {
+    return this.#ignored.get(bareName(name));
   }
 
   isKnown(name: string): boolean {
     const bare = bareName(name);
-    return this.#dead.has(bare) || this.find(bare).length > 0;
+    return this.#ignored.has(bare) || this.find(bare).length > 0;
   }
 
   /** Suggests a known name for an unknown one, optionally only from these networks. */
-  meantBy(name: string, networks?: readonly string[]): string | undefined {
+  suggestName(name: string, networks?: readonly string[]): string | undefined {
     const host = bareName(name);
     const isNear = (candidate: string) =>
-      !networks || this.#live.get(candidate)!.some(({ network }) => networks.includes(network));
+      !networks || this.#resolvable.get(candidate)!.some(({ network }) => networks.includes(network));
     // `db.back` uses the network's name in the file, but the cluster calls that network `shop_back`.
     for (let at = host.indexOf('.'); at > 0; at = host.indexOf('.', at + 1)) {
       const [start, end] = [host.slice(0, at), host.slice(at + 1)];
-      const isThere = this.#live.get(start)?.some(({ network }) => network.toLowerCase() === end);
+      const isThere = this.#resolvable.get(start)?.some(({ network }) => network.toLowerCase() === end);
       if (isThere && isNear(start)) return start;
     }
     if (host.includes('.')) return undefined;
-    this.#plain ??= this.#grouped(plain);
+    this.#plain ??= this.#groupBy(plain);
     const same = this.#plain.get(plain(host))?.find(isNear);
     if (same || host.length < 4) return same;
-    this.#digits ??= this.#grouped(digits);
+    this.#digits ??= this.#groupBy(digits);
     const candidates = this.#digits.get(digits(host)) ?? [];
     return closest(
       host,
-      candidates.filter((one) => one.length > 3 && isNear(one)),
+      candidates.filter((candidate) => candidate.length > 3 && isNear(candidate)),
     );
   }
 
@@ -143,12 +143,12 @@ export class StackNames {
   #plain: ReadonlyMap<string, readonly string[]> | undefined;
   #digits: ReadonlyMap<string, readonly string[]> | undefined;
 
-  #grouped(left: (name: string) => string): ReadonlyMap<string, readonly string[]> {
+  #groupBy(keyOf: (name: string) => string): ReadonlyMap<string, readonly string[]> {
     const groups = new Map<string, string[]>();
-    for (const name of this.#live.keys()) {
-      const group = groups.get(left(name));
+    for (const name of this.#resolvable.keys()) {
+      const group = groups.get(keyOf(name));
       if (group) group.push(name);
-      else groups.set(left(name), [name]);
+      else groups.set(keyOf(name), [name]);
     }
     return groups;
   }

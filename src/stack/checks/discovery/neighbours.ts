@@ -33,57 +33,59 @@ export class Neighbours {
   /** Returns true if a service outside the stack may have this name. */
   mayResolve(view: StackView, networks: readonly string[], host: string): boolean {
     // Without the cluster's services, any name may exist on a shared network.
-    if (!this.cluster?.services) return sharedBy(view, networks).length > 0;
+    if (!this.cluster?.services) return sharedNetworks(view, networks).length > 0;
     return this.isKnown(view, networks, host);
   }
 
   /** Returns true if a service outside the stack is known to have this name. */
   isKnown(view: StackView, networks: readonly string[], host: string): boolean {
     const name = host.replace(/\.$/, '');
-    return sharedBy(view, networks).some((network) => {
+    return sharedNetworks(view, networks).some((network) => {
       const short = name.endsWith(`.${network}`) ? name.slice(0, -network.length - 1) : name;
-      return this.on(network, view).some((one) => isCalled(one, bareName(name)) || isCalled(one, bareName(short)));
+      return this.on(network, view).some(
+        (neighbour) => hasName(neighbour, bareName(name)) || hasName(neighbour, bareName(short)),
+      );
     });
   }
 
   /** Returns the services on a network, except those of the stack `besides`. */
   on(network: string, besides: StackView): Neighbour[] {
-    const others = this.stacksBeside(besides).flatMap((stack) => ofStack(stack, network));
+    const others = this.stacksBeside(besides).flatMap((stack) => neighboursInStack(stack, network));
     const own = ownServices(besides, this.cluster);
     const running = (this.cluster?.services ?? []).filter((service) => !own.has(service));
-    return [...others, ...running.flatMap((service) => ofCluster(service, network, this.cluster!))];
+    return [...others, ...running.flatMap((service) => neighboursInCluster(service, network, this.cluster!))];
   }
 }
 
-function isCalled({ service, names, hostname, replicas }: Neighbour, name: string): boolean {
+function hasName({ service, names, hostname, replicas }: Neighbour, name: string): boolean {
   return names.includes(name) || (hostname !== undefined && isHostname(hostname, { name: service, replicas }, name));
 }
 
 /** Returns the names of those of a service's networks that other stacks may join. */
-function sharedBy(view: StackView, networks: readonly string[]): string[] {
+function sharedNetworks(view: StackView, networks: readonly string[]): string[] {
   const names = networks.filter((key) => view.config.networks[key]?.external).map((key) => view.networkName(key)!);
   return names.filter((name) => !['host', 'bridge', 'none'].includes(name));
 }
 
-function ofStack(stack: StackView, network: string): Neighbour[] {
+function neighboursInStack(stack: StackView, network: string): Neighbour[] {
   const from = stack.name ?? stack.loaded.sources[0]?.name ?? '';
   return stack.services.flatMap(([name, service]) => {
-    const key = stack.networksOf(service).find((one) => stack.networkName(one) === network);
+    const key = stack.networksOf(service).find((candidate) => stack.networkName(candidate) === network);
     if (key === undefined) return [];
     const aliases = service.networks?.[key]?.aliases ?? [];
     const full = stack.fullName(name);
-    const names = [name, ...(full === undefined ? [] : [full]), ...aliases].map((one) => one.toLowerCase());
+    const names = [name, ...(full === undefined ? [] : [full]), ...aliases].map((dnsName) => dnsName.toLowerCase());
     return [{ service: full ?? name, from, names, hostname: service.hostname, replicas: stack.replicasOf(service) }];
   });
 }
 
-function ofCluster(service: Service, network: string, cluster: ClusterView): Neighbour[] {
+function neighboursInCluster(service: Service, network: string, cluster: ClusterView): Neighbour[] {
   const attachments = service.Spec.TaskTemplate.Networks ?? service.Spec.Networks ?? [];
-  const id = cluster.networks?.find((one) => one.Name === network)?.Id;
+  const id = cluster.networks?.find((candidate) => candidate.Name === network)?.Id;
   const own = attachments.find(({ Target }) => Target === network || (id !== undefined && Target === id));
   if (!own) return [];
   const from = service.Spec.Labels?.[stackLabel] ?? service.Spec.Name;
-  const names = [service.Spec.Name, ...(own.Aliases ?? [])].map((one) => one.toLowerCase());
+  const names = [service.Spec.Name, ...(own.Aliases ?? [])].map((dnsName) => dnsName.toLowerCase());
   const hostname = service.Spec.TaskTemplate.ContainerSpec?.Hostname;
   return [{ service: service.Spec.Name, from, names, hostname, replicas: service.Spec.Mode?.Replicated?.Replicas }];
 }

@@ -7,7 +7,7 @@ import type { Reference } from './references';
 import { usualPorts } from './served-ports';
 
 /** Pairs of patterns for each kind of server: its variable names and its images. */
-const kinds: readonly (readonly [RegExp, RegExp])[] = [
+const serverKinds: readonly (readonly [RegExp, RegExp])[] = [
   [/redis/i, /(^|\/)(redis|valkey)(:|$)/],
   [/postgres|(^|_)pg/i, /(^|\/)(postgres|postgresql|postgis)(:|$)/],
   [/mysql|mariadb/i, /(^|\/)(mysql|mariadb|percona)(:|$)/],
@@ -33,7 +33,7 @@ export function checkOwnHost(
   const service = view.config.services[name]!;
   if (text.place !== 'environment' && text.place !== 'command') return;
   const isMeant = (other: ComposeService) => {
-    const ofKind = kinds.filter(([, image]) => image.test(other.image ?? ''));
+    const ofKind = serverKinds.filter(([, image]) => image.test(other.image ?? ''));
     return port === undefined
       ? ofKind.some(([key]) => key.test(text.key))
       : ofKind.length > 0 && usualPorts(other)?.includes(port);

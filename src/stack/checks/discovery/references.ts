@@ -18,7 +18,7 @@ const hostAndPort = /(?<![\w.:/@$%-])([a-z0-9][a-z0-9_.-]*):(\d{2,5})(?![\w.-]|:
 const hostName = /^[a-z0-9](?:[a-z0-9_.-]*[a-z0-9])?$/i;
 
 /** URL schemes that aren't followed by a host. */
-const hostless = new Set(
+const hostlessSchemes = new Set(
   [
     'arn azblob azure docker docker-archive docker-image doctrine env file gs image in-memory inproc jar memory mem npipe null oci',
     'package resource s3 s3a s3n secret sqlite sqlite3 ssm sync unix urn vault-secret wasbs abfss',
@@ -30,21 +30,21 @@ const hostKey =
   /(?:^|[_.-])(?:host|hosts|hostname|hostnames|addr|addrs|address|addresses|server|servers|url|urls|uri|uris|endpoint|endpoints|broker|brokers|seeds?|seed_hosts|nodes|dsn|upstream|backend|peers?|join|gateway|proxy|master|link|connect|bootstrap_?servers)$/i;
 
 /** Matches variables that list names without connecting to them, or whose addresses are for browsers. */
-const noAddress =
+const nonAddressKey =
   /no_proxy|allowed|origin|cors|virtual_?host|server_?name|redirect|callback|public|advertis|external|trusted|whitelist|allowlist|domain|letsencrypt|cookie|issuer|_title$|(^|_)(site|base|root|app|frontend)_?url|front_?end/i;
 
 /** Matches variables whose value isn't a host, such as a user, a database or a type. */
-const noHostWord =
+const nonHostKey =
   /name|user|login|passw|secret|_db$|database|schema|type|driver|engine|provider|mode|prefix|role|realm|bucket|topic|queue|image|version|tag|label|profile|store$|cache$|connection$|client|group|cluster$|env$|environment$|channel|index$|level|service$/i;
 
 export function referencesIn(text: ServiceText, names: StackNames): Reference[] {
   if (text.place === 'label' && !text.text.includes('://')) return [];
-  if (text.place === 'environment' && noAddress.test(text.key)) return [];
+  if (text.place === 'environment' && nonAddressKey.test(text.key)) return [];
   const found = new Map<number, Reference>();
   const add = (reference: Reference) => {
     if (!found.has(reference.start) && isHost(reference.host)) found.set(reference.start, reference);
   };
-  if (marked.test(text.text)) for (const reference of addressesIn(text, names)) add(reference);
+  if (addressSigns.test(text.text)) for (const reference of addressesIn(text, names)) add(reference);
   if (text.place === 'label') return [...found.values()];
   for (const reference of text.place === 'environment' ? wordsIn(text, names) : argumentsIn(text, names))
     add(reference);
@@ -52,7 +52,7 @@ export function referencesIn(text: ServiceText, names: StackNames): Reference[] 
 }
 
 /** Every address except a bare word matches this pattern, so most texts need no further search. */
-const marked = /[:='"]|tasks\./i;
+const addressSigns = /[:='"]|tasks\./i;
 
 /** Finds addresses by their form: in URLs, before a port, and in settings. */
 function addressesIn(text: ServiceText, names: StackNames): Reference[] {
@@ -64,7 +64,7 @@ function addressesIn(text: ServiceText, names: StackNames): Reference[] {
     if (!names.isKnown(host!) && !isOwnHost(host!) && !namesServer(text) && !isAddress(text, match)) continue;
     found.push({ in: text, host: host!, port: Number(port), start: match.index, certainty: 'sure' });
   }
-  for (const match of matchesOf(text.text, tasksOf)) found.push(sureReference(text, match[0], match.index));
+  for (const match of matchesOf(text.text, tasksName)) found.push(sureReference(text, match[0], match.index));
   for (const match of matchesOf(text.text, setting)) {
     if (hostKey.test(match[1]!) && names.isKnown(match[3]!))
       found.push(sureReference(text, match[3]!, match.index + match[2]!.length));
@@ -76,7 +76,7 @@ function addressesIn(text: ServiceText, names: StackNames): Reference[] {
 }
 
 /** A name that starts with `tasks.` is always a host. */
-const tasksOf = /(?<![\w.-])tasks\.[a-z0-9][a-z0-9_.-]*[a-z0-9]/gi;
+const tasksName = /(?<![\w.-])tasks\.[a-z0-9][a-z0-9_.-]*[a-z0-9]/gi;
 
 /** Matches `'DB_HOST', 'db'` and `"host": "db"` in embedded configuration. Group 2 is everything before the value. */
 const setting = /(?=['"]([\w.-]+)['"])(['"][\w.-]+['"]\s*(?:,|:|=>?)\s*['"])([\w.-]+)(?=['"])/g;
@@ -111,9 +111,9 @@ const settingBefore = /([\w.-]+)['"\]]*\s*(?:=>|[=:\s])\s*['"]?$/;
 function urlsIn(text: ServiceText): Reference[] {
   return matchesOf(text.text, url).flatMap((match) => {
     const [whole, scheme, authority] = match;
-    if (hostless.has(scheme!.toLowerCase())) return [];
+    if (hostlessSchemes.has(scheme!.toLowerCase())) return [];
     const setting = settingBefore.exec(text.text.slice(Math.max(0, match.index - 60), match.index))?.[1];
-    if (setting !== undefined && noAddress.test(setting)) return [];
+    if (setting !== undefined && nonAddressKey.test(setting)) return [];
     const end = match.index + whole.length;
     // A host that continues with a template is incomplete.
     const isCut = /[{$(<`[]/.test(text.text[end] ?? '');
@@ -155,7 +155,7 @@ const serverWord =
 /** Finds hosts in a variable whose value is a bare name or a list of names. */
 function wordsIn(text: ServiceText, names: StackNames): Reference[] {
   const isHostKey = hostKey.test(text.key);
-  if (!isHostKey && noHostWord.test(text.key)) return [];
+  if (!isHostKey && nonHostKey.test(text.key)) return [];
   const words = matchesOf(text.text, /[^\s,;]+/g);
   if (!isHostKey && words.length > 1) return [];
   return words
@@ -163,7 +163,7 @@ function wordsIn(text: ServiceText, names: StackNames): Reference[] {
       if (!isHost(word)) return false;
       if (names.isKnown(word)) return true;
       if (!isHostKey) return false;
-      if (isOwnHost(word) || names.meantBy(word) !== undefined) return true;
+      if (isOwnHost(word) || names.suggestName(word) !== undefined) return true;
       return namesServer(text) && /^[a-z][a-z0-9_-]*$/i.test(word);
     })
     .map((word) => ({ in: text, host: word[0], start: word.index, certainty: isHostKey ? 'sure' : 'likely' }));
@@ -173,7 +173,7 @@ function wordsIn(text: ServiceText, names: StackNames): Reference[] {
  * Matches a command that connects to its next argument. Database clients are omitted, since they take a host only after
  * a flag.
  */
-const client =
+const clientCommand =
   /(?:^|[\s;&|(/])(?:curl|dig|getent|nc|ncat|nslookup|ping|telnet|wait-for|wait-for-it|wait-for-it\.sh|wget)(?:[ \t]+[^\s;&|]+){0,5}[ \t]+['"]?$/;
 
 /** Finds known names after flags such as `--host=db` and `-h db`, and after commands that connect. */
@@ -183,7 +183,7 @@ function argumentsIn(text: ServiceText, names: StackNames): Reference[] {
     const before = text.before + text.text.slice(0, word.index);
     const flag = /(?:^|\s)-{1,2}([\w.-]+)[\s=]['"]?(?:[^\s'"=]+,)*$/.exec(before)?.[1];
     const isFlag = flag !== undefined && (flag.toLowerCase() === 'h' || hostKey.test(flag));
-    if (!isFlag && !client.test(before)) return [];
+    if (!isFlag && !clientCommand.test(before)) return [];
     return [{ in: text, host: word[0], start: word.index, certainty: 'sure' }];
   });
 }

@@ -25,10 +25,11 @@ export type Served =
 
 export function isServed(service: ComposeService, port: number): Served {
   const { ports = [], expose = [] } = service;
-  if (ports.some((one) => one.target === port)) return { answers: true };
-  if (expose.some((one) => parseStackPorts(one).ports.some(({ target }) => target === port))) return { answers: true };
+  if (ports.some((mapping) => mapping.target === port)) return { answers: true };
+  if (expose.some((exposed) => parseStackPorts(exposed).ports.some(({ target }) => target === port)))
+    return { answers: true };
   const known = usualPorts(service);
-  const published = ports.find((one) => one.published === port && one.target);
+  const published = ports.find((mapping) => mapping.published === port && mapping.target);
   if (known?.includes(port) || !(known || published || expose.length > 0) || mentions(service, port)) {
     return { answers: true };
   }
@@ -55,16 +56,19 @@ export function describedImage({ image = '' }: ComposeService): ImageDefinition 
 }
 
 /** Matches configuration files, but not data, certificates or scripts, which don't set ports. */
-const configuration =
+const configurationFile =
   /^\/etc\/(?!localtime|timezone|ssl|passwd|group|hosts)|\.(conf|cnf|ini|ya?ml|toml|properties|json|cfg|hcl)$|\/conf(ig)?(\.d)?\/?$/;
 /** Matches arguments that name a configuration file, or that change the server's role or port. */
-const role =
+const configurationArgument =
   /(^|[\s/-])(sentinel|shardsvr|configsvr|config([-_.]?file)?|defaults-file|port)([\s=]|$)|(^|\s)(-c|-f)\s|\S+\.(conf|cnf|ini|ya?ml|toml)(\s|$)/;
 
 /** Returns true if a service's command or configuration files may change its image's ports. */
 function hasOwnPorts({ command = [], entrypoint = [], configs = [], volumes = [] }: ComposeService): boolean {
   const files = [...configs, ...volumes].map(({ target, source = '' }) => target ?? `/${source}`);
-  return role.test([...entrypoint, ...command].join(' ')) || files.some((file) => configuration.test(file));
+  return (
+    configurationArgument.test([...entrypoint, ...command].join(' ')) ||
+    files.some((file) => configurationFile.test(file))
+  );
 }
 
 /** Returns true if the port number appears in a service's settings, so that the service may listen on it. */
@@ -72,6 +76,6 @@ function mentions(
   { command, entrypoint, environment, labels, deploy, healthcheck }: ComposeService,
   port: number,
 ): boolean {
-  const told = [command, entrypoint, environment, labels, deploy?.labels, healthcheck?.test];
-  return new RegExp(`(?<!\\d)${port}(?!\\d)`).test(JSON.stringify(told));
+  const settings = [command, entrypoint, environment, labels, deploy?.labels, healthcheck?.test];
+  return new RegExp(`(?<!\\d)${port}(?!\\d)`).test(JSON.stringify(settings));
 }

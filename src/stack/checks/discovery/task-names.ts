@@ -23,7 +23,7 @@ export function isHostname(
  * Returns true if the stack file alone determines a hostname template's results, so that it can't match unrelated
  * words.
  */
-export function isForeseeable(hostname: string): boolean {
+export function isPredictable(hostname: string): boolean {
   return !/\{\{/.test(hostname.replace(/\{\{\s*\.(Task\.Slot|Service\.Name)\s*\}\}/g, ''));
 }
 

@@ -39,7 +39,7 @@ export function traefiksOf(view: StackView, neighbours: Neighbours): Traefik[] {
       ),
   );
   const running = (cluster?.services ?? []).filter(
-    (one) => isTraefik(one.Spec.TaskTemplate.ContainerSpec?.Image) && !ownServices(view, cluster).has(one),
+    (service) => isTraefik(service.Spec.TaskTemplate.ContainerSpec?.Image) && !ownServices(view, cluster).has(service),
   );
   return [
     ...written,

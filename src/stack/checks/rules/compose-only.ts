@@ -90,7 +90,7 @@ const lackedByService: ReadonlySet<string> = new Set<PageCode>([
 ]);
 
 /** Returns true if a finding may be wrong because `include` or `extends` adds entries that the checks don't read. */
-export function restsOnUnread(view: StackView, { code, subject = '', related }: Diagnostic): boolean {
+export function dependsOnUnreadEntries(view: StackView, { code, subject = '', related }: Diagnostic): boolean {
   if (lackedByStack.has(code)) return view.has(['include']);
   const isExtending = (service = '') => view.has(['services', service, 'extends']);
   return lackedByService.has(code) && (isExtending(subject) || related.some((place) => isExtending(place.subject)));

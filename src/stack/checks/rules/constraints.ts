@@ -12,7 +12,7 @@ import type { StackView } from '../stack-view';
 
 const keys = ['node.id', 'node.hostname', 'node.role', 'node.ip', 'node.platform.os', 'node.platform.arch'];
 /** Maps the architecture names of images to the kernel's names, which nodes report. */
-const machines: Readonly<Record<string, string>> = {
+const kernelArchitectures: Readonly<Record<string, string>> = {
   amd64: 'x86_64',
   arm64: 'aarch64',
   'x86-64': 'x86_64',
@@ -30,7 +30,7 @@ export function checkConstraints(view: StackView, report: Report): void {
       const constraint = readConstraint(view, report, place, text);
       if (!constraint || text.includes(unsetText)) continue;
       if (!checkKey(view, report, place, constraint)) continue;
-      const other = read.find((one) => excludes(one.constraint, constraint));
+      const other = read.find((earlier) => excludes(earlier.constraint, constraint));
       if (other) {
         const message = say('No node can satisfy both "{0}" and this constraint.', String(view.at(other.path)));
         const related = [{ path: other.path, message: say('The other constraint') }];
@@ -89,7 +89,7 @@ function checkKey(view: StackView, report: Report, path: Path, { key, operator, 
     report.add(view, path, 'error', 'impossible-constraint', message, { fixes });
     return false;
   }
-  const machine = lower === 'node.platform.arch' ? machines[value.toLowerCase()] : undefined;
+  const machine = lower === 'node.platform.arch' ? kernelArchitectures[value.toLowerCase()] : undefined;
   if (machine && operator === '==') {
     const message = say('No node has the architecture "{0}". Nodes call it "{1}".', value, machine);
     const fixes = [changeTo(view, path, `${key} == ${machine}`)];
@@ -103,13 +103,15 @@ function checkKey(view: StackView, report: Report, path: Path, { key, operator, 
   return false;
 }
 
-function excludes(one: Constraint, other: Constraint): boolean {
+function excludes(first: Constraint, other: Constraint): boolean {
   const labels = /^(node|engine)\.labels\./i;
-  const sameKey = labels.test(one.key) ? one.key === other.key : one.key.toLowerCase() === other.key.toLowerCase();
-  if (!sameKey || one.key.toLowerCase() === 'node.ip') return false;
-  const sameValue = one.value.toLowerCase() === other.value.toLowerCase();
-  if (one.operator === '==' && other.operator === '==') return !sameValue;
-  if (one.operator !== other.operator) return sameValue;
-  const isRole = one.key.toLowerCase() === 'node.role';
-  return isRole && !sameValue && [one, other].every(({ value }) => /^(manager|worker)$/i.test(value));
+  const sameKey = labels.test(first.key)
+    ? first.key === other.key
+    : first.key.toLowerCase() === other.key.toLowerCase();
+  if (!sameKey || first.key.toLowerCase() === 'node.ip') return false;
+  const sameValue = first.value.toLowerCase() === other.value.toLowerCase();
+  if (first.operator === '==' && other.operator === '==') return !sameValue;
+  if (first.operator !== other.operator) return sameValue;
+  const isRole = first.key.toLowerCase() === 'node.role';
+  return isRole && !sameValue && [first, other].every(({ value }) => /^(manager|worker)$/i.test(value));
 }

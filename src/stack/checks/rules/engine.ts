@@ -1,5 +1,5 @@
 import type { ProfileName } from '../../../api';
-import { checkServiceWords } from '../../../engine/convert/service';
+import { checkServiceEnums } from '../../../engine/convert/service';
 import { validateServiceSpec } from '../../../swarm/controlapi/validate-service';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeService } from '../../compose/types';
@@ -76,7 +76,7 @@ function problemOf(view: StackView, name: string, service: ComposeService, engin
     return message.includes(unsetText) ? undefined : say('docker stack deploy refuses "{0}": {1}', name, message);
   }
   try {
-    checkServiceWords(spec, engine);
+    checkServiceEnums(spec, engine);
     validateServiceSpec(spec);
     return undefined;
   } catch (error) {

@@ -12,7 +12,7 @@ import type { StackView } from '../stack-view';
 /** The base64 contents of the files that a stack refers to, by absolute path. Null means that the file is missing. */
 export type FileContents = ReadonlyMap<string, string | null>;
 
-interface NamedFile {
+interface ReferencedFile {
   /** The absolute path. */
   readonly file: string;
   /** The path as written in the stack file, if known. */
@@ -20,8 +20,8 @@ interface NamedFile {
   readonly path: Path;
 }
 
-function filesOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): NamedFile[] {
-  const found: NamedFile[] = [];
+function filesOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): ReferencedFile[] {
+  const found: ReferencedFile[] = [];
   for (const [service, { env_file: files = [] }] of Object.entries(config.services)) {
     for (const [index, name] of files.entries())
       found.push({ file: absolute(folder, name), name, path: ['services', service, 'env_file', index] });
@@ -64,24 +64,24 @@ const missingFiles = (names: readonly string[]) =>
 
 /** Reports missing, empty or invalid files that would stop a deployment. */
 export function checkFiles(view: StackView, report: Report, contents: FileContents): void {
-  for (const one of filesOf(view.loaded)) {
-    const data = contents.get(one.file);
-    const isEnvironment = one.path[0] === 'services';
+  for (const referenced of filesOf(view.loaded)) {
+    const data = contents.get(referenced.file);
+    const isEnvironment = referenced.path[0] === 'services';
     // `env_file` may be a single string instead of a list.
-    const path = view.has(one.path) ? one.path : one.path.slice(0, -1);
-    const name = one.name ?? String(view.at(path) ?? one.file);
+    const path = view.has(referenced.path) ? referenced.path : referenced.path.slice(0, -1);
+    const name = referenced.name ?? String(view.at(path) ?? referenced.file);
     if (data === null) {
       const message = say('The file "{0}" doesn’t exist here. Create it before you deploy the stack.', name);
       report.add(view, path, 'warning', 'missing-file', message, { group: { key: '', name, sum: missingFiles } });
     } else if (data === '' && !isEnvironment) {
       const message = say('The file "{0}" is empty, and the engine refuses empty secrets and configs.', name);
       report.add(view, path, 'error', 'missing-file', message);
-    } else if (data && isEnvironment) checkVariables(view, report, path, name, utf8Of(fromBase64(data)));
+    } else if (data && isEnvironment) checkEnvFile(view, report, path, name, utf8Of(fromBase64(data)));
   }
 }
 
 /** Reports an env file that the docker command refuses, or whose quotes would become part of the values. */
-function checkVariables(view: StackView, report: Report, path: Path, file: string, text: string): void {
+function checkEnvFile(view: StackView, report: Report, path: Path, file: string, text: string): void {
   let variables: ReturnType<typeof parseEnvFile>;
   try {
     variables = parseEnvFile(text, file);

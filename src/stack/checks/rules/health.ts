@@ -7,7 +7,7 @@ import { textsOf } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
-interface Need {
+interface Dependency {
   readonly target: string;
   readonly text: ServiceText;
   readonly offset: number;
@@ -19,12 +19,12 @@ interface Need {
  * resolves only once a task is healthy (DISC-53, DISC-60).
  */
 export function checkHealth(view: StackView, report: Report, names: StackNames): void {
-  const needs = new Map(view.services.map(([name]) => [name, needsOf(view, name, names)]));
-  const told = new Set<string>();
+  const needs = new Map(view.services.map(([name]) => [name, dependenciesOf(view, name, names)]));
+  const reported = new Set<string>();
   for (const [name] of view.services) {
     const cycle = cycleFrom(name, needs);
-    if (!cycle || cycle.some((one) => told.has(one.target))) continue;
-    for (const one of cycle) told.add(one.target);
+    if (!cycle || cycle.some((need) => reported.has(need.target))) continue;
+    for (const need of cycle) reported.add(need.target);
     const { text, offset, host } = cycle[0]!;
     const part = { offset: text.offset + offset, length: host.length };
     if (cycle.length === 1) {
@@ -37,46 +37,48 @@ export function checkHealth(view: StackView, report: Report, names: StackNames):
       report.add(view, text.path, 'error', 'health-check-cycle', message, { part, fixes });
       continue;
     }
-    const chain = [name, ...cycle.map((one) => one.target)].join(' → ');
+    const chain = [name, ...cycle.map((need) => need.target)].join(' → ');
     const message = say('These services wait for each other, and none becomes ready: {0}.', chain);
-    const related = cycle.slice(1).map((one) => ({ path: one.text.path, message: say('It uses "{0}"', one.host) }));
+    const related = cycle.slice(1).map((need) => ({ path: need.text.path, message: say('It uses "{0}"', need.host) }));
     report.add(view, text.path, 'error', 'health-check-cycle', message, { part, related });
   }
 }
 
 /** Matches commands that block until another service answers. */
-const waiting = /\bwait-for(-it)?(\.sh)?\b|\bdockerize\b.*-wait|\buntil\b.*\bdo\b|\bwhile\s+!.*\bdo\b/s;
+const waitCommand = /\bwait-for(-it)?(\.sh)?\b|\bdockerize\b.*-wait|\buntil\b.*\bdo\b|\bwhile\s+!.*\bdo\b/s;
 
-function needsOf(view: StackView, name: string, names: StackNames): Need[] {
+function dependenciesOf(view: StackView, name: string, names: StackNames): Dependency[] {
   const service = view.config.services[name]!;
   const test = service.healthcheck?.test?.join(' ') ?? '';
   // A health check that can't fail doesn't hold back its service.
   const isGate = test !== '' && !service.healthcheck?.disable && !/(\|\||;)\s*(true|exit 0|:)\s*['"]?\s*$/.test(test);
-  const isWaiting = waiting.test([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
+  const isWaiting = waitCommand.test([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
   const texts = [
     ...(isGate ? textsOf(view, name, 'healthcheck') : []),
-    ...(isWaiting ? textsOf(view, name, 'command').filter(({ text }) => waiting.test(text) || !/\s/.test(text)) : []),
+    ...(isWaiting
+      ? textsOf(view, name, 'command').filter(({ text }) => waitCommand.test(text) || !/\s/.test(text))
+      : []),
   ];
   const networks = view.networksOf(service);
   return texts.flatMap((text) => {
-    return referencesIn(text, names).flatMap(({ host, start }): Need[] => {
+    return referencesIn(text, names).flatMap(({ host, start }): Dependency[] => {
       if (host.toLowerCase() === service.hostname?.toLowerCase()) return [];
-      const target = names.find(host).find((one) => networks.includes(one.network));
+      const target = names.find(host).find((entry) => networks.includes(entry.network));
       return target ? [{ target: target.service, text, offset: start, host }] : [];
     });
   });
 }
 
 /** Returns the shortest chain of dependencies from a service back to itself, or undefined if there is none. */
-function cycleFrom(name: string, needs: ReadonlyMap<string, readonly Need[]>): Need[] | undefined {
-  const ways: Need[][] = (needs.get(name) ?? []).map((need) => [need]);
+function cycleFrom(name: string, needs: ReadonlyMap<string, readonly Dependency[]>): Dependency[] | undefined {
+  const chains: Dependency[][] = (needs.get(name) ?? []).map((need) => [need]);
   const seen = new Set<string>();
-  for (const way of ways) {
+  for (const way of chains) {
     const { target } = way.at(-1)!;
     if (target === name) return way;
     if (seen.has(target)) continue;
     seen.add(target);
-    ways.push(...(needs.get(target) ?? []).map((need) => [...way, need]));
+    chains.push(...(needs.get(target) ?? []).map((need) => [...way, need]));
   }
   return undefined;
 }

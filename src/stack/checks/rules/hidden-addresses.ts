@@ -26,7 +26,7 @@ export function checkHiddenAddresses(view: StackView, report: Report, cluster: C
   const ranges = new Map<string, readonly string[]>();
   const overlays = cluster?.networks?.filter(({ Scope }) => Scope === 'swarm') ?? [];
   const taken = overlays.flatMap(subnetsIn);
-  const hasUsualPool = overlays.every((one) => !one.Ingress || subnetsIn(one).includes('10.0.0.0/24'));
+  const hasUsualPool = overlays.every((overlay) => !overlay.Ingress || subnetsIn(overlay).includes('10.0.0.0/24'));
   let next = 0;
   for (const name of joinedNetworks(view.config)) {
     const network = view.config.networks[name];
@@ -94,8 +94,10 @@ function checkNodes(
     );
     report.add(view, path, 'warning', 'hidden-address', message, { isAboutCluster: true });
   }
-  const known = (cluster?.networks ?? []).flatMap((one) =>
-    one.Driver === 'bridge' || one.Scope === 'local' ? subnetsIn(one).map((range) => [one.Name, range] as const) : [],
+  const known = (cluster?.networks ?? []).flatMap((network) =>
+    network.Driver === 'bridge' || network.Scope === 'local'
+      ? subnetsIn(network).map((range) => [network.Name, range] as const)
+      : [],
   );
   const bridge = (known.length > 0 ? known : usualBridges).find(([, range]) => overlaps(range, subnet));
   if (!bridge) return;

@@ -14,7 +14,7 @@ import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
 /** Ignored keys that change a container's rights or behaviour. They get a warning, and the other keys only a hint. */
-const telling = new Set([
+const significantKeys = new Set([
   'cgroup_parent',
   'devices',
   'external_links',
@@ -29,7 +29,7 @@ const telling = new Set([
   'userns_mode',
 ]);
 
-const instead: Readonly<Record<string, Message>> = {
+const ignoredKeyMessages: Readonly<Record<string, Message>> = {
   build: say('A swarm ignores "build". Push the image to a registry, and the nodes pull it from there.'),
   depends_on: say('A swarm ignores "depends_on". All services start at the same time, and start again when they fail.'),
   links: say('A swarm ignores "links". Services on the same network find each other by name.'),
@@ -48,7 +48,9 @@ export function checkIgnored(view: StackView, report: Report): void {
       if (!own.has(key)) continue;
       const path = ['services', name, key];
       const message =
-        key === 'restart' ? restartMessage(service) : (instead[key] ?? say('docker stack deploy ignores "{0}".', key));
+        key === 'restart'
+          ? restartMessage(service)
+          : (ignoredKeyMessages[key] ?? say('docker stack deploy ignores "{0}".', key));
       if (!message) continue;
       const remove = fix(view, path, say('Remove "{0}"', key), (file) => removal(file, path));
       // No fix removes `build`, because users build their images from the same file.
@@ -101,7 +103,7 @@ function restartMessage({ restart = '', deploy }: ComposeService): Message | und
 }
 
 function severityOf(key: string, restart: string | undefined): Severity {
-  return telling.has(key) || (key === 'restart' && restart === 'no') ? 'warning' : 'information';
+  return significantKeys.has(key) || (key === 'restart' && restart === 'no') ? 'warning' : 'information';
 }
 
 function checkAddresses(view: StackView, report: Report, name: string): void {

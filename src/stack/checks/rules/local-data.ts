@@ -4,8 +4,8 @@ import { unsetText } from '../../compose/interpolate';
 import type { ComposeMount, ComposeService } from '../../compose/types';
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';
+import { capacityFor, demandOf } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
-import { demandOf, roomFor } from '../cluster/room';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
@@ -17,11 +17,11 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
     if (replicas === 0 || service.deploy?.mode?.endsWith('-job')) continue;
     checkAppendOnly(view, report, name, service);
     if (!service.volumes) continue;
-    const mounts = service.volumes.map((mount) => placeOf(view, name, mount));
-    const nodes = nodesFor(service, cluster?.nodes);
+    const mounts = service.volumes.map((mount) => locateMount(view, name, mount));
+    const nodes = nodeSpreadOf(service, cluster?.nodes);
     const local = nodes === 'one' ? [] : mounts.filter((mount) => isLocal(view, mount));
     const losable = local.filter((mount) => !isOnlyRead(mount) && !isCache(service, mount));
-    const needed = local.filter((mount) => !losable.includes(mount) && isBeside(mount));
+    const needed = local.filter((mount) => !losable.includes(mount) && isRelativeBind(mount));
     reportPaths(report, name, needed, nodes);
     if (replicas === undefined) {
       checkGlobal(report, name, losable, nodes);
@@ -32,7 +32,7 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
     // With one task per node, each task has its own local files.
     const alone = service.deploy?.placement?.max_replicas_per_node === 1;
     const apart = alone && data !== undefined && isLocal(view, data);
-    if (data && !apart) checkTwice(view, report, name, service, replicas, data);
+    if (data && !apart) checkConcurrentWriters(view, report, name, service, replicas, data);
   }
 }
 
@@ -46,7 +46,7 @@ const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\
  * Returns true if a mount holds only data that can be rebuilt. Redis counts as a cache unless its command turns on
  * persistence.
  */
-const isCache = (service: ComposeService, { source, mount: { type, target = '' } }: Placed): boolean =>
+const isCache = (service: ComposeService, { source, mount: { type, target = '' } }: LocatedMount): boolean =>
   cacheName.test(source.replace(/^.*\/(?=.)/, '')) ||
   cacheFolder.test(target) ||
   (type === 'volume' &&
@@ -55,16 +55,16 @@ const isCache = (service: ComposeService, { source, mount: { type, target = '' }
     !/--save \d|\.conf/.test(service.command?.join(' ') ?? ''));
 
 /** Matches settings and scripts, which programs only read, even from a writable mount. */
-const settings = /\.(?:conf|cnf|cfg|ini|ya?ml|toml|sh|sql)$|\/Caddyfile$|^\/docker-entrypoint/;
+const settingsFile = /\.(?:conf|cnf|cfg|ini|ya?ml|toml|sh|sql)$|\/Caddyfile$|^\/docker-entrypoint/;
 
-const isOnlyRead = ({ mount: { type, target = '', read_only } }: Placed): boolean =>
-  read_only === true || (type === 'bind' && settings.test(target));
+const isOnlyRead = ({ mount: { type, target = '', read_only } }: LocatedMount): boolean =>
+  read_only === true || (type === 'bind' && settingsFile.test(target));
 
 /** Returns true for a bind mount relative to the stack file, which exists only on the deploying machine. */
-const isBeside = ({ mount, source }: Placed): boolean => mount.type === 'bind' && !source.startsWith('/');
+const isRelativeBind = ({ mount, source }: LocatedMount): boolean => mount.type === 'bind' && !source.startsWith('/');
 
 /** Reports relative paths that lose no data, but make a node without the path reject the task. */
-function reportPaths(report: Report, name: string, mounts: readonly Placed[], nodes: Choice): void {
+function reportPaths(report: Report, name: string, mounts: readonly LocatedMount[], nodes: NodeSpread): void {
   for (const { view, path, source } of mounts) {
     const message = say(
       'Only the machine that deploys has "{0}". Other nodes reject the tasks of "{1}". Use a config or a volume.',
@@ -89,7 +89,7 @@ function checkAppendOnly(view: StackView, report: Report, name: string, service:
  * Reports a global service's relative bind mounts. Per-node folders are intended, but a relative path exists on one
  * machine only.
  */
-function checkGlobal(report: Report, name: string, mounts: readonly Placed[], nodes: Choice): void {
+function checkGlobal(report: Report, name: string, mounts: readonly LocatedMount[], nodes: NodeSpread): void {
   for (const { view, mount, path, source } of mounts) {
     if (mount.type !== 'bind' || !source.startsWith('.')) continue;
     const message = say(
@@ -103,13 +103,13 @@ function checkGlobal(report: Report, name: string, mounts: readonly Placed[], no
 }
 
 /** The number of nodes that can run a service's tasks: one, surely several, or perhaps several. */
-type Choice = 'one' | 'some' | 'perhaps';
+type NodeSpread = 'one' | 'some' | 'perhaps';
 
-function nodesFor(service: ComposeService, nodes: readonly Node[] | undefined): Choice {
+function nodeSpreadOf(service: ComposeService, nodes: readonly Node[] | undefined): NodeSpread {
   const demand = demandOf(service);
   // Other rules report invalid placement settings.
   if (!demand || demand.constraints.some(({ key, value }) => `${key}${value}`.includes(unsetText))) return 'one';
-  if (nodes) return roomFor(demand, nodes).filter(({ tasks }) => tasks > 0).length > 1 ? 'some' : 'one';
+  if (nodes) return capacityFor(demand, nodes).filter(({ tasks }) => tasks > 0).length > 1 ? 'some' : 'one';
   const { constraints } = demand;
   const choosing = constraints.filter(({ operator, key }) => operator === '==' && !/^node\.platform\./i.test(key));
   // Users usually put such a label only on the node that has the data.
@@ -118,17 +118,17 @@ function nodesFor(service: ComposeService, nodes: readonly Node[] | undefined): 
 }
 
 /** Matches system paths that exist on every node, each with its own contents. */
-export const everywhere =
+export const perNodePaths =
   /^\/(|dev|proc|sys|boot|tmp|run|var\/run|lib\/modules|var\/log|var\/lib\/docker|etc\/(localtime|timezone|hostname|os-release|machine-id|passwd|group|hosts|resolv\.conf|ssl|docker)|usr\/(share\/zoneinfo|share\/ca-certificates|bin\/docker))(\/|$)/;
 /** Matches folders where users typically mount storage that all nodes share. */
 export const sharedFolder =
   /^\/(mnt|media|net)\/|nfs|efs|cifs|smb|gluster|ceph|lustre|moosefs|seaweed|beegfs|longhorn|shared?\b|storage/i;
 
-function isLocal(view: StackView, placed: Placed): boolean {
+function isLocal(view: StackView, placed: LocatedMount): boolean {
   const { type, source = '', target = '' } = placed.mount;
   // A templated source gives each task its own volume.
   if (source === '' || target === '' || source.includes('{{') || source.includes(unsetText)) return false;
-  if (type === 'bind') return isBeside(placed) || (!everywhere.test(source) && !sharedFolder.test(source));
+  if (type === 'bind') return isRelativeBind(placed) || (!perNodePaths.test(source) && !sharedFolder.test(source));
   const volume = view.config.volumes[source];
   if (type !== 'volume' || !volume || volume.external) return false;
   const { driver = 'local', driver_opts: options = {} } = volume;
@@ -138,7 +138,7 @@ function isLocal(view: StackView, placed: Placed): boolean {
   return kind !== 'tmpfs' && !/\baddr=/.test(o) && !sharedFolder.test(device) && !device.startsWith(':');
 }
 
-interface Placed {
+interface LocatedMount {
   readonly mount: ComposeMount;
   readonly view: StackView;
   readonly path: Path;
@@ -146,7 +146,7 @@ interface Placed {
   readonly source: string;
 }
 
-function placeOf(stack: StackView, service: string, mount: ComposeMount): Placed {
+function locateMount(stack: StackView, service: string, mount: ComposeMount): LocatedMount {
   const { view, path } = stack.itemOf(service, 'volumes', mount);
   const raw = view.at(path);
   const source = typeof raw === 'string' ? raw.split(':')[0]! : (view.at([...path, 'source']) ?? mount.source ?? '');
@@ -154,14 +154,14 @@ function placeOf(stack: StackView, service: string, mount: ComposeMount): Placed
 }
 
 /** Reports all of a service's node-local mounts in one message, at the first mount. */
-function reportMove(report: Report, service: string, mounts: readonly Placed[], nodes: Choice): void {
+function reportMove(report: Report, service: string, mounts: readonly LocatedMount[], nodes: NodeSpread): void {
   const sources = [...new Set(mounts.map(({ source }) => source))];
-  const [{ view, mount, path }] = mounts as [Placed];
+  const [{ view, mount, path }] = mounts as [LocatedMount];
   const group = { key: 'moves' };
   const [source] = sources as [string];
   const severity = nodes === 'perhaps' ? 'information' : 'warning';
   if (sources.length > 1) {
-    const all = sources.map((one) => `"${one}"`).join(', ');
+    const all = sources.map((mountSource) => `"${mountSource}"`).join(', ');
     const message =
       nodes === 'perhaps'
         ? say(
@@ -226,13 +226,13 @@ function isDataDirectory({ type, source = '', target = '', read_only }: ComposeM
   return !otherThanData.test(target);
 }
 
-function checkTwice(
+function checkConcurrentWriters(
   view: StackView,
   report: Report,
   name: string,
   { deploy = {} }: ComposeService,
   replicas: number,
-  { view: file, path, source }: Placed,
+  { view: file, path, source }: LocatedMount,
 ): void {
   if (replicas > 1) {
     const message = say(

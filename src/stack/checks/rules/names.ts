@@ -86,9 +86,9 @@ export function checkSharedNames(view: StackView, report: Report, neighbours: Ne
       const declared = view.config.networks[network];
       if (!declared?.external && !declared?.name) continue;
       const real = view.networkName(network)!;
-      const own = [name, ...aliases].map((one) => one.toLowerCase());
+      const own = [name, ...aliases].map((dnsName) => dnsName.toLowerCase());
       for (const other of neighbours.on(real, view)) {
-        const shared = own.find((one) => other.names.includes(one));
+        const shared = own.find((dnsName) => other.names.includes(dnsName));
         if (shared === undefined) continue;
         const message = say(
           'On the network "{0}", a service of "{2}" also has the name "{1}". Requests for "{1}" reach one or the other.',

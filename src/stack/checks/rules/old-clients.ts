@@ -59,7 +59,7 @@ const numberOf = (api: string): number => Number(api.split('.')[1]);
 /** Returns the API version that a service's program requests, if the program can't use another. */
 function fixedVersion({ image = '', volumes = [] }: ComposeService): string | undefined {
   const [, repository = '', tag = ''] = /^([^:@]*(?::\d+\/[^:@]*)?)(?::([^/@]*))?/.exec(image) ?? [];
-  const client = clients.find((one) => one.image.test(repository));
+  const client = clients.find((candidate) => candidate.image.test(repository));
   const asks = client?.byAgent || volumes.some(({ source = '' }) => source.endsWith('/docker.sock'));
   if (!client || !asks) return undefined;
   if (!client.mended) return client.api;

@@ -1,9 +1,9 @@
 import { formatSize, parseCpus } from '../../../formats/size';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeService } from '../../compose/types';
+import type { NodeCapacity } from '../cluster/capacity';
+import { capacityFor, demandOf, isPinned } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
-import type { NodeRoom } from '../cluster/room';
-import { demandOf, isPinned, roomFor } from '../cluster/room';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
@@ -67,7 +67,7 @@ function checkRoom(
 ): void {
   const demand = demandOf(service);
   if (!demand || demand.constraints.some(({ value }) => value.includes(unsetText))) return;
-  const rooms = roomFor(demand, nodes);
+  const rooms = capacityFor(demand, nodes);
   const room = rooms.reduce((sum, { tasks }) => sum + tasks, 0);
   const wanted = view.replicasOf(service) ?? 1;
   if (wanted === 0 || room >= (isJob(service) ? 1 : wanted)) return;
@@ -77,7 +77,7 @@ function checkRoom(
     const asksConstraint = demand.constraints.length > 0 && view.has([...placement, 'constraints']);
     const resources = [...deploy, 'resources', 'reservations'];
     const path = asksConstraint ? [...placement, 'constraints'] : view.has(resources) ? resources : ['services', name];
-    const message = say('No node can run "{0}": {1}.', name, matrix(rooms));
+    const message = say('No node can run "{0}": {1}.', name, reasonsByNode(rooms));
     report.add(view, path, 'error', 'no-suitable-node', message, { key: true, isAboutCluster: true });
     return;
   }
@@ -88,7 +88,7 @@ function checkRoom(
 }
 
 /** Returns the reason why each node can't run the service, cutting a long list after six nodes. */
-function matrix(rooms: readonly NodeRoom[]): Message[] {
+function reasonsByNode(rooms: readonly NodeCapacity[]): Message[] {
   const reasons = rooms.map(({ hostname, why }) => why ?? say('{0} has too few resources', hostname));
   const rest = reasons.length - 6;
   return rest > 1 ? [...reasons.slice(0, 6), say('and {0} more', rest)] : reasons;

@@ -82,14 +82,14 @@ export function checkPortConflicts(view: StackView, report: Report, cluster: Clu
   for (const port of publishedPorts(view)) {
     const key = `${port.number}/${port.protocol}`;
     const others = taken.get(key) ?? [];
-    const other = others.find((one) => !(one.isHost && port.isHost) || isSame(one, port));
+    const other = others.find((earlier) => !(earlier.isHost && port.isHost) || isSame(earlier, port));
     if (other) reportTwice(port, other, report);
     else reportRunning(port, report, cluster);
     taken.set(key, [...others, port]);
   }
 }
 
-const isSame = (one: PublishedPort, other: PublishedPort) => one.service === other.service;
+const isSame = (port: PublishedPort, other: PublishedPort) => port.service === other.service;
 
 function reportTwice(port: PublishedPort, other: PublishedPort, report: Report): void {
   const { number, protocol, view, path } = port;
@@ -105,9 +105,9 @@ function reportRunning(port: PublishedPort, report: Report, cluster: ClusterView
   const user = cluster?.services?.find((service) => {
     if (own.has(service)) return false;
     const ports = [...(service.Spec.EndpointSpec?.Ports ?? []), ...(service.Endpoint?.Ports ?? [])];
-    return ports.some((one) => {
-      const isIngress = one.PublishMode !== 'host';
-      const same = one.PublishedPort === port.number && (one.Protocol ?? 'tcp') === port.protocol;
+    return ports.some((config) => {
+      const isIngress = config.PublishMode !== 'host';
+      const same = config.PublishedPort === port.number && (config.Protocol ?? 'tcp') === port.protocol;
       return same && (isIngress || !port.isHost);
     });
   });

@@ -58,7 +58,7 @@ export function checkProxies(view: StackView, report: Report): void {
   for (const [name, service] of view.services) {
     const labels = textsOf(view, name, 'label').filter(({ path }) => path[2] === 'deploy');
     const route = labels.find(({ key }) => routeLabel.test(key));
-    if (!route || isHiddenFromTraefik(view, name) || proxies.some(([one]) => one === name)) continue;
+    if (!route || isHiddenFromTraefik(view, name) || proxies.some(([proxyName]) => proxyName === name)) continue;
     if (!view.networksOf(service).some((network) => near.has(network))) {
       const message = say('"{0}" can’t reach "{1}", because they share no network.', proxy[0], name);
       report.add(view, ['services', name], 'warning', 'no-shared-network', message, { key: true });

@@ -91,7 +91,9 @@ export function checkAllowLists(view: StackView, report: Report, neighbours: Nei
     );
     report.add(view, path, 'warning', 'hidden-client', message, { key: true });
   };
-  const proxy = traefiksOf(view, neighbours).find((one) => one.usesMesh && !forwarded.test(settingsOf(one.service)));
+  const proxy = traefiksOf(view, neighbours).find(
+    (traefik) => traefik.usesMesh && !forwarded.test(settingsOf(traefik.service)),
+  );
   for (const [name, service] of view.services) {
     const labels = proxy ? textsOf(view, name, 'label') : [];
     const list = labels.find(({ key }) => allowLabel.test(key));

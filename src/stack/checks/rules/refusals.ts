@@ -40,7 +40,7 @@ export function checkRefusals(view: StackView, report: Report): void {
         break;
       case 'variable':
         report.add(view, problem.path, 'error', 'bad-variable', say('{0}', withoutValue(problem)), {
-          fixes: escaped(view, problem),
+          fixes: doubleDollarFixes(view, problem),
           // The message's first word distinguishes a stray dollar sign from a value of the wrong type.
           group: { key: problem.message.split(' ')[0]! },
         });
@@ -55,22 +55,22 @@ export function checkRefusals(view: StackView, report: Report): void {
 }
 
 function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
-  const told = firstLine(message);
-  if (range && /^-\s/.test(text.slice(range.start)) && /did not find expected/.test(told)) {
+  const summary = firstLine(message);
+  if (range && /^-\s/.test(text.slice(range.start)) && /did not find expected/.test(summary)) {
     return say(
       'This dash isn’t aligned with the other dashes of its list, or it starts a list where a key is expected. ({0})',
-      told,
+      summary,
     );
   }
-  if (range && /did not find expected key/.test(told)) {
+  if (range && /did not find expected key/.test(summary)) {
     const before = text.slice(text.lastIndexOf('\n', range.start - 1) + 1, range.start);
     // The error's position may be an empty line above the faulty line.
     const line = `${before}${text.slice(range.start)}`.replace(/^(?: *\n)+/, '');
     const isIndented = before.trim() === '' && line.startsWith(' ');
-    if (isIndented) return say('The indentation of this line fits none of the lines above. ({0})', told);
+    if (isIndented) return say('The indentation of this line fits none of the lines above. ({0})', summary);
   }
-  if (isUtf16(text)) return say('{0}. The file is UTF-16 without a byte-order mark. Save it as UTF-8.', told);
-  return /UTF-8/.test(told) ? say('{0}. Save the file as UTF-8.', told) : say('{0}', told);
+  if (isUtf16(text)) return say('{0}. The file is UTF-16 without a byte-order mark. Save it as UTF-8.', summary);
+  return /UTF-8/.test(summary) ? say('{0}. Save the file as UTF-8.', summary) : say('{0}', summary);
 }
 
 /** Hides the value that Docker quotes in an interpolation error, since an environment variable is often a password. */
@@ -110,7 +110,7 @@ function reportComposed(view: StackView, report: Report, path: Path, code: PageC
 }
 
 /** Returns a quick fix that doubles each dollar sign that doesn't start a variable. */
-function escaped(view: StackView, { path }: LoadProblem): Fix[] {
+function doubleDollarFixes(view: StackView, { path }: LoadProblem): Fix[] {
   const { verbatim } = view.sourceOf(path).document.locate(path);
   if (!verbatim) return [];
   const text = verbatim.text.replace(/\$\$|\$(?![_a-z{])/gi, '$$$$');
@@ -127,7 +127,7 @@ function reportSchema(view: StackView, report: Report, error: SchemaError): void
     return;
   }
   const message = say('docker stack deploy refuses this: {0} {1}', fieldName(error.path), error.text);
-  const fixes = error.kind === 'type' || /'duration'/.test(error.text) ? retyped(view, error) : [];
+  const fixes = error.kind === 'type' || /'duration'/.test(error.text) ? retypeFixes(view, error) : [];
   report.add(view, error.path, 'error', 'bad-value', message, {
     fixes,
     group: { key: `${error.path[2]} ${error.text}` },
@@ -180,7 +180,7 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
 /**
  * Returns a quick fix that adds or removes quotes, adds a duration's unit, or turns a mapping into a list of its keys.
  */
-function retyped(view: StackView, { path, text }: SchemaError): Fix[] {
+function retypeFixes(view: StackView, { path, text }: SchemaError): Fix[] {
   const value = view.at(path);
   const wanted = retypedText(value, text, path);
   if (wanted === undefined) return [];

@@ -5,7 +5,7 @@ import type { FileContents } from './files';
 import { settingFiles } from './proxy-paths';
 
 /** Returns the host and port of a `proxy_pass`, or undefined for an IP address or an unresolved variable. */
-function placeOf(url: string): { readonly host: string; readonly key: string } | undefined {
+function upstreamOf(url: string): { readonly host: string; readonly key: string } | undefined {
   const [, scheme, host, port] = /^(https?):\/\/([\w.-]+)(?::(\d+))?(?:$|\/|\$(?:request_)?uri)/.exec(url) ?? [];
   if (host === undefined || /^[\d.]+$/.test(host)) return undefined;
   return { host, key: `${host.toLowerCase()}:${port ?? (scheme === 'https' ? 443 : 80)}` };
@@ -22,13 +22,13 @@ export function checkSharedUpstreams(view: StackView, report: Report, contents: 
     const groups = [...text.matchAll(/\bupstream\s+([\w.-]+)/g)].map(([, group]) => group);
     const values = [...text.matchAll(/\bset\s+\$(\w+)\s+([^\s;]+)\s*;/g)];
     const passes = [...text.matchAll(/\bproxy_pass\s+([^\s;]+)/g)];
-    const fixed = new Set(passes.flatMap(([, url = '']) => (url.includes('$') ? [] : (placeOf(url)?.key ?? []))));
+    const fixed = new Set(passes.flatMap(([, url = '']) => (url.includes('$') ? [] : (upstreamOf(url)?.key ?? []))));
     const hosts = passes.flatMap(({ 1: url = '', index }) => {
       const filled = url.replace(/\$\{(\w+)\}|\$(\w+)/g, (whole, braced, plain) => {
         const given = values.filter(([, variable]) => variable === (braced ?? plain));
         return (given.findLast((value) => value.index < index) ?? given[0])?.[2] ?? whole;
       });
-      const place = placeOf(url) ? undefined : placeOf(filled);
+      const place = upstreamOf(url) ? undefined : upstreamOf(filled);
       return place && fixed.has(place.key) && !groups.includes(place.host) ? place.host : [];
     });
     for (const host of new Set(hosts)) {

@@ -23,7 +23,7 @@ const ingress: Subnet = { network: 'ingress', text: '10.0.0.0/24', prefix: parse
 const usualSize = 24;
 
 export function checkSubnets(view: StackView, report: Report, cluster: ClusterView | undefined): void {
-  const taken: Subnet[] = cluster?.networks ? running(view, cluster) : [ingress];
+  const taken: Subnet[] = cluster?.networks ? runningSubnets(view, cluster) : [ingress];
   for (const name of joinedNetworks(view.config)) {
     const network = view.config.networks[name];
     if (network?.external || isLocal(network)) continue;
@@ -49,7 +49,7 @@ export function checkSubnets(view: StackView, report: Report, cluster: ClusterVi
   }
 }
 
-function running(view: StackView, cluster: ClusterView): Subnet[] {
+function runningSubnets(view: StackView, cluster: ClusterView): Subnet[] {
   const own = new Set(Object.keys(view.config.networks));
   return cluster.networks!.flatMap((network) => {
     // Skips the stack's own networks from an earlier deployment.
@@ -64,7 +64,7 @@ function running(view: StackView, cluster: ClusterView): Subnet[] {
 
 /** Reports an overlapping subnet. The network is still created, but no task on it ever starts (ALLOC-15). */
 function reportOverlap(view: StackView, report: Report, subnet: Subnet, taken: readonly Subnet[]): void {
-  const other = taken.find((one) => overlaps(one.text, subnet.text));
+  const other = taken.find((candidate) => overlaps(candidate.text, subnet.text));
   if (!other) return;
   const message = say(
     '{0} overlaps {1} of the network "{2}", so services on "{3}" never start. Choose another subnet.',

@@ -1,7 +1,7 @@
 import type { ComposeService } from '../../compose/types';
 import { changeTo } from '../change-to';
+import { capacityFor, demandOf, isPinned } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
-import { demandOf, isPinned, roomFor } from '../cluster/room';
 import type { Severity } from '../diagnostic';
 import { say } from '../diagnostic';
 import { replacement } from '../edits';
@@ -28,7 +28,7 @@ function checkStartFirst(
   service: ComposeService,
   cluster: ClusterView | undefined,
 ): void {
-  const port = (service.ports ?? []).find((one) => one.mode === 'host' && one.published);
+  const port = (service.ports ?? []).find((mapping) => mapping.mode === 'host' && mapping.published);
   const maximum = service.deploy?.placement?.max_replicas_per_node;
   const replicas = view.replicasOf(service);
   const path = ['services', name, 'deploy', 'update_config', 'order'];
@@ -50,7 +50,7 @@ function checkStartFirst(
   const demand = demandOf(service);
   if (replicas === 0 || !demand) return;
   if (cluster?.nodes) {
-    const room = roomFor(demand, cluster.nodes).reduce((sum, { tasks }) => sum + tasks, 0);
+    const room = capacityFor(demand, cluster.nodes).reduce((sum, { tasks }) => sum + tasks, 0);
     if (room > replicas || room < replicas) return;
     const message = say(
       'Updates of "{0}" never end: its tasks ({1}) fill the swarm, and the first new task finds no room.',

@@ -8,7 +8,7 @@ import type { StackView } from '../stack-view';
 
 export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv = { variables: {} }): void {
   const { variables, refusal } = dotEnv;
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const required = new Set<string>();
   const sum = (names: readonly string[]): Message => {
     const all = names.join(', ');
@@ -22,8 +22,8 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
     return needed ? say('{0} It refuses the file without {1}.', [unset], needed) : unset;
   };
   for (const { name, path } of view.loaded.unset) {
-    if (told.has(name) || isOfHash(view, path, name)) continue;
-    if (refusal && told.size === 0) {
+    if (reported.has(name) || isOfHash(view, path, name)) continue;
+    if (refusal && reported.size === 0) {
       const message = say('Can’t read the .env file next to this one: line {0}: {1}.', refusal.line, refusal.why);
       report.add(view, path, 'warning', 'unreadable-env', message);
     }
@@ -31,7 +31,7 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
       reportForContainer(view, report, path, name);
       continue;
     }
-    told.add(name);
+    reported.add(name);
     if (isRequired(view, path, name)) required.add(name);
     const message = required.has(name)
       ? say('docker stack deploy refuses the file unless its environment sets "{0}".', name)
@@ -48,16 +48,16 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
 }
 
 /** Matches password hashes as `htpasswd` and `mkpasswd` write them, with unescaped dollar signs. */
-const hash = /(?<!\$)\$(?:apr1|2[abxy]|5|6|g?y|argon2id?)\$[^\s'",]+/g;
+const passwordHash = /(?<!\$)\$(?:apr1|2[abxy]|5|6|g?y|argon2id?)\$[^\s'",]+/g;
 
 function isOfHash(view: StackView, path: Path, name: string): boolean {
   const raw = rawAt(view.sourceOf(path).raw, path);
-  const hashes = typeof raw === 'string' ? (raw.match(hash) ?? []) : [];
+  const hashes = typeof raw === 'string' ? (raw.match(passwordHash) ?? []) : [];
   return hashes.some((text) => variablesIn(text).some((use) => use.name === name));
 }
 
 function checkHashes(view: StackView, report: Report, text: string, path: Path): void {
-  for (const [found] of text.matchAll(hash)) {
+  for (const [found] of text.matchAll(passwordHash)) {
     const { verbatim } = view.sourceOf(path).document.locate(path);
     const at = verbatim?.text.indexOf(found) ?? -1;
     const range = at < 0 ? undefined : { start: verbatim!.start + at, end: verbatim!.start + at + found.length };
@@ -122,7 +122,7 @@ function checkDollars(view: StackView, report: Report, text: string, path: Path)
     );
     report.add(view, path, 'warning', 'nested-default', message, { range: place(start, end + 1) });
   }
-  if (text.search(hash) >= 0) return;
+  if (text.search(passwordHash) >= 0) return;
   // A dollar sign that starts no variable is an error, unless a variable follows it.
   const last = uses.at(-1)?.start ?? -1;
   for (const { index } of text.matchAll(/(?<!\$)(?:\$\$)*(?<bare>\$)(?![$_a-z{])/gi)) {

@@ -27,12 +27,12 @@ export function newControlAPI(): void {
   api = controlAPI({ sim, store, random, profile: profiles[defaultProfile], membership });
 }
 
-export interface Given extends Omit<Partial<ServiceSpec>, 'TaskTemplate'> {
+export interface SpecOverrides extends Omit<Partial<ServiceSpec>, 'TaskTemplate'> {
   readonly container?: ContainerSpec;
   readonly task?: TaskSpec;
 }
 
-export function spec({ container, task, ...rest }: Given = {}): ServiceSpec {
+export function spec({ container, task, ...rest }: SpecOverrides = {}): ServiceSpec {
   return { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx:latest', ...container }, ...task }, ...rest };
 }
 
@@ -48,7 +48,7 @@ export function refusal(action: () => unknown): string {
   throw new Error('was not refused');
 }
 
-export const refused = (given: Given) => refusal(() => api.createService(spec(given)));
+export const refused = (given: SpecOverrides) => refusal(() => api.createService(spec(given)));
 
 export function addTask(service: StoredService, State: TaskState, extra: Partial<StoredTask> = {}): StoredTask {
   return store.update((tx) =>

@@ -6,7 +6,7 @@ import type { StoredNode, StoredService, StoredTask } from '../../objects';
 import type { Change, Watch } from '../../store';
 import { constraintsOf } from '../node-validity';
 import { isPast } from '../slot';
-import { Available } from './available';
+import { AvailableResources } from './available-resources';
 
 /** Rejects tasks whose node no longer meets their requirements (ORCH-75 to ORCH-77). The orchestrators replace them. */
 export class ConstraintEnforcer implements ControlLoop {
@@ -17,7 +17,7 @@ export class ConstraintEnforcer implements ControlLoop {
    * Nodes whose tasks all comply. An entry is dropped when the node, or a task or service with requirements, changes.
    */
   readonly #settled = new Set<string>();
-  readonly #choosy = new Set<string>();
+  readonly #constrainedServices = new Set<string>();
 
   constructor(context: ControlContext) {
     this.#context = context;
@@ -52,21 +52,21 @@ export class ConstraintEnforcer implements ControlLoop {
     this.#observation?.stop();
     this.#observation = undefined;
     this.#settled.clear();
-    this.#choosy.clear();
+    this.#constrainedServices.clear();
   }
 
   #note({ ID, Spec }: StoredService): void {
-    if (Spec.TaskTemplate.Placement?.Constraints?.length) this.#choosy.add(ID);
-    else this.#choosy.delete(ID);
+    if (Spec.TaskTemplate.Placement?.Constraints?.length) this.#constrainedServices.add(ID);
+    else this.#constrainedServices.delete(ID);
   }
 
   #unsettle(changes: readonly Change[]): void {
     for (const change of changes) {
       if (change.kind === 'task') {
         const { NodeID } = change.object;
-        if (NodeID && this.#asks(change.object)) this.#settled.delete(NodeID);
+        if (NodeID && this.#hasRequirements(change.object)) this.#settled.delete(NodeID);
       } else if (change.kind === 'service' && change.object.Spec !== change.previous?.Spec) {
-        if (change.action === 'remove') this.#choosy.delete(change.object.ID);
+        if (change.action === 'remove') this.#constrainedServices.delete(change.object.ID);
         else this.#note(change.object);
         // A new service has no tasks yet.
         if (change.action !== 'create') this.#settled.clear();
@@ -75,9 +75,9 @@ export class ConstraintEnforcer implements ControlLoop {
   }
 
   /** Returns true if a task has constraints or reservations, so it could be rejected or displace others. */
-  #asks({ Spec, GenericResources, ServiceID }: StoredTask): boolean {
+  #hasRequirements({ Spec, GenericResources, ServiceID }: StoredTask): boolean {
     if (Spec.Resources?.Reservations || GenericResources?.length || Spec.Placement?.Constraints?.length) return true;
-    return this.#choosy.size > 0 && ServiceID !== undefined && this.#choosy.has(ServiceID);
+    return this.#constrainedServices.size > 0 && ServiceID !== undefined && this.#constrainedServices.has(ServiceID);
   }
 
   #enforce(node: StoredNode | undefined): void {
@@ -107,7 +107,7 @@ export class ConstraintEnforcer implements ControlLoop {
 
   #noncompliant(node: StoredNode): StoredTask[] {
     const { store, profile } = this.#context;
-    const available = new Available(node.Description.Resources);
+    const available = new AvailableResources(node.Description.Resources);
     const constraints = new Map<string, Constraint[]>();
     const rejected: StoredTask[] = [];
     for (const task of store.tasksOnNode(node.ID).values()) {

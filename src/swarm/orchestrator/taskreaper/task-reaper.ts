@@ -24,7 +24,7 @@ interface SlotMark {
 }
 
 /** Returns true if a task is due for removal and has nothing left running on a node (ORCH-73). */
-function mayGo(task: StoredTask): boolean {
+function isRemovable(task: StoredTask): boolean {
   const state = taskStateOrder[task.Status.State];
   if (!task.ServiceID && state >= taskStateOrder.orphaned) return true;
   return task.DesiredState === 'remove' && (state < taskStateOrder.assigned || state >= taskStateOrder.complete);
@@ -41,7 +41,7 @@ export class TaskReaper implements ControlLoop {
    * Slots that stay marked because several tasks may still run in them. Each is rechecked only when one of its tasks
    * changes, so no change costs a scan of all.
    */
-  readonly #kept = new Map<string, SlotMark>();
+  readonly #deferred = new Map<string, SlotMark>();
   readonly #cleanup = new Set<string>();
 
   constructor(context: ControlContext) {
@@ -51,7 +51,7 @@ export class TaskReaper implements ControlLoop {
   start(): void {
     const { store } = this.#context;
     this.#watch = store.watch(['task', 'cluster'], (changes) => this.#react(changes));
-    for (const task of store.all('task')) if (mayGo(task)) this.#cleanup.add(task.ID);
+    for (const task of store.all('task')) if (isRemovable(task)) this.#cleanup.add(task.ID);
     if (this.#cleanup.size > 0) this.#reap();
   }
 
@@ -61,7 +61,7 @@ export class TaskReaper implements ControlLoop {
     this.#timer?.cancel();
     this.#timer = undefined;
     this.#dirty.clear();
-    this.#kept.clear();
+    this.#deferred.clear();
     this.#cleanup.clear();
   }
 
@@ -72,26 +72,26 @@ export class TaskReaper implements ControlLoop {
       if (change.action === 'remove') continue;
       marked = true;
       if (change.kind === 'task') this.#mark(change.object, change.action === 'create');
-      else this.#lookAtAll();
+      else this.#recheckDeferred();
     }
     if (!marked) return;
-    if (this.#dirty.size + this.#kept.size + this.#cleanup.size > maxMarks) this.#reap();
+    if (this.#dirty.size + this.#deferred.size + this.#cleanup.size > maxMarks) this.#reap();
     else this.#timer ??= this.#context.store.after(batchingInterval, () => this.#reap());
   }
 
   /** Marks all deferred slots for checking, because the history limit may have changed. */
-  #lookAtAll(): void {
-    for (const [key, mark] of this.#kept) this.#dirty.set(key, mark);
-    this.#kept.clear();
+  #recheckDeferred(): void {
+    for (const [key, mark] of this.#deferred) this.#dirty.set(key, mark);
+    this.#deferred.clear();
   }
 
   /** Marks a task's slot for checking if it was deferred. */
   #touch(task: StoredTask): void {
-    if (this.#kept.size === 0 || !task.ServiceID) return;
+    if (this.#deferred.size === 0 || !task.ServiceID) return;
     const key = slotKey(task.ServiceID, task.Slot, task.NodeID);
-    const mark = this.#kept.get(key);
+    const mark = this.#deferred.get(key);
     if (!mark) return;
-    this.#kept.delete(key);
+    this.#deferred.delete(key);
     this.#dirty.set(key, mark);
   }
 
@@ -100,7 +100,7 @@ export class TaskReaper implements ControlLoop {
       if (!task.ServiceID) return;
       const { ServiceID: serviceID, Slot: slot, NodeID: nodeID } = task;
       this.#dirty.set(slotKey(serviceID, slot, nodeID), { serviceID, slot, nodeID });
-    } else if (mayGo(task)) {
+    } else if (isRemovable(task)) {
       this.#cleanup.add(task.ID);
     }
   }
@@ -113,7 +113,7 @@ export class TaskReaper implements ControlLoop {
     const doomed = new Set(this.#cleanup);
     this.#cleanup.clear();
     for (const [key, mark] of this.#dirty) {
-      if (this.#examine(mark, doomed)) this.#kept.set(key, mark);
+      if (this.#examine(mark, doomed)) this.#deferred.set(key, mark);
     }
     this.#dirty.clear();
     const present = [...doomed].filter((id) => store.get('task', id));

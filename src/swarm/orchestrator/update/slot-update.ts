@@ -12,7 +12,7 @@ import type { Slot } from '../slot';
 import { isLive } from '../slot';
 import type { UpdateFailures } from './failures';
 
-export interface UpdateTools {
+export interface UpdateContext {
   readonly context: ControlContext;
   readonly service: StoredService;
   readonly restarts: RestartSupervisor;
@@ -27,7 +27,7 @@ export interface UpdateTools {
  * snapshot of the slot from the update's start.
  */
 export class SlotUpdate {
-  readonly #tools: UpdateTools;
+  readonly #tools: UpdateContext;
   readonly #done: () => void;
   readonly #slot: Slot;
   #released = false;
@@ -36,7 +36,7 @@ export class SlotUpdate {
   /** The ID of the created task, or undefined if an existing task was kept. */
   readonly taskID: string | undefined;
 
-  constructor(tools: UpdateTools, slot: Slot, done: () => void) {
+  constructor(tools: UpdateContext, slot: Slot, done: () => void) {
     this.#tools = tools;
     this.#done = done;
     this.#slot = slot;

@@ -9,7 +9,7 @@ import type { Slot } from '../slot';
 import type { EffectiveUpdateConfig } from './config';
 import { updateConfigOf } from './config';
 import { UpdateFailures } from './failures';
-import type { UpdateTools } from './slot-update';
+import type { UpdateContext } from './slot-update';
 import { SlotUpdate } from './slot-update';
 import { completeUpdate, pauseUpdate, rollbackUpdate, startUpdate } from './status';
 
@@ -26,7 +26,7 @@ export class Updater {
   readonly #ended: () => void;
   readonly service: StoredService;
   readonly #config: EffectiveUpdateConfig;
-  #tools: UpdateTools | undefined;
+  #tools: UpdateContext | undefined;
   #phase: Phase = 'feeding';
   /** True if a failure paused or rolled back the update, so it must not complete. */
   #stopped = false;
@@ -135,7 +135,7 @@ export class Updater {
     if (this.#next === this.#slots.length) this.#phase = 'draining';
     let update: SlotUpdate | undefined;
     let ended = false;
-    update = new SlotUpdate(this.#tools as UpdateTools, slot, () => {
+    update = new SlotUpdate(this.#tools as UpdateContext, slot, () => {
       ended = true;
       if (update) this.#forget(update);
       // Each worker waits for the delay after each slot, including its last (ORCH-86).

@@ -5,13 +5,13 @@ import { afterAll } from 'vitest';
 import { sh } from '../command';
 
 /** The result of a script whose output isn't a terminal. */
-export interface Ran {
+export interface ScriptResult {
   readonly status: number;
   readonly out: string;
   readonly err: string;
 }
 
-export const runScript = (cwd: string, script: string, ...options: string[]): Promise<Ran> =>
+export const runScript = (cwd: string, script: string, ...options: string[]): Promise<ScriptResult> =>
   runShell(cwd, [...options, '-c', script]);
 
 /** Matches remarks that any script may print, and that have their own tests. */
@@ -19,12 +19,12 @@ const usualRemarks =
   /# This run changed \d+ existing .*\n|# The simulation runs programs in .*\n|# This file .* reads it as a page.*\n| \(a guess: .*\)/g;
 
 /** Runs `swarmscope sh` in a folder, and strips the usual remarks from stderr. */
-export async function runShell(cwd: string, args: readonly string[]): Promise<Ran> {
+export async function runShell(cwd: string, args: readonly string[]): Promise<ScriptResult> {
   const ran = await runVerbatim(cwd, args);
   return { ...ran, err: ran.err.replace(usualRemarks, '') };
 }
 
-export async function runVerbatim(cwd: string, args: readonly string[]): Promise<Ran> {
+export async function runVerbatim(cwd: string, args: readonly string[]): Promise<ScriptResult> {
   let [out, err] = ['', ''];
   const stdout = (bytes: Uint8Array) => {
     out += Buffer.from(bytes).toString();
@@ -36,7 +36,7 @@ export async function runVerbatim(cwd: string, args: readonly string[]): Promise
 }
 
 /** Creates a temporary folder for a test file, and a function that runs scripts there. */
-export function scriptFolder(): { cwd: string; run: (script: string, ...options: string[]) => Promise<Ran> } {
+export function scriptFolder(): { cwd: string; run: (script: string, ...options: string[]) => Promise<ScriptResult> } {
   const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'script-'));
   afterAll(() => fs.rmSync(cwd, { recursive: true }));
   return { cwd, run: (script, ...options) => runScript(cwd, script, ...options) };

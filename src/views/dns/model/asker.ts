@@ -15,11 +15,11 @@ export interface LastAsker {
   readonly networks?: readonly string[];
 }
 
-const without = (name: string, parts: number): string => name.split('.').slice(0, -parts).join('.');
+const dropLastParts = (name: string, parts: number): string => name.split('.').slice(0, -parts).join('.');
 
 export function describeAsker(id: string, askers: readonly Asker[]): LastAsker {
   const { name = '', node = '', networks = [] } = askers.find((asker) => asker.id === id) ?? {};
-  return { id, name, service: without(name, 2), slot: without(name, 1), node, networks };
+  return { id, name, service: dropLastParts(name, 2), slot: dropLastParts(name, 1), node, networks };
 }
 
 /**
@@ -29,10 +29,10 @@ export function describeAsker(id: string, askers: readonly Asker[]): LastAsker {
 export function successorOf(last: LastAsker | undefined, askers: readonly Asker[]): Asker | undefined {
   if (!last) return askers[0];
   const { service, slot, node, networks = [] } = last;
-  const same = askers.filter(({ name }) => service !== '' && without(name, 2) === service);
+  const same = askers.filter(({ name }) => service !== '' && dropLastParts(name, 2) === service);
   return (
     askers.find(({ id }) => id === last.id) ??
-    same.find(({ name }) => without(name, 1) === slot) ??
+    same.find(({ name }) => dropLastParts(name, 1) === slot) ??
     same.find((asker) => asker.node === node) ??
     same[0] ??
     askers.find((asker) => asker.networks.some((network) => networks.includes(network))) ??
@@ -42,8 +42,8 @@ export function successorOf(last: LastAsker | undefined, askers: readonly Asker[
 
 /** Returns the container with this name, or else another task of its service. */
 export function replacementOf(container: string, askers: readonly Asker[]): Asker | undefined {
-  const last = { id: '', service: without(container, 2), slot: without(container, 1), node: '' };
-  const own = askers.filter(({ name }) => last.service !== '' && without(name, 2) === last.service);
+  const last = { id: '', service: dropLastParts(container, 2), slot: dropLastParts(container, 1), node: '' };
+  const own = askers.filter(({ name }) => last.service !== '' && dropLastParts(name, 2) === last.service);
   return askers.find(({ name }) => name === container) ?? successorOf(last, own);
 }
 

@@ -37,7 +37,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
       const all = directory.memberships(service);
       const shared = all.filter(({ network }) => near.includes(network.Name));
       const { Name } = service.Spec;
-      const names = [Name, nameInStack(stackOf(service), Name), ...all.flatMap((one) => one.names)];
+      const names = [Name, nameInStack(stackOf(service), Name), ...all.flatMap((membership) => membership.names)];
       return {
         service,
         all,
@@ -47,7 +47,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
       };
     })
     .sort((a, b) => b.rank - a.rank);
-  const named = (wanted: string) => ranked.find(({ names }) => names.some((one) => same(one, wanted)));
+  const named = (wanted: string) => ranked.find(({ names }) => names.some((candidate) => same(candidate, wanted)));
 
   const [host = '', ...domain] = name.split('.');
   const suffix = domain.join('.');
@@ -56,19 +56,21 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
     const { service, all, shared } = found;
     const { Name } = service.Spec;
     const hasName = ({ names, network }: (typeof all)[number]) =>
-      names.some((one) => same(one, name) || same(`${one}.${network.Name}`, name));
+      names.some((alias) => same(alias, name) || same(`${alias}.${network.Name}`, name));
     if (shared.some(hasName)) return whyNoTask(service, directory) ?? notLearned(service, asker);
-    if (shared.length === 0) return apart(service, asker, directory, all.find(hasName)?.network.Name);
+    if (shared.length === 0) return noSharedNetwork(service, asker, directory, all.find(hasName)?.network.Name);
     const text = same(`${stackOf(service)}_${name}`, Name)
       ? t('The stack {0} adds its name as a prefix: from here, the service is called {1}.', stackOf(service), Name)
       : t('On {0}, the network that both share, the service is called {1}.', shared[0]!.network.Name, Name);
     return { text, fixes: [askFor(tasks + Name)] };
   }
 
-  const container = directory.askers.find((one) => same(one.name, name) || same(shortName(one.name), name));
+  const container = directory.askers.find(
+    (candidate) => same(candidate.name, name) || same(shortName(candidate.name), name),
+  );
   if (container && !same(container.name, name))
     return { text: t('The name of a task ends in its ID.'), fixes: [askFor(container.name)] };
-  if (container && !tasks) return containersApart(container, asker, directory);
+  if (container && !tasks) return whyContainerUnknown(container, asker, directory);
 
   const spelled = name.replace(/[._-]\d+$/, '').replace(/[.-]/g, '_');
   const prefixed =
@@ -88,11 +90,15 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
   }
 
   const reachable = ranked.flatMap(({ shared }) =>
-    shared.flatMap(({ names, network }) => names.flatMap((one) => [one, `tasks.${one}`, `${one}.${network.Name}`])),
+    shared.flatMap(({ names, network }) =>
+      names.flatMap((alias) => [alias, `tasks.${alias}`, `${alias}.${network.Name}`]),
+    ),
   );
-  const others = [...ranked.flatMap(({ names }) => names), ...directory.askers.map((one) => one.name)];
+  const others = [...ranked.flatMap(({ names }) => names), ...directory.askers.map((other) => other.name)];
   const meant =
-    reachable.find((one) => suffix !== '' && one.startsWith(`${host}.`) && one.endsWith(`_${suffix}`)) ??
+    reachable.find(
+      (candidate) => suffix !== '' && candidate.startsWith(`${host}.`) && candidate.endsWith(`_${suffix}`),
+    ) ??
     prefixed?.service.Spec.Name ??
     closest(name, [...reachable, ...others]);
   return meant === undefined
@@ -111,7 +117,7 @@ export function whyNoTask({ ID, Spec }: Service, { state }: Directory): Cause | 
     };
   }
   const error = tasks.find(({ Status }) => Status.Err)?.Status.Err;
-  const isIn = (one: string) => tasks.some(({ Status }) => Status.State === one);
+  const isIn = (taskState: string) => tasks.some(({ Status }) => Status.State === taskState);
   const advice = error
     ? t('The last error: {0}', error)
     : isIn('starting')
@@ -134,17 +140,17 @@ export function notLearned({ Spec }: Service, { node }: Asker): Cause {
 }
 
 /** Explains that no network is shared. The fix prefers to move the asker, so that the service keeps running. */
-function apart(service: Service, asker: Asker, directory: Directory, preferred: string | undefined): Cause {
+function noSharedNetwork(service: Service, asker: Asker, directory: Directory, preferred: string | undefined): Cause {
   const { Name } = service.Spec;
   const there = directory.memberships(service).map(({ network }) => network.Name);
   const here = directory.networksOf(asker);
   const own = directory.serviceOf(asker);
-  const text = apartText(Name, there, own?.Spec.Name ?? shortName(asker.name), here);
+  const text = noSharedNetworkText(Name, there, own?.Spec.Name ?? shortName(asker.name), here);
   const joined = own && directory.memberships(own).find(({ network }) => there.includes(network.Name));
   if (own && joined)
     return { text: t('{0} is joining {1}. Its new tasks will find the name.', own.Spec.Name, joined.network.Name) };
   const connect = (joiner: Service | undefined, names: readonly string[]): Fix | undefined => {
-    const network = names.map((name) => directory.network(name)).find((one) => one?.Driver === 'overlay');
+    const network = names.map((name) => directory.network(name)).find((candidate) => candidate?.Driver === 'overlay');
     if (!joiner || !network || !canJoin(joiner, directory)) return undefined;
     const label = t('Connect {0} to {1}', joiner.Spec.Name, network.Name);
     return { kind: 'connect', label, service: joiner.ID, network: network.Id };
@@ -174,18 +180,18 @@ function newNetwork(services: readonly Service[], directory: Directory): Fix {
   return { kind: 'network', label, name, services: services.map(({ ID }) => ID) };
 }
 
-function containersApart(container: Asker, asker: Asker, directory: Directory): Cause {
+function whyContainerUnknown(container: Asker, asker: Asker, directory: Directory): Cause {
   const [there, here] = [directory.networksOf(container), directory.networksOf(asker)];
   const name = shortName(container.name);
   if (there.some((network) => here.includes(network)))
     return { text: t('{0} runs on {1}, but {2} has no record of it.', name, container.node, asker.node) };
   return {
-    text: apartText(name, there, shortName(asker.name), here),
+    text: noSharedNetworkText(name, there, shortName(asker.name), here),
     advice: t('Put both on a network that you have created. The default bridge doesn’t resolve names.'),
   };
 }
 
-function apartText(name: string, there: readonly string[], asker: string, here: readonly string[]): string {
+function noSharedNetworkText(name: string, there: readonly string[], asker: string, here: readonly string[]): string {
   if (there.length === 0) return t('{0} isn’t on any network that you created, so it has no name in the DNS.', name);
   if (here.length === 0) return t('{0} isn’t on any network that you created, so it can’t find other services.', asker);
   return t('No shared network: {0} is on {1}, and {2} is on {3}.', name, there.join(', '), asker, here.join(', '));

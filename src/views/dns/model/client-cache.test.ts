@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { DnsReply } from '../../../api';
 import { second } from '../../../sim';
 import type { ClientCache } from './client-cache';
-import { ClientCaches, cacheKey, keptFor } from './client-cache';
+import { ClientCaches, cacheKey, cacheSeconds } from './client-cache';
 
 const reply = (addresses: string[]): DnsReply => ({
   id: 1,
@@ -20,7 +20,7 @@ const asked = { from: 'c', name: 'web', type: 'A' };
 describe('caches of clients', () => {
   it('C libraries keep nothing, a JVM 30 s or for ever, a caching resolver the TTL of 600 s (DISC-11)', () => {
     const found = reply(['10.0.1.3']);
-    const seconds = (caches: ClientCache[], of: DnsReply) => caches.map((cache) => keptFor(cache, of));
+    const seconds = (caches: ClientCache[], of: DnsReply) => caches.map((cache) => cacheSeconds(cache, of));
     expect(seconds(['none', 'glibc', 'musl'], found)).toEqual([0, 0, 0]);
     expect(seconds(['jvm', 'jvm-forever', 'ttl'], found)).toEqual([30, Number.POSITIVE_INFINITY, 600]);
     expect(seconds(['jvm', 'jvm-forever', 'ttl'], reply([]))).toEqual([10, 10, 0]);

@@ -13,7 +13,7 @@ export type ClientCache = (typeof clientCaches)[number];
 const jvm = { positive: 30, negative: 10 } as const;
 
 /** Returns how many seconds a client caches a reply, or 0. */
-export function keptFor(cache: ClientCache, reply: DnsReply): number {
+export function cacheSeconds(cache: ClientCache, reply: DnsReply): number {
   const found = !reply.silent && reply.rcode === 'NOERROR' && reply.answers.length > 0;
   switch (cache) {
     case 'jvm':
@@ -27,7 +27,7 @@ export function keptFor(cache: ClientCache, reply: DnsReply): number {
   }
 }
 
-export interface KeptReply {
+export interface CachedReply {
   readonly reply: DnsReply;
   readonly at: Micros;
   /** The expiry time, or Infinity. */
@@ -36,23 +36,23 @@ export interface KeptReply {
 
 /** The DNS caches of clients, by kind of client and container. Entries expire in cluster time. */
 export class ClientCaches {
-  readonly #kept = new Map<string, KeptReply>();
+  readonly #replies = new Map<string, CachedReply>();
 
   /** Returns the cached reply, unless it has expired or the clock was set back. */
-  get(key: string, now: Micros): KeptReply | undefined {
-    const kept = this.#kept.get(key);
+  get(key: string, now: Micros): CachedReply | undefined {
+    const kept = this.#replies.get(key);
     if (kept && kept.at <= now && now < kept.until) return kept;
-    this.#kept.delete(key);
+    this.#replies.delete(key);
     return undefined;
   }
 
   put(key: string, cache: ClientCache, reply: DnsReply, now: Micros): void {
-    const seconds = keptFor(cache, reply);
-    if (seconds > 0) this.#kept.set(key, { reply, at: now, until: now + seconds * second });
+    const seconds = cacheSeconds(cache, reply);
+    if (seconds > 0) this.#replies.set(key, { reply, at: now, until: now + seconds * second });
   }
 
   clear(): void {
-    this.#kept.clear();
+    this.#replies.clear();
   }
 }
 

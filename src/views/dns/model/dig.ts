@@ -1,6 +1,6 @@
 import { reverseName } from '../../../unix/programs/dns-client';
 import { shellQuoted } from '../../../unix/programs/printf';
-import { isAddress } from './typed';
+import { isAddress } from './query-input';
 
 /** Converts an address to its PTR name, like `dig -x`: `10.0.1.2` becomes `2.1.0.10.in-addr.arpa`. */
 export function questionName(name: string, type: string): string {

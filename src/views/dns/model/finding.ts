@@ -8,12 +8,12 @@ import { questionName } from './dig';
 import type { Directory } from './directory';
 import { outcomeOf } from './distribution';
 import { shortName } from './names';
-import { isAddress } from './typed';
+import { isAddress } from './query-input';
 
 export type Reply = Pick<DnsReply, 'silent' | 'rcode' | 'answers'>;
 
 /** The container that sends a DNS query, and the cluster data that explains the reply. */
-export interface Viewpoint {
+export interface QueryContext {
   readonly asker: Asker;
   readonly directory: Directory;
   /** True if answers come from a real swarm's copy, which lacks outside servers and standalone containers. */
@@ -25,7 +25,7 @@ export interface Viewpoint {
 export async function findingOf(
   question: Pick<Question, 'name' | 'type'>,
   { reply, troubles }: { readonly reply: Reply; readonly troubles?: readonly Trouble[] },
-  view: Viewpoint,
+  view: QueryContext,
 ): Promise<Finding> {
   const { name, type } = question;
   const data = reply.silent ? [] : reply.answers.map((record) => record.data);
@@ -42,7 +42,7 @@ export async function findingOf(
           )
         : await success(question, data, view);
   const causes = [...known, ...part.causes];
-  const hasGone = part.targets.flatMap((one) => one.behind ?? one).some(({ kind }) => kind === 'gone');
+  const hasGone = part.targets.flatMap((target) => target.behind ?? target).some(({ kind }) => kind === 'gone');
   const isGood = data.length > 0 && !hasGone && causes.every(({ isNote }) => isNote);
   return { ...part, causes, isGood, name, from: `${shortName(view.asker.name)} · ${view.asker.node}` };
 }
@@ -52,17 +52,17 @@ type Part = Pick<Finding, 'sentence' | 'targets' | 'causes'>;
 /** Finds the owners of addresses. Managers list only tasks, so other containers need a reverse lookup. */
 export async function targetsOf(
   addresses: readonly string[],
-  { asker, directory, lookUp }: Viewpoint,
+  { asker, directory, lookUp }: QueryContext,
 ): Promise<Target[]> {
   const owners = directory.owners(addresses, asker.networks);
   const targets = addresses.map(async (address): Promise<Target> => {
     const listed = owners.get(address);
     if (listed && listed.target.kind !== 'gone' && asker.networks.includes(listed.network)) return listed.target;
     const [pointer = ''] = await lookUp(questionName(address, 'PTR'), 'PTR');
-    const network = asker.networks.find((one) => pointer.endsWith(`.${one}.`));
+    const network = asker.networks.find((candidate) => pointer.endsWith(`.${candidate}.`));
     if (network === undefined) return listed?.target ?? { address, kind: 'unknown', owner: directory.placeOf(address) };
     const name = pointer.slice(0, -network.length - 2);
-    const node = directory.askers.find((one) => one.name === name)?.node;
+    const node = directory.askers.find((candidate) => candidate.name === name)?.node;
     if (node === undefined) return listed?.target ?? { address, kind: 'gone', owner: t('{0}, gone', shortName(name)) };
     return { address, kind: name === shortName(name) ? 'container' : 'task', owner: shortName(name), node };
   });
@@ -72,7 +72,7 @@ export async function targetsOf(
 async function success(
   { name, type }: Pick<Question, 'name' | 'type'>,
   data: readonly string[],
-  view: Viewpoint,
+  view: QueryContext,
 ): Promise<Part> {
   const { asker, directory } = view;
   const targets: Target[] = [];
@@ -117,7 +117,7 @@ function sentenceOf(name: string, targets: readonly Target[]): string {
       );
 }
 
-async function reverse(address: string, names: readonly string[], view: Viewpoint): Promise<Part> {
+async function reverse(address: string, names: readonly string[], view: QueryContext): Promise<Part> {
   const { asker, directory } = view;
   const target = (await targetsOf([address], view))[0]!;
   const targets = target.kind === 'unknown' ? [] : [target];
@@ -138,7 +138,7 @@ async function reverse(address: string, names: readonly string[], view: Viewpoin
 function failure(
   { name, type }: Pick<Question, 'name' | 'type'>,
   outcome: string,
-  { asker, directory, isExpected }: Viewpoint,
+  { asker, directory, isExpected }: QueryContext,
   isExplained: boolean,
 ): Part {
   const from = shortName(asker.name);

@@ -3,18 +3,18 @@ import { outcomeText } from '../../model/http-outcome';
 import { t } from '../../model/l10n';
 import type { Cause, Finding, Question } from '../protocol';
 import { troubleCauses } from './causes';
-import type { Viewpoint } from './finding';
-import { typedText } from './typed';
+import type { QueryContext } from './finding';
+import { formatQueryInput } from './query-input';
 
 /** Adds the result of trying a question's port or URL. `response` is absent if no request can be sent. */
 export function withPort(
   finding: Finding,
   question: Question,
   response: LabHttpResponse | undefined,
-  { asker, directory }: Viewpoint,
+  { asker, directory }: QueryContext,
 ): Finding {
   const { name, port, path } = question;
-  const typed = typedText({ host: name, port, path });
+  const typed = formatQueryInput({ host: name, port, path });
   const isAnswered = response?.outcome === 'answer' && (path === undefined || (response.status ?? 0) < 400);
   const text = !response
     ? t('Only the name was looked up. No connection to {0} was tried.', typed)
@@ -30,7 +30,11 @@ export function withPort(
     causes.push({
       text: t('{0} is the port that the nodes publish. Other services use the container’s port, {1}.', port!, inner),
       fixes: [
-        { kind: 'ask', label: t('Ask for {0}', typedText({ host: name, port: inner, path })), change: { port: inner } },
+        {
+          kind: 'ask',
+          label: t('Ask for {0}', formatQueryInput({ host: name, port: inner, path })),
+          change: { port: inner },
+        },
       ],
     });
   }

@@ -6,7 +6,7 @@ import { nodeTimers } from '../../../engine/listeners/host-timers';
 import { stackLabel } from '../../../stack/convert/namespace';
 import { ClusterModel } from '../../model/cluster-model';
 import { withNetwork } from '../../model/spec';
-import type { DnsPlace } from '../host';
+import type { DnsEnvironment } from '../host';
 import { DnsHost } from '../host';
 import type { ToPage } from '../protocol';
 import { readFromPage } from '../protocol';
@@ -47,7 +47,7 @@ export async function openPanel() {
     await settle();
   };
   const posted: ToPage[] = [];
-  const place: { -readonly [Key in keyof DnsPlace]: DnsPlace[Key] } = {
+  const place: { -readonly [Key in keyof DnsEnvironment]: DnsEnvironment[Key] } = {
     visible: true,
     readOnly: false,
     opensResolvers: false,
@@ -72,8 +72,8 @@ export async function openPanel() {
   const send = async (message: object) => {
     await host.receive(readFromPage(message)!);
     const got = posted.splice(0);
-    for (const one of got) if (one.kind === 'failed') throw new Error(one.message);
-    return got.findLast((one) => one.kind === 'state')!;
+    for (const reply of got) if (reply.kind === 'failed') throw new Error(reply.message);
+    return got.findLast((reply) => reply.kind === 'state')!;
   };
   const press = (kind: string, name: string, rest = {}) => send({ kind, question: { from: 'client', name, ...rest } });
   const watched = async () => (await send({ kind: 'ready' })).watch!;

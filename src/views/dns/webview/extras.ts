@@ -2,9 +2,9 @@
 
 import { element, make, say } from '../../webview/dom';
 import { shortName } from '../model/names';
-import type { Everywhere, FromPage, OpenResolver, Target, Watched } from '../protocol';
-import type { Fixer } from './finding';
-import { causeView, few, ownersIn, targetView, withOwners } from './finding';
+import type { AnswerTable, FromPage, OpenResolver, Target, WatchState } from '../protocol';
+import type { FixRunner } from './finding';
+import { causeView, ownersIn, targetView, truncatedList, withOwners } from './finding';
 
 export function tableOf(caption: string, heads: readonly string[]): HTMLTableElement {
   const table = make('table');
@@ -14,7 +14,11 @@ export function tableOf(caption: string, heads: readonly string[]): HTMLTableEle
   return table;
 }
 
-export function everywhereView({ by, question, at, answers }: Everywhere, real: string, fixer: Fixer): HTMLElement {
+export function everywhereView(
+  { by, question, at, answers }: AnswerTable,
+  real: string,
+  fixer: FixRunner,
+): HTMLElement {
   const title = say(by === 'node' ? 'everyNode' : 'fromEveryService', `${question.name} ${question.type}`);
   const hasLearned = by === 'node' && !real;
   const table = tableOf(`${title} · ${real ? say('expected', real) : at}`, [
@@ -30,7 +34,8 @@ export function everywhereView({ by, question, at, answers }: Everywhere, real: 
     label.scope = 'row';
     const said = make('td', finding ? '' : 'quiet');
     if (!finding) said.append(learned);
-    else if (finding.targets.length > 0) said.append(few(finding.targets, 6, (some) => some.map(withNetwork)));
+    else if (finding.targets.length > 0)
+      said.append(truncatedList(finding.targets, 6, (some) => some.map(withNetwork)));
     else if (finding.causes.length === 0) said.append(answer);
     if (isOdd) said.append(make('span', 'badge', say('differs')));
     if (isChanged) said.append(make('span', 'badge new', say('changed')));
@@ -45,12 +50,12 @@ export function everywhereView({ by, question, at, answers }: Everywhere, real: 
 const withNetwork = (target: Target): HTMLElement =>
   targetView(target, target.network ? say('virtual', target.network) : target.node);
 
-export function showWatch(watch: Watched | undefined): void {
+export function showWatch(watch: WatchState | undefined): void {
   element('watch-column').hidden = !watch;
   if (!watch) return;
   element('watched').textContent = `${watch.question.name} ${watch.question.type}`;
   const changes = (targets: readonly Target[], kind: string) => {
-    const list = few(targets, 5, (some) => some.map(withNetwork));
+    const list = truncatedList(targets, 5, (some) => some.map(withNetwork));
     list.classList.add(kind);
     return list;
   };

@@ -4,7 +4,7 @@ import { make, say } from '../../webview/dom';
 import { endsOf, missingIn } from '../model/targets';
 import type { Answer, Cause, Finding, Fix, Target } from '../protocol';
 
-export interface Fixer {
+export interface FixRunner {
   readonly readOnly: boolean;
   run(fix: Fix): void;
 }
@@ -28,7 +28,7 @@ function box(className: string, ...parts: (Node | string)[]): HTMLElement {
 export function answerView(
   { finding, first, result }: Answer & { readonly result: string },
   title: string,
-  fixer: Fixer,
+  fixer: FixRunner,
 ): HTMLElement[] {
   if (!finding) return [];
   const ends = endsOf(finding);
@@ -37,25 +37,30 @@ export function answerView(
   if (first && (first.result !== result || added.length + removed.length > 0)) {
     const text = first.result === result ? say('changedSince') : say('changedFrom', first.result, result);
     view.querySelector('.sentence')?.after(make('p', 'change', text));
-    const gone = few(removed, 5, (some) => some.map((target) => targetView(target, target.node)));
+    const gone = truncatedList(removed, 5, (some) => some.map((target) => targetView(target, target.node)));
     if (removed.length > 0) view.append(box('removed', gone));
   }
   return [view];
 }
 
-export function findingView(finding: Finding, title: string, fixer: Fixer, added: readonly Target[] = []): HTMLElement {
+export function findingView(
+  finding: Finding,
+  title: string,
+  fixer: FixRunner,
+  added: readonly Target[] = [],
+): HTMLElement {
   const view = make('section');
   if (title) view.append(make('h2', '', title));
   view.append(
     make('p', `sentence ${finding.isGood ? 'good' : 'bad'}`, finding.sentence),
     ...finding.causes.filter(({ isNote }) => !isNote).map((cause) => causeView(cause, fixer)),
   );
-  if (finding.targets.length > 0 || (!finding.isGood && finding.from)) view.append(picture(finding, new Set(added)));
+  if (finding.targets.length > 0 || (!finding.isGood && finding.from)) view.append(diagram(finding, new Set(added)));
   view.append(...finding.causes.filter(({ isNote }) => isNote).map((cause) => causeView(cause, fixer)));
   return view;
 }
 
-export function causeView({ text, advice, fixes = [], isNote }: Cause, fixer: Fixer): HTMLElement {
+export function causeView({ text, advice, fixes = [], isNote }: Cause, fixer: FixRunner): HTMLElement {
   const words = box('', make('p', '', text), ...(advice ? [make('p', 'quiet', advice)] : []));
   const buttons = fixes.map((fix) => {
     const made = button(fix.label, () => fixer.run(fix), 'primary');
@@ -66,7 +71,7 @@ export function causeView({ text, advice, fixes = [], isNote }: Cause, fixer: Fi
   return box(isNote ? 'cause note' : 'cause', words, ...buttons);
 }
 
-function picture({ name, from, targets }: Finding, added: ReadonlySet<Target>): HTMLElement {
+function diagram({ name, from, targets }: Finding, added: ReadonlySet<Target>): HTMLElement {
   const taskView = (task: Target) => {
     const view = targetView(task, task.node);
     view.classList.toggle('new', added.has(task));
@@ -78,7 +83,7 @@ function picture({ name, from, targets }: Finding, added: ReadonlySet<Target>): 
       tasks.length > 0
         ? box(
             'stage tasks',
-            few(tasks, 8, (some) => some.map(taskView)),
+            truncatedList(tasks, 8, (some) => some.map(taskView)),
           )
         : box('stage none', say(none)),
     );
@@ -103,7 +108,7 @@ export function targetView({ address, owner, kind }: Target, detail = ''): HTMLE
 }
 
 /** Draws the first targets, with a button for the rest. */
-export function few(
+export function truncatedList(
   targets: readonly Target[],
   most: number,
   draw: (some: readonly Target[]) => HTMLElement[],

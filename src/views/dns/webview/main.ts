@@ -1,12 +1,12 @@
 /** The DNS panel's webview: the form, the answer with its diagram and steps, the watched name and the history. */
 
-import { element, make, say, speak } from '../../webview/dom';
+import { applyStrings, element, make, say } from '../../webview/dom';
 import { shortName } from '../model/names';
-import { isAddress, typedText } from '../model/typed';
+import { formatQueryInput, isAddress } from '../model/query-input';
 import type { Answer, Asker, FromPage, Question, ToPage } from '../protocol';
 import { showDetails } from './details';
 import { everywhereView, showResolvers, showWatch } from './extras';
-import type { Fixer } from './finding';
+import type { FixRunner } from './finding';
 import { answerView, button, causeView, findingView, ownersIn, withOwners } from './finding';
 import '../../webview/page.css';
 import './style.css';
@@ -39,7 +39,7 @@ let picked = '';
 /** True if the name field should get the focus once the panel has it. The user may have left during loading. */
 let awaitsFocus = false;
 /** The last rendered data of each list. Lists are rebuilt only on a change, to keep focus and selection. */
-let drawn = { askers: '', history: '', watch: '', resolvers: '', names: '', result: '', strings: '' };
+let rendered = { askers: '', history: '', watch: '', resolvers: '', names: '', result: '', strings: '' };
 
 /** Sends the form's query, or prompts for a missing name. */
 function sendQuestion(kind: Extract<FromPage, { question: Question }>['kind'], count = 1): void {
@@ -56,7 +56,7 @@ function sendQuestion(kind: Extract<FromPage, { question: Question }>['kind'], c
 
 function fillWith({ from: asker, name: host, port, path, type: wanted }: Question): void {
   // An address is always a reverse lookup. Don't select PTR, or the next name would use it.
-  fill(asker, typedText({ host, port, path }), isAddress(host) ? undefined : wanted);
+  fill(asker, formatQueryInput({ host, port, path }), isAddress(host) ? undefined : wanted);
 }
 
 /** Repeats an earlier query. If its container is gone, uses the selected container. */
@@ -104,8 +104,8 @@ function bringToFront(next: typeof shown): void {
 
 /** Returns a few names to try: some services, and `tasks.` of the first. */
 function examplesOf(names: readonly string[]): string[] {
-  const plain = names.filter((one) => !one.includes('.'));
-  return [...plain.slice(0, 6), ...plain.slice(0, 1).map((one) => `tasks.${one}`)];
+  const plain = names.filter((candidate) => !candidate.includes('.'));
+  return [...plain.slice(0, 6), ...plain.slice(0, 1).map((service) => `tasks.${service}`)];
 }
 
 function showResult(): void {
@@ -134,7 +134,7 @@ function showResult(): void {
     return;
 
   const again = watch ? 'watch' : !everywhere ? 'ask' : everywhere.by === 'node' ? 'everyNode' : 'everyService';
-  const fixer: Fixer = {
+  const fixer: FixRunner = {
     readOnly,
     run: (fix) =>
       fix.kind === 'ask' ? repeat({ ...question!, ...fix.change }, again) : send({ kind: 'fix', label: fix.label }),
@@ -185,7 +185,7 @@ function askAgain({ question, service }: Answer): void {
 }
 
 /** Renders the real swarm's own answer, or the button that requests it. */
-function realView({ question, real }: Answer, fixer: Fixer): HTMLElement {
+function realView({ question, real }: Answer, fixer: FixRunner): HTMLElement {
   const view = real ? findingView(real.finding, say('measured'), fixer) : make('section', 'offer');
   view.id = 'real-answer';
   if (real) {
@@ -215,7 +215,7 @@ function showHistory(answers: State['history']): void {
       make(
         'span',
         'what',
-        `${typedText({ ...answer.question, host: answer.question.name })} ${answer.question.type.replace(/^A$/, '')}`,
+        `${formatQueryInput({ ...answer.question, host: answer.question.name })} ${answer.question.type.replace(/^A$/, '')}`,
       ),
       make('span', 'said', answer.result),
     );
@@ -236,10 +236,10 @@ function showHistory(answers: State['history']): void {
   buttons()[focused]?.focus();
 }
 
-function isNew(list: keyof typeof drawn, of: unknown): boolean {
+function isNew(list: keyof typeof rendered, of: unknown): boolean {
   const now = JSON.stringify(of);
-  if (drawn[list] === now) return false;
-  drawn = { ...drawn, [list]: now };
+  if (rendered[list] === now) return false;
+  rendered = { ...rendered, [list]: now };
   return true;
 }
 
@@ -259,12 +259,12 @@ function choose(): void {
 
 function setBusy(busy: boolean): void {
   element('busy').hidden = !busy;
-  for (const one of form.querySelectorAll<HTMLButtonElement>('button.ask')) one.disabled = busy;
+  for (const askButton of form.querySelectorAll<HTMLButtonElement>('button.ask')) askButton.disabled = busy;
 }
 
 function showState(next: State): void {
   state = next;
-  if (isNew('strings', next.strings)) speak(next.strings);
+  if (isNew('strings', next.strings)) applyStrings(next.strings);
   element('open-resolver').hidden = !next.opensResolvers;
   for (const id of ['many', 'cache-label']) element(id).hidden = next.real !== '';
   if (isNew('watch', [next.watch?.question, next.watch?.lines])) showWatch(next.watch);

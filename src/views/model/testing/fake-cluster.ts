@@ -1,7 +1,7 @@
 import type { EventMessage, LabChanges, LabClock, NetworkResource, Node, Service, Task, TaskState } from '../../../api';
 import { EngineClient } from '../../../client/engine-client';
 import type {
-  RawLine,
+  RawConnection,
   StreamedAnswer,
   Transport,
   TransportRequest,
@@ -60,7 +60,7 @@ export class FakeCluster implements Transport {
     return { status: 200, headers: {}, chunks: this.#stream(request) };
   }
 
-  hijack(): Promise<RawLine> {
+  hijack(): Promise<RawConnection> {
     return Promise.reject(new Error('there is nothing to run in here'));
   }
 

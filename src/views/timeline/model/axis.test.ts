@@ -1,13 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import type { LabDensity } from '../../../api';
-import { columns, finest } from './axis';
+import { bucketCount, columns } from './axis';
 
 const times = { start: '2026-01-01T00:00:00.000000000Z', read: '2026-01-01T00:33:20.000000000Z' };
 const at = (part: number, requests = 1): LabDensity => ({ part, requests, failures: 0, others: 2 });
 
 describe('the time axis', () => {
   it('covers all of the time, in order, and loses no event', () => {
-    for (const parts of [[], [0], [finest - 1], [3, 4, 900], Array.from({ length: finest }, (_, part) => part)]) {
+    for (const parts of [
+      [],
+      [0],
+      [bucketCount - 1],
+      [3, 4, 900],
+      Array.from({ length: bucketCount }, (_, part) => part),
+    ]) {
       const found = columns({ ...times, density: parts.map((part) => at(part)) });
       expect(found[0]!.from).toBe(Date.parse(times.start));
       expect(found.at(-1)!.until).toBe(Date.parse(times.read));

@@ -2,8 +2,8 @@ import type { LabTimeline } from '../../../api';
 import { parseTimestamp } from '../../../sim';
 
 /** The number of buckets in which the history's events are counted before layout. */
-export const finest = 2_000;
-const most = 240;
+export const bucketCount = 2_000;
+const maxColumns = 240;
 /** A run of at least this many empty buckets is drawn as one narrow gap. */
 const shortestGap = 6;
 
@@ -22,7 +22,7 @@ export interface Column {
 export function columns({ start, read, density }: Pick<LabTimeline, 'start' | 'read' | 'density'>): Column[] {
   const from = parseTimestamp(start) / 1_000;
   const until = Math.max(from + 1, parseTimestamp(read) / 1_000);
-  const width = (until - from) / finest;
+  const width = (until - from) / bucketCount;
   const at = (part: number) => from + part * width;
   const found: Column[] = [];
   let next = 0;
@@ -36,7 +36,7 @@ export function columns({ start, read, density }: Pick<LabTimeline, 'start' | 'r
     found.push({ from: at(part), until: at(part + 1), requests, failures, others });
     next = part + 1;
   }
-  rest(finest);
+  rest(bucketCount);
   return merged(found);
 }
 
@@ -44,7 +44,7 @@ const nothing = { requests: 0, failures: 0, others: 0 };
 
 function merged(all: readonly Column[]): Column[] {
   const busy = all.filter(({ idle }) => !idle).length;
-  const together = Math.max(1, Math.ceil(busy / most));
+  const together = Math.max(1, Math.ceil(busy / maxColumns));
   const found: Column[] = [];
   let count = 0;
   for (const column of all) {

@@ -1,5 +1,5 @@
 /** The timeline's webview: the clock, the time axis with a draggable playhead, and the nearby events. */
-import { element, say, speak } from '../../webview/dom';
+import { applyStrings, element, say } from '../../webview/dom';
 import type { Column } from '../model/axis';
 import type { EventRow, FromPage, ToPage } from '../protocol';
 import '../../webview/page.css';
@@ -182,7 +182,7 @@ function show(next: State): void {
   const first = !state;
   state = next;
   stateAt = performance.now();
-  if (first) speak(next.strings);
+  if (first) applyStrings(next.strings);
   const inPast = next.past !== undefined;
   document.body.classList.toggle('past', inPast);
   element('play').hidden = next.running;

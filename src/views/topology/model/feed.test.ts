@@ -2,16 +2,16 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Random } from '../../../sim';
 import { ClusterModel } from '../../model/cluster-model';
 import { FakeCluster } from '../../model/testing/fake-cluster';
-import { Cast } from './cast';
+import { ColorSchemes } from './color-schemes';
 import { Feed } from './feed';
+import { unpackTasks } from './items';
 import { Keys } from './keys';
-import { Liveries } from './liveries';
-import { unpackTasks } from './look';
+import { TopologyGraph } from './topology-graph';
 
 let cluster: FakeCluster;
 let model: ClusterModel;
 let feed: Feed;
-let cast: Cast;
+let graph: TopologyGraph;
 let keys: Keys;
 /** The number of messages with nodes, services or networks. */
 let things: number;
@@ -22,17 +22,17 @@ function deliver(most = 100): number[] {
   for (let message = feed.next(most); message; message = feed.next(most)) {
     if (message.kind === 'things') {
       things++;
-      cast.takeThings(message);
+      graph.updateObjects(message);
     } else if (message.kind === 'tasks') {
       const tasks = unpackTasks(message.tasks);
-      cast.takeTasks(tasks, message.gone);
+      graph.updateTasks(tasks, message.gone);
       sizes.push(tasks.length);
     }
   }
   return sizes;
 }
 
-const names = (): string[] => [...cast.tasks.values()].map((task) => `${cast.taskName(task)} ${task.state}`).sort();
+const names = (): string[] => [...graph.tasks.values()].map((task) => `${graph.taskName(task)} ${task.state}`).sort();
 
 beforeEach(async () => {
   cluster = new FakeCluster();
@@ -43,10 +43,10 @@ beforeEach(async () => {
   cluster.addTask('web', 2, 'swarm-2', 'running');
   model = new ClusterModel(cluster.client);
   await model.start();
-  cast = new Cast();
+  graph = new TopologyGraph();
   keys = new Keys();
   things = 0;
-  feed = new Feed(model, keys, new Liveries());
+  feed = new Feed(model, keys, new ColorSchemes());
   model.onDidChange((change) => feed.changed(change));
   feed.begin();
   deliver();
@@ -59,10 +59,10 @@ describe('what the page is told', () => {
     for (let slot = 3; slot <= 250; slot++) cluster.addTask('web', slot, 'swarm-2', 'running');
     await model.refresh();
     feed.begin();
-    cast = new Cast();
+    graph = new TopologyGraph();
     expect(deliver(100)).toEqual([100, 100, 50]);
-    expect(cast.nodes.size).toBe(2);
-    expect(cast.onNode([...cast.nodes.keys()][1]!).size).toBe(249);
+    expect(graph.nodes.size).toBe(2);
+    expect(graph.onNode([...graph.nodes.keys()][1]!).size).toBe(249);
   });
 
   it('is afterwards only what changed', async () => {
@@ -74,7 +74,7 @@ describe('what the page is told', () => {
     things = 0;
     expect(deliver()).toEqual([1]);
     expect(things).toBe(1);
-    expect(cast.sortedServices()).toMatchObject([{ name: 'web', running: 1 }]);
+    expect(graph.sortedServices()).toMatchObject([{ name: 'web', running: 1 }]);
     expect(names()).toEqual(['web.1 failed', 'web.2 running']);
   });
 
@@ -88,7 +88,7 @@ describe('what the page is told', () => {
     await model.refresh();
     deliver();
     expect(names()).toEqual(['web.1 running', 'web.2 running']);
-    expect([...cast.tasks.values()].map(({ failures }) => failures).sort()).toEqual([0, 1]);
+    expect([...graph.tasks.values()].map(({ failures }) => failures).sort()).toEqual([0, 1]);
   });
 
   it('a task that was stopped is no part of the picture, and one that is removed leaves it', async () => {
@@ -111,7 +111,7 @@ describe('what the page is told', () => {
 
   it('comes to the picture that a new page gets, also when tasks without a slot get their node', async () => {
     const random = new Random(7);
-    const picture = () => [...cast.tasks.values()].toSorted((one, other) => one.key - other.key);
+    const picture = () => [...graph.tasks.values()].toSorted((one, other) => one.key - other.key);
     for (let step = 10; step < 60; step++) {
       const CreatedAt = `2026-01-01T00:01:${step}Z`;
       const { NodeID: _, ...unplaced } = cluster.addTask('web', random.integer(0, 2), 'swarm-1', 'pending', {
@@ -130,14 +130,14 @@ describe('what the page is told', () => {
       if (cluster.tasks.length > 6) cluster.tasks.splice(random.integer(0, 6), 1);
       await model.refresh();
       deliver();
-      const followed = cast;
-      cast = new Cast();
-      const [before, fresh] = [feed, new Feed(model, keys, new Liveries())];
+      const followed = graph;
+      graph = new TopologyGraph();
+      const [before, fresh] = [feed, new Feed(model, keys, new ColorSchemes())];
       feed = fresh;
       feed.begin();
       deliver();
       const expected = picture();
-      [feed, cast] = [before, followed];
+      [feed, graph] = [before, followed];
       expect(picture(), `step ${step}`).toEqual(expected);
     }
   });
@@ -150,19 +150,19 @@ describe('what the page is told', () => {
       await model.refresh();
       deliver();
     }
-    expect([keys.size, cast.tasks.size]).toEqual([before, 2]);
+    expect([keys.size, graph.tasks.size]).toEqual([before, 2]);
   });
 
   it('nodes, services and networks that are gone leave the picture', async () => {
     cluster.addNetwork('backend');
     await model.refresh();
     deliver();
-    expect([...cast.networks.values()].map(({ name }) => name)).toEqual(['backend']);
+    expect([...graph.networks.values()].map(({ name }) => name)).toEqual(['backend']);
     cluster.nodes.pop();
     cluster.services.pop();
     cluster.networks.pop();
     await model.refresh();
     deliver();
-    expect([cast.nodes.size, cast.services.size, cast.networks.size]).toEqual([1, 0, 0]);
+    expect([graph.nodes.size, graph.services.size, graph.networks.size]).toEqual([1, 0, 0]);
   });
 });

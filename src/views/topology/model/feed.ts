@@ -1,5 +1,5 @@
 import type { NetworkResource, Node, Service, Task } from '../../../api';
-import { inWords } from '../../../formats/message';
+import { formatMessage } from '../../../formats/message';
 import { stackLabel } from '../../../stack/convert/namespace';
 import type { ClusterModel } from '../../model/cluster-model';
 import type { Change, ClusterState } from '../../model/cluster-state';
@@ -9,20 +9,20 @@ import { hostname, shortImage } from '../../model/node-rows';
 import type { ObjectType } from '../../model/rows';
 import { modeOf } from '../../model/service-rows';
 import type { ToPage } from '../protocol';
+import type { ColorSchemes } from './color-schemes';
+import type { NetworkItem, NodeItem, ServiceItem, TaskItem } from './items';
+import { addressNumber, packTasks } from './items';
 import type { Keys } from './keys';
-import type { Liveries } from './liveries';
-import type { NetworkLook, NodeLook, ServiceLook, TaskLook } from './look';
-import { addressNumber, packTasks } from './look';
-import type { Member } from './slots';
-import { lookOf, Slots } from './slots';
+import type { SlotMember } from './slots';
+import { Slots, visibilityOf } from './slots';
 
 /** Returns the fields of a `ServiceItem` that come from the diagnosis. */
 export function conditionOf(
   { health }: ClusterModel,
   service: string,
-): Pick<ServiceLook, 'running' | 'desired' | 'sickness'> {
+): Pick<ServiceItem, 'running' | 'desired' | 'sickness'> {
   const { kind, running = 0, wanted = 0, reason } = health.stateOf(service) ?? {};
-  return { running, desired: wanted, sickness: kind === 'sick' && reason ? inWords(reason, t) : '' };
+  return { running, desired: wanted, sickness: kind === 'sick' && reason ? formatMessage(reason, t) : '' };
 }
 
 type Kind = 'nodes' | 'services' | 'networks' | 'tasks';
@@ -35,9 +35,9 @@ export class Feed {
   readonly #model: ClusterModel;
   readonly #objects: ClusterState;
   readonly #keys: Keys;
-  readonly #liveries: Liveries;
+  readonly #colorSchemes: ColorSchemes;
   /** The services' conditions as last sent, in JSON. */
-  readonly #toldConditions = new Map<string, string>();
+  readonly #sentConditions = new Map<string, string>();
   #slots = new Slots();
   readonly #dirty: Readonly<Record<Kind, Set<string>>> = {
     nodes: new Set(),
@@ -46,18 +46,18 @@ export class Feed {
     tasks: new Set(),
   };
   /** The nodes, services and networks as last sent. */
-  readonly #told = new Map<string, Node | Service | NetworkResource>();
+  readonly #sent = new Map<string, Node | Service | NetworkResource>();
   /** Removed objects. A service keeps its key while its tasks run on, which takes some seconds. */
-  readonly #former = new Set<string>();
+  readonly #removed = new Set<string>();
   /** The tasks that existed when the webview loaded. Those from `#at` on are still unsent. */
   #backlog: readonly Task[] = [];
   #at = 0;
 
-  constructor(model: ClusterModel, keys: Keys, liveries: Liveries) {
+  constructor(model: ClusterModel, keys: Keys, colorSchemes: ColorSchemes) {
     this.#model = model;
     this.#objects = model.objects;
     this.#keys = keys;
-    this.#liveries = liveries;
+    this.#colorSchemes = colorSchemes;
   }
 
   /** Queues everything for a newly loaded webview. */
@@ -67,8 +67,8 @@ export class Feed {
     for (const node of nodes.values()) this.#dirty.nodes.add(node.ID);
     for (const service of services.values()) this.#dirty.services.add(service.ID);
     for (const network of networks.values()) this.#dirty.networks.add(network.Id);
-    this.#told.clear();
-    this.#toldConditions.clear();
+    this.#sent.clear();
+    this.#sentConditions.clear();
     this.#slots = new Slots();
     this.#backlog = tasks.values();
     this.#at = 0;
@@ -78,11 +78,11 @@ export class Feed {
     for (const kind of ['nodes', 'services', 'networks'] as const) {
       for (const id of change[kind]) {
         // A change also names the unchanged nodes, services and networks of a changed task. Skip them.
-        if (this.#told.get(id) !== this.#objects[kind].get(id)) this.#dirty[kind].add(id);
+        if (this.#sent.get(id) !== this.#objects[kind].get(id)) this.#dirty[kind].add(id);
       }
     }
     for (const id of change.services)
-      if (this.#toldConditions.get(id) !== JSON.stringify(conditionOf(this.#model, id))) this.#dirty.services.add(id);
+      if (this.#sentConditions.get(id) !== JSON.stringify(conditionOf(this.#model, id))) this.#dirty.services.add(id);
     for (const id of change.tasks) this.#dirty.tasks.add(id);
   }
 
@@ -92,10 +92,10 @@ export class Feed {
 
   /** Returns the next slice of about `most` objects, or undefined if the webview is current. */
   next(most: number): ToPage | undefined {
-    return this.#things(most) ?? this.#tasks(most);
+    return this.#nextObjects(most) ?? this.#nextTasks(most);
   }
 
-  #things(most: number): ToPage | undefined {
+  #nextObjects(most: number): ToPage | undefined {
     const { nodes, services, networks } = this.#dirty;
     if (nodes.size + services.size + networks.size === 0) return undefined;
     const gone: number[] = [];
@@ -103,78 +103,78 @@ export class Feed {
       ids: Set<string>,
       type: ObjectType,
       table: { get(id: string): T | undefined },
-      look: (thing: T, key: number) => L,
+      toItem: (thing: T, key: number) => L,
     ) => {
-      const looks: L[] = [];
+      const items: L[] = [];
       for (const id of ids) {
-        if (looks.length >= most) break;
+        if (items.length >= most) break;
         ids.delete(id);
         const thing = table.get(id);
         if (thing) {
-          this.#told.set(id, thing);
-          looks.push(look(thing, this.#keys.of(type, id)));
-        } else if (this.#told.delete(id)) {
-          this.#toldConditions.delete(id);
+          this.#sent.set(id, thing);
+          items.push(toItem(thing, this.#keys.of(type, id)));
+        } else if (this.#sent.delete(id)) {
+          this.#sentConditions.delete(id);
           gone.push(this.#keys.find(id));
-          this.#former.add(id);
+          this.#removed.add(id);
         }
       }
-      return looks;
+      return items;
     };
     return {
       kind: 'things',
-      networks: take(networks, 'network', this.#objects.networks, networkLook),
-      nodes: take(nodes, 'node', this.#objects.nodes, nodeLook),
-      services: take(services, 'service', this.#objects.services, (service, key) => this.#serviceLook(service, key)),
+      networks: take(networks, 'network', this.#objects.networks, networkItem),
+      nodes: take(nodes, 'node', this.#objects.nodes, nodeItem),
+      services: take(services, 'service', this.#objects.services, (service, key) => this.#serviceItem(service, key)),
       gone,
     };
   }
 
-  #tasks(most: number): ToPage | undefined {
+  #nextTasks(most: number): ToPage | undefined {
     if (this.#at >= this.#backlog.length && this.#dirty.tasks.size === 0) return undefined;
-    const looks = new Map<Member, TaskLook>();
+    const items = new Map<SlotMember, TaskItem>();
     const gone: number[] = [];
     let taken = 0;
     for (; this.#at < this.#backlog.length && taken < most; taken++)
-      this.#take(this.#backlog[this.#at++]!.ID, looks, gone);
+      this.#take(this.#backlog[this.#at++]!.ID, items, gone);
     if (this.#at >= this.#backlog.length) this.#backlog = [];
     for (const id of this.#dirty.tasks) {
       if (taken++ >= most) break;
       this.#dirty.tasks.delete(id);
-      this.#take(id, looks, gone);
+      this.#take(id, items, gone);
     }
-    for (const id of this.#former) {
+    for (const id of this.#removed) {
       if (this.#objects.tasksOfService(id).length > 0) continue;
-      this.#former.delete(id);
+      this.#removed.delete(id);
       this.#keys.forget(id);
     }
-    const tasks = packTasks([...looks.values()]);
+    const tasks = packTasks([...items.values()]);
     return { kind: 'tasks', tasks, gone: Int32Array.from(gone), more: !this.isEmpty };
   }
 
-  #take(id: string, looks: Map<Member, TaskLook>, gone: number[]): void {
+  #take(id: string, items: Map<SlotMember, TaskItem>, gone: number[]): void {
     const task = this.#objects.tasks.get(id);
     const removed = task ? undefined : this.#slots.remove(id);
-    if (removed) this.#hide(removed, looks, gone);
-    for (const member of task ? this.#slots.take(task) : (removed?.slot ?? [])) {
+    if (removed) this.#hide(removed, items, gone);
+    for (const member of task ? this.#slots.update(task) : (removed?.slot ?? [])) {
       const present = member.task === task ? task : this.#objects.tasks.get(member.task.ID);
-      const { shown, failures } = lookOf(member);
+      const { shown, failures } = visibilityOf(member);
       if (present && shown) {
         member.isDrawn = true;
-        looks.set(member, this.#taskLook(present, failures));
-      } else this.#hide(member, looks, gone);
+        items.set(member, this.#taskItem(present, failures));
+      } else this.#hide(member, items, gone);
     }
     if (!task) this.#keys.forget(id);
   }
 
-  #hide(member: Member, looks: Map<Member, TaskLook>, gone: number[]): void {
+  #hide(member: SlotMember, items: Map<SlotMember, TaskItem>, gone: number[]): void {
     if (!member.isDrawn) return;
     member.isDrawn = false;
-    looks.delete(member);
+    items.delete(member);
     gone.push(this.#keys.find(member.task.ID));
   }
 
-  #taskLook(task: Task, failures: number): TaskLook {
+  #taskItem(task: Task, failures: number): TaskItem {
     const addresses: number[] = [];
     for (const { Network, Addresses = [] } of task.NetworksAttachments ?? []) {
       for (const address of Addresses) {
@@ -195,14 +195,14 @@ export class Feed {
     };
   }
 
-  #serviceLook(service: Service, key: number): ServiceLook {
+  #serviceItem(service: Service, key: number): ServiceItem {
     const { Spec, Endpoint, UpdateStatus } = service;
     const vips = new Map((Endpoint.VirtualIPs ?? []).map((vip) => [vip.NetworkID, vip.Addr ?? '']));
     const targets = (Spec.TaskTemplate.Networks ?? Spec.Networks ?? []).map(({ Target = '' }) => Target);
     const update = UpdateStatus?.State;
     const stack = Spec.Labels?.[stackLabel] ?? '';
     const condition = conditionOf(this.#model, service.ID);
-    this.#toldConditions.set(service.ID, JSON.stringify(condition));
+    this.#sentConditions.set(service.ID, JSON.stringify(condition));
     return {
       key,
       name: Spec.Name,
@@ -210,7 +210,7 @@ export class Feed {
       image: shortImage(Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
       stack,
       ...condition,
-      livery: this.#liveries.of(stack || Spec.Name),
+      colorScheme: this.#colorSchemes.of(stack || Spec.Name),
       update: update && !/completed$/.test(update) ? update.replaceAll('_', ' ') : '',
       networks: [...new Set([...targets, ...vips.keys()])].map((id) => ({
         network: this.#keys.of('network', id),
@@ -226,7 +226,7 @@ export class Feed {
   }
 }
 
-function nodeLook(node: Node, key: number): NodeLook {
+function nodeItem(node: Node, key: number): NodeItem {
   return {
     key,
     name: hostname(node),
@@ -239,7 +239,7 @@ function nodeLook(node: Node, key: number): NodeLook {
   };
 }
 
-function networkLook(network: NetworkResource, key: number): NetworkLook {
+function networkItem(network: NetworkResource, key: number): NetworkItem {
   return {
     key,
     name: network.Name,

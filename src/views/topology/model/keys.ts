@@ -1,6 +1,6 @@
 import type { ObjectType } from '../../model/rows';
 
-interface Thing {
+interface KeyedObject {
   readonly type: ObjectType;
   readonly id: string;
 }
@@ -11,7 +11,7 @@ export class Keys {
   readonly #tasks = new Map<string, number>();
   readonly #others = new Map<string, number>();
   /** All objects except tasks, by key. */
-  readonly #things = new Map<number, Thing>();
+  readonly #objects = new Map<number, KeyedObject>();
   #last = 0;
 
   get size(): number {
@@ -24,7 +24,7 @@ export class Keys {
     if (known !== undefined) return known;
     const key = ++this.#last;
     keys.set(id, key);
-    if (type !== 'task') this.#things.set(key, { type, id });
+    if (type !== 'task') this.#objects.set(key, { type, id });
     return key;
   }
 
@@ -34,8 +34,8 @@ export class Keys {
   }
 
   /** Returns the object with a key. Tasks need a linear search, which is fast enough for a user's click. */
-  thing(key: number): Thing | undefined {
-    const thing = this.#things.get(key);
+  objectOf(key: number): KeyedObject | undefined {
+    const thing = this.#objects.get(key);
     if (thing) return thing;
     for (const [id, own] of this.#tasks) if (own === key) return { type: 'task', id };
     return undefined;
@@ -43,7 +43,7 @@ export class Keys {
 
   forget(id: string): void {
     if (this.#tasks.delete(id)) return;
-    this.#things.delete(this.find(id));
+    this.#objects.delete(this.find(id));
     this.#others.delete(id);
   }
 }

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { makeCast, service, task } from '../testing/testbed';
-import { finder } from './query';
+import { makeGraph, service, task } from '../testing/testbed';
+import { createMatcher } from './query';
 
 describe('finding', () => {
-  const cast = makeCast(3, 3, 9);
-  cast.takeTasks([task(50, { state: 'failed' }), task(51, { slot: 12, failures: 3, state: 'starting' })], []);
+  const graph = makeGraph(3, 3, 9);
+  graph.updateTasks([task(50, { state: 'failed' }), task(51, { slot: 12, failures: 3, state: 'starting' })], []);
   const found = (text: string, trouble = false): string[] => {
-    const fits = finder(cast, { text, trouble });
-    return [...cast.tasks.values()]
+    const fits = createMatcher(graph, { text, trouble });
+    return [...graph.tasks.values()]
       .filter((one) => !fits || fits.task(one))
-      .map((one) => `${cast.taskName(one)} ${one.state}`);
+      .map((one) => `${graph.taskName(one)} ${one.state}`);
   };
 
   it('words have to fit all: names, slots, states and addresses', () => {
@@ -20,9 +20,9 @@ describe('finding', () => {
     expect(found('10.0.1.101')).toEqual(['api.1 running']);
     expect(found('backend')).toHaveLength(11);
     expect(found('nothing')).toEqual([]);
-    cast.takeThings({ nodes: [], networks: [], services: [service(0, { name: 'shop_web' })], gone: [] });
+    graph.updateObjects({ nodes: [], networks: [], services: [service(0, { name: 'shop_web' })], gone: [] });
     expect(found('web.12')).toEqual(['shop_web.12 starting']);
-    cast.takeThings({ nodes: [], networks: [], services: [service(0)], gone: [] });
+    graph.updateObjects({ nodes: [], networks: [], services: [service(0)], gone: [] });
   });
 
   it('only what needs a look', () => {
@@ -31,8 +31,12 @@ describe('finding', () => {
   });
 
   it('things are meant by their own names', () => {
-    const fits = finder(cast, { text: 'SWARM-2', trouble: false })!;
-    expect([...cast.nodes.values()].filter(({ key }) => fits.thing(key)).map(({ name }) => name)).toEqual(['swarm-2']);
-    expect(finder(cast, { text: '8080', trouble: false })!.thing(cast.sortedServices().at(-1)!.key)).toBe(true);
+    const fits = createMatcher(graph, { text: 'SWARM-2', trouble: false })!;
+    expect([...graph.nodes.values()].filter(({ key }) => fits.object(key)).map(({ name }) => name)).toEqual([
+      'swarm-2',
+    ]);
+    expect(createMatcher(graph, { text: '8080', trouble: false })!.object(graph.sortedServices().at(-1)!.key)).toBe(
+      true,
+    );
   });
 });

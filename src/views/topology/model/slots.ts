@@ -2,19 +2,19 @@ import type { Task } from '../../../api';
 import { isTerminal } from '../../../api';
 
 /** A task, with all tasks of its slot. */
-export interface Member {
+export interface SlotMember {
   task: Task;
   /** True if the task is in the webview's diagram. */
   isDrawn: boolean;
-  slot: readonly Member[];
+  slot: readonly SlotMember[];
 }
 
-type ByName = Map<string | number, readonly Member[]>;
+type ServiceSlots = Map<string | number, readonly SlotMember[]>;
 
-const none: readonly Member[] = [];
+const none: readonly SlotMember[] = [];
 
 /** Sets the members of a task's slot. */
-function fill(slots: ByName, task: Task, members: readonly Member[]): void {
+function fill(slots: ServiceSlots, task: Task, members: readonly SlotMember[]): void {
   for (const member of members) member.slot = members;
   if (members.length > 0) slots.set(nameOf(task), members);
   else slots.delete(nameOf(task));
@@ -23,11 +23,11 @@ function fill(slots: ByName, task: Task, members: readonly Member[]): void {
 /** Indexes tasks by slot. */
 export class Slots {
   /** The members by service, then by slot. For a global service, the node is the slot. */
-  readonly #services = new Map<string, ByName>();
-  readonly #members = new Map<string, Member>();
+  readonly #services = new Map<string, ServiceSlots>();
+  readonly #members = new Map<string, SlotMember>();
 
   /** Adds or updates a task. Returns the members of its slot whose display may have changed. */
-  take(task: Task): readonly Member[] {
+  update(task: Task): readonly SlotMember[] {
     const known = this.#members.get(task.ID);
     if (known && nameOf(known.task) === nameOf(task)) {
       const same = isTerminal(task.Status.State) === isTerminal(known.task.Status.State);
@@ -45,7 +45,7 @@ export class Slots {
   }
 
   /** Removes a task, and returns its member, whose `slot` then lists the remaining tasks. */
-  remove(id: string): Member | undefined {
+  remove(id: string): SlotMember | undefined {
     const member = this.#members.get(id);
     if (member) member.slot = this.#leave(member);
     this.#members.delete(id);
@@ -53,7 +53,7 @@ export class Slots {
   }
 
   /** Takes a member out of its slot, and returns the others. */
-  #leave(member: Member): readonly Member[] {
+  #leave(member: SlotMember): readonly SlotMember[] {
     const { task, slot } = member;
     const slots = this.#slotsOf(task);
     const others = slot.filter((other) => other !== member);
@@ -62,7 +62,7 @@ export class Slots {
     return others;
   }
 
-  #slotsOf({ ServiceID = '' }: Task): ByName {
+  #slotsOf({ ServiceID = '' }: Task): ServiceSlots {
     let slots = this.#services.get(ServiceID);
     if (!slots) {
       slots = new Map();
@@ -76,7 +76,7 @@ export class Slots {
  * Decides whether the diagram shows a task. It shows live tasks, and in a slot without one, the last task if it failed
  * or completed. `failures` counts the slot's earlier failed tasks.
  */
-export function lookOf({ task: own, slot }: Member): { readonly shown: boolean; readonly failures: number } {
+export function visibilityOf({ task: own, slot }: SlotMember): { readonly shown: boolean; readonly failures: number } {
   let failures = 0;
   let isLast = true;
   for (const { task } of slot) {
@@ -85,7 +85,7 @@ export function lookOf({ task: own, slot }: Member): { readonly shown: boolean; 
     if (isEarlier && hasFailed(task)) failures++;
     if (!isEarlier || !isTerminal(task.Status.State)) isLast = false;
   }
-  return { shown: !isTerminal(own.Status.State) || (isLast && tellsAfterwards(own)), failures };
+  return { shown: !isTerminal(own.Status.State) || (isLast && isShownAfterEnd(own)), failures };
 }
 
 function nameOf({ Slot, NodeID = '' }: Task): string | number {
@@ -97,7 +97,7 @@ function hasFailed({ Status }: Task): boolean {
 }
 
 /** Returns true if an ended task is still worth showing. */
-function tellsAfterwards(task: Task): boolean {
+function isShownAfterEnd(task: Task): boolean {
   const { State } = task.Status;
   return task.DesiredState !== 'remove' && (hasFailed(task) || State === 'complete' || State === 'orphaned');
 }

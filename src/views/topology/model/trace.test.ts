@@ -7,15 +7,15 @@ import { second } from '../../../sim';
 import { ClusterModel } from '../../model/cluster-model';
 import { taskName } from '../../model/task-rows';
 import type { Path } from '../protocol';
+import { ColorSchemes } from './color-schemes';
 import { Feed } from './feed';
 import { Keys } from './keys';
-import { Liveries } from './liveries';
-import { dnsPath, httpPath, Places } from './trace';
+import { dnsPath, httpPath, KeyLookup } from './trace';
 
 let simulation: OpenSimulation;
 let client: EngineClient;
 let model: ClusterModel;
-let places: Places;
+let places: KeyLookup;
 const keys = new Keys();
 
 beforeAll(async () => {
@@ -34,10 +34,10 @@ beforeAll(async () => {
   await simulation.live.pacer.advanceTo(simulation.cluster.sim.now + 30 * second);
   model = new ClusterModel(client);
   await model.start();
-  const feed = new Feed(model, keys, new Liveries());
+  const feed = new Feed(model, keys, new ColorSchemes());
   feed.begin();
   while (feed.next(1_000));
-  places = new Places(model.objects, keys);
+  places = new KeyLookup(model.objects, keys);
 });
 
 afterAll(async () => {
@@ -51,12 +51,12 @@ const taskOf = (name: string) => model.objects.tasks.values().find((task) => tas
 function way({ stops }: Path): string[] {
   const names = stops.flatMap((stop) =>
     stop.keys.map((key) => {
-      const { type, id } = keys.thing(key)!;
+      const { type, id } = keys.objectOf(key)!;
       if (type === 'task') return taskName(model, model.objects.tasks.get(id)!);
       if (type === 'node') return model.objects.nodes.get(id)!.Description.Hostname!;
       if (type === 'network') return `network ${model.objects.networks.get(id)!.Name}`;
       const name = model.objects.services.get(id)!.Spec.Name;
-      return stop.on === -1 ? `port of ${name}` : `${name} on ${keys.thing(stop.on)?.type}`;
+      return stop.on === -1 ? `port of ${name}` : `${name} on ${keys.objectOf(stop.on)?.type}`;
     }),
   );
   return names.filter((name, index) => name !== names[index - 1]);

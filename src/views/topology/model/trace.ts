@@ -9,7 +9,7 @@ import type { Path, Stop } from '../protocol';
 import type { Keys } from './keys';
 
 /** Finds the keys of the objects that a trace's hops name, by name or address. */
-export class Places {
+export class KeyLookup {
   readonly #nodes = new Map<string, number>();
   readonly #networks = new Map<string, number>();
   readonly #addresses = new Map<string, number>();
@@ -68,31 +68,31 @@ const stop = (text: Pick<Stop, 'title' | 'detail' | 'outcome'>, keys: readonly n
 });
 
 /** Converts a DNS query's trace to a path in the diagram. */
-export function dnsPath(question: string, { reply, trace, troubles }: LabDnsResponse, places: Places): Path {
+export function dnsPath(question: string, { reply, trace, troubles }: LabDnsResponse, keyLookup: KeyLookup): Path {
   const addresses = reply.answers.map(({ data }) => data).join(', ');
   return {
     title: question,
     good: !reply.silent && reply.rcode === 'NOERROR' && reply.answers.length > 0,
     outcome: reply.silent ? t('no answer') : `${reply.rcode} ${addresses}`.trim(),
     causes: troubleCauses(troubles),
-    stops: dnsStops(trace, places),
+    stops: dnsStops(trace, keyLookup),
   };
 }
 
-function dnsStops(hops: readonly DnsHop[], places: Places): Stop[] {
+function dnsStops(hops: readonly DnsHop[], keyLookup: KeyLookup): Stop[] {
   const [first] = hops;
-  const asker = first?.hop === 'ask' ? places.container(first.container) : 0;
+  const asker = first?.hop === 'ask' ? keyLookup.container(first.container) : 0;
   const texts = traceText(hops, t);
   return hops.map((hop, index) => {
     const text = texts[index]!;
     switch (hop.hop) {
       case 'resolver':
-        return stop(text, [places.node(hop.node)]);
+        return stop(text, [keyLookup.node(hop.node)]);
       case 'network':
-        return stop(text, [places.network(hop.network)]);
+        return stop(text, [keyLookup.network(hop.network)]);
       case 'record': {
-        const found = hop.records.map(({ address }) => places.address(address));
-        return stop(text, found, places.network(hop.network));
+        const found = hop.records.map(({ address }) => keyLookup.address(address));
+        return stop(text, found, keyLookup.network(hop.network));
       }
       case 'candidate':
       case 'order':
@@ -106,44 +106,44 @@ function dnsStops(hops: readonly DnsHop[], places: Places): Stop[] {
 }
 
 /** The key of the pseudo-rail that holds the published ports. */
-const edge = -1;
+const portsRail = -1;
 
 /** Converts an HTTP request's trace to a path, starting with its DNS lookup. */
-export function httpPath(url: string, response: LabHttpResponse, places: Places): Path {
+export function httpPath(url: string, response: LabHttpResponse, keyLookup: KeyLookup): Path {
   const { outcome, status = 0, dns = [], hops } = response;
   const good = outcome === 'answer' && status < 400;
-  const stops = hops.map((text, index) => httpStop(text, places, !good && index === hops.length - 1));
+  const stops = hops.map((text, index) => httpStop(text, keyLookup, !good && index === hops.length - 1));
   return {
     title: url,
     good,
     outcome: outcomeText(response),
     causes: troubleCauses(response.troubles),
-    stops: [...lookup(dns, places), ...stops],
+    stops: [...lookup(dns, keyLookup), ...stops],
   };
 }
 
 /** Keeps only the main stops of a DNS lookup, since a request already has many hops. */
-function lookup(dns: readonly DnsHop[], places: Places): Stop[] {
-  const stops = dnsStops(dns, places);
+function lookup(dns: readonly DnsHop[], keyLookup: KeyLookup): Stop[] {
+  const stops = dnsStops(dns, keyLookup);
   return stops.filter((_, index) => ['ask', 'resolver', 'record'].includes(dns[index]!.hop));
 }
 
 /** Parses a packet's hop, which the engine reports as text in a few forms. */
-function httpStop(text: string, places: Places, last: boolean): Stop {
+function httpStop(text: string, keyLookup: KeyLookup, last: boolean): Stop {
   const make = (keys: readonly number[], on = 0) =>
     stop({ title: withoutIDs(text), detail: '', outcome: last ? 'miss' : 'step' }, keys, on);
   const published = /^(\S+) port (\d+\/\w+)/.exec(text);
-  if (published && places.node(published[1]))
-    return make([places.port(published[2]!), places.node(published[1])], edge);
+  if (published && keyLookup.node(published[1]))
+    return make([keyLookup.port(published[2]!), keyLookup.node(published[1])], portsRail);
   const balanced = /^IPVS on (\S+): ([^\s,]+), .* to (\S+)$/.exec(text);
-  if (balanced) return make([places.address(balanced[2])], places.networkOf(balanced[2]!));
+  if (balanced) return make([keyLookup.address(balanced[2])], keyLookup.networkOf(balanced[2]!));
   const network = /(?:VXLAN|overlay|bridge|ingress-sbox,) ([^\s:,]+)/.exec(text);
-  if (network) return make([places.network(network[1])]);
+  if (network) return make([keyLookup.network(network[1])]);
   const unreachable = /^no answer: (\S+) is not reachable/.exec(text);
-  if (unreachable) return make([places.node(unreachable[1])]);
+  if (unreachable) return make([keyLookup.node(unreachable[1])]);
   for (const word of text.split(/\s+/)) {
-    const key = places.container(word) || places.address(word);
+    const key = keyLookup.container(word) || keyLookup.address(word);
     if (key) return make([key]);
   }
-  return make([places.node(/ on (\S+)$/.exec(text)?.[1] ?? text)]);
+  return make([keyLookup.node(/ on (\S+)$/.exec(text)?.[1] ?? text)]);
 }

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { finder } from '../model/query';
-import { makeCast, options, stackedCast, task } from '../testing/testbed';
+import { createMatcher } from '../model/query';
+import { makeGraph, options, stackedGraph, task } from '../testing/testbed';
 import { arrange } from './arrange';
 import type { Rect } from './arrangement';
 import { chipAt, overlaps } from './arrangement';
-import { hasChips } from './places';
+import { hasChips } from './hit-areas';
 
 const inside = (inner: Rect, outer: Rect): boolean =>
   inner.x >= outer.x - 0.01 &&
@@ -26,8 +26,8 @@ describe('places of things', () => {
     });
     fc.assert(
       fc.property(cluster, ({ nodes, services, tasks, width, height, view, format }) => {
-        const cast = makeCast(nodes, services, tasks);
-        const made = arrange(cast, options(width, height, { view, ...(format !== undefined && { format }) }));
+        const graph = makeGraph(nodes, services, tasks);
+        const made = arrange(graph, options(width, height, { view, ...(format !== undefined && { format }) }));
         const whole = { x: 0, y: 0, width: made.width, height: made.height };
         const places: Rect[] = [...made.ports, ...made.rails, ...made.lanes];
         for (const [index, place] of places.entries()) {
@@ -47,7 +47,7 @@ describe('places of things', () => {
 
   it('a few nodes stand side by side, down to the end of the picture', () => {
     for (const width of [520, 800, 1_280]) {
-      const { lanes, height } = arrange(makeCast(3, 3, 12), options(width, 700));
+      const { lanes, height } = arrange(makeGraph(3, 3, 12), options(width, 700));
       expect(new Set(lanes.map(({ y }) => y)).size).toBe(1);
       expect(height).toBeCloseTo(700, 0);
     }
@@ -55,7 +55,7 @@ describe('places of things', () => {
 
   it('many tasks are drawn smaller, then grouped, then counted by service, then as heat', () => {
     const format = (nodes: number, tasks: number) =>
-      arrange(makeCast(nodes, 20, tasks), options(1_280, 760)).format.name;
+      arrange(makeGraph(nodes, 20, tasks), options(1_280, 760)).format.name;
     expect([format(3, 12), format(6, 60), format(20, 300), format(100, 3_000), format(1_000, 20_000)]).toEqual([
       'sheets',
       'cards',
@@ -71,7 +71,7 @@ describe('places of things', () => {
       [500, 600],
       [1_000, 380],
     ] as const) {
-      const made = arrange(stackedCast(), options(width, height));
+      const made = arrange(stackedGraph(), options(width, height));
       expect(made.format.name).toBe('groups');
       for (const lane of made.lanes)
         for (const block of lane.blocks) {
@@ -82,48 +82,48 @@ describe('places of things', () => {
   });
 
   it('a sick service keeps its place on its network where others have no room', () => {
-    const cast = stackedCast();
-    const [rail] = arrange(cast, options(600, 600)).rails;
+    const graph = stackedGraph();
+    const [rail] = arrange(graph, options(600, 600)).rails;
     expect(rail!.more).toBeGreaterThan(50);
     expect(rail!.pills[0]!.text).toBe('stack7_web');
   });
 
   it('a thousand tasks keep the names of their services also in half a window', () => {
-    expect(arrange(makeCast(20, 7, 960), options(920, 372)).format.name).toBe('groups');
+    expect(arrange(makeGraph(20, 7, 960), options(920, 372)).format.name).toBe('groups');
   });
 
   it('the size stays where it is while a service goes to and fro at the edge of another', () => {
     const size = options(1_280, 760);
-    const fresh = (tasks: number) => arrange(makeCast(10, 3, tasks), size).format.name;
+    const fresh = (tasks: number) => arrange(makeGraph(10, 3, tasks), size).format.name;
     const edge = Array.from({ length: 150 }, (_, index) => 20 + index).find(
       (tasks) => fresh(tasks) !== fresh(tasks + 1),
     )!;
     expect(edge).toBeDefined();
-    let before = arrange(makeCast(10, 3, edge), size);
+    let before = arrange(makeGraph(10, 3, edge), size);
     const seen = [before.format.name];
     for (const tasks of [edge + 1, edge, edge + 1, edge, edge + 1, edge]) {
-      before = arrange(makeCast(10, 3, tasks), { ...size, before });
+      before = arrange(makeGraph(10, 3, tasks), { ...size, before });
       if (seen.at(-1) !== before.format.name) seen.push(before.format.name);
     }
     expect(seen.length).toBeLessThanOrEqual(2);
   });
 
   it('tasks that wait for a node have a place of their own, and only what is looked for is there', () => {
-    const cast = makeCast(3, 3, 9);
-    cast.takeTasks([task(100, { node: 0, state: 'pending', error: true })], []);
-    const all = arrange(cast, options(1_280, 760));
+    const graph = makeGraph(3, 3, 9);
+    graph.updateTasks([task(100, { node: 0, state: 'pending', error: true })], []);
+    const all = arrange(graph, options(1_280, 760));
     expect(all.lanes.map(({ kind }) => kind)).toEqual(['waiting', 'node', 'node', 'node']);
-    const only = finder(cast, { text: 'web.1 swarm-1', trouble: false })!;
-    const some = arrange(cast, options(1_280, 760, { only }));
-    expect(some.lanes.map(({ key }) => cast.nodes.get(key)?.name)).toEqual(['swarm-1']);
+    const only = createMatcher(graph, { text: 'web.1 swarm-1', trouble: false })!;
+    const some = arrange(graph, options(1_280, 760, { only }));
+    expect(some.lanes.map(({ key }) => graph.nodes.get(key)?.name)).toEqual(['swarm-1']);
     expect(some.lanes[0]!.blocks[0]!.count).toBe(1);
   });
 });
 
 it('unfolded rails have a place for every service, above the nodes', () => {
-  const cast = makeCast(3, 14, 14);
-  expect(arrange(cast, options(600, 500)).rails[0]!.more).toBeGreaterThan(0);
-  const { rails, lanes, foot } = arrange(cast, options(600, 500, { unfolded: true }));
+  const graph = makeGraph(3, 14, 14);
+  expect(arrange(graph, options(600, 500)).rails[0]!.more).toBeGreaterThan(0);
+  const { rails, lanes, foot } = arrange(graph, options(600, 500, { unfolded: true }));
   const rail = rails[0]!;
   expect(rail.pills.filter((pill) => inside(pill, rail))).toHaveLength(14);
   for (const pill of rail.pills) expect(rail.pills.filter((other) => overlaps(pill, other))).toEqual([pill]);

@@ -1,4 +1,4 @@
-import type { Cast } from '../model/cast';
+import type { TopologyGraph } from '../model/topology-graph';
 import type { Arrangement, ArrangeOptions } from './arrangement';
 import type { Format } from './formats';
 import { formatNamed, formatsOf, laneGap, margin } from './formats';
@@ -7,47 +7,47 @@ import { nodeLanes } from './node-lanes';
 import { arrangeTop } from './top';
 
 /** Up to this many nodes stay side by side, even if tasks must shrink to `smallestRowFormat`. */
-const mostInRow = 8;
-const leastInRow = formatNamed('chips');
+const maxNodesInRow = 8;
+const smallestRowFormat = formatNamed('chips');
 /** With up to `maxNodesWithGroups` nodes, groups may take this multiple of the height: names are worth scrolling. */
 const scrollForNames = 2.5;
-const mostWithGroups = 40;
+const maxNodesWithGroups = 40;
 /**
  * Up to this many tasks are drawn singly, even with truncated names. A chip needs `chipFrame` pixels besides its name.
  */
-const mostCut = 30;
+const maxTruncatedTasks = 30;
 const chipFrame = 33;
 
 /** Lays out the diagram in the largest format that fits, and prefers the previous layout. */
-export function arrange(cast: Cast, options: ArrangeOptions): Arrangement {
+export function arrange(graph: TopologyGraph, options: ArrangeOptions): Arrangement {
   const formats = formatsOf(options.view);
   const chosen = options.format === undefined ? undefined : (formats[options.format] ?? formats.at(-1));
-  if (chosen) return lay(cast, options, chosen).made;
+  if (chosen) return layOut(graph, options, chosen).made;
   const last = formats.at(-1)!;
   const before = options.before ? formats.indexOf(options.before.format) : -1;
   // In the network view each service has a row anyway, so tasks are omitted only if that saves much height.
-  const rows = options.view === 'networks' ? lay(cast, options, last).needed * 1.25 : 0;
-  const few = options.view === 'nodes' && cast.nodes.size <= mostInRow;
-  const inRow = few && cast.nodes.size * (leastInRow.lane + laneGap) <= options.width - 2 * margin;
+  const rows = options.view === 'networks' ? layOut(graph, options, last).needed * 1.25 : 0;
+  const few = options.view === 'nodes' && graph.nodes.size <= maxNodesInRow;
+  const inRow = few && graph.nodes.size * (smallestRowFormat.lane + laneGap) <= options.width - 2 * margin;
   for (const [index, format] of formats.slice(0, -1).entries()) {
     const height =
-      options.height * (format.name === 'groups' && cast.nodes.size <= mostWithGroups ? scrollForNames : 1);
-    if (options.view === 'nodes' && leastHeight(cast.nodes.size, format, options.width) > height * 1.05) continue;
-    const { made, needed } = lay(cast, options, format);
+      options.height * (format.name === 'groups' && graph.nodes.size <= maxNodesWithGroups ? scrollForNames : 1);
+    if (options.view === 'nodes' && leastHeight(graph.nodes.size, format, options.width) > height * 1.05) continue;
+    const { made, needed } = layOut(graph, options, format);
     // Keep a few nodes side by side if a smaller format allows it.
-    if (inRow && format.lane > leastInRow.lane && made.columns < cast.nodes.size) continue;
-    if (options.view === 'nodes' && format.name === 'chips' && cutsNames(cast, made, options)) continue;
+    if (inRow && format.lane > smallestRowFormat.lane && made.columns < graph.nodes.size) continue;
+    if (options.view === 'nodes' && format.name === 'chips' && cutsNames(graph, made, options)) continue;
     // A larger format needs spare room, so that the diagram doesn't flip with each new task.
     const room = height * (before > index ? 0.85 : before === index ? 1.05 : 1);
     if (needed <= Math.max(room, rows)) return made;
   }
-  return lay(cast, options, last).made;
+  return layOut(graph, options, last).made;
 }
 
 /** Returns true if there are many tasks, and their chips are too narrow for their names. */
-function cutsNames(cast: Cast, { lanes }: Arrangement, { measure }: ArrangeOptions): boolean {
+function cutsNames(graph: TopologyGraph, { lanes }: Arrangement, { measure }: ArrangeOptions): boolean {
   const room = (lanes.at(-1)?.blocks[0]?.chip.width ?? 0) - chipFrame;
-  return cast.tasks.size > mostCut && cast.sortedServices().some(({ name }) => measure(`${name}.0`) > room);
+  return graph.tasks.size > maxTruncatedTasks && graph.sortedServices().some(({ name }) => measure(`${name}.0`) > room);
 }
 
 /** Returns the height that the nodes need without tasks, to skip formats that can't fit. */
@@ -57,12 +57,12 @@ function leastHeight(nodes: number, { lane, head, chip, pad }: Format, width: nu
 }
 
 /** Lays out the diagram in one format. Also returns the minimum height, which stretched lanes may exceed. */
-function lay(cast: Cast, options: ArrangeOptions, format: Format): { made: Arrangement; needed: number } {
-  const { bottom: top, ...above } = arrangeTop(cast, format, options);
+function layOut(graph: TopologyGraph, options: ArrangeOptions, format: Format): { made: Arrangement; needed: number } {
+  const { bottom: top, ...above } = arrangeTop(graph, format, options);
   const lanes = options.view === 'nodes' ? nodeLanes : networkLanes;
-  const { needed, bottom, ...laid } = lanes(cast, format, options, top);
+  const { needed, bottom, ...laneLayout } = lanes(graph, format, options, top);
   return {
-    made: { width: options.width, height: bottom + margin, format, ...above, ...laid },
+    made: { width: options.width, height: bottom + margin, format, ...above, ...laneLayout },
     needed: needed + margin,
   };
 }

@@ -1,4 +1,4 @@
-import type { Finder } from '../model/query';
+import type { SearchMatcher } from '../model/query';
 import type { Format } from './formats';
 
 /** A rectangle, in pixels from the diagram's top left corner. */
@@ -92,7 +92,7 @@ export interface ArrangeOptions {
   /** The index of the format that the user chose. The default is the largest that fits. */
   readonly format?: number;
   /** A search that hides everything except its matches. */
-  readonly only?: Finder;
+  readonly only?: SearchMatcher;
   /** Returns true for services that take priority on a full rail. */
   readonly first?: (service: number) => boolean;
   /** True to show all ports, networks and services, in as many rows as they need. */
@@ -104,7 +104,7 @@ export interface ArrangeOptions {
 }
 
 /** The lanes of a layout, and the y coordinate at which they end. */
-export interface Laid {
+export interface LaneLayout {
   readonly lanes: readonly Lane[];
   readonly columns: number;
   /** The y coordinate at which the lanes would end at their minimum height. */

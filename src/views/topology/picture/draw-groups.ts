@@ -1,5 +1,5 @@
 import type { Lane } from './arrangement';
-import { livery } from './draw-tasks';
+import { serviceColors } from './draw-tasks';
 import type { Emphasis } from './emphasis';
 import { groupFont, groupInset } from './groups';
 import type { Pen } from './pen';
@@ -8,12 +8,12 @@ import { isContrast, mix } from './theme';
 
 /** Draws a lane's stacks, and their services with task counts. Sick services are red and have a warning sign. */
 export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
-  const { cast, theme, selected, hovered } = scene;
+  const { graph, theme, selected, hovered } = scene;
   // The managers still list the tasks of a node that is down, but these don't run.
-  const isDown = cast.nodes.get(lane.key)?.state === 'down';
+  const isDown = graph.nodes.get(lane.key)?.state === 'down';
   const ink = isDown ? theme.quiet : theme.text;
   const bar = (service: number, x: number, y: number, height: number) => {
-    const [main, second] = livery(scene, service);
+    const [main, second] = serviceColors(scene, service);
     pen.box(x, y, 3, height, { fill: main });
     if (second !== main) pen.box(x, y + height / 2, 3, height / 2, { fill: second });
   };
@@ -25,16 +25,19 @@ export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasi
       bold: true,
     });
   }
-  const chosen = cast.tasks.get(selected);
+  const chosen = graph.tasks.get(selected);
   for (const { pill, trouble = 0, node } of lane.blocks) {
     if (!pill) continue;
     const { service, text, x, y, width, height } = pill;
-    const isSick = !isDown && cast.isSick(service);
+    const isSick = !isDown && graph.isSick(service);
     const alarm = isSick ? theme.bad : trouble > 0 && !isDown ? theme.warn : undefined;
     const isChosen = service === selected || (chosen?.service === service && chosen.node === node);
-    pen.fade(emphasis.group(service, lane.key));
+    pen.setOpacity(emphasis.group(service, lane.key));
     pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
-      fill: isContrast(theme) || isDown ? theme.background : mix(alarm ?? livery(scene, service)[0], theme.lane, 0.24),
+      fill:
+        isContrast(theme) || isDown
+          ? theme.background
+          : mix(alarm ?? serviceColors(scene, service)[0], theme.lane, 0.24),
       stroke: isChosen
         ? theme.focus
         : service === hovered
@@ -45,7 +48,7 @@ export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasi
       radius: 3,
     });
     let start = x + 5;
-    if (lane.kind === 'waiting' || !cast.services.get(service)?.stack) {
+    if (lane.kind === 'waiting' || !graph.services.get(service)?.stack) {
       bar(service, x, y, height);
       start += 3;
     }
@@ -55,5 +58,5 @@ export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasi
     }
     pen.text(text, start, y + height / 2, x + width - start, { color: ink, size: groupFont, cut: 'middle' });
   }
-  pen.fade(1);
+  pen.setOpacity(1);
 }

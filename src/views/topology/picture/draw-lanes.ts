@@ -1,22 +1,22 @@
 import { capitalized } from '../../../formats/words';
-import type { NodeLook } from '../model/look';
+import type { NodeItem } from '../model/items';
 import type { Lane, Rect } from './arrangement';
 import { drawGroups } from './draw-groups';
-import { livery } from './draw-tasks';
+import { serviceColors } from './draw-tasks';
 import { drawPill } from './draw-top';
 import type { Emphasis } from './emphasis';
-import { mostCells } from './formats';
+import { maxCells } from './formats';
 import type { Pen, ShapeName } from './pen';
 import type { Scene } from './scene';
 import { isContrast, mix } from './theme';
 
 /** The approximate width of a letter in a compact lane header. */
-const letter = 7;
+const letterWidth = 7;
 
 /** Draws a lane and its header. Its tasks are drawn later, on top of the connecting lines. */
 export function drawLane(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
   const { name } = scene.arrangement.format;
-  const node = lane.kind === 'node' ? scene.cast.nodes.get(lane.key) : undefined;
+  const node = lane.kind === 'node' ? scene.graph.nodes.get(lane.key) : undefined;
   if (lane.kind === 'waiting') drawWaiting(scene, pen, lane);
   else if (lane.kind === 'network') drawNetwork(scene, pen, lane, emphasis);
   else if (node && name === 'heat') drawHeat(scene, pen, lane, node);
@@ -27,7 +27,7 @@ export function drawLane(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis)
   if (lane.bands) drawGroups(scene, pen, lane, emphasis);
 }
 
-function ground({ theme, selected, hovered }: Scene, pen: Pen, { key, ...rect }: Lane, off = false): void {
+function drawBackground({ theme, selected, hovered }: Scene, pen: Pen, { key, ...rect }: Lane, off = false): void {
   const chosen = key !== 0 && selected === key;
   pen.box(rect.x + 0.5, rect.y + 0.5, rect.width - 1, rect.height - 1, {
     fill: isContrast(theme) ? theme.background : off ? mix(theme.lane, theme.background, 0.4) : theme.lane,
@@ -39,44 +39,44 @@ function ground({ theme, selected, hovered }: Scene, pen: Pen, { key, ...rect }:
 }
 
 /** Returns a node's abnormal status: its state if it isn't ready, else its availability if it isn't active. */
-export function nodeTrouble(node: NodeLook): { readonly word: string; readonly bad: boolean } | undefined {
+export function nodeTrouble(node: NodeItem): { readonly word: string; readonly bad: boolean } | undefined {
   if (node.state !== 'ready') return { word: capitalized(node.state), bad: node.state === 'down' };
   if (node.availability !== 'active') return { word: capitalized(node.availability), bad: false };
   return node.reachable ? undefined : { word: 'Unreachable', bad: true };
 }
 
-function roleShape(node: NodeLook): ShapeName | undefined {
+function roleShape(node: NodeItem): ShapeName | undefined {
   return node.leader ? 'leader' : node.role === 'manager' ? 'manager' : undefined;
 }
 
-function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
-  const { theme, cast, say, arrangement } = scene;
+function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
+  const { theme, graph, say, arrangement } = scene;
   const { x, y, width } = lane;
   const trouble = nodeTrouble(node);
-  ground(scene, pen, lane, trouble !== undefined);
+  drawBackground(scene, pen, lane, trouble !== undefined);
   const low = arrangement.format.head < 40;
   const size = arrangement.format.chip.height > 30 ? 14 : 12;
   const middle = low ? y + 13 : y + 17;
   const shape = roleShape(node);
   const left = x + 10;
   if (shape) pen.shape(shape, left + 5, middle, 12, theme.accent);
-  const crowd = cast.onNode(node.key);
-  const count = crowd.size - crowd.alone;
+  const taskSet = graph.onNode(node.key);
+  const count = taskSet.size - taskSet.containers;
   const counted = low ? String(count) : count === 1 ? say('task') : say('tasks', count);
   const room = width - 20;
   const inset = shape ? 16 : 0;
   const colour = trouble?.bad ? theme.bad : trouble ? theme.warn : theme.quiet;
   if (low) {
     // The node's name has priority. The task count appears only if both fit.
-    const counts = node.name.length * letter + inset + counted.length * letter + 12 <= room;
-    const end = trouble ? 14 : counts ? counted.length * letter : 0;
+    const counts = node.name.length * letterWidth + inset + counted.length * letterWidth + 12 <= room;
+    const end = trouble ? 14 : counts ? counted.length * letterWidth : 0;
     pen.text(node.name, left + inset, middle, room - inset - end + 4, {
       color: theme.text,
       size: 11.5,
       bold: true,
       cut: 'middle',
     });
-    if (trouble && (node.name.length + trouble.word.length) * letter + inset + 20 <= room)
+    if (trouble && (node.name.length + trouble.word.length) * letterWidth + inset + 20 <= room)
       pen.text(trouble.word, x + width - 21, middle, room, { color: colour, size: 11, bold: true, align: 'right' });
     if (trouble) pen.shape(trouble.bad ? 'failed' : 'shutdown', x + width - 12, middle, 10, colour);
     else if (counts) pen.text(counted, x + width - 9, middle, 30, { color: theme.quiet, size: 11, align: 'right' });
@@ -96,57 +96,57 @@ function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
 
 /** Draws a node's services instead of its tasks: as many as fit, and a count of the rest. */
 function drawCells(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
-  const { cast, theme, arrangement } = scene;
+  const { graph, theme, arrangement } = scene;
   const { chip, head, pad } = arrangement.format;
-  const services = [...cast.onNode(lane.key).services].sort(
-    ([a, one], [b, other]) =>
+  const services = [...graph.onNode(lane.key).services].sort(
+    ([a, first], [b, other]) =>
       Number(b === scene.selected) - Number(a === scene.selected) ||
-      Number(cast.isSick(b)) - Number(cast.isSick(a)) ||
-      other.count - one.count ||
+      Number(graph.isSick(b)) - Number(graph.isSick(a)) ||
+      other.count - first.count ||
       a - b,
   );
   const most = services[0]?.[1].count ?? 1;
   const width = lane.width - 2 * pad;
-  for (const [index, [key, { count, trouble }]] of services.slice(0, mostCells).entries()) {
+  for (const [index, [key, { count, trouble }]] of services.slice(0, maxCells).entries()) {
     const x = lane.x + pad;
     const y = lane.y + head + index * (chip.height + chip.gap);
-    if (index === mostCells - 1 && services.length > mostCells) {
-      const rest = services.length - mostCells + 1;
-      pen.fade(1);
+    if (index === maxCells - 1 && services.length > maxCells) {
+      const rest = services.length - maxCells + 1;
+      pen.setOpacity(1);
       pen.text(scene.say('moreServices', rest), x + 4, y + chip.height / 2, width - 6, {
         color: theme.quiet,
         size: 10.5,
       });
       break;
     }
-    const [main, second] = livery(scene, key);
-    pen.fade(emphasis.service(key));
+    const [main, second] = serviceColors(scene, key);
+    pen.setOpacity(emphasis.service(key));
     const length = Math.max(4, (width * count) / Math.max(most, count));
     pen.box(x, y, length, chip.height, { fill: isContrast(theme) ? undefined : mix(main, theme.lane, 0.3), radius: 2 });
     pen.box(x, y, 4, chip.height, { fill: main });
     if (second !== main) pen.box(x, y + chip.height / 2, 4, chip.height / 2, { fill: second });
-    const hasSign = trouble > 0 || cast.isSick(key);
+    const hasSign = trouble > 0 || graph.isSick(key);
     const end = hasSign ? 36 : 24;
-    pen.text(cast.serviceName(key), x + 8, y + chip.height / 2, width - 10 - end, {
+    pen.text(graph.serviceName(key), x + 8, y + chip.height / 2, width - 10 - end, {
       color: theme.text,
       size: 10.5,
     });
     if (hasSign) pen.shape('warning', x + width - 27, y + chip.height / 2, 9, theme.bad);
     pen.text(String(count), x + width - 3, y + chip.height / 2, 24, { color: theme.text, size: 10.5, align: 'right' });
   }
-  pen.fade(1);
+  pen.setOpacity(1);
 }
 
 /** Draws a node as a heat map cell, shaded by its number of tasks, or of the selected service's tasks. */
-function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
-  const { cast, theme, selected, hovered } = scene;
+function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
+  const { graph, theme, selected, hovered } = scene;
   const { x, y, width, height, key } = lane;
-  const crowd = cast.onNode(key);
-  const service = cast.services.get(selected);
-  const count = service ? (crowd.services.get(selected)?.count ?? 0) : crowd.size;
+  const taskSet = graph.onNode(key);
+  const service = graph.services.get(selected);
+  const count = service ? (taskSet.services.get(selected)?.count ?? 0) : taskSet.size;
   const full = heatScale(scene);
   const share = count === 0 ? 0 : 0.12 + 0.5 * Math.min(1, count / full);
-  const colour = service ? livery(scene, selected)[0] : theme.accent;
+  const colour = service ? serviceColors(scene, selected)[0] : theme.accent;
   const trouble = nodeTrouble(node);
   pen.box(x, y, width, height, { fill: mix(colour, theme.lane, share), radius: width > 30 ? 4 : 2 });
   const marked = key === selected || key === hovered;
@@ -164,7 +164,7 @@ function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
   // Centre the trouble sign, unless the cell is wide enough to show the name there.
   const [across, down] = width < 44 ? [width / 2, height / 2] : [width - corner * 0.7 - 1, corner * 0.7 + 1];
   if (trouble) pen.shape(trouble.bad ? 'failed' : 'shutdown', x + across, y + down, corner * 1.2, ink);
-  else if (crowd.trouble > 0)
+  else if (taskSet.trouble > 0)
     pen.shape('warning', x + width - corner * 0.7, y + height - corner * 0.7, corner, theme.bad);
   if (width < 44) return;
   pen.text(node.name, x + 4, y + height / 2, width - 8, { color: ink, size: 10, cut: 'middle' });
@@ -175,11 +175,11 @@ function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
 function heatScale(scene: Scene): number {
   let full = scales.get(scene);
   if (full === undefined) {
-    const service = scene.cast.services.has(scene.selected);
+    const service = scene.graph.services.has(scene.selected);
     full = 1;
-    for (const key of scene.cast.nodes.keys()) {
-      const crowd = scene.cast.onNode(key);
-      full = Math.max(full, service ? (crowd.services.get(scene.selected)?.count ?? 0) : crowd.size);
+    for (const key of scene.graph.nodes.keys()) {
+      const taskSet = scene.graph.onNode(key);
+      full = Math.max(full, service ? (taskSet.services.get(scene.selected)?.count ?? 0) : taskSet.size);
     }
     scales.set(scene, full);
   }
@@ -189,9 +189,9 @@ function heatScale(scene: Scene): number {
 const scales = new WeakMap<Scene, number>();
 
 function drawWaiting(scene: Scene, pen: Pen, lane: Lane): void {
-  const { theme, cast, say } = scene;
+  const { theme, graph, say } = scene;
   const { x, y, width, height } = lane;
-  pen.fade(scene.path || cast.services.has(scene.selected) ? 0.5 : 1);
+  pen.setOpacity(scene.path || graph.services.has(scene.selected) ? 0.5 : 1);
   pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
     fill: isContrast(theme) ? theme.background : mix(theme.warn, theme.background, 0.08),
     stroke: theme.warn,
@@ -199,15 +199,15 @@ function drawWaiting(scene: Scene, pen: Pen, lane: Lane): void {
     radius: 6,
   });
   pen.shape('pending', x + 15, y + 15, 11, theme.warn);
-  pen.text(say('waiting', cast.onNode(0).size), x + 26, y + 15, width - 40, { color: theme.text, bold: true });
-  pen.fade(1);
+  pen.text(say('waiting', graph.onNode(0).size), x + 26, y + 15, width - 40, { color: theme.text, bold: true });
+  pen.setOpacity(1);
 }
 
 function drawNetwork(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
-  const { theme, cast, say, targets } = scene;
-  const look = cast.networks.get(lane.key);
+  const { theme, graph, say, targets } = scene;
+  const look = graph.networks.get(lane.key);
   if (!look && lane.key !== 0) return;
-  ground(scene, pen, lane, !look);
+  drawBackground(scene, pen, lane, !look);
   if (targets?.has(lane.key)) outline(pen, lane, theme.focus);
   const { x, y, width } = lane;
   if (look?.encrypted) pen.shape('lock', x + 17, y + 16, 11, theme.quiet);
@@ -231,16 +231,16 @@ function drawNetwork(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): vo
     if (!pill) continue;
     const alpha = Math.min(emphasis.service(service), emphasis.network(lane.key));
     drawPill(scene, pen, pill, false, alpha);
-    const tasks = cast.ofService(service).size;
-    if (count === 0 && tasks > 0 && !cast.isContainer(service)) {
+    const tasks = graph.ofService(service).size;
+    if (count === 0 && tasks > 0 && !graph.isContainer(service)) {
       const text = tasks === 1 ? say('task') : say('tasks', tasks);
-      const sickness = cast.services.get(service)?.sickness;
+      const sickness = graph.services.get(service)?.sickness;
       const start = pill.x + pill.width + 14;
       const look = { color: sickness ? theme.bad : theme.quiet, size: 11 };
       pen.text(sickness || text, start, pill.y + 12, x + width - start - 12, look);
     }
   }
-  pen.fade(1);
+  pen.setOpacity(1);
 }
 
 function outline(pen: Pen, { x, y, width, height }: Rect, colour: string): void {

@@ -1,7 +1,7 @@
-import type { Cast } from '../model/cast';
-import { coloursOf } from '../model/liveries';
-import type { TaskLook } from '../model/look';
-import { addressText, isAlone, standingOf } from '../model/look';
+import { coloursOf } from '../model/color-schemes';
+import type { TaskItem } from '../model/items';
+import { addressText, isStandalone, phaseOf } from '../model/items';
+import type { TopologyGraph } from '../model/topology-graph';
 import type { Block, Rect } from './arrangement';
 import type { Pen, ShapeName } from './pen';
 import type { Scene } from './scene';
@@ -9,8 +9,8 @@ import type { Theme } from './theme';
 import { isContrast, mix, serviceColour } from './theme';
 
 /** Returns the icon for a task's state. Similar states share an icon. */
-function stateShape(task: TaskLook): ShapeName {
-  if (standingOf(task) === 'going') return 'stopping';
+function stateShape(task: TaskItem): ShapeName {
+  if (phaseOf(task) === 'going') return 'stopping';
   switch (task.state) {
     case 'assigned':
     case 'accepted':
@@ -31,29 +31,29 @@ function stateShape(task: TaskLook): ShapeName {
 }
 
 /** Returns the colour of a task's state icon. Healthy tasks get a muted colour. */
-function stateColour(task: TaskLook, theme: Theme): string {
-  const standing = standingOf(task);
-  if (standing === 'failed') return theme.bad;
-  if (standing === 'waiting') return theme.warn;
-  return standing === 'well' ? theme.quiet : theme.text;
+function stateColour(task: TaskItem, theme: Theme): string {
+  const phase = phaseOf(task);
+  if (phase === 'failed') return theme.bad;
+  if (phase === 'waiting') return theme.warn;
+  return phase === 'well' ? theme.quiet : theme.text;
 }
 
 /** Returns a task's state as Docker prints it, or "Stopping" for a task that is being shut down. */
-export function stateText({ cast, say }: Pick<Scene, 'cast' | 'say'>, task: TaskLook): string {
-  const state = (isAlone(task) && cast.services.get(task.service)?.update) || task.state;
+export function stateText({ graph, say }: Pick<Scene, 'graph' | 'say'>, task: TaskItem): string {
+  const state = (isStandalone(task) && graph.services.get(task.service)?.update) || task.state;
   const word = state.charAt(0).toUpperCase() + state.slice(1);
-  return standingOf(task) === 'going' ? say('stopping') : word;
+  return phaseOf(task) === 'going' ? say('stopping') : word;
 }
 
 /** Returns a service's main and second colour. Standalone containers get a neutral colour. */
-export function livery(scene: Pick<Scene, 'cast' | 'theme'>, service: number): readonly [string, string] {
-  if (scene.cast.isContainer(service)) return [scene.theme.quiet, scene.theme.quiet];
-  const [main, second] = coloursOf(scene.cast.services.get(service)?.livery ?? 0);
+export function serviceColors(scene: Pick<Scene, 'graph' | 'theme'>, service: number): readonly [string, string] {
+  if (scene.graph.isContainer(service)) return [scene.theme.quiet, scene.theme.quiet];
+  const [main, second] = coloursOf(scene.graph.services.get(service)?.colorScheme ?? 0);
   return [serviceColour(scene.theme, main), serviceColour(scene.theme, second)];
 }
 
-export function drawTask(scene: Scene, pen: Pen, task: TaskLook, block: Block, rect: Rect): void {
-  const [main, second] = livery(scene, task.service);
+export function drawTask(scene: Scene, pen: Pen, task: TaskItem, block: Block, rect: Rect): void {
+  const [main, second] = serviceColors(scene, task.service);
   if (block.look === 'dots') drawDot(scene, pen, task, rect, main);
   else if (block.look === 'marks') drawMark(scene, pen, task, rect, main, second);
   else drawChip(scene, pen, task, block, rect, main, second);
@@ -70,8 +70,8 @@ export function drawTask(scene: Scene, pen: Pen, task: TaskLook, block: Block, r
 }
 
 /** Draws a task as a dot: solid if it runs well, otherwise a frame around its state's colour. */
-function drawDot({ theme }: Scene, pen: Pen, task: TaskLook, { x, y, width, height }: Rect, main: string): void {
-  const isWell = standingOf(task) === 'well' && task.failures === 0;
+function drawDot({ theme }: Scene, pen: Pen, task: TaskItem, { x, y, width, height }: Rect, main: string): void {
+  const isWell = phaseOf(task) === 'well' && task.failures === 0;
   pen.box(x, y, width, height, { fill: main });
   if (!isWell) pen.box(x + 1, y + 1, width - 2, height - 2, { fill: theme.background });
   if (!isWell)
@@ -81,41 +81,41 @@ function drawDot({ theme }: Scene, pen: Pen, task: TaskLook, { x, y, width, heig
 function drawMark(
   { theme }: Scene,
   pen: Pen,
-  task: TaskLook,
+  task: TaskItem,
   { x, y, width, height }: Rect,
   main: string,
   second: string,
 ): void {
-  const standing = standingOf(task);
-  if (standing === 'well') {
+  const phase = phaseOf(task);
+  if (phase === 'well') {
     pen.box(x, y, width, height, { fill: main });
     if (second !== main) pen.box(x, y + height - 3, width, 3, { fill: second });
   } else {
     pen.box(x + 0.5, y + 0.5, width - 1, height - 1, { fill: theme.background, stroke: main, radius: 2 });
     pen.shape(stateShape(task), x + width / 2, y + height / 2, height - 4, stateColour(task, theme));
   }
-  if (task.failures > 0 && standing !== 'failed') pen.shape('corner', x + width - 3, y + 3, 12, theme.bad);
+  if (task.failures > 0 && phase !== 'failed') pen.shape('corner', x + width - 3, y + 3, 12, theme.bad);
 }
 
 /** Returns up to two characters for a global task's node: `2` for swarm-2. */
-function nodeMark(cast: Cast, { node }: TaskLook): string {
-  const name = cast.nodes.get(node)?.name ?? '?';
+function nodeMark(graph: TopologyGraph, { node }: TaskItem): string {
+  const name = graph.nodes.get(node)?.name ?? '?';
   return (/\d+$/.exec(name)?.[0] ?? name).slice(-2);
 }
 
 function drawChip(
   scene: Scene,
   pen: Pen,
-  task: TaskLook,
+  task: TaskItem,
   block: Block,
   { x, y, width, height }: Rect,
   main: string,
   second: string,
 ): void {
-  const { theme, cast } = scene;
-  const over = standingOf(task) !== 'well';
+  const { theme, graph } = scene;
+  const over = phaseOf(task) !== 'well';
   const contrast = isContrast(theme);
-  const isSick = cast.isSick(task.service);
+  const isSick = graph.isSick(task.service);
   pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
     fill: contrast ? theme.background : mix(main, theme.lane, over ? 0.07 : 0.2),
     stroke: isSick ? theme.bad : contrast ? theme.border : mix(main, theme.lane, 0.5),
@@ -126,9 +126,9 @@ function drawChip(
   pen.box(x, y, 5, height, { fill: main, radius: 2 });
   if (second !== main) pen.box(x, y + height / 2, 5, height / 2, { fill: second, radius: 2 });
   const colour = stateColour(task, theme);
-  const name = cast.taskName(task);
+  const name = graph.taskName(task);
   if (block.look === 'numbers') {
-    const label = task.slot > 0 ? String(task.slot) : nodeMark(cast, task);
+    const label = task.slot > 0 ? String(task.slot) : nodeMark(graph, task);
     pen.text(label, x + 10, y + height / 2, width - 24, { color: theme.text, size: 11, cut: 'middle' });
     pen.shape(stateShape(task), x + width - 9, y + height / 2, 9, colour);
     if (task.failures > 0) pen.shape('warning', x + width - 3, y + 4, 9, theme.bad);
@@ -146,20 +146,20 @@ function drawChip(
     pen.text(String(task.failures), x + width - 13, middle, 12, { color: theme.bad, size: 11 });
   }
   if (!large) return;
-  pen.text(below(scene, task, block), x + 27, sheet ? y + 33 : y + height - 13, width - 33, {
+  pen.text(subtitleOf(scene, task, block), x + 27, sheet ? y + 33 : y + height - 13, width - 33, {
     color: over && colour !== theme.text ? colour : theme.quiet,
     size: sheet ? 12 : 11,
   });
   if (sheet) {
-    const image = cast.services.get(task.service)?.image ?? '';
+    const image = graph.services.get(task.service)?.image ?? '';
     pen.text(image, x + 27, y + 49, width - 33, { color: theme.quiet, size: 11 });
   }
 }
 
 /** Returns the text below a task's name: its state, or for a healthy task on a network, its address and node. */
-function below(scene: Scene, task: TaskLook, { network }: Block): string {
-  const { cast } = scene;
-  const address = network === undefined ? 0 : cast.addressOn(task, network);
-  if (address === 0 || standingOf(task) !== 'well') return stateText(scene, task);
-  return `${addressText(address)} · ${cast.nodes.get(task.node)?.name ?? ''}`;
+function subtitleOf(scene: Scene, task: TaskItem, { network }: Block): string {
+  const { graph } = scene;
+  const address = network === undefined ? 0 : graph.addressOn(task, network);
+  if (address === 0 || phaseOf(task) !== 'well') return stateText(scene, task);
+  return `${addressText(address)} · ${graph.nodes.get(task.node)?.name ?? ''}`;
 }

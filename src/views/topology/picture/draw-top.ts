@@ -1,5 +1,5 @@
 import type { Pill, Rail } from './arrangement';
-import { livery } from './draw-tasks';
+import { serviceColors } from './draw-tasks';
 import type { Emphasis } from './emphasis';
 import type { Pen } from './pen';
 import type { Scene } from './scene';
@@ -22,18 +22,18 @@ export function drawEdge(scene: Scene, pen: Pen, emphasis: Emphasis): void {
   for (const port of ports) {
     drawPill(scene, pen, port, true, emphasis.service(port.service));
   }
-  pen.fade(1);
+  pen.setOpacity(1);
   const last = ports.at(-1);
-  if (morePorts > 0 && last) more(scene, pen, last, say('more', morePorts));
+  if (morePorts > 0 && last) drawMoreCount(scene, pen, last, say('more', morePorts));
 }
 
 /** Draws a network: its name, and a line with its services and their addresses. */
 export function drawRail(scene: Scene, pen: Pen, rail: Rail, emphasis: Emphasis): void {
-  const { cast, theme, say, selected, hovered, targets } = scene;
+  const { graph, theme, say, selected, hovered, targets } = scene;
   const { x, y, width, height, network, pills, line, step } = rail;
-  const look = cast.networks.get(network);
+  const look = graph.networks.get(network);
   const middle = y + step / 2;
-  pen.fade(emphasis.network(network));
+  pen.setOpacity(emphasis.network(network));
   if (network !== 0 && (targets?.has(network) || hovered === network || selected === network)) {
     pen.box(x - 6, y + 2, width + 12, height - 4, {
       fill: isContrast(theme)
@@ -67,9 +67,9 @@ export function drawRail(scene: Scene, pen: Pen, rail: Rail, emphasis: Emphasis)
   for (const pill of pills) {
     drawPill(scene, pen, pill, false, Math.min(emphasis.service(pill.service), emphasis.network(network)));
   }
-  pen.fade(1);
+  pen.setOpacity(1);
   const last = pills.at(-1);
-  if (rail.more > 0 && last) more(scene, pen, last, say('more', rail.more));
+  if (rail.more > 0 && last) drawMoreCount(scene, pen, last, say('more', rail.more));
 }
 
 /** Draws the number of networks that don't fit. */
@@ -83,7 +83,7 @@ export function drawMoreRails({ arrangement, theme, say }: Scene, pen: Pen): voi
   });
 }
 
-function more({ theme }: Scene, pen: Pen, { x, y, width, height }: Pill, text: string): void {
+function drawMoreCount({ theme }: Scene, pen: Pen, { x, y, width, height }: Pill, text: string): void {
   pen.box(x + width + 4, y + 3, 10 + text.length * 7, height - 6, { fill: theme.background });
   pen.text(text, x + width + 8, y + height / 2, 40, { color: theme.quiet, size: 11 });
 }
@@ -94,13 +94,13 @@ export function drawPill(scene: Scene, pen: Pen, pill: Pill, port: boolean, alph
   const { x, y, width, height, service, text, detail } = pill;
   if (alpha < 1) {
     // Paint an opaque background, so that the rail doesn't show through a faded label.
-    pen.fade(1);
+    pen.setOpacity(1);
     pen.box(x, y, width, height, { fill: theme.background, radius: port ? 4 : height / 2 });
   }
-  pen.fade(alpha);
-  const [main, second] = livery(scene, service);
+  pen.setOpacity(alpha);
+  const [main, second] = serviceColors(scene, service);
   const marked = service === selected;
-  const isSick = scene.cast.isSick(service);
+  const isSick = scene.graph.isSick(service);
   const border = isSick ? theme.bad : isContrast(theme) ? theme.text : mix(main, theme.background, 0.6);
   pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
     fill: isContrast(theme) ? theme.background : mix(isSick ? theme.bad : main, theme.background, isSick ? 0.24 : 0.16),

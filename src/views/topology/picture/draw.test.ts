@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Cast } from '../model/cast';
-import { alone } from '../model/look';
-import { makeCast, node, options, service, stackedCast, task } from '../testing/testbed';
+import { standaloneSlot } from '../model/items';
+import type { TopologyGraph } from '../model/topology-graph';
+import { makeGraph, node, options, service, stackedGraph, task } from '../testing/testbed';
 import { arrange } from './arrange';
 import { draw } from './draw';
 import { Motion } from './motion';
@@ -24,12 +24,12 @@ const theme: Theme = {
   font: 'sans-serif',
 };
 
-function svg(cast: Cast, more: Partial<Scene> = {}, format?: number): string {
-  const arrangement = arrange(cast, options(1_200, 800, format === undefined ? {} : { format }));
+function svg(graph: TopologyGraph, more: Partial<Scene> = {}, format?: number): string {
+  const arrangement = arrange(graph, options(1_200, 800, format === undefined ? {} : { format }));
   const pen = new SvgPen((text) => text);
   const say = (name: string, ...values: (string | number)[]) => [name, ...values].join(' ');
   const scene = {
-    cast,
+    graph,
     arrangement,
     theme,
     say,
@@ -56,13 +56,13 @@ function texts(file: string): string[] {
 
 describe('the picture as a file', () => {
   it('in narrow lanes nodes keep their whole names, and tasks say of which service they are', () => {
-    const cast = makeCast(30, 10, 300);
-    const arrangement = arrange(cast, options(560, 700));
+    const graph = makeGraph(30, 10, 300);
+    const arrangement = arrange(graph, options(560, 700));
     const pen = new SvgPen((text, width, { size = 12 }) => (text.length * size * 0.6 <= width ? text : 'cut'));
     const say = (name: string) => name;
     const none = { selected: 0, selectedOn: 0, hovered: 0, now: 0 };
     const area = { x: 0, y: 0, width: arrangement.width, height: arrangement.height };
-    draw({ cast, arrangement, theme, say, motion: new Motion<never>(), ...none }, pen, area);
+    draw({ graph, arrangement, theme, say, motion: new Motion<never>(), ...none }, pen, area);
     const found = texts(pen.finish(area.width, area.height, 'Topology', theme.font));
     expect(arrangement.format.name).toBe('groups');
     for (let n = 1; n <= 30; n++) expect(found).toContain(`swarm-${n}`);
@@ -70,23 +70,23 @@ describe('the picture as a file', () => {
   });
 
   it('names each group of tasks below its stack, and draws only sick services in red', () => {
-    const cast = stackedCast();
-    const file = svg(cast);
+    const graph = stackedGraph();
+    const file = svg(graph);
     const found = texts(file);
     expect(found.filter((text) => text === 'db ×2')).toHaveLength(8);
     expect(found.filter((text) => text === 'stack0')).toHaveLength(5);
     // The sick service is outlined twice: in its group on a node, and on the network.
     expect(file.split(`stroke="${theme.bad}"`)).toHaveLength(3);
-    expect(svg(makeCast(5, 60, 120))).not.toContain(theme.bad);
+    expect(svg(makeGraph(5, 60, 120))).not.toContain(theme.bad);
     // On a node that is down, the service's tasks don't run, and have no colour.
-    cast.takeThings({ nodes: [node(2, { state: 'down' })], services: [], networks: [], gone: [] });
-    expect(svg(cast).split(`stroke="${theme.bad}"`)).toHaveLength(2);
+    graph.updateObjects({ nodes: [node(2, { state: 'down' })], services: [], networks: [], gone: [] });
+    expect(svg(graph).split(`stroke="${theme.bad}"`)).toHaveLength(2);
   });
 
   it('has every node, service, port and task in it, with states as text', () => {
-    const cast = makeCast(3, 3, 9);
-    cast.takeTasks([task(50, { slot: 9, state: 'preparing' })], []);
-    const found = texts(svg(cast));
+    const graph = makeGraph(3, 3, 9);
+    graph.updateTasks([task(50, { slot: 9, state: 'preparing' })], []);
+    const found = texts(svg(graph));
     for (const text of [
       'swarm-1',
       'swarm-3',
@@ -104,42 +104,47 @@ describe('the picture as a file', () => {
   });
 
   it('takes names as text, whatever is in them', () => {
-    const cast = makeCast(1, 1, 0);
+    const graph = makeGraph(1, 1, 0);
     const name = '<script>"a"&\u0000b</script>';
-    cast.takeThings({ nodes: [node(0, { name })], services: [service(0, { name })], networks: [], gone: [] });
-    const file = svg(cast);
+    graph.updateObjects({ nodes: [node(0, { name })], services: [service(0, { name })], networks: [], gone: [] });
+    const file = svg(graph);
     expect(file).not.toContain('<script');
     expect(texts(file)).toContain('&lt;script&gt;&quot;a&quot;&amp;b&lt;/script&gt;');
   });
 
   it('has containers in it that are no tasks, beside the tasks and not counted as such', () => {
-    const cast = makeCast(1, 1, 2);
+    const graph = makeGraph(1, 1, 2);
     const look = { mode: 'container', name: 'plain', update: 'paused', networks: [{ network: 1, vip: '10.0.1.9' }] };
     const { key } = service(5);
-    cast.takeThings({ nodes: [], networks: [], services: [service(5, look)], gone: [] });
-    cast.takeTasks([task(5, { key, service: key, slot: alone })], []);
-    const found = texts(svg(cast));
+    graph.updateObjects({ nodes: [], networks: [], services: [service(5, look)], gone: [] });
+    graph.updateTasks([task(5, { key, service: key, slot: standaloneSlot })], []);
+    const found = texts(svg(graph));
     expect(found.filter((text) => text === 'plain')).toHaveLength(2);
     expect(found).toEqual(expect.arrayContaining(['10.0.1.9', 'Paused', 'leader · tasks 2']));
   });
 
   it('names services on no network where networks come first', () => {
-    const cast = makeCast(1, 1, 0);
-    cast.takeThings({ nodes: [], networks: [], services: [service(5, { name: 'lonely', networks: [] })], gone: [] });
-    const arrangement = arrange(cast, options(1_200, 800, { view: 'networks' }));
-    expect(texts(svg(cast, { arrangement }))).toEqual(expect.arrayContaining(['noNetwork', 'lonely']));
+    const graph = makeGraph(1, 1, 0);
+    graph.updateObjects({
+      nodes: [],
+      networks: [],
+      services: [service(5, { name: 'lonely', networks: [] })],
+      gone: [],
+    });
+    const arrangement = arrange(graph, options(1_200, 800, { view: 'networks' }));
+    expect(texts(svg(graph, { arrangement }))).toEqual(expect.arrayContaining(['noNetwork', 'lonely']));
   });
 
   it('can be drawn in every format, with anything selected, and while a path is shown', () => {
-    const cast = makeCast(4, 9, 60);
+    const graph = makeGraph(4, 9, 60);
     for (let format = 0; format < 8; format++)
-      for (const selected of [0, 1, 101, 2_001, 10_001]) texts(svg(cast, { selected }, format));
+      for (const selected of [0, 1, 101, 2_001, 10_001]) texts(svg(graph, { selected }, format));
     const path = [
       { keys: [10_001], on: 0, outcome: 'step' as const },
       { keys: [101], on: 0, outcome: 'step' as const },
       { keys: [2_001], on: 1, outcome: 'hit' as const },
       { keys: [10_001], on: 0, outcome: 'miss' as const },
     ];
-    expect(texts(svg(cast, { path }))).toEqual(expect.arrayContaining(['1, 4', '2', '3']));
+    expect(texts(svg(graph, { path }))).toEqual(expect.arrayContaining(['1, 4', '2', '3']));
   });
 });

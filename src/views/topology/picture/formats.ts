@@ -36,4 +36,4 @@ export function formatsOf(view: 'nodes' | 'networks'): readonly Format[] {
 export const margin = 14;
 export const laneGap = 10;
 /** The most services that a lane of cells names. The rest are only counted. */
-export const mostCells = 6;
+export const maxCells = 6;

@@ -1,9 +1,9 @@
 /** Groups a node's tasks by stack and service, for swarms in which single tasks would be too small for their names. */
 import { shortName } from '../../../stack/convert/namespace';
 import { byName } from '../../model/rows';
-import type { Cast } from '../model/cast';
-import type { Crowd } from '../model/crowd';
-import { isTrouble } from '../model/look';
+import { isTrouble } from '../model/items';
+import type { TaskSet } from '../model/task-set';
+import type { TopologyGraph } from '../model/topology-graph';
 import type { ArrangeOptions, Band, Block } from './arrangement';
 import { formatNamed } from './formats';
 
@@ -20,7 +20,7 @@ type Groups = { readonly blocks: Block[]; readonly bands: Band[]; readonly heigh
  * without a stack come last. With `isFlat`, all services have their full names and share the lines.
  */
 export function groupsOf(
-  cast: Cast,
+  graph: TopologyGraph,
   node: number,
   left: number,
   top: number,
@@ -29,15 +29,15 @@ export function groupsOf(
   isFlat = false,
 ): Groups {
   const measure = (text: string) => Math.ceil((options.measure(text) * groupFont) / 12);
-  const groups = [...countsOf(cast.onNode(node), options)]
+  const groups = [...countsOf(graph.onNode(node), options)]
     .map(([key, counts]) => ({
       key,
       ...counts,
-      name: cast.serviceName(key),
-      stack: isFlat ? '' : (cast.services.get(key)?.stack ?? ''),
+      name: graph.serviceName(key),
+      stack: isFlat ? '' : (graph.services.get(key)?.stack ?? ''),
     }))
     .sort((a, b) => Number(!a.stack) - Number(!b.stack) || byName(a.stack, b.stack) || byName(a.name, b.name));
-  const isDown = cast.nodes.get(node)?.state === 'down';
+  const isDown = graph.nodes.get(node)?.state === 'down';
   const blocks: Block[] = [];
   const bands: Band[] = [];
   let [x, y] = [left, top];
@@ -50,7 +50,7 @@ export function groupsOf(
       if (stack) bands.push({ stack, service: key, x: left, y, width, height: 0 });
     }
     const text = `${shortName(stack, name) || name}${count > 1 ? ` ×${count}` : ''}`;
-    const sign = !isDown && (trouble > 0 || cast.isSick(key)) ? groupInset.sign : 0;
+    const sign = !isDown && (trouble > 0 || graph.isSick(key)) ? groupInset.sign : 0;
     const size = Math.min(measure(text) + 10 + sign + (stack ? 0 : 3), left + width - start);
     if (x + size > left + width) [x, y] = [start, y + chip.height + chip.gap];
     const rect = { x, y, width: size, height: chip.height };
@@ -63,10 +63,10 @@ export function groupsOf(
   return { blocks, bands, height: y + chip.height - top };
 }
 
-function countsOf(crowd: Crowd, { only }: ArrangeOptions): Crowd['services'] {
-  if (!only) return crowd.services;
+function countsOf(taskSet: TaskSet, { only }: ArrangeOptions): TaskSet['services'] {
+  if (!only) return taskSet.services;
   const counts = new Map<number, { count: number; trouble: number }>();
-  for (const task of crowd) {
+  for (const task of taskSet) {
     if (!only.task(task)) continue;
     const { count = 0, trouble = 0 } = counts.get(task.service) ?? {};
     counts.set(task.service, { count: count + 1, trouble: trouble + Number(isTrouble(task)) });

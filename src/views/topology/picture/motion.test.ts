@@ -23,7 +23,7 @@ describe('motion', () => {
     expect(motion.place(1, 100, 50, 0)).toEqual({ x: 100, y: 50 });
     motion.appear(1, 0);
     motion.leave('web.1', box, 0);
-    expect([motion.presence(1, 0), motion.leavers(0).length, motion.isMoving(0)]).toEqual([1, 0, false]);
+    expect([motion.opacity(1, 0), motion.fadingChips(0).length, motion.isMoving(0)]).toEqual([1, 0, false]);
     motion.move(2, box, 0);
     expect([10, 2_000].map((now) => motion.moves(now)[0]?.done)).toEqual([1, 1]);
     expect(motion.moves(3_000)).toEqual([]);

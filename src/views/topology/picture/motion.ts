@@ -1,14 +1,14 @@
 import type { Rect } from './arrangement';
 
 /** The milliseconds that a chip takes to reach its new position. */
-const glide = 420;
-const appearing = 500;
-const leaving = 700;
-const moving = 1_100;
+const glideTime = 420;
+const fadeInTime = 500;
+const fadeOutTime = 700;
+const moveTime = 1_100;
 /** With reduced motion, a static line marks a task's move for this many milliseconds. */
-const still = 2_600;
+const staticMoveTime = 2_600;
 
-interface Place {
+interface AnimatedPosition {
   x: number;
   y: number;
   fromX: number;
@@ -18,7 +18,7 @@ interface Place {
 }
 
 /** The chip of a removed task, while it fades out. */
-export interface Leaver<T> {
+export interface FadingChip<T> {
   readonly what: T;
   readonly rect: Rect;
   readonly began: number;
@@ -39,9 +39,9 @@ export interface Move {
 export class Motion<T> {
   /** True if the user prefers reduced motion. */
   reduced = false;
-  readonly #places = new Map<number, Place>();
-  readonly #born = new Map<number, number>();
-  #leavers: Leaver<T>[] = [];
+  readonly #places = new Map<number, AnimatedPosition>();
+  readonly #appearedAt = new Map<number, number>();
+  #fadingChips: FadingChip<T>[] = [];
   #moves: Move[] = [];
   #frame = 0;
   #until = 0;
@@ -56,11 +56,11 @@ export class Motion<T> {
     }
     place.seen = this.#frame;
     if (place.x !== x || place.y !== y) {
-      const at = between(place, now);
+      const at = interpolate(place, now);
       Object.assign(place, { x, y, fromX: at.x, fromY: at.y, began: now });
-      this.#until = Math.max(this.#until, now + glide);
+      this.#until = Math.max(this.#until, now + glideTime);
     }
-    return between(place, now);
+    return interpolate(place, now);
   }
 
   /** Returns the position at which a chip was last placed, if any. */
@@ -69,48 +69,48 @@ export class Motion<T> {
   }
 
   /** Returns the opacity of a chip that is fading in, from 0 to 1. */
-  presence(key: number, now: number): number {
-    const born = this.#born.get(key);
+  opacity(key: number, now: number): number {
+    const born = this.#appearedAt.get(key);
     if (born === undefined) return 1;
-    const age = (now - born) / appearing;
+    const age = (now - born) / fadeInTime;
     if (age >= 1 || this.reduced) {
-      this.#born.delete(key);
+      this.#appearedAt.delete(key);
       return 1;
     }
     return Math.max(0, age);
   }
 
   appear(key: number, now: number): void {
-    if (this.reduced || this.#born.size > 400) return;
-    this.#born.set(key, now);
-    this.#until = Math.max(this.#until, now + appearing);
+    if (this.reduced || this.#appearedAt.size > 400) return;
+    this.#appearedAt.set(key, now);
+    this.#until = Math.max(this.#until, now + fadeInTime);
   }
 
   leave(what: T, rect: Rect, now: number): void {
-    if (this.reduced || this.#leavers.length > 200) return;
-    this.#leavers.push({ what, rect, began: now });
-    this.#until = Math.max(this.#until, now + leaving);
+    if (this.reduced || this.#fadingChips.length > 200) return;
+    this.#fadingChips.push({ what, rect, began: now });
+    this.#until = Math.max(this.#until, now + fadeOutTime);
   }
 
   move(key: number, from: Rect, now: number): void {
     if (this.#moves.length > 60) return;
     this.#moves.push({ key, from, began: now });
-    this.#until = Math.max(this.#until, now + (this.reduced ? still : moving));
+    this.#until = Math.max(this.#until, now + (this.reduced ? staticMoveTime : moveTime));
   }
 
   /** Returns the chips that are fading out, with their remaining opacity. */
-  leavers(now: number): { readonly leaver: Leaver<T>; readonly left: number }[] {
-    this.#leavers = this.#leavers.filter(({ began }) => now - began < leaving);
-    return this.#leavers.map((leaver) => ({ leaver, left: 1 - (now - leaver.began) / leaving }));
+  fadingChips(now: number): { readonly fadingItem: FadingChip<T>; readonly left: number }[] {
+    this.#fadingChips = this.#fadingChips.filter(({ began }) => now - began < fadeOutTime);
+    return this.#fadingChips.map((fadingItem) => ({ fadingItem, left: 1 - (now - fadingItem.began) / fadeOutTime }));
   }
 
   /** Returns the moves with their progress from 0 to 1. With reduced motion, it is always 1. */
   moves(now: number): { readonly move: Move; readonly done: number; readonly left: number }[] {
-    const lasts = this.reduced ? still : moving;
+    const lasts = this.reduced ? staticMoveTime : moveTime;
     this.#moves = this.#moves.filter(({ began }) => now - began < lasts);
     return this.#moves.map((move) => {
       const part = (now - move.began) / lasts;
-      return { move, done: this.reduced ? 1 : ease(Math.min(1, part * 1.25)), left: Math.min(1, (1 - part) * 4) };
+      return { move, done: this.reduced ? 1 : easeOut(Math.min(1, part * 1.25)), left: Math.min(1, (1 - part) * 4) };
     });
   }
 
@@ -130,16 +130,16 @@ export class Motion<T> {
   /** Cancels the animations, for example after a change of view. */
   clear(): void {
     this.#places.clear();
-    this.#leavers = [];
+    this.#fadingChips = [];
     this.#moves = [];
   }
 }
 
-function between(place: Place, now: number): { x: number; y: number } {
-  const part = ease(Math.min(1, Math.max(0, (now - place.began) / glide)));
+function interpolate(place: AnimatedPosition, now: number): { x: number; y: number } {
+  const part = easeOut(Math.min(1, Math.max(0, (now - place.began) / glideTime)));
   return { x: place.fromX + (place.x - place.fromX) * part, y: place.fromY + (place.y - place.fromY) * part };
 }
 
-function ease(part: number): number {
+function easeOut(part: number): number {
   return 1 - (1 - part) ** 3;
 }

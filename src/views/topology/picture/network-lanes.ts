@@ -1,6 +1,6 @@
-import type { Cast } from '../model/cast';
-import type { ServiceLook } from '../model/look';
-import type { ArrangeOptions, Block, Laid, Lane, Pill } from './arrangement';
+import type { ServiceItem } from '../model/items';
+import type { TopologyGraph } from '../model/topology-graph';
+import type { ArrangeOptions, Block, Lane, LaneLayout, Pill } from './arrangement';
 import type { Format } from './formats';
 import { formatNamed, laneGap, margin } from './formats';
 import { blockIn } from './node-lanes';
@@ -15,28 +15,28 @@ const rowGap = 8;
  * Lays out each network as a lane, with a row for each service: its VIP, then its tasks. Services without a network get
  * a lane too.
  */
-export function networkLanes(cast: Cast, format: Format, options: ArrangeOptions, top: number): Laid {
+export function networkLanes(graph: TopologyGraph, format: Format, options: ArrangeOptions, top: number): LaneLayout {
   const width = options.width - 2 * margin;
   const lanes: Lane[] = [];
   let y = top;
-  const longest = cast
+  const longest = graph
     .sortedServices()
     .flatMap(({ name, networks }) => networks.map(({ vip }) => pillWidth(name, vip, options.measure)));
   const column = Math.min(width * 0.4, Math.max(120, ...longest.slice(0, 10_000))) + 12;
   const room = width - 2 * pad - column;
-  const chip = { ...format.chip, width: Math.min(room, Math.max(format.chip.width, nameWidth(cast, options))) };
-  const isOn = (service: ServiceLook, key: number): boolean =>
+  const chip = { ...format.chip, width: Math.min(room, Math.max(format.chip.width, nameWidth(graph, options))) };
+  const isOn = (service: ServiceItem, key: number): boolean =>
     key === 0
-      ? !service.networks.some(({ network }) => cast.networks.has(network))
+      ? !service.networks.some(({ network }) => graph.networks.has(network))
       : service.networks.some(({ network }) => network === key);
-  const sorted = cast.sortedServices().toSorted((a, b) => Number(!a.sickness) - Number(!b.sickness));
-  for (const { key, swarm } of [...cast.sortedNetworks(), { key: 0, swarm: false }]) {
+  const sorted = graph.sortedServices().toSorted((a, b) => Number(!a.sickness) - Number(!b.sickness));
+  for (const { key, swarm } of [...graph.sortedNetworks(), { key: 0, swarm: false }]) {
     const services = sorted.filter((service) => isOn(service, key));
     if (!swarm && services.length === 0) continue;
     const { only } = options;
     const wanted =
-      only && !only.thing(key) ? services.filter((service) => isWanted(cast, service.key, options)) : services;
-    if (only && wanted.length === 0 && !only.thing(key)) continue;
+      only && !only.object(key) ? services.filter((service) => isWanted(graph, service.key, options)) : services;
+    if (only && wanted.length === 0 && !only.object(key)) continue;
     const blocks: Block[] = [];
     let at = y + head;
     const names = wanted.map((service) => ({
@@ -55,7 +55,7 @@ export function networkLanes(cast: Cast, format: Format, options: ArrangeOptions
       };
       const rest = { x: margin + pad + column, y: at, width: room };
       // In the coarsest format, a row shows only the number of tasks.
-      const count = isCoarse(format) ? 0 : cast.ofService(service.key).size;
+      const count = isCoarse(format) ? 0 : graph.ofService(service.key).size;
       const look = isCoarse(format) ? formatNamed('marks') : hasNames(format) ? { ...format, chip } : format;
       const block = blockIn(rest, { ...look, head: 0, pad: 0 }, count, { service: service.key, network: key });
       // Centre a single row of tasks that is lower than the service's label.
@@ -74,15 +74,15 @@ export function networkLanes(cast: Cast, format: Format, options: ArrangeOptions
 const hasNames = ({ name }: Format): boolean => name === 'sheets' || name === 'cards' || name === 'chips';
 
 /** Returns the chip width that fits the longest task name. */
-function nameWidth(cast: Cast, { measure }: ArrangeOptions): number {
+function nameWidth(graph: TopologyGraph, { measure }: ArrangeOptions): number {
   const node = Math.max(
     0,
-    ...cast
+    ...graph
       .sortedNodes()
       .slice(0, 1_000)
       .map(({ name }) => measure(name)),
   );
-  const widths = cast
+  const widths = graph
     .sortedServices()
     .slice(0, 1_000)
     .map(({ name, mode }) => measure(`${name}.`) + (mode.startsWith('global') ? node : measure('00')));

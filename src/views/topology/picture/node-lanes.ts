@@ -1,34 +1,34 @@
-import type { Cast } from '../model/cast';
-import type { NodeLook } from '../model/look';
-import type { ArrangeOptions, Block, Laid, Lane } from './arrangement';
+import type { NodeItem } from '../model/items';
+import type { TopologyGraph } from '../model/topology-graph';
+import type { ArrangeOptions, Block, Lane, LaneLayout } from './arrangement';
 import type { Format } from './formats';
-import { formatNamed, laneGap, margin, mostCells } from './formats';
+import { formatNamed, laneGap, margin, maxCells } from './formats';
 import { groupsOf } from './groups';
 
 /** Lays out each node as a lane, below a lane for the tasks that wait for a node. */
-export function nodeLanes(cast: Cast, format: Format, options: ArrangeOptions, top: number): Laid {
+export function nodeLanes(graph: TopologyGraph, format: Format, options: ArrangeOptions, top: number): LaneLayout {
   const width = options.width - 2 * margin;
   const lanes: Lane[] = [];
   let y = top;
-  const waiting = options.waiting ? countOn(cast, 0, format, options) : 0;
+  const waiting = options.waiting ? countOn(graph, 0, format, options) : 0;
   if (waiting > 0) {
-    const lane = waitingLane(cast, format, waiting, y, options);
+    const lane = waitingLane(graph, format, waiting, y, options);
     lanes.push(lane);
     y += lane.height + laneGap;
   }
   const nodes = options.only
-    ? cast.sortedNodes().filter(({ key }) => isWanted(cast, key, options))
-    : cast.sortedNodes();
+    ? graph.sortedNodes().filter(({ key }) => isWanted(graph, key, options))
+    : graph.sortedNodes();
   if (nodes.length === 0) return { lanes, columns: 1, needed: y, bottom: y };
   const above = y;
   const room = options.height - margin - y;
-  if (format.name === 'heat') return heat(nodes, lanes, width, y, room);
+  if (format.name === 'heat') return heatLanes(nodes, lanes, width, y, room);
   const { head, pad } = format;
-  const counts = nodes.map(({ key }) => countOn(cast, key, format, options));
+  const counts = nodes.map(({ key }) => countOn(graph, key, format, options));
   const contentOf = (index: number, rect: { x: number; y: number; width: number }) => {
     const { key } = nodes[index]!;
     if (format.name === 'groups')
-      return groupsOf(cast, key, rect.x + pad, rect.y + head, rect.width - 2 * pad, options);
+      return groupsOf(graph, key, rect.x + pad, rect.y + head, rect.width - 2 * pad, options);
     const block = blockIn(rect, format, counts[index]!, { node: key });
     return { blocks: [block], height: Math.max(block.height, format.chip.height) };
   };
@@ -60,18 +60,18 @@ export function nodeLanes(cast: Cast, format: Format, options: ArrangeOptions, t
 }
 
 /** Returns the number of chips in a lane: its tasks, or its services in the `cells` format. */
-function countOn(cast: Cast, node: number, format: Format, { only }: ArrangeOptions): number {
-  const crowd = cast.onNode(node);
-  if (format.name === 'cells' && node !== 0) return Math.min(mostCells, crowd.services.size);
-  if (!only) return crowd.size;
+function countOn(graph: TopologyGraph, node: number, format: Format, { only }: ArrangeOptions): number {
+  const taskSet = graph.onNode(node);
+  if (format.name === 'cells' && node !== 0) return Math.min(maxCells, taskSet.services.size);
+  if (!only) return taskSet.size;
   let count = 0;
-  for (const task of crowd) if (only.task(task)) count++;
+  for (const task of taskSet) if (only.task(task)) count++;
   return count;
 }
 
-function isWanted(cast: Cast, node: number, { only }: ArrangeOptions): boolean {
-  if (!only || only.thing(node)) return true;
-  for (const task of cast.onNode(node)) if (only.task(task)) return true;
+function isWanted(graph: TopologyGraph, node: number, { only }: ArrangeOptions): boolean {
+  if (!only || only.object(node)) return true;
+  for (const task of graph.onNode(node)) if (only.task(task)) return true;
   return false;
 }
 
@@ -115,7 +115,7 @@ function bestColumns(most: number, heightsOf: (columns: number) => number[], bef
 }
 
 /** Lays out nodes as heat map cells, as large as the room allows. */
-function heat(nodes: readonly NodeLook[], lanes: Lane[], width: number, y: number, room: number): Laid {
+function heatLanes(nodes: readonly NodeItem[], lanes: Lane[], width: number, y: number, room: number): LaneLayout {
   const gap = 2;
   const fits = (size: number) =>
     Math.ceil(nodes.length / Math.floor((width + gap) / (size + gap))) * (size + gap) <= Math.max(room, 200);
@@ -132,11 +132,11 @@ function heat(nodes: readonly NodeLook[], lanes: Lane[], width: number, y: numbe
 }
 
 /** Lays out the tasks without a node: as cards if three rows suffice, otherwise as groups. */
-function waitingLane(cast: Cast, format: Format, waiting: number, y: number, options: ArrangeOptions): Lane {
+function waitingLane(graph: TopologyGraph, format: Format, waiting: number, y: number, options: ArrangeOptions): Lane {
   const rect = { kind: 'waiting', key: 0, x: margin, y, width: options.width - 2 * margin } as const;
   const block = blockIn(rect, { ...formatNamed('cards'), head: 28, pad: 10 }, waiting, { node: 0 });
   if (format.chip.height > 20 && waiting <= 3 * block.columns)
     return { ...rect, height: 28 + block.height + 10, blocks: [block] };
-  const { height, ...groups } = groupsOf(cast, 0, margin + 10, y + 28, rect.width - 20, options, true);
+  const { height, ...groups } = groupsOf(graph, 0, margin + 10, y + 28, rect.width - 20, options, true);
   return { ...rect, ...groups, height: 28 + height + 6 };
 }

@@ -1,20 +1,20 @@
 /** The diagram's drawing interface, for a canvas or an SVG file. Colours are CSS colours, and lengths are pixels. */
 export interface Pen {
-  box(x: number, y: number, width: number, height: number, look: BoxLook): void;
-  line(points: readonly (readonly [number, number])[], look: LineLook): void;
+  box(x: number, y: number, width: number, height: number, style: BoxStyle): void;
+  line(points: readonly (readonly [number, number])[], style: LineStyle): void;
   /** Draws an arc between two points, bent to the left by the fraction `bend` of its length. */
-  arc(from: readonly [number, number], to: readonly [number, number], bend: number, look: LineLook): void;
+  arc(from: readonly [number, number], to: readonly [number, number], bend: number, style: LineStyle): void;
   /** Draws a curve down to another point, which starts and ends vertically. */
-  fall(from: readonly [number, number], to: readonly [number, number], look: LineLook): void;
+  verticalCurve(from: readonly [number, number], to: readonly [number, number], style: LineStyle): void;
   /** Draws an icon from `shapes`, `size` pixels wide and centred on a point. */
   shape(name: ShapeName, x: number, y: number, size: number, color: string): void;
   /** Draws a line of text, with an ellipsis after `width` pixels. `y` is its vertical centre. */
-  text(text: string, x: number, y: number, width: number, look: TextLook): void;
+  text(text: string, x: number, y: number, width: number, style: TextStyle): void;
   /** Sets the opacity for further drawing, from 0 to 1. */
-  fade(alpha: number): void;
+  setOpacity(alpha: number): void;
 }
 
-export interface BoxLook {
+export interface BoxStyle {
   readonly fill?: string | undefined;
   readonly stroke?: string | undefined;
   readonly line?: number;
@@ -22,13 +22,13 @@ export interface BoxLook {
   readonly dash?: boolean;
 }
 
-export interface LineLook {
+export interface LineStyle {
   readonly stroke: string;
   readonly line?: number;
   readonly dash?: boolean;
 }
 
-export interface TextLook {
+export interface TextStyle {
   readonly color: string;
   /** The font size in pixels; 12 by default. */
   readonly size?: number;

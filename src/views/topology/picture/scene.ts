@@ -1,26 +1,26 @@
-import type { Cast } from '../model/cast';
-import type { TaskLook } from '../model/look';
-import type { Finder } from '../model/query';
+import type { TaskItem } from '../model/items';
+import type { SearchMatcher } from '../model/query';
+import type { TopologyGraph } from '../model/topology-graph';
 import type { Arrangement } from './arrangement';
 import type { Motion } from './motion';
 import type { Theme } from './theme';
 
 /** All the inputs for drawing one frame of the diagram. */
 export interface Scene {
-  readonly cast: Cast;
+  readonly graph: TopologyGraph;
   readonly arrangement: Arrangement;
   readonly theme: Theme;
   /** Returns a translated text by name. */
   readonly say: (name: string, ...values: (string | number)[]) => string;
-  readonly motion: Motion<TaskLook>;
+  readonly motion: Motion<TaskItem>;
   readonly selected: number;
   /** The rail on which the selected service was clicked: a network's key, or -1 for its published port. */
   readonly selectedOn: number;
   readonly hovered: number;
   /** A search that hides everything except its matches. */
-  readonly only?: Finder;
+  readonly only?: SearchMatcher;
   /** A search that dims everything except its matches. */
-  readonly finder?: Finder;
+  readonly finder?: SearchMatcher;
   /** The stops of the traced query or request, in order. */
   readonly path?: readonly PathStop[];
   /** The keys of the valid drop targets during a drag. */

@@ -1,5 +1,5 @@
-import { bow } from './draw-ways';
-import type { BoxLook, LineLook, Pen, ShapeName, TextLook } from './pen';
+import { controlPoint } from './draw-links';
+import type { BoxStyle, LineStyle, Pen, ShapeName, TextStyle } from './pen';
 import { shapes } from './pen';
 
 const round = (value: number): string => String(Math.round(value * 100) / 100);
@@ -12,10 +12,10 @@ const escapeText = (text: string): string =>
 /** Draws the diagram as SVG, with the same strokes as on the screen. */
 export class SvgPen implements Pen {
   readonly #parts: string[] = [];
-  readonly #fit: (text: string, width: number, look: TextLook) => string;
+  readonly #fit: (text: string, width: number, style: TextStyle) => string;
   #alpha = 1;
 
-  constructor(fit: (text: string, width: number, look: TextLook) => string) {
+  constructor(fit: (text: string, width: number, style: TextStyle) => string) {
     this.#fit = fit;
   }
 
@@ -24,7 +24,7 @@ export class SvgPen implements Pen {
     y: number,
     width: number,
     height: number,
-    { fill, stroke, line = 1, radius = 0, dash }: BoxLook,
+    { fill, stroke, line = 1, radius = 0, dash }: BoxStyle,
   ): void {
     if (!fill && !stroke) return;
     const outline = stroke ? this.#outline({ stroke, line, dash: dash ?? false }) : '';
@@ -32,21 +32,21 @@ export class SvgPen implements Pen {
     this.#add(`<rect ${size}${radius ? ` rx="${round(radius)}"` : ''} fill="${fill ?? 'none'}"${outline}`);
   }
 
-  line(points: readonly (readonly [number, number])[], look: LineLook): void {
+  line(points: readonly (readonly [number, number])[], style: LineStyle): void {
     const path = points.map(([x, y]) => `${round(x)},${round(y)}`).join(' ');
-    this.#add(`<polyline points="${path}" fill="none"${this.#outline(look)}`);
+    this.#add(`<polyline points="${path}" fill="none"${this.#outline(style)}`);
   }
 
-  arc(from: readonly [number, number], to: readonly [number, number], bend: number, look: LineLook): void {
-    const [cx, cy] = bow(from, to, bend);
+  arc(from: readonly [number, number], to: readonly [number, number], bend: number, style: LineStyle): void {
+    const [cx, cy] = controlPoint(from, to, bend);
     const path = `M${round(from[0])} ${round(from[1])}Q${round(cx)} ${round(cy)} ${round(to[0])} ${round(to[1])}`;
-    this.#add(`<path d="${path}" fill="none"${this.#outline(look)}`);
+    this.#add(`<path d="${path}" fill="none"${this.#outline(style)}`);
   }
 
-  fall([x1, y1]: readonly [number, number], [x2, y2]: readonly [number, number], look: LineLook): void {
+  verticalCurve([x1, y1]: readonly [number, number], [x2, y2]: readonly [number, number], style: LineStyle): void {
     const half = round((y1 + y2) / 2);
     const path = `M${round(x1)} ${round(y1)}C${round(x1)} ${half} ${round(x2)} ${half} ${round(x2)} ${round(y2)}`;
-    this.#add(`<path d="${path}" fill="none"${this.#outline(look)}`);
+    this.#add(`<path d="${path}" fill="none"${this.#outline(style)}`);
   }
 
   shape(name: ShapeName, x: number, y: number, size: number, color: string): void {
@@ -54,16 +54,16 @@ export class SvgPen implements Pen {
     this.#add(`<path d="${shapes[name]}" fill-rule="evenodd" transform="${place}" fill="${color}"`);
   }
 
-  text(text: string, x: number, y: number, width: number, look: TextLook): void {
-    const fitting = this.#fit(text, width, look);
+  text(text: string, x: number, y: number, width: number, style: TextStyle): void {
+    const fitting = this.#fit(text, width, style);
     if (!fitting) return;
-    const { color, size = 12, bold, align = 'left' } = look;
+    const { color, size = 12, bold, align = 'left' } = style;
     const anchor = { left: '', center: ' text-anchor="middle"', right: ' text-anchor="end"' }[align];
     const place = `x="${round(x)}" y="${round(y + size * 0.35)}" font-size="${size}"`;
     this.#add(`<text ${place}${bold ? ' font-weight="600"' : ''}${anchor} fill="${color}"`, escapeText(fitting));
   }
 
-  fade(alpha: number): void {
+  setOpacity(alpha: number): void {
     this.#alpha = alpha;
   }
 
@@ -74,7 +74,7 @@ export class SvgPen implements Pen {
     return `${head}\n<title>${escapeText(title)}</title>\n${this.#parts.join('\n')}\n</svg>\n`;
   }
 
-  #outline({ stroke, line = 1, dash }: LineLook): string {
+  #outline({ stroke, line = 1, dash }: LineStyle): string {
     const width = line === 1 ? '' : ` stroke-width="${line}"`;
     return ` stroke="${stroke}"${width}${dash ? ' stroke-dasharray="4 3"' : ''}`;
   }

@@ -1,4 +1,4 @@
-import { hues } from '../model/liveries';
+import { hues } from '../model/color-schemes';
 
 export type ThemeKind = 'dark' | 'light' | 'contrast-dark' | 'contrast-light';
 

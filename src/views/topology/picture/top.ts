@@ -1,5 +1,5 @@
-import type { Cast } from '../model/cast';
-import type { PortLook, ServiceLook } from '../model/look';
+import type { PortItem, ServiceItem } from '../model/items';
+import type { TopologyGraph } from '../model/topology-graph';
 import type { ArrangeOptions, Pill, Rail } from './arrangement';
 import type { Format } from './formats';
 import { margin } from './formats';
@@ -10,9 +10,9 @@ const pillHeight = 24;
 const pillGap = 8;
 
 /** Lays out the published ports, and below them a rail for each network with its services. */
-export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) {
+export function arrangeTop(graph: TopologyGraph, format: Format, options: ArrangeOptions) {
   const { width, height, view, unfolded } = options;
-  const services = cast.sortedServices().filter(({ key }) => isWanted(cast, key, options));
+  const services = graph.sortedServices().filter(({ key }) => isWanted(graph, key, options));
   const published = services.flatMap((service) => service.ports.map((port) => ({ service, port })));
   const name = width < 260 ? 80 : width < 560 ? 110 : railName;
   const ports = row(
@@ -29,11 +29,11 @@ export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) 
   if (view === 'nodes') {
     const step = format.chip.height > 30 ? 36 : 30;
     const most = unfolded ? Number.POSITIVE_INFINITY : Math.max(1, Math.floor((height * 0.32) / step));
-    const all = railsOf(cast, services);
+    const all = railsOf(graph, services);
     // If not all rails fit, keep networks with a prioritized or sick service. Prefer its own network to ingress.
     const rank = ({ network, on }: (typeof all)[number]) => {
       const least = on.reduce((best, named) => Math.min(best, rankOf(named, options)), 2);
-      return least < 2 && cast.networks.get(network)?.ingress ? least + 0.5 : least;
+      return least < 2 && graph.networks.get(network)?.ingress ? least + 0.5 : least;
     };
     const ranked = all.map((rail) => ({ rail, rank: rank(rail) })).sort((a, b) => a.rank - b.rank);
     const kept = new Set(ranked.slice(0, most).map(({ rail }) => rail));
@@ -55,27 +55,27 @@ export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) 
 /** Returns the extra height of pills that wrap below their first row. */
 const furtherRows = (pills: readonly Pill[]): number => (pills.at(-1)?.y ?? 0) - (pills[0]?.y ?? 0);
 
-type Named = { readonly service: ServiceLook; readonly text: string; readonly detail: string };
+type PillContent = { readonly service: ServiceItem; readonly text: string; readonly detail: string };
 
 /** Ranks a service for a full rail. Lower ranks are kept. */
-const rankOf = ({ service }: Named, { first }: ArrangeOptions): number =>
+const rankOf = ({ service }: PillContent, { first }: ArrangeOptions): number =>
   first?.(service.key) ? 0 : service.sickness ? 1 : 2;
 
 /** Groups services by network. Services without a network get their own rail, so that all are visible. */
-function railsOf(cast: Cast, services: readonly ServiceLook[]): { network: number; on: Named[] }[] {
-  const on = new Map<number, Named[]>();
-  const put = (network: number, service: ServiceLook, detail: string) => {
+function railsOf(graph: TopologyGraph, services: readonly ServiceItem[]): { network: number; on: PillContent[] }[] {
+  const on = new Map<number, PillContent[]>();
+  const put = (network: number, service: ServiceItem, detail: string) => {
     const list = on.get(network);
     const named = { service, text: service.name, detail };
     if (list) list.push(named);
     else on.set(network, [named]);
   };
   for (const service of services) {
-    const known = service.networks.filter(({ network }) => cast.networks.has(network));
+    const known = service.networks.filter(({ network }) => graph.networks.has(network));
     for (const { network, vip } of known) put(network, service, vip);
     if (known.length === 0) put(0, service, '');
   }
-  const networks = cast.sortedNetworks().filter(({ key, swarm }) => on.has(key) || swarm);
+  const networks = graph.sortedNetworks().filter(({ key, swarm }) => on.has(key) || swarm);
   const rails = networks.map(({ key }) => ({ network: key, on: on.get(key) ?? [] }));
   const none = on.get(0);
   return none ? [...rails, { network: 0, on: none }] : rails;
@@ -83,14 +83,14 @@ function railsOf(cast: Cast, services: readonly ServiceLook[]): { network: numbe
 
 /** Lays out as many pills in a row as fit. If some don't, prioritized services come first, then sick services. */
 function row(
-  items: readonly Named[],
+  items: readonly PillContent[],
   x: number,
   y: number,
   width: number,
   options: ArrangeOptions,
 ): { readonly pills: readonly Pill[]; readonly more: number } {
-  const laid = pillsOf(items, x, y, width, options);
-  if (laid.more === 0) return laid;
+  const inOrder = pillsOf(items, x, y, width, options);
+  if (inOrder.more === 0) return inOrder;
   return pillsOf(
     items.toSorted((a, b) => rankOf(a, options) - rankOf(b, options)),
     x,
@@ -100,7 +100,13 @@ function row(
   );
 }
 
-function pillsOf(items: readonly Named[], x: number, y: number, width: number, { measure, unfolded }: ArrangeOptions) {
+function pillsOf(
+  items: readonly PillContent[],
+  x: number,
+  y: number,
+  width: number,
+  { measure, unfolded }: ArrangeOptions,
+) {
   const pills: Pill[] = [];
   let at = x;
   for (const [index, { service, text, detail: more }] of items.entries()) {
@@ -124,13 +130,13 @@ export function pillWidth(text: string, detail: string, measure: (text: string) 
   return Math.ceil(measure(text) + (detail ? measure(detail) * 0.9 + 8 : 0)) + 28;
 }
 
-function portText({ published, protocol, host }: PortLook): string {
+function portText({ published, protocol, host }: PortItem): string {
   return `${published || '?'}${protocol === 'tcp' ? '' : `/${protocol}`}${host ? ' host' : ''}`;
 }
 
 /** Returns true if a service is shown. With a filtering search, it or one of its tasks must match. */
-export function isWanted(cast: Cast, service: number, { only }: ArrangeOptions): boolean {
-  if (!only || only.thing(service)) return true;
-  for (const task of cast.ofService(service)) if (only.task(task)) return true;
+export function isWanted(graph: TopologyGraph, service: number, { only }: ArrangeOptions): boolean {
+  if (!only || only.object(service)) return true;
+  for (const task of graph.ofService(service)) if (only.task(task)) return true;
   return false;
 }

@@ -1,11 +1,11 @@
-import { Cast } from '../model/cast';
-import type { NodeLook, ServiceLook, TaskLook } from '../model/look';
+import type { NodeItem, ServiceItem, TaskItem } from '../model/items';
+import { TopologyGraph } from '../model/topology-graph';
 import type { ArrangeOptions } from '../picture/arrangement';
 
 /** The first key of each kind of object. */
 const keys = { network: 1, node: 101, service: 2_001, task: 10_001 };
 
-export function node(index: number, more: Partial<NodeLook> = {}): NodeLook {
+export function node(index: number, more: Partial<NodeItem> = {}): NodeItem {
   return {
     key: keys.node + index,
     name: `swarm-${index + 1}`,
@@ -19,7 +19,7 @@ export function node(index: number, more: Partial<NodeLook> = {}): NodeLook {
   };
 }
 
-export function service(index: number, more: Partial<ServiceLook> = {}): ServiceLook {
+export function service(index: number, more: Partial<ServiceItem> = {}): ServiceItem {
   return {
     key: keys.service + index,
     name: ['web', 'api', 'db'][index] ?? `service-${index}`,
@@ -27,7 +27,7 @@ export function service(index: number, more: Partial<ServiceLook> = {}): Service
     image: 'nginx:latest',
     stack: '',
     sickness: '',
-    livery: index,
+    colorScheme: index,
     running: 1,
     desired: 1,
     update: '',
@@ -37,7 +37,7 @@ export function service(index: number, more: Partial<ServiceLook> = {}): Service
   };
 }
 
-export function task(index: number, more: Partial<TaskLook> = {}): TaskLook {
+export function task(index: number, more: Partial<TaskItem> = {}): TaskItem {
   return {
     key: keys.task + index,
     service: keys.service,
@@ -53,9 +53,9 @@ export function task(index: number, more: Partial<TaskLook> = {}): TaskLook {
 }
 
 /** Builds a cluster of the given size, with each service's tasks spread over the nodes. */
-export function makeCast(nodes: number, services: number, tasks: number): Cast {
-  const cast = new Cast();
-  cast.takeThings({
+export function makeGraph(nodes: number, services: number, tasks: number): TopologyGraph {
+  const graph = new TopologyGraph();
+  graph.updateObjects({
     nodes: Array.from({ length: nodes }, (_, index) => node(index)),
     services: Array.from({ length: services }, (_, index) => service(index)),
     networks: [
@@ -72,7 +72,7 @@ export function makeCast(nodes: number, services: number, tasks: number): Cast {
     ],
     gone: [],
   });
-  cast.takeTasks(
+  graph.updateTasks(
     Array.from({ length: tasks }, (_, index) =>
       task(index, {
         service: keys.service + (index % services),
@@ -82,20 +82,20 @@ export function makeCast(nodes: number, services: number, tasks: number): Cast {
     ),
     [],
   );
-  return cast;
+  return graph;
 }
 
 /** Builds 120 tasks on 5 nodes: 8 stacks of 7 or 8 services, whose two tasks share a node. `stack7_web` is sick. */
-export function stackedCast(): Cast {
-  const cast = makeCast(5, 60, 120);
+export function stackedGraph(): TopologyGraph {
+  const graph = makeGraph(5, 60, 120);
   const names = ['web', 'db', 'api', 'cache', 'queue', 'worker', 'search', 'scheduler'];
   const services = Array.from({ length: 60 }, (_, index) => {
     const stack = `stack${index % 8}`;
     const name = `${stack}_${names[Math.floor(index / 8)]}`;
-    return service(index, { name, stack, livery: index % 8, sickness: index === 7 ? 'crashes' : '' });
+    return service(index, { name, stack, colorScheme: index % 8, sickness: index === 7 ? 'crashes' : '' });
   });
-  cast.takeThings({ nodes: [], networks: [], services, gone: [] });
-  return cast;
+  graph.updateObjects({ nodes: [], networks: [], services, gone: [] });
+  return graph;
 }
 
 export function options(width: number, height: number, more: Partial<ArrangeOptions> = {}): ArrangeOptions {

@@ -1,12 +1,12 @@
-import { bow } from '../picture/draw-ways';
-import type { BoxLook, LineLook, Pen, ShapeName, TextLook } from '../picture/pen';
+import { controlPoint } from '../picture/draw-links';
+import type { BoxStyle, LineStyle, Pen, ShapeName, TextStyle } from '../picture/pen';
 import { shapes } from '../picture/pen';
 
 const paths = new Map<ShapeName, Path2D>();
 const dashes = [4, 3];
 const none: number[] = [];
 /** The size of the cache of truncated texts. Measuring is the slowest part of drawing. */
-const mostFitted = 20_000;
+const maxCachedTexts = 20_000;
 
 export class CanvasPen implements Pen {
   readonly #context: CanvasRenderingContext2D;
@@ -27,9 +27,9 @@ export class CanvasPen implements Pen {
     this.#context.textBaseline = 'middle';
   }
 
-  box(x: number, y: number, width: number, height: number, look: BoxLook): void {
+  box(x: number, y: number, width: number, height: number, style: BoxStyle): void {
     const context = this.#context;
-    const { fill, stroke, line = 1, radius = 0, dash } = look;
+    const { fill, stroke, line = 1, radius = 0, dash } = style;
     if (!stroke && radius < 2.5) {
       // Most boxes are small marks, for which `fillRect` is faster than a path.
       if (!fill) return;
@@ -46,26 +46,26 @@ export class CanvasPen implements Pen {
     if (stroke) this.#stroke({ stroke, line, dash: dash ?? false });
   }
 
-  line(points: readonly (readonly [number, number])[], look: LineLook): void {
+  line(points: readonly (readonly [number, number])[], style: LineStyle): void {
     this.#context.beginPath();
     for (const [x, y] of points) this.#context.lineTo(x, y);
-    this.#stroke(look);
+    this.#stroke(style);
   }
 
-  arc(from: readonly [number, number], to: readonly [number, number], bend: number, look: LineLook): void {
-    const [cx, cy] = bow(from, to, bend);
+  arc(from: readonly [number, number], to: readonly [number, number], bend: number, style: LineStyle): void {
+    const [cx, cy] = controlPoint(from, to, bend);
     this.#context.beginPath();
     this.#context.moveTo(...from);
     this.#context.quadraticCurveTo(cx, cy, ...to);
-    this.#stroke(look);
+    this.#stroke(style);
   }
 
-  fall([x1, y1]: readonly [number, number], [x2, y2]: readonly [number, number], look: LineLook): void {
+  verticalCurve([x1, y1]: readonly [number, number], [x2, y2]: readonly [number, number], style: LineStyle): void {
     const half = (y1 + y2) / 2;
     this.#context.beginPath();
     this.#context.moveTo(x1, y1);
     this.#context.bezierCurveTo(x1, half, x2, half, x2, y2);
-    this.#stroke(look);
+    this.#stroke(style);
   }
 
   shape(name: ShapeName, x: number, y: number, size: number, color: string): void {
@@ -84,20 +84,20 @@ export class CanvasPen implements Pen {
     context.translate(-x, -y);
   }
 
-  text(text: string, x: number, y: number, width: number, look: TextLook): void {
-    const fitting = this.fit(text, width, look);
+  text(text: string, x: number, y: number, width: number, style: TextStyle): void {
+    const fitting = this.fit(text, width, style);
     if (!fitting) return;
-    this.#context.textAlign = look.align ?? 'left';
-    this.#context.fillStyle = look.color;
+    this.#context.textAlign = style.align ?? 'left';
+    this.#context.fillStyle = style.color;
     this.#context.fillText(fitting, x, y + 0.5);
   }
 
-  fade(alpha: number): void {
+  setOpacity(alpha: number): void {
     this.#context.globalAlpha = alpha;
   }
 
   /** Truncates a text to a width with an ellipsis. Returns '' if nothing fits. */
-  readonly fit = (text: string, width: number, { size = 12, bold, cut = 'end' }: TextLook): string => {
+  readonly fit = (text: string, width: number, { size = 12, bold, cut = 'end' }: TextStyle): string => {
     const font = `${bold ? '600 ' : ''}${size}px ${this.family}`;
     if (font !== this.#font) {
       this.#context.font = font;
@@ -106,7 +106,7 @@ export class CanvasPen implements Pen {
     const key = `${font}\n${cut}${Math.round(width)}\n${text}`;
     const known = this.#fitted.get(key);
     if (known !== undefined) return known;
-    if (this.#fitted.size > mostFitted) this.#fitted.clear();
+    if (this.#fitted.size > maxCachedTexts) this.#fitted.clear();
     const fitting = this.#cut(text, width, cut);
     this.#fitted.set(key, fitting);
     return fitting;
@@ -128,7 +128,7 @@ export class CanvasPen implements Pen {
     return low > 0 ? make(low) : '';
   }
 
-  #stroke({ stroke, line = 1, dash }: LineLook): void {
+  #stroke({ stroke, line = 1, dash }: LineStyle): void {
     const context = this.#context;
     context.strokeStyle = stroke;
     context.lineWidth = line;

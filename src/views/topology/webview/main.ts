@@ -1,44 +1,44 @@
 /** The topology's webview. It passes the host's changes to the diagram, the tables and the details pane. */
 
-import { element, say, showReal, speak } from '../../webview/dom';
-import { Cast } from '../model/cast';
-import { isTrouble, unpackTasks } from '../model/look';
-import { finder } from '../model/query';
+import { applyStrings, element, say, showReal } from '../../webview/dom';
+import { isTrouble, unpackTasks } from '../model/items';
+import { createMatcher } from '../model/query';
+import { TopologyGraph } from '../model/topology-graph';
 import type { Details, FromPage, Path, ToPage, View } from '../protocol';
+import { ActivityLine } from './activity-line';
+import { CanvasInput } from './canvas-input';
 import { DetailsPane } from './details';
-import { Hands } from './hands';
-import { Stage } from './stage';
-import { StoryLine } from './story-line';
+import { TopologyCanvas } from './topology-canvas';
 import '../../webview/page.css';
 import './style.css';
+import { containersText, countText } from './labels';
 import { Tables } from './tables';
 import { TraceForm } from './trace-form';
-import { containersText, countText } from './words';
 
-interface Kept {
+interface SavedState {
   readonly view: View;
 }
 
 declare function acquireVsCodeApi(): {
   postMessage(message: FromPage): void;
-  getState(): Kept | undefined;
-  setState(state: Kept): void;
+  getState(): SavedState | undefined;
+  setState(state: SavedState): void;
 };
 
 const vscode = acquireVsCodeApi();
 const send = (message: FromPage): void => vscode.postMessage(message);
 /** The milliseconds after which the webview repeats an unanswered `ready`. */
-const asking = 1_000;
+const readyRetryDelay = 1_000;
 /** The minimum milliseconds between two updates of the tables. */
-const writing = 400;
+const tableInterval = 400;
 
-let cast = new Cast();
+let graph = new TopologyGraph();
 let begun = false;
 let loaded = false;
 let view: View = vscode.getState()?.view ?? 'nodes';
 let details: Details | undefined;
 let path: Path | undefined;
-let writeTimer: number | undefined;
+let tableTimer: number | undefined;
 /** The key of the last search match, after which the search continues. */
 let lastFound = 0;
 
@@ -48,33 +48,33 @@ const only = element<HTMLButtonElement>('only');
 const trouble = element<HTMLButtonElement>('trouble');
 const tableHost = element('tables');
 
-const stage = new Stage(() => cast);
+const canvas = new TopologyCanvas(() => graph);
 const tables = new Tables((key) => choose(key, false));
-const story = new StoryLine(() => cast, stage);
+const activity = new ActivityLine(() => graph, canvas);
 const traceForm = new TraceForm({
-  cast: () => cast,
-  chosen: () => stage.showing.selected,
+  graph: () => graph,
+  chosen: () => canvas.showing.selected,
   ask: (from, question) => send({ kind: 'trace', from, question }),
   close() {
     if (path) showPath(undefined);
   },
 });
-const hands = new Hands({ cast: () => cast, stage, send, choose });
+const input = new CanvasInput({ graph: () => graph, stage: canvas, send, choose });
 const pane = new DetailsPane({
   run: (key, action) => send({ kind: 'run', key, action }),
   menu(key, target) {
     const { left, bottom } = target.getBoundingClientRect();
-    hands.askMenu(key, target, left, bottom);
+    input.requestMenu(key, target, left, bottom);
   },
   choose(key) {
     choose(key, false);
-    hands.goTo(key, false);
+    input.goTo(key, false);
   },
   close() {
     const had = details?.key;
     if (path) showPath(undefined);
     else choose(0, false);
-    if (had) hands.goTo(had, true);
+    if (had) input.goTo(had, true);
   },
 });
 
@@ -86,18 +86,18 @@ function choose(key: number, open: boolean, on = 0): void {
     details = undefined;
     pane.hide();
   }
-  Object.assign(stage.showing, { selected: key, selectedOn: on });
-  stage.refresh();
+  Object.assign(canvas.showing, { selected: key, selectedOn: on });
+  canvas.refresh();
   send({ kind: 'select', key });
-  const task = cast.tasks.get(key);
+  const task = graph.tasks.get(key);
   if (task) traceForm.choose(task);
-  write();
+  updateTablesSoon();
 }
 let openDetails = false;
 
 function showPath(next: Path | undefined): void {
   path = next;
-  stage.showPath(next?.stops);
+  canvas.showPath(next?.stops);
   if (next) pane.showPath(next);
   else if (details) pane.showDetails(details);
   else pane.hide();
@@ -105,26 +105,26 @@ function showPath(next: Path | undefined): void {
 
 function search(): void {
   const query = { text: find.value, trouble: trouble.getAttribute('aria-pressed') === 'true' };
-  stage.showing.finder = finder(cast, query);
-  stage.showing.only = only.getAttribute('aria-pressed') === 'true';
-  stage.refresh();
-  write();
+  canvas.showing.finder = createMatcher(graph, query);
+  canvas.showing.only = only.getAttribute('aria-pressed') === 'true';
+  canvas.refresh();
+  updateTablesSoon();
 }
 
 /** Selects the next search match, in name order. */
 function findNext(): void {
-  const { finder: fits } = stage.showing;
+  const { finder: fits } = canvas.showing;
   if (!fits) return;
-  const things = [...cast.sortedNodes(), ...cast.sortedServices(), ...cast.sortedNetworks()].filter(
-    ({ key }) => fits.thing(key) && !cast.isContainer(key),
+  const things = [...graph.sortedNodes(), ...graph.sortedServices(), ...graph.sortedNetworks()].filter(
+    ({ key }) => fits.object(key) && !graph.isContainer(key),
   );
-  const tasks = [...cast.tasks.values()].filter((task) => fits.task(task)).sort(cast.order);
+  const tasks = [...graph.tasks.values()].filter((task) => fits.task(task)).sort(graph.order);
   const matches = [...things, ...tasks].map(({ key }) => key);
   const next = matches[(matches.indexOf(lastFound) + 1) % matches.length];
   if (next === undefined) return;
   lastFound = next;
   choose(next, false);
-  hands.goTo(next, false);
+  input.goTo(next, false);
 }
 
 function press(button: HTMLButtonElement): void {
@@ -132,35 +132,35 @@ function press(button: HTMLButtonElement): void {
   search();
 }
 
-function write(): void {
-  writeTimer ??= window.setTimeout(writeNow, writing);
+function updateTablesSoon(): void {
+  tableTimer ??= window.setTimeout(updateTables, tableInterval);
 }
 
-function writeNow(): void {
-  clearTimeout(writeTimer);
-  writeTimer = undefined;
+function updateTables(): void {
+  clearTimeout(tableTimer);
+  tableTimer = undefined;
   if (!begun) return; // The texts come with the first message.
-  const { finder: fits, selected } = stage.showing;
+  const { finder: fits, selected } = canvas.showing;
   let [matches, troubled] = [0, 0];
-  for (const task of cast.tasks.values()) {
+  for (const task of graph.tasks.values()) {
     if (fits?.task(task)) matches++;
     if (isTrouble(task)) troubled++;
   }
-  for (const list of [cast.nodes, cast.services, cast.networks])
-    for (const key of list.keys()) if (fits?.thing(key) && !cast.isContainer(key)) matches++;
+  for (const list of [graph.nodes, graph.services, graph.networks])
+    for (const key of list.keys()) if (fits?.object(key) && !graph.isContainer(key)) matches++;
   found.textContent = fits ? say('found', matches) : '';
-  const count = (size: number, one: string, many: string) => (size === 1 ? say(one) : say(many, size));
-  const sick = cast.sortedServices().filter(({ sickness }) => sickness).length;
+  const count = (size: number, singular: string, many: string) => (size === 1 ? say(singular) : say(many, size));
+  const sick = graph.sortedServices().filter(({ sickness }) => sickness).length;
   trouble.hidden = troubled + sick === 0 && trouble.getAttribute('aria-pressed') !== 'true';
   trouble.textContent = sick > 0 ? count(sick, 'sickOne', 'sickMany') : count(troubled, 'troubleOne', 'troubleMany');
-  const { containers } = cast;
+  const { containers } = graph;
   element('counts').textContent = [
-    count(cast.nodes.size, 'nodeCount', 'nodeCounts'),
-    count(cast.services.size - containers, 'serviceCount', 'serviceCounts'),
-    countText(cast.tasks.size - containers),
+    count(graph.nodes.size, 'nodeCount', 'nodeCounts'),
+    count(graph.services.size - containers, 'serviceCount', 'serviceCounts'),
+    countText(graph.tasks.size - containers),
     ...(containers > 0 ? [containersText(containers)] : []),
   ].join(' · ');
-  if (view === 'table') tables.show(cast, fits, selected);
+  if (view === 'table') tables.show(graph, fits, selected);
 }
 
 function show(next: View): void {
@@ -170,36 +170,36 @@ function show(next: View): void {
     button.setAttribute('aria-pressed', String(button.dataset.view === view));
   const table = view === 'table';
   tableHost.hidden = !table;
-  stage.scroller.hidden = table;
+  canvas.scroller.hidden = table;
   for (const id of ['smaller', 'larger', 'fit', 'svg', 'png']) element<HTMLButtonElement>(id).disabled = table;
-  if (view !== 'table' && stage.showing.view !== view) {
-    stage.showing.view = view;
-    stage.motion.clear();
-    stage.scroller.scrollTop = 0;
+  if (view !== 'table' && canvas.showing.view !== view) {
+    canvas.showing.view = view;
+    canvas.motion.clear();
+    canvas.scroller.scrollTop = 0;
   }
-  stage.refresh();
-  write();
+  canvas.refresh();
+  updateTablesSoon();
 }
 
 async function save(format: 'svg' | 'png'): Promise<void> {
   if (view === 'table') show('nodes');
-  send({ kind: 'save', format, data: await stage.save(format) });
+  send({ kind: 'save', format, data: await canvas.save(format) });
 }
 
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
   switch (data.kind) {
     case 'begin': {
-      cast = new Cast();
+      graph = new TopologyGraph();
       begun = true;
       loaded = false;
       details = undefined;
       path = undefined;
-      Object.assign(stage.showing, { selected: 0, hovered: 0, finder: undefined, path: undefined });
-      stage.motion.clear();
-      speak(data.strings);
+      Object.assign(canvas.showing, { selected: 0, hovered: 0, finder: undefined, path: undefined });
+      canvas.motion.clear();
+      applyStrings(data.strings);
       tables.clear();
       pane.hide();
-      story.write('');
+      activity.write('');
       traceForm.available = data.traces;
       showReal(data.real);
       const empty = element('empty');
@@ -213,30 +213,30 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       break;
     }
     case 'things':
-      cast.takeThings(data);
+      graph.updateObjects(data);
       send({ kind: 'taken' });
-      if (stage.showing.finder) search();
-      stage.refresh();
-      write();
+      if (canvas.showing.finder) search();
+      canvas.refresh();
+      updateTablesSoon();
       break;
     case 'tasks': {
-      const changes = cast.takeTasks(unpackTasks(data.tasks), data.gone);
+      const changes = graph.updateTasks(unpackTasks(data.tasks), data.gone);
       send({ kind: 'taken' });
-      if (loaded) story.follow(changes);
+      if (loaded) activity.follow(changes);
       else if (!data.more) {
         loaded = true;
-        story.begin();
-        writeNow();
+        activity.begin();
+        updateTables();
       }
-      stage.refresh();
-      write();
+      canvas.refresh();
+      updateTablesSoon();
       break;
     }
     case 'moment':
       if (path) traceForm.askAgain();
       if (data.played) break;
       loaded = false;
-      story.write('');
+      activity.write('');
       break;
     case 'details':
       details = data.details;
@@ -249,7 +249,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       }
       break;
     case 'menu':
-      hands.openMenu(data.key, data.context);
+      input.openMenu(data.key, data.context);
       break;
     case 'path':
       showPath(data.path);
@@ -258,12 +258,12 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
     case 'select':
       if (view === 'table') show('nodes');
       choose(data.key, false);
-      hands.goTo(data.key, false);
+      input.goTo(data.key, false);
       break;
     case 'told':
       // A path traced at another moment isn't valid for this moment.
       if (path) showPath(undefined);
-      story.write(data.message);
+      activity.write(data.message);
       traceForm.answered();
       break;
     case 'do':
@@ -281,9 +281,9 @@ only.addEventListener('click', () => press(only));
 trouble.addEventListener('click', () => press(trouble));
 for (const button of document.querySelectorAll<HTMLButtonElement>('[data-view]'))
   button.addEventListener('click', () => show(button.dataset.view as View));
-element('smaller').addEventListener('click', () => stage.resize(-1));
-element('larger').addEventListener('click', () => stage.resize(1));
-element('fit').addEventListener('click', () => stage.resize(0));
+element('smaller').addEventListener('click', () => canvas.resize(-1));
+element('larger').addEventListener('click', () => canvas.resize(1));
+element('fit').addEventListener('click', () => canvas.resize(0));
 element('svg').addEventListener('click', () => void save('svg'));
 element('png').addEventListener('click', () => void save('png'));
 element('empty')
@@ -301,4 +301,4 @@ send({ kind: 'ready' });
 // Repeat `ready`, since messages sent before the webview loaded may be lost.
 setTimeout(() => {
   if (!begun) send({ kind: 'ready' });
-}, asking);
+}, readyRetryDelay);

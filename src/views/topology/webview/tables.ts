@@ -1,12 +1,12 @@
 /** Shows the topology's objects as text tables, in sync with the diagram. */
 
 import { element, make, say } from '../../webview/dom';
-import type { Cast } from '../model/cast';
-import type { TaskLook } from '../model/look';
-import { isAlone } from '../model/look';
-import type { Finder } from '../model/query';
+import type { TaskItem } from '../model/items';
+import { isStandalone } from '../model/items';
+import type { SearchMatcher } from '../model/query';
+import type { TopologyGraph } from '../model/topology-graph';
 import { stateText } from '../picture/draw-tasks';
-import { addresses, crowdText, nodeStateText, roleText } from './words';
+import { addresses, nodeStateText, roleText, taskSetText } from './labels';
 
 const pageSize = 100;
 
@@ -100,19 +100,19 @@ export class Tables {
     this.#place.replaceChildren();
   }
 
-  show(cast: Cast, finder: Finder | undefined, selected: number): void {
-    this.#again = () => this.show(cast, finder, selected);
+  show(graph: TopologyGraph, finder: SearchMatcher | undefined, selected: number): void {
+    this.#again = () => this.show(graph, finder, selected);
     this.#tables ??= this.#make();
     const { nodes, services, networks, tasks, containers } = this.#tables;
-    const wanted: TaskLook[] = [];
-    const containersOn: TaskLook[] = [];
-    for (const node of [{ key: 0 }, ...cast.sortedNodes()])
-      for (const task of cast.onNode(node.key).sorted(cast.order))
-        if (!finder || finder.task(task)) (isAlone(task) ? containersOn : wanted).push(task);
+    const wanted: TaskItem[] = [];
+    const containersOn: TaskItem[] = [];
+    for (const node of [{ key: 0 }, ...graph.sortedNodes()])
+      for (const task of graph.onNode(node.key).sorted(graph.order))
+        if (!finder || finder.task(task)) (isStandalone(task) ? containersOn : wanted).push(task);
     const on = new Set(wanted.flatMap((task) => [task.node, task.service]));
-    const meant = ({ key }: { key: number }): boolean => !finder || finder.thing(key) || on.has(key);
+    const meant = ({ key }: { key: number }): boolean => !finder || finder.object(key) || on.has(key);
 
-    const meantNodes = cast.sortedNodes().filter(meant);
+    const meantNodes = graph.sortedNodes().filter(meant);
     nodes.show(
       meantNodes
         .slice(0, 1_000)
@@ -121,12 +121,12 @@ export class Tables {
           { text: roleText(node) },
           { text: nodeStateText(node) },
           { text: node.address },
-          { text: crowdText(cast.onNode(node.key)) },
+          { text: taskSetText(graph.onNode(node.key)) },
         ]),
       String(meantNodes.length),
       selected,
     );
-    const meantServices = cast.sortedServices().filter((service) => meant(service) && !cast.isContainer(service.key));
+    const meantServices = graph.sortedServices().filter((service) => meant(service) && !graph.isContainer(service.key));
     services.show(
       meantServices.slice(0, 1_000).map((service) => [
         { text: service.name, key: service.key },
@@ -138,8 +138,8 @@ export class Tables {
         { text: service.image },
         {
           text: service.networks
-            .filter(({ network }) => cast.networks.has(network))
-            .map(({ network, vip }) => `${cast.networks.get(network)!.name}${vip && ` ${vip}`}`)
+            .filter(({ network }) => graph.networks.has(network))
+            .map(({ network, vip }) => `${graph.networks.get(network)!.name}${vip && ` ${vip}`}`)
             .join(', '),
         },
         {
@@ -149,18 +149,18 @@ export class Tables {
       String(meantServices.length),
       selected,
     );
-    const meantNetworks = cast
+    const meantNetworks = graph
       .sortedNetworks()
-      .filter((network) => network.swarm && (!finder || finder.thing(network.key)));
+      .filter((network) => network.swarm && (!finder || finder.object(network.key)));
     networks.show(
       meantNetworks.slice(0, 1_000).map((network) => [
         { text: network.name, key: network.key },
         { text: network.driver },
         { text: network.subnet },
         {
-          text: cast
+          text: graph
             .sortedServices()
-            .filter((service) => service.networks.some((one) => one.network === network.key))
+            .filter((service) => service.networks.some((attachment) => attachment.network === network.key))
             .map(({ name }) => name)
             .join(', '),
         },
@@ -173,24 +173,24 @@ export class Tables {
     const shown = wanted.slice(first, first + pageSize);
     tasks.show(
       shown.map((task) => [
-        { text: cast.taskName(task), key: task.key },
-        { text: stateText({ cast, say }, task) },
-        { text: cast.nodes.get(task.node)?.name ?? '–' },
+        { text: graph.taskName(task), key: task.key },
+        { text: stateText({ graph, say }, task) },
+        { text: graph.nodes.get(task.node)?.name ?? '–' },
         { text: addresses(task).join(', ') },
         { text: task.failures > 0 ? String(task.failures) : '' },
       ]),
       String(wanted.length),
       selected,
     );
-    containers.node.hidden = cast.containers === 0;
+    containers.node.hidden = graph.containers === 0;
     containers.show(
       containersOn
         .slice(0, 1_000)
         .map((container) => [
-          { text: cast.taskName(container), key: container.key },
-          { text: stateText({ cast, say }, container) },
-          { text: cast.services.get(container.service)?.image ?? '' },
-          { text: cast.nodes.get(container.node)?.name ?? '' },
+          { text: graph.taskName(container), key: container.key },
+          { text: stateText({ graph, say }, container) },
+          { text: graph.services.get(container.service)?.image ?? '' },
+          { text: graph.nodes.get(container.node)?.name ?? '' },
           { text: addresses(container).join(', ') },
         ]),
       String(containersOn.length),

@@ -15,7 +15,7 @@ export function readTheme(): Theme {
   const read = (fallback: string, ...names: string[]): string => {
     for (const name of names) {
       const value = style.getPropertyValue(`--vscode-${name}`).trim();
-      if (value) return solid(value, ground);
+      if (value) return toOpaqueHex(value, ground);
     }
     return fallback;
   };
@@ -40,7 +40,7 @@ export function readTheme(): Theme {
 let probe: CanvasRenderingContext2D | null | undefined;
 
 /** Converts any CSS colour to `#rrggbb`, blended with a background. */
-function solid(colour: string, ground: string): string {
+function toOpaqueHex(colour: string, ground: string): string {
   probe ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true });
   if (!probe) return ground;
   probe.canvas.width = 1;

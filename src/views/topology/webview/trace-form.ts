@@ -1,15 +1,15 @@
 /** The form that traces a name or URL through the cluster, from a running task or from outside. */
 
 import { element, make, say } from '../../webview/dom';
-import type { Cast } from '../model/cast';
-import type { TaskLook } from '../model/look';
+import type { TaskItem } from '../model/items';
+import type { TopologyGraph } from '../model/topology-graph';
 
 /** The most tasks of a service that the list offers. Others can be selected in the diagram. */
-const mostOfService = 10;
-const mostServices = 100;
+const maxTasksPerService = 10;
+const maxServices = 100;
 
 export interface TraceFormOptions {
-  readonly cast: () => Cast;
+  readonly graph: () => TopologyGraph;
   /** Returns the key of the object that is selected in the diagram. */
   readonly chosen: () => number;
   readonly ask: (from: number, question: string) => void;
@@ -63,7 +63,7 @@ export class TraceForm {
   }
 
   /** Selects a task as the sender, if it is running. */
-  choose(task: TaskLook): void {
+  choose(task: TaskItem): void {
     if (this.#offer(task)) this.#from.value = String(task.key);
   }
 
@@ -79,29 +79,29 @@ export class TraceForm {
   }
 
   #offerAll(): void {
-    const cast = this.#options.cast();
+    const graph = this.#options.graph();
     const before = this.#from.value;
     const outside = make('option', '', say('outside'));
     outside.value = '0';
     this.#from.replaceChildren(outside);
-    for (const { key } of cast.sortedServices().slice(0, mostServices)) {
+    for (const { key } of graph.sortedServices().slice(0, maxServices)) {
       let count = 0;
-      for (const task of cast.ofService(key).sorted(cast.order))
-        if (count < mostOfService && this.#offer(task)) count++;
+      for (const task of graph.ofService(key).sorted(graph.order))
+        if (count < maxTasksPerService && this.#offer(task)) count++;
     }
-    const chosen = cast.tasks.get(this.#options.chosen());
+    const chosen = graph.tasks.get(this.#options.chosen());
     if (chosen) this.choose(chosen);
     else if ([...this.#from.options].some(({ value }) => value === before)) this.#from.value = before;
     else this.#from.selectedIndex = Math.min(1, this.#from.options.length - 1);
   }
 
   /** Adds a running task to the list of senders. Returns false if the task isn't running. */
-  #offer(task: TaskLook): boolean {
+  #offer(task: TaskItem): boolean {
     if (task.state !== 'running') return false;
     const value = String(task.key);
     if ([...this.#from.options].some((option) => option.value === value)) return true;
-    const cast = this.#options.cast();
-    const option = make('option', '', `${cast.taskName(task)} · ${cast.nodes.get(task.node)?.name ?? ''}`);
+    const graph = this.#options.graph();
+    const option = make('option', '', `${graph.taskName(task)} · ${graph.nodes.get(task.node)?.name ?? ''}`);
     option.value = value;
     this.#from.append(option);
     return true;

@@ -62,7 +62,7 @@ export class Buildx {
     const headers = { 'buildkit-controlapi-buildid': ref };
     const { stream, answers } = call(this.connection, `/moby.buildkit.v1.${method}`, headers, never);
     stream.end(Buffer.isBuffer(request) ? request : frame(request));
-    for await (const one of answers) each(one);
+    for await (const response of answers) each(response);
   }
 
   /** Opens a session, on its own connection or tunnelled through `Control.Session`. */
@@ -80,7 +80,7 @@ export class Buildx {
     });
     this.#lines.push(line.on('error', () => {}));
     (async () => {
-      for await (const one of answers) line.push(one.bytes(1));
+      for await (const message of answers) line.push(message.bytes(1));
     })().catch(() => {});
     return line;
   }
@@ -97,8 +97,8 @@ export class Buildx {
       await this.ask('frontend.LLBBridge/Return', { 2: error }, ref);
     };
     const [solved] = await Promise.allSettled([
-      this.ask('Control/Solve', { 1: ref, 5: 'own', 13: exporter }, ref, (one) => (result = one.map(1))),
-      this.ask('Control/Status', { 1: ref }, ref, (one) => this.#show(one)),
+      this.ask('Control/Solve', { 1: ref, 5: 'own', 13: exporter }, ref, (response) => (result = response.map(1))),
+      this.ask('Control/Status', { 1: ref }, ref, (status) => this.#show(status)),
       gateway(),
     ]);
     if (solved.status === 'rejected') throw solved.reason;

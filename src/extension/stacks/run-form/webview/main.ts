@@ -1,4 +1,4 @@
-import { element, make, speak } from '../../../../views/webview/dom';
+import { applyStrings, element, make } from '../../../../views/webview/dom';
 import type { Field, FromPage, ToPage } from '../protocol';
 import { stackNamePattern } from '../protocol';
 import '../../../../views/webview/page.css';
@@ -18,7 +18,7 @@ function rowOf({ name, value, isRequired, isHidden }: Field): HTMLElement {
 }
 
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
-  speak(data.strings);
+  applyStrings(data.strings);
   element('title').textContent = data.title;
   element('name').hidden = data.stack === undefined;
   stack.value = data.stack ?? '';

@@ -1,5 +1,5 @@
 // The way from a client's words to a server of MongoDB.
-import { decoded } from '../../../../formats/percent';
+import { percentDecoded } from '../../../../formats/percent';
 import { second } from '../../../../sim';
 import { askHttp } from '../../../../unix/outside';
 import type { Process } from '../../../../unix/process';
@@ -60,7 +60,7 @@ export function wantedOf(given: readonly string[], source?: string, database = '
     else if (url) {
       const [, user, password, hosts = '', database] = url;
       wanted.hosts.push(...hosts.split(',').filter(Boolean));
-      if (user) Object.assign(wanted, { user: decoded(user), password: decoded(password ?? '') });
+      if (user) Object.assign(wanted, { user: percentDecoded(user), password: percentDecoded(password ?? '') });
       if (database) wanted.database = source = database;
     } else if (word.endsWith('.js')) wanted.files.push(word);
     else if (!word.startsWith('-')) {

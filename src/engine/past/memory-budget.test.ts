@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { MemoryBudget } from './memory-budget';
+
+const MB = 2 ** 20;
+
+it('beside 100,000 tasks on 1,000 nodes there is room for an earlier moment in the editor, and none in half of its memory', () => {
+  const size = () => 105_000;
+  const remembered = 700_000;
+  const room = (memory?: number) => new MemoryBudget({ size, memory });
+  expect(room(3_072 * MB).replicas(remembered, 0)).toBe(1);
+  expect(room(3_072 * MB).clusters(remembered)).toBe(1);
+  expect(room(1_536 * MB).clusters(remembered)).toBeLessThan(1);
+  expect(room().clusters(0)).toBe(1);
+});
+
+it('of small clusters there may be many, and what happened in them long ago is forgotten while nobody asks', () => {
+  const room = new MemoryBudget({ size: () => 90, memory: 3_072 * MB });
+  expect(room.replicas(0, 1)).toBe(48);
+  expect([room.keeps(10_000), room.keeps(100_000)]).toEqual([true, false]);
+  expect(new MemoryBudget({ size: () => 50_000 }).keeps(10_000_000)).toBe(true);
+});

@@ -1,0 +1,188 @@
+import type * as vscode from 'vscode';
+import type { SimulationEnded } from '../../client/background/simulation-ended';
+import { EngineClient } from '../../client/engine-client';
+import type { ClusterModel } from '../../views/model/cluster-model';
+import { t } from '../../views/model/l10n';
+import type { OpenCluster, Session } from '../../views/session';
+import type { TimeTravel } from '../../views/timeline/time-travel';
+import { showError } from '../ui/errors';
+import { notifySimulationEnded } from '../ui/simulation-ended';
+import { ConnectionNames } from './connection-name';
+import type { RealTarget } from './real';
+import { openReal } from './real';
+
+interface ActiveSwarmOptions {
+  readonly session: Session;
+  readonly model: ClusterModel;
+  readonly travel: TimeTravel;
+  readonly log: vscode.LogOutputChannel;
+  /** Called just before the editor connects to a real cluster or leaves one. */
+  willSwitch(): void;
+  /** Stores the active real swarm for the next window. Undefined clears it. */
+  remember(place: RealTarget | undefined): unknown;
+}
+
+/** Selects the cluster that all views show: the simulation, a file's cluster, or a real one. */
+export class ActiveSwarm {
+  readonly #options: ActiveSwarmOptions;
+  readonly #names = new ConnectionNames();
+  #started: Promise<void> | undefined;
+  /** Set while the last window's connection is being restored. The simulation isn't opened meanwhile. */
+  #resuming: Promise<void> | undefined;
+  #real: string | undefined;
+  #place: RealTarget | undefined;
+  #file: string | undefined;
+  #access = { readOnly: false };
+
+  constructor(options: ActiveSwarmOptions) {
+    this.#options = options;
+  }
+
+  get real(): string | undefined {
+    return this.#real;
+  }
+
+  get realLabel(): string | undefined {
+    return this.#real && this.#place?.label;
+  }
+
+  /** The name of the file that the active cluster was opened from, if any. */
+  get file(): string | undefined {
+    return this.#file;
+  }
+
+  get readOnly(): boolean {
+    return this.#real === undefined ? this.#options.session.guest || this.#file !== undefined : this.#access.readOnly;
+  }
+
+  setReadOnly(readOnly: boolean): void {
+    if (this.#real === undefined) throw new Error(t('Connect to a real swarm first.'));
+    this.#access.readOnly = readOnly;
+    this.#options.model.redraw();
+  }
+
+  get isOpen(): boolean {
+    return this.#started !== undefined;
+  }
+
+  /** Opens the cluster and subscribes to it. Returns the same promise each time; `again` retries a failed start. */
+  start(again = false): Promise<void> {
+    const { session, model, log } = this.#options;
+    if (this.#resuming) return this.#resuming.then(() => this.start(again));
+    if (again && model.state === 'failed') this.#started = undefined;
+    if (!this.#started) {
+      this.#started = session.open().then(() => model.start());
+      this.#started.catch((error: unknown) => {
+        model.fail(error);
+        void showError(log, error);
+      });
+    }
+    return this.#started;
+  }
+
+  /** Opens a new, empty simulation. Throws while a real cluster is active. */
+  async startOver(): Promise<void> {
+    const { session, model, travel } = this.#options;
+    await this.#resuming;
+    if (this.#file !== undefined) await this.#switchTo(undefined, {});
+    if (this.#real !== undefined)
+      throw new Error(t('The editor is connected to a real swarm. Return to the simulation first.'));
+    model.opening();
+    travel.forget();
+    this.#started = session.startOver().then(() => model.start());
+    this.#started.catch((error: unknown) => model.fail(error));
+    await this.#started;
+  }
+
+  /** Reports that the simulation crashed, and fails the model if the simulation is active. */
+  onSimulationEnded(error: SimulationEnded): void {
+    const { model, log } = this.#options;
+    if (this.#real === undefined && this.#file === undefined) model.fail(error);
+    void notifySimulationEnded(log, error);
+  }
+
+  /** Reopens a simulation that crashed. With `undo`, its last change is dropped. */
+  async openAgain(undo: boolean): Promise<void> {
+    const { session, model, travel } = this.#options;
+    if (this.#real !== undefined || this.#file !== undefined) return session.reopen(undo);
+    model.opening();
+    travel.forget();
+    this.#started = session.reopen(undo).then(() => model.start());
+    this.#started.catch((error: unknown) => model.fail(error));
+    await this.#started;
+  }
+
+  /** Shows a file's cluster, which the caller must close. Undefined returns to the simulation. */
+  showFile(shown: { readonly name: string; readonly cluster: OpenCluster } | undefined): Promise<void> {
+    return this.#switchTo(shown && { ...shown.cluster, close: async () => {} }, shown ? { file: shown.name } : {});
+  }
+
+  /** Switches to a real cluster. If the engine is unreachable, throws before anything changes. */
+  async connect(place: RealTarget, readOnly = false): Promise<void> {
+    await this.#resuming;
+    const access = { readOnly };
+    const cluster = await openReal(place, access);
+    try {
+      await cluster.transportFor().request({ method: 'GET', path: '/version' });
+    } catch (error) {
+      await cluster.close();
+      throw error;
+    }
+    const name = await this.#names.of(place, cluster.transportFor());
+    this.#access = access;
+    this.#place = place;
+    await this.#switchTo(cluster, { real: name });
+  }
+
+  /** Activates the last window's real swarm, read only, even if it doesn't respond. `start` then subscribes to it. */
+  resume(finding: Promise<RealTarget>): Promise<void> {
+    const resumed = finding.then(async (place) => {
+      const access = { readOnly: true };
+      const cluster = await openReal(place, access);
+      const name = await this.#names.of(place, cluster.transportFor());
+      this.#options.willSwitch();
+      [this.#access, this.#place, this.#real] = [access, place, name];
+      await this.#options.session.show(cluster);
+    });
+    const end = () => {
+      this.#resuming = undefined;
+    };
+    this.#resuming = resumed.then(end, end);
+    return resumed;
+  }
+
+  /** Runs `act` on a second connection to the real cluster, with the current access mode. */
+  async withOwnConnection<T>(act: (client: EngineClient) => Promise<T>): Promise<T> {
+    if (this.#real === undefined || !this.#place) throw new Error(t('Connect to a real swarm first.'));
+    const cluster = await openReal(this.#place, { ...this.#access });
+    try {
+      return await act(new EngineClient(cluster.transportFor()));
+    } finally {
+      await cluster.close();
+    }
+  }
+
+  disconnect(): Promise<void> {
+    return this.#switchTo(undefined, {});
+  }
+
+  async reconnect(): Promise<void> {
+    this.#options.model.stop();
+    this.#started = undefined;
+    await this.start();
+  }
+
+  async #switchTo(cluster: OpenCluster | undefined, names: { real?: string; file?: string }): Promise<void> {
+    const { session, model, travel, willSwitch, remember } = this.#options;
+    if (this.#resuming) await this.#resuming;
+    if (names.real !== this.#real) willSwitch();
+    model.stop();
+    travel.forget();
+    this.#real = names.real;
+    this.#file = names.file;
+    this.#started = undefined;
+    remember(names.real === undefined ? undefined : this.#place);
+    await session.show(cluster);
+    await this.start();
+  }
+}

@@ -1,0 +1,65 @@
+import * as fs from 'node:fs/promises';
+import * as os from 'node:os';
+import * as path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { EngineClient } from '../../client/engine-client';
+import { asHostedSimulation } from '../../client/hosted-simulation';
+import { openSimulation } from '../../client/simulation';
+import { FileSink } from '../../engine/listeners/file-sink';
+import { nodeTimers } from '../../engine/listeners/host-timers';
+import { second } from '../../sim';
+import { follow, readNewLines } from './journal-follower';
+import { readOnly } from './read-only';
+
+describe('a second window', () => {
+  it('shows what the first one does, changes nothing, and is told when it can take over', async () => {
+    const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'follower-'));
+    const file = path.join(folder, 'cluster.jsonl');
+    const first = await openSimulation({ host: nodeTimers, paused: true, sink: new FileSink(file) });
+    const owner = new EngineClient(first.transportFor('swarm-1'));
+    const create = (Name: string) =>
+      owner.services.create({ Name, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
+    await create('one');
+
+    const { lines, read } = await readNewLines(file);
+    const copy = await openSimulation({ host: nodeTimers, paused: true, journal: lines });
+    const second_ = follow(
+      readOnly(asHostedSimulation(copy), 'look only'),
+      asHostedSimulation(copy),
+      file,
+      read,
+      async () => false,
+    );
+    const changes: boolean[] = [];
+    second_.follow!((anew) => changes.push(anew));
+    const reader = new EngineClient(second_.transportFor());
+    const names = async () => (await reader.services.list()).map(({ Spec }) => Spec.Name);
+    expect(await names()).toEqual(['one']);
+    await create('two');
+    await expect.poll(names, { timeout: 5_000 }).toEqual(['one', 'two']);
+    expect(changes).toEqual([false]);
+
+    // The follower's clock advances too, once the journal records the time.
+    await first.live.pacer.advanceTo(first.cluster.sim.now + 30 * second);
+    await first.live.checkpoint();
+    await expect.poll(() => copy.cluster.sim.now, { timeout: 5_000 }).toBe(first.cluster.sim.now);
+    expect(await reader.tasks.list()).toEqual(await owner.tasks.list());
+
+    // A snapshot replaces the journal, and the follower continues without reloading.
+    await first.live.store();
+    await create('three');
+    await expect.poll(names, { timeout: 5_000 }).toEqual(['one', 'two', 'three']);
+    expect(changes).not.toContain(true);
+
+    await expect(reader.services.remove('one')).rejects.toThrow('look only');
+    await expect(reader.lab.setClock({ paused: false })).rejects.toThrow('look only');
+
+    // The owner resets its swarm, which replaces the file.
+    await owner.lab.reset('swarm3');
+    await expect.poll(names, { timeout: 5_000 }).toEqual([]);
+    expect(changes.at(-1)).toBe(true);
+    await second_.close();
+    await first.close();
+    await fs.rm(folder, { recursive: true });
+  });
+});

@@ -1,0 +1,119 @@
+import * as vscode from 'vscode';
+import { t } from '../../views/model/l10n';
+import type { ObjectType, RowObject } from '../../views/model/rows';
+import type { App } from '../app';
+import type { ExplanationDocuments } from '../documents/explanation';
+import type { InspectDocuments } from '../documents/inspect';
+import { inspectUri } from '../documents/inspect';
+import type { LogChannels } from '../documents/logs';
+import { notify } from '../ui/notify';
+import type { Command, CommandInput } from './command';
+import { candidates, target } from './command';
+
+const types: readonly ObjectType[] = ['service', 'node', 'network', 'task', 'container', 'secret', 'config', 'volume'];
+
+/**
+ * Returns the object of a command that accepts several types. A program passes `{ type, id }`, or `{ service }`, `{
+ * node }` and so on.
+ */
+export async function anyTarget(
+  app: App,
+  input: CommandInput,
+  kinds: readonly ObjectType[],
+): Promise<RowObject | undefined> {
+  if (input.row && kinds.includes(input.row.type)) return input.row;
+  const named = kinds.find((kind) => input.text('type') === kind || input.text(kind) !== undefined);
+  if (input.form) return target(app, named ?? (kinds[0] as ObjectType), input);
+  const labels: Readonly<Partial<Record<ObjectType, string>>> = {
+    service: t('Service'),
+    node: t('Node'),
+    network: t('Network'),
+    task: t('Task'),
+    secret: t('Secret'),
+    config: t('Config'),
+    volume: t('Volume'),
+  };
+  const picked = await vscode.window.showQuickPick(
+    kinds.flatMap((type) => {
+      const label = labels[type];
+      return label ? [{ label, type }] : [];
+    }),
+    { placeHolder: t('Choose a kind of object') },
+  );
+  return picked && target(app, picked.type, input);
+}
+
+/** Above this many tasks, the log picker lists only services. A task's row still opens its log. */
+const maxListedTasks = 5_000;
+
+async function pickLog(app: App): Promise<RowObject | undefined> {
+  const services = candidates(app, 'service');
+  if (services.length === 0) {
+    void notify('information', t('There are no services yet.'));
+    return undefined;
+  }
+  const tasks = app.model.objects.tasks.size > maxListedTasks ? [] : candidates(app, 'task');
+  const heading = (label: string) => ({ label, kind: vscode.QuickPickItemKind.Separator, object: undefined });
+  const picked = await vscode.window.showQuickPick(
+    [heading(t('Services')), ...services, heading(t('Tasks')), ...tasks],
+    { placeHolder: t('Choose a service or a task'), matchOnDescription: true },
+  );
+  return picked?.object;
+}
+
+export function inspectCommands(inspect: InspectDocuments, why: ExplanationDocuments, logs: LogChannels): Command[] {
+  return [
+    {
+      id: 'inspect',
+      async run(app, input) {
+        const object = await anyTarget(app, input, types);
+        if (!object) return undefined;
+        const document = await vscode.workspace.openTextDocument(inspectUri(object));
+        await vscode.window.showTextDocument(document, { preview: true });
+        return inspect.read(object.type, object.id);
+      },
+    },
+    {
+      id: 'showLogs',
+      async run(app, input) {
+        const object = await (input.row || input.form ? anyTarget(app, input, ['service', 'task']) : pickLog(app));
+        if (!object) return undefined;
+        await logs.show(object.type as 'service' | 'task', object.id, object.name);
+        return { [object.type]: object.id };
+      },
+    },
+    {
+      id: 'explainTask',
+      async run(app, input) {
+        const object = await target(app, 'task', input);
+        if (!object) return undefined;
+        const explanation = await why.explain(object.id);
+        await why.show(object.id, object.name);
+        return explanation;
+      },
+    },
+    {
+      id: 'copyId',
+      async run(app, input) {
+        const object = await anyTarget(app, input, types);
+        if (!object) return undefined;
+        await vscode.env.clipboard.writeText(object.id);
+        return object.id;
+      },
+    },
+    {
+      id: 'copyName',
+      async run(app, input) {
+        const object = await anyTarget(app, input, types);
+        if (!object) return undefined;
+        await vscode.env.clipboard.writeText(object.name);
+        return object.name;
+      },
+    },
+    {
+      id: 'showLog',
+      run: async (app) => app.log.show(),
+      opens: false,
+    },
+  ];
+}

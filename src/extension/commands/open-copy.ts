@@ -1,0 +1,50 @@
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { copiedFrom } from '../cluster/copy-mark';
+import { profileOf } from '../cluster/profile';
+import { timers } from '../cluster/simulation';
+import { trials } from '../thread/trials';
+import { notify, notifyProgress } from '../ui/notify';
+import type { Command, CommandInput } from './command';
+
+/** Replaces the simulation with a simulated copy of the real swarm. The old simulation is kept as a history. */
+async function openCopy(
+  app: App,
+  input: CommandInput,
+): Promise<{ name: string; doubts: readonly string[] } | undefined> {
+  const name = app.real;
+  if (name === undefined) throw new Error(t('Connect to a real swarm first, to open a copy of it.'));
+  const title = t('Copying {0}. The swarm itself is only read.', name);
+  const copy = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
+    const cluster = await readCluster(app.client);
+    const profile = await profileOf(app.client);
+    const made = await trials.run('copySwarm', { cluster, profile, host: timers, signal });
+    return signal.aborted ? undefined : made;
+  });
+  if (!copy) return undefined;
+  await app.disconnect();
+  const { branch } = await app.client.lab.loadJournal(copy.lines.join('\n'), { keep: true });
+  // Mark the simulation as a copy before the views redraw.
+  const [first] = await app.client.nodes.list();
+  if (first) await copiedFrom.remember(app, name, first.ID);
+  await app.model.reload();
+  const { doubts } = copy;
+  for (const doubt of doubts) app.log.warn(doubt);
+  if (input.form) return { name, doubts };
+  const back = t('Return to My Swarm');
+  const text =
+    doubts.length === 0
+      ? t('This is a simulated copy of {0}. Whatever you do here, the real swarm stays as it is.', name)
+      : t(
+          'This is a simulated copy of {0}. The log lists the parts that couldn’t be copied ({1}).',
+          name,
+          doubts.length,
+        );
+  void notify('information', text, back).then(async (chosen) => {
+    if (chosen === back && branch) await app.travel.returnTo(branch);
+  });
+  return { name, doubts };
+}
+
+export const copyCommands: readonly Command[] = [{ id: 'openTwin', run: openCopy }];

@@ -1,0 +1,48 @@
+import type { ProfileName, Service } from '../../api';
+import type { ClusterView } from '../../stack/checks';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { profileOf } from '../cluster/profile';
+
+/**
+ * A trial omits the other services if they have more tasks than this, because it must respond while the user edits a
+ * setting.
+ */
+const maxOtherTasks = 500;
+
+/** Collects the data from which a trial copies the active cluster, with notes on the copy's limits. */
+export async function trialInputOf(
+  app: App,
+  service: Service,
+): Promise<{
+  readonly cluster: ClusterView;
+  /** The cluster's full state, if it is simulated and small. */
+  readonly state: readonly string[] | undefined;
+  readonly profile: ProfileName;
+  readonly notes: readonly string[];
+}> {
+  const { nodes, networks } = app.model.objects;
+  const others = app.model.objects.services.values().filter(({ ID }) => ID !== service.ID);
+  const tasks = others.reduce((sum, { ServiceStatus }) => sum + (ServiceStatus?.DesiredTasks ?? 0), 0);
+  const alone = tasks > maxOtherTasks;
+  const services = alone ? [service] : [...others, service];
+  const uses = (kind: 'Secrets' | 'Configs') =>
+    services.some(({ Spec }) => (Spec.TaskTemplate.ContainerSpec?.[kind] ?? []).length > 0);
+  const [secrets, configs] = await Promise.all([
+    uses('Secrets') ? app.client.secrets.list() : [],
+    uses('Configs') ? app.client.configs.list() : [],
+  ]);
+  return {
+    cluster: { nodes: nodes.values(), networks: networks.values(), services, secrets, configs },
+    state: app.real === undefined && !alone ? await app.client.lab.state() : undefined,
+    profile: await profileOf(app.client),
+    notes: [
+      ...(alone ? [t('This test leaves out other services. The real swarm may have less room.')] : []),
+      ...(app.real === undefined
+        ? []
+        : [
+            t('The order of steps follows the engine’s rules. The times to pull images and start tasks are estimates.'),
+          ]),
+    ],
+  };
+}

@@ -1,0 +1,82 @@
+import type * as vscode from 'vscode';
+import type { Service } from '../../api';
+import { t } from '../../views/model/l10n';
+import { nodeName } from '../../views/model/task-rows';
+import type { App } from '../app';
+import { setStatusPart } from '../status-bar';
+import type { UpdateHistory } from './model/rollout-chart';
+import { UpdateRecorder } from './model/update-recorder';
+
+/** The number of services whose last update stays recorded. */
+const maxRecorded = 50;
+
+const isUpdating = ({ UpdateStatus }: Service): boolean =>
+  /^(updating|rollback_started)$/.test(UpdateStatus?.State ?? '');
+
+/** Records updates as they happen, for later viewing, and shows running ones in the status bar. */
+export class UpdateTracker implements vscode.Disposable {
+  readonly #app: App;
+  readonly #recorders = new Map<string, UpdateRecorder>();
+  readonly #disposables: vscode.Disposable[];
+
+  constructor(app: App) {
+    this.#app = app;
+    this.#disposables = [
+      {
+        dispose: app.model.onDidChange((change) => {
+          if (app.model.state !== 'running') this.#recorders.clear();
+          for (const id of change.services) {
+            const service = app.model.objects.services.get(id);
+            if (service?.UpdateStatus && (isUpdating(service) || this.#recorders.has(id))) this.#record(service);
+          }
+          this.#show();
+        }),
+      },
+    ];
+  }
+
+  /** Returns the history of a service's running or last update, if it had one. */
+  history(service: Service): UpdateHistory | undefined {
+    return this.#record(service)?.history(this.#app.model.now());
+  }
+
+  #record(service: Service): UpdateRecorder | undefined {
+    const started = service.UpdateStatus?.StartedAt;
+    if (!started) return undefined;
+    const { model } = this.#app;
+    let recorder = this.#recorders.get(service.ID);
+    if (recorder?.started !== started) {
+      recorder = new UpdateRecorder(started);
+      this.#recorders.delete(service.ID);
+      this.#recorders.set(service.ID, recorder);
+      const [oldest] = this.#recorders.keys();
+      if (this.#recorders.size > maxRecorded) this.#recorders.delete(oldest!);
+    }
+    recorder.record(service, model.objects.tasksOfService(service.ID), (id) => nodeName(model, id));
+    return recorder;
+  }
+
+  #show(): void {
+    const moving = [...this.#recorders.keys()].flatMap((id) => {
+      const service = this.#app.model.objects.services.get(id);
+      return service && isUpdating(service) ? [service] : [];
+    });
+    const [first] = moving;
+    setStatusPart(
+      'updates',
+      first && {
+        icon: 'sync',
+        text: moving.length === 1 ? first.Spec.Name : t('{0} updates', moving.length),
+        command: {
+          command: 'swarmscope.showRollout',
+          title: t('Watch the update of {0}', first.Spec.Name),
+          arguments: [{ service: first.ID, view: 'past' }],
+        },
+      },
+    );
+  }
+
+  dispose(): void {
+    for (const disposable of this.#disposables) disposable.dispose();
+  }
+}

@@ -1,0 +1,23 @@
+import { tryChaos } from '../../stack/chaos/stack-chaos';
+import { expectedAnswers } from '../../stack/doctor/expected';
+import { probeCopy } from '../../stack/doctor/probe-copy';
+import { reportOf } from '../../stack/doctor/report';
+import { whatIf } from '../../stack/doctor/what-if';
+import { planStack } from '../../stack/plan/plan';
+import { runTest } from '../../stack/scenario/run-scenario';
+import { copySwarm } from '../../stack/trial/copy-swarm';
+import { tryUpdate } from '../../stack/trial/try-update';
+
+/** The functions that the trial thread can run, by name. */
+export const trialFunctions = {
+  copySwarm,
+  expectedAnswers,
+  planStack,
+  probeCopy,
+  reportOf,
+  runTest,
+  tryChaos,
+  tryUpdate,
+  whatIf,
+};
+export type Trials = typeof trialFunctions;

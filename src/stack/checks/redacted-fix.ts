@@ -1,0 +1,70 @@
+// Redacts quick fixes for printing: they must not repeat a credential, but must still produce the right file.
+import { isRecord } from '../../formats/collections';
+import type { CredentialContext } from '../../formats/credentials';
+import { knownFrom, shownText } from '../../formats/credentials';
+import type { SourceDocument } from '../yaml/source';
+import type { Fix, TextEdit } from './diagnostic';
+
+/** Converts a stack file's list or mapping to `NAME=value` strings. */
+const pairsOf = (value: unknown): string[] =>
+  isRecord(value) ? Object.entries(value).map((pair) => pair.join('=')) : [value].flat().map(String);
+
+/**
+ * Extracts the parts of a stack file that may hold credentials, in the Engine API's shapes. The file needn't be valid.
+ */
+function partsOf(value: unknown, key = ''): unknown {
+  if (/^(?:environment|args)$/.test(key)) return { Env: pairsOf(value) };
+  if (/^(?:command|entrypoint|test)$/.test(key)) return { Args: pairsOf(value) };
+  if (/^(?:labels|options|driver_opts)$/.test(key))
+    return { Labels: Object.fromEntries(pairsOf(value).map((pair) => [...pair.split(/=(.*)/s, 2), ''])) };
+  if (key === 'image') return { Image: value };
+  return Object.entries(typeof value === 'object' ? (value ?? {}) : {}).map(([name, part]) => partsOf(part, name));
+}
+
+const knownByFile = new WeakMap<SourceDocument, CredentialContext>();
+
+/** Strips quotes, escapes, dollar signs and spaces, so that different spellings of a value compare equal. */
+const lettersOf = (text: string): string => text.replace(/["'\\$\s]/g, '');
+
+/** Splits an edit into smaller edits around the words that it leaves unchanged. */
+function narrowed(file: string, { start, end, text }: TextEdit, kept: readonly string[]): TextEdit[] {
+  const old = file.slice(start, end);
+  const word = kept.find((candidate) => old.includes(candidate) && text.includes(candidate));
+  if (word === undefined) return old === text ? [] : [{ start, end, text }];
+  const [from, to] = [start + old.indexOf(word), text.indexOf(word)];
+  return [
+    ...narrowed(file, { start, end: from, text: text.slice(0, to) }, kept),
+    ...narrowed(file, { start: from + word.length, end, text: text.slice(to + word.length) }, kept),
+  ];
+}
+
+/** Returns the fix without credentials. The edits are narrowed to avoid them, or dropped if that is impossible. */
+export function redactedFix(document: SourceDocument, fix: Fix): Fix {
+  const { title, edits } = fix;
+  const known = knownByFile.get(document) ?? knownFrom(partsOf(document.value));
+  knownByFile.set(document, known);
+  const secrets = [...known.values].filter((value) => !known.names.has(value)).map(lettersOf);
+  const leaks = ({ text }: TextEdit): boolean => {
+    const letters = lettersOf(text);
+    const isPart = (secret: string) => letters.length >= 4 && secret.includes(letters);
+    return (
+      secrets.some((secret) => secret !== '' && (letters.includes(secret) || isPart(secret))) ||
+      shownText(text) !== text
+    );
+  };
+  const narrow = edits.flatMap((edit) => {
+    if (!leaks(edit)) return [edit];
+    const words = edit.text.match(/[^"'\\$\s]+/g) ?? [];
+    return narrowed(
+      document.text,
+      edit,
+      [...new Set(words)].sort((a, b) => b.length - a.length),
+    );
+  });
+  const values = title.values.map((value) => (typeof value === 'string' ? shownText(value, undefined, known) : value));
+  return {
+    ...fix,
+    title: { ...title, values },
+    edits: narrow.some(({ text }) => shownText(text, undefined, known) !== text) ? [] : narrow,
+  };
+}

@@ -1,0 +1,169 @@
+import type { Alias, Entry, Mapping, Node, Scalar } from './nodes';
+import { resolvePlain } from './scalars';
+import type { SyntaxProblem } from './syntax-problems';
+import type { YamlValue } from './values';
+import { newMap } from './values';
+
+/**
+ * The most nodes that a document may expand to through aliases. Like Go's parser, this refuses small files that expand
+ * hugely.
+ */
+const LIMIT = 400_000;
+export const tooLarge = 'yaml: document contains excessive aliasing';
+
+export interface Duplicate {
+  readonly name: string;
+  readonly first: Node;
+  readonly later: Node;
+}
+
+export interface EvaluationProblem {
+  readonly message: string;
+  readonly kind: SyntaxProblem['kind'];
+  readonly node: Node | null;
+}
+
+/** Evaluates YAML nodes as Go's parser does: resolves anchors, merges and scalars, and collects the errors. */
+export class YamlEvaluator {
+  readonly value: YamlValue | undefined;
+  readonly faults: EvaluationProblem[] = [];
+  readonly duplicates: Duplicate[] = [];
+  readonly targets = new Map<Alias, Node | undefined>();
+  readonly #anchors = new Map<string, Node>();
+  #steps = 0;
+
+  constructor(root: Node | null) {
+    this.value = root === null ? undefined : this.#read(root);
+  }
+
+  #read(node: Node | null): YamlValue {
+    if (++this.#steps > LIMIT) {
+      if (this.#steps === LIMIT + 1) this.#report(tooLarge, node);
+      return null;
+    }
+    if (node === null) return null;
+    const { anchor } = node;
+    if (anchor && !this.#anchors.has(anchor)) this.#anchors.set(anchor, node);
+    if (node.kind === 'scalar') return readScalar(node);
+    if (node.kind === 'alias') return this.#readAlias(node);
+    this.#open.add(node);
+    const value = node.kind === 'list' ? node.items.map((item) => this.#read(item)) : this.#readMap(node);
+    this.#open.delete(node);
+    if (anchor) this.#anchors.set(anchor, node);
+    return value;
+  }
+
+  /** The mappings and lists currently being read. An alias to one of them would recurse forever. */
+  readonly #open = new Set<Node>();
+
+  #readAlias(alias: Alias): YamlValue {
+    const target = this.#anchors.get(alias.name);
+    this.targets.set(alias, target);
+    if (!target) {
+      this.#report(`yaml: unknown anchor '${alias.name}' referenced`, alias);
+      return null;
+    }
+    if (this.#open.has(target)) {
+      this.#report(`yaml: anchor '${alias.name}' value contains itself`, alias);
+      return null;
+    }
+    return this.#read(target);
+  }
+
+  #mappings = 0;
+
+  #readMap({ entries }: Mapping): YamlValue {
+    this.#mappings++;
+    const map = newMap();
+    const merges: (Node | null)[] = [];
+    // Go's parser reports no further errors inside a mapping that has a duplicate key.
+    const isDouble = this.#findDuplicates(entries);
+    if (isDouble) this.#silenced++;
+    for (const { key, value } of entries) {
+      if (isMergeKey(key)) {
+        merges.push(value);
+        continue;
+      }
+      const name = this.#readKey(key);
+      if (name !== undefined) map[name] = this.#read(value);
+    }
+    for (const merge of merges) this.#merge(map, merge);
+    if (isDouble) this.#silenced--;
+    this.#mappings--;
+    return map;
+  }
+
+  #silenced = 0;
+
+  #findDuplicates(entries: readonly Entry[]): boolean {
+    const names = new Set<unknown>();
+    for (const { key } of entries) names.add(key.kind === 'scalar' ? key.text : key);
+    if (names.size === entries.length) return false;
+    const keys = new Map<string, Node[]>();
+    for (const { key } of entries) {
+      if (key.kind !== 'scalar') continue;
+      const same = keys.get(key.text);
+      if (same) same.push(key);
+      else keys.set(key.text, [key]);
+    }
+    let found = false;
+    for (const [name, same] of keys) {
+      for (const [index, first] of same.entries()) {
+        for (const later of same.slice(index + 1)) {
+          found = true;
+          if (this.#silenced === 0) this.duplicates.push({ name, first, later });
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Reads a key. A non-string key is converted to a string and reported, since the docker command refuses it. */
+  #readKey(key: Node): string | undefined {
+    const value = this.#read(key);
+    if (typeof value === 'string') return value;
+    if (value !== null && typeof value === 'object') {
+      this.#report('yaml: invalid map key', key);
+      return undefined;
+    }
+    const top = this.#mappings === 1;
+    this.#report(
+      top ? 'top-level object must be a mapping' : 'json: unsupported type: map[interface {}]interface {}',
+      key,
+      'key',
+    );
+    return String(value);
+  }
+
+  /**
+   * Applies a `<<` merge. The mapping's own entries win over merged ones, and an earlier source wins over a later one.
+   */
+  #merge(map: Record<string, YamlValue>, from: Node | null): void {
+    const value = this.#read(from);
+    const sources = Array.isArray(value) ? (value as readonly YamlValue[]) : [value];
+    for (const source of sources) {
+      if (typeof source !== 'object' || source === null || Array.isArray(source)) {
+        this.#report('yaml: map merge requires map or sequence of maps as the value', from);
+        return;
+      }
+      for (const [key, entry] of Object.entries(source)) if (!(key in map)) map[key] = entry;
+    }
+  }
+
+  #report(message: string, node: Node | null, kind: SyntaxProblem['kind'] = 'syntax'): void {
+    // Nothing is read past the alias limit, so errors about later keys would be false.
+    if (this.#steps > LIMIT && message !== tooLarge) return;
+    if (this.#silenced === 0) this.faults.push({ message, kind, node });
+  }
+}
+
+export function isMergeKey(key: Node): boolean {
+  return key.kind === 'scalar' && key.text === '<<' && key.style === 'plain';
+}
+
+function readScalar({ text, tag, style }: Scalar): YamlValue {
+  const own = tag?.replace('tag:yaml.org,2002:', '');
+  // With a tag that Go's parser doesn't know, a scalar stays a string: `!reset null` is "null".
+  if (own === 'str' || own?.startsWith('!') || (style !== 'plain' && own === undefined)) return text;
+  return resolvePlain(text);
+}

@@ -1,0 +1,227 @@
+import type { DnsReply, LabDnsLookup, Service } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import { EngineApiError } from '../../client/transport';
+import type { Micros } from '../../sim';
+import { parseTimestamp, second } from '../../sim';
+import { digText } from '../../unix/programs/dig-text';
+import { moment } from '../model/age';
+import { t } from '../model/l10n';
+import { hostname } from '../model/node-rows';
+import { byName } from '../model/rows';
+import { answerText, askersByNode, learnedText, markDifferences } from './model/answer-table';
+import { whyNoTask } from './model/causes';
+import type { CachedReply, ClientCaches } from './model/client-cache';
+import { cacheKey } from './model/client-cache';
+import { digArguments, questionName } from './model/dig';
+import type { Directory } from './model/directory';
+import { distribute, outcomeOf } from './model/distribution';
+import type { QueryContext, Reply } from './model/finding';
+import { findingOf, targetsOf } from './model/finding';
+import { shortName } from './model/names';
+import { withPort } from './model/port';
+import { formatQueryInput, isAddress } from './model/query-input';
+import { traceText } from './model/trace-text';
+import type { Answer, AnswerTable, Asker, NodeAnswer, Question } from './protocol';
+
+type Lab = EngineClient['lab'];
+
+/** The source of the DNS panel's answers: a simulation, or a real swarm's copy, which has no `http`. */
+export type Resolver = Pick<Lab, 'containers' | 'dns' | 'lookUp'> &
+  Partial<Pick<Lab, 'http'>> & {
+    clock(): Promise<{ readonly now: string; readonly paused: boolean; readonly speed: number }>;
+    /** The name of the real swarm, if the answers come from its copy. */
+    readonly real?: string;
+  };
+
+export interface AskOptions {
+  readonly resolver: Resolver;
+  readonly directory: Directory;
+  readonly progress?: (done: number, of: number) => void;
+  readonly signal?: AbortSignal;
+}
+
+export const replyOf = ({ rcode, answers }: Pick<LabDnsLookup, 'rcode' | 'answers'>): Reply => ({
+  silent: rcode === 'silence',
+  rcode: rcode === 'silence' ? 'SERVFAIL' : rcode,
+  answers,
+});
+
+export function queryContextOf(asker: Asker, { resolver, directory }: AskOptions): QueryContext {
+  // A real swarm's copy knows only the managers' lists, so a lookup would add nothing.
+  const lookUp = async (name: string, type: string) =>
+    resolver.real ? [] : (await resolver.lookUp({ from: asker.id, name, type })).answers.map(({ data }) => data);
+  return { asker, directory, lookUp, isExpected: resolver.real !== undefined };
+}
+
+/** Formats a DNS reply, with the owner beside each address. */
+export async function textWithOwners(reply: Reply, view: QueryContext): Promise<string> {
+  const targets = await targetsOf(reply.answers.map(({ data }) => data).filter(isAddress), view);
+  return targets.map(({ address, owner }) => `${address} (${owner})`).join(', ') || answerText(reply);
+}
+
+/** Lets timers and clicks run between batches of DNS queries. */
+const yieldToEventLoop = () => new Promise((resolve) => setTimeout(resolve, 0));
+
+export type AnswerWithReplies = Answer & { readonly replies: readonly DnsReply[] };
+
+/** Sends a DNS query `question.times` times. If aborted, returns the replies so far. */
+export async function askDns(
+  question: Question,
+  asker: Asker,
+  caches: ClientCaches,
+  options: AskOptions,
+): Promise<AnswerWithReplies> {
+  const { resolver } = options;
+  const view = queryContextOf(asker, options);
+  const request = { from: question.from, name: questionName(question.name, question.type), type: question.type };
+  const key = cacheKey(question.cache, request);
+  const before = parseTimestamp((await resolver.clock()).now);
+  const kept = caches.get(key, before);
+  if (kept) return fromCache(resolver, question, kept, before, view);
+  const first = await resolver.dns(request);
+  const { now } = await resolver.clock();
+  const replies = [first.reply];
+  caches.put(key, question.cache, first.reply, parseTimestamp(now));
+  const held = caches.get(key, parseTimestamp(now));
+  while (replies.length < question.times && !options.signal?.aborted) {
+    replies.push(held ? held.reply : (await resolver.dns(request)).reply);
+    if (replies.length % 20 === 0) {
+      options.progress?.(replies.length, question.times);
+      await yieldToEventLoop();
+    }
+  }
+  let finding = await findingOf(question, first, view);
+  const { name: host, port, path } = question;
+  if (port !== undefined && (finding.targets.length > 0 || isAddress(host))) {
+    const url = formatQueryInput({ host, port, path: path ?? '/' });
+    finding = withPort(
+      finding,
+      question,
+      await resolver.http?.({ from: asker.id, url, isProbe: path === undefined }),
+      view,
+    );
+  }
+  // A copy can't know what the servers outside a real swarm answer.
+  const isOpen = view.isExpected && first.reply.rcode === 'NXDOMAIN';
+  return {
+    question,
+    asker: asker.name,
+    answeredAt: Date.now(),
+    finding,
+    expectedOn: resolver.real,
+    text: isOpen ? '' : digText(first.reply, parseTimestamp(now), digArguments(question)).trim(),
+    trace: traceText(first.trace, t),
+    outcome: isOpen ? t('unknown') : outcomeOf(first.reply),
+    distribution: question.times > 1 ? distribute(replies) : undefined,
+    ...(held && { note: t('The client caches this answer {0}.', lifetimeText(held, held.at)) }),
+    replies,
+  };
+}
+
+/** Returns the answer for a service that shares no network with a running task. */
+export function answerWithoutAsker(question: Question, service: Service, directory: Directory): Answer {
+  const sentence = t('No running task shares a network with {0}, so none can look it up.', service.Spec.Name);
+  const cause = whyNoTask(service, directory);
+  const finding = { name: question.name, from: '', sentence, isGood: false, targets: [], causes: cause ? [cause] : [] };
+  return { question, asker: '', answeredAt: Date.now(), finding, text: '', trace: [], outcome: '' };
+}
+
+function lifetimeText({ until }: CachedReply, now: Micros): string {
+  return Number.isFinite(until) ? t('for {0} s', Math.ceil((until - now) / second)) : t('forever');
+}
+
+/** Builds the answer from the client's cache, which may be stale, without a new query. */
+async function fromCache(
+  resolver: Resolver,
+  question: Question,
+  kept: CachedReply,
+  now: Micros,
+  view: QueryContext,
+): Promise<AnswerWithReplies> {
+  const { from, name, type } = question;
+  const asker = view.asker.name;
+  const truth = replyOf(await resolver.lookUp({ from, name: questionName(name, type), type }));
+  const present = await textWithOwners(truth, view);
+  const stale = answerText(truth) !== answerText(kept.reply);
+  const finding = await findingOf(question, kept, view);
+  const age = Math.floor((now - kept.at) / second);
+  const detail = t('{0} s old, still valid {1}', age, lifetimeText(kept, now));
+  const place = t('Container {0}', shortName(asker));
+  const replies = Array.from({ length: question.times }, () => kept.reply);
+  return {
+    question,
+    asker,
+    answeredAt: Date.now(),
+    finding: { ...finding, isGood: finding.isGood && !stale, ...(stale && { causes: [] }) },
+    text: digText(kept.reply, kept.at, digArguments(question)).trim(),
+    trace: [
+      { title: t('The client’s own cache answers'), detail, outcome: stale ? 'miss' : 'hit', place },
+      {
+        title: t('Answer'),
+        detail: [outcomeOf(kept.reply), ...kept.reply.answers.map(({ data }) => data)].join(', ').replace(', ', ' '),
+        outcome: stale ? 'miss' : 'hit',
+        place,
+      },
+    ],
+    outcome: outcomeOf(kept.reply),
+    distribution: question.times > 1 ? distribute(replies) : undefined,
+    note: stale
+      ? t('From the client’s cache ({0}). It is out of date: the DNS now answers {1}.', detail, present)
+      : t('From the client’s cache ({0}). The DNS gives the same answer.', detail),
+    stale,
+    replies,
+  };
+}
+
+/** Sends the query from one task of each service, and from each standalone container. */
+export function askEveryService(question: Question, options: AskOptions): Promise<AnswerTable> {
+  const { directory } = options;
+  const askers = new Map<string, Asker | undefined>(directory.services.map(({ Spec }) => [Spec.Name, undefined]));
+  for (const asker of directory.askers) {
+    const name = directory.serviceOf(asker)?.Spec.Name ?? shortName(asker.name);
+    if (!askers.get(name) || asker.id === question.from) askers.set(name, asker);
+  }
+  return askEach('service', question, askers, options);
+}
+
+/** Sends the query from every node, and reports when each node learned its answer. */
+export function askEveryNode(question: Question, asker: Asker, options: AskOptions): Promise<AnswerTable> {
+  const { state, askers } = options.directory;
+  const nodes = [...state.nodes.values().map(hostname), ...askers.map(({ node }) => node)];
+  const near = askersByNode(asker, askers);
+  return askEach('node', question, new Map(nodes.map((node) => [node, near.get(node)])), options);
+}
+
+async function askEach(
+  by: AnswerTable['by'],
+  question: Question,
+  askers: ReadonlyMap<string, Asker | undefined>,
+  options: AskOptions,
+): Promise<AnswerTable> {
+  const { resolver, signal } = options;
+  const { name, type } = question;
+  const ask = ({ id }: Asker) =>
+    resolver.dns({ from: id, name: questionName(name, type), type }).catch((error: unknown) => {
+      // The container has ended since it was listed.
+      if (error instanceof EngineApiError && error.status === 404) return undefined;
+      throw error;
+    });
+  const absent = by === 'node' ? t('no container on these networks') : t('no running task');
+  const answers: Omit<NodeAnswer, 'differs'>[] = [];
+  const rows = [...askers].sort(([a], [b]) => byName(a, b));
+  const fromCopy = resolver.real && (await Promise.all(rows.map(([, asker]) => asker && ask(asker))));
+  for (const [index, [node, asker]] of rows.entries()) {
+    const response = asker && !signal?.aborted && (fromCopy ? fromCopy[index] : await ask(asker));
+    if (!response) {
+      answers.push({ node, asker: '', answer: '', learned: signal?.aborted ? t('not asked') : absent });
+      continue;
+    }
+    const finding = await findingOf(question, response, queryContextOf(asker, options));
+    const learned = by === 'node' && !resolver.real ? learnedText(response.trace, t) : '';
+    answers.push({ node, asker: asker.name, answer: answerText(response.reply), learned, finding });
+    options.progress?.(answers.length, askers.size);
+    await yieldToEventLoop();
+  }
+  const { now } = await resolver.clock();
+  return { by, question, at: moment(now).slice(11), answeredAt: Date.now(), answers: markDifferences(answers) };
+}

@@ -1,0 +1,202 @@
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import type { OpenSimulation, OpenSimulationOptions } from '../../client/simulation';
+import { openSimulation } from '../../client/simulation';
+import { nodeTimers } from '../../engine/listeners/host-timers';
+import { second } from '../../sim';
+import { ClusterModel } from '../model/cluster-model';
+import { Session } from '../session';
+import { TimeTravel } from './time-travel';
+
+let simulation: OpenSimulation;
+let session: Session;
+let model: ClusterModel;
+let travel: TimeTravel;
+
+const service = (Name: string) => ({ Name, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
+const shown = () => model.objects.services.values().map(({ Spec }) => Spec.Name);
+const run = (seconds: number) => simulation.live.pacer.advanceTo(simulation.cluster.sim.now + seconds * second);
+
+async function begin(options: Partial<OpenSimulationOptions> = {}): Promise<() => Promise<void>> {
+  simulation = await openSimulation({ host: nodeTimers, paused: true, ...options });
+  session = new Session(async () => ({
+    simulated: true,
+    nodeNames: () => simulation.cluster.engines.map(({ name }) => name),
+    transportFor: (node) => simulation.transportFor(node ?? 'swarm-1'),
+    close: () => simulation.close(),
+  }));
+  model = new ClusterModel(session.client());
+  travel = new TimeTravel({
+    session,
+    client: session.client(undefined, { present: true }),
+    refresh: () => (session.listsOnly ? model.refreshLists() : model.refresh()),
+    restart: () => model.reload(),
+  });
+  await model.start();
+  for (const name of ['one', 'two', 'three']) {
+    await run(10);
+    await session.client().services.create(service(name));
+  }
+  await run(10);
+  await model.refresh();
+  return async () => {
+    travel.pause();
+    model.stop();
+    await session.close();
+  };
+}
+
+beforeEach(() => begin());
+
+describe('travelling in time', () => {
+  it('shows a moment, refuses changes there, and comes back with nothing lost', async () => {
+    const { events } = await session.client().lab.timeline();
+    const two = events.find(({ object }) => object?.name === 'two')!;
+    expect(two).toMatchObject({ by: 'Swarmscope', kind: 'request' });
+    await travel.goTo(two.moment);
+    expect(shown()).toEqual(['one', 'two']);
+    expect(model.clock?.present).toBeDefined();
+    await expect(session.client().services.create(service('late'))).rejects.toThrow('this is the past');
+    await travel.present();
+    expect(shown()).toEqual(['one', 'two', 'three']);
+    expect(model.clock?.present).toBeUndefined();
+  });
+
+  it('when moments are chosen fast, the last one is shown', async () => {
+    // Waits until the history is read, which the list doesn't on a busy machine.
+    await session.client().lab.servicePast('one');
+    const { events } = await session.client().lab.timeline();
+    const moments = events.filter(({ kind }) => kind === 'request').map(({ moment }) => moment);
+    await Promise.all([moments[2]!, moments[1]!, moments[2]!, moments[0]!].map((moment) => travel.goTo(moment)));
+    expect(shown()).toEqual(['one']);
+    expect(travel.going).toBe(false);
+  });
+
+  it('steps from event to event, back and on, and ends in the present', async () => {
+    const seen: string[] = [];
+    for (let step = 0; step < 40 && shown().length > 0; step++) {
+      await travel.step(-1);
+      seen.push(shown().join(' '));
+    }
+    expect([...new Set(seen)]).toEqual(['one two three', 'one two', 'one']);
+    for (let step = 0; step < 40 && travel.moment !== undefined; step++) await travel.step(1);
+    expect(travel.moment).toBeUndefined();
+    expect(shown()).toEqual(['one', 'two', 'three']);
+  });
+
+  it('plays what happened until it is the present again', async () => {
+    const { start } = await session.client().lab.timeline();
+    await travel.goTo(start);
+    travel.speed = 100;
+    const seen = new Set<string>();
+    const stop = travel.onDidChange(() => seen.add(shown().join(' ')));
+    travel.play();
+    await expect.poll(() => travel.moment, { timeout: 5_000 }).toBeUndefined();
+    stop();
+    expect([...seen].at(-1)).toBe('one two three');
+    expect(travel.playing).toBe(false);
+  });
+
+  it('goes on from a moment, and returns to the history that was left', async () => {
+    const { events } = await session.client().lab.timeline();
+    await travel.goTo(events.find(({ object }) => object?.name === 'one')!.moment);
+    await travel.continueHere();
+    expect(shown()).toEqual(['one']);
+    await session.client().services.create(service('other'));
+    const [branch] = await session.client().lab.branches();
+    await travel.returnTo(branch!.id);
+    expect(shown()).toEqual(['one', 'two', 'three']);
+  });
+
+  it('shows the lists of a moment where there is no memory for more, says so, and is whole again in the present', async () => {
+    const end = await begin({ memory: 5_000_000, remembers: true });
+    const client = session.client();
+    await client.networks.create({ Name: 'late', Driver: 'overlay' });
+    await model.refresh();
+    const networks = () => model.objects.networks.values().map(({ Name }) => Name);
+    const before = networks();
+    const { events } = await client.lab.timeline();
+    await travel.goTo(events.find(({ object }) => object?.name === 'two')!.moment);
+    expect(shown()).toEqual(['one', 'two']);
+    expect([...before].filter((name) => !networks().includes(name))).toEqual(['late']);
+    expect([travel.going, travel.following]).toEqual([false, false]);
+    expect(travel.limit).toContain('no memory for a second cluster');
+    await expect(client.lab.containers()).rejects.toThrow('no memory for a second cluster');
+    await travel.present();
+    expect(travel.limit).toBeUndefined();
+    expect(networks()).toEqual(before);
+    expect(shown()).toEqual(['one', 'two', 'three']);
+    await end();
+  });
+
+  it('what is still asked about a moment ends when another one is on show', async () => {
+    const { events } = await session.client().lab.timeline();
+    session.moment = events[0]!.moment;
+    const containers = session.client().lab.containers();
+    session.moment = undefined;
+    await expect(containers).rejects.toThrow(/another moment|was cancelled/);
+  });
+
+  it('a moment that nobody knows changes nothing', async () => {
+    await expect(travel.goTo('yesterday')).rejects.toThrow('RFC 3339');
+    expect(travel.moment).toBeUndefined();
+    expect(shown()).toHaveLength(3);
+  });
+});
+
+describe('a moment of which all but the lists takes long', () => {
+  const moment = '2026-01-01T00:00:10Z';
+  let looks: (readonly [moment: string | undefined, listsOnly: boolean])[];
+  let arrive: () => void;
+
+  beforeEach(() => {
+    vi.useFakeTimers();
+    looks = [];
+    const place: Pick<Session, 'moment' | 'listsOnly'> = { moment: undefined, listsOnly: false };
+    const clock = ({ signal }: { signal: AbortSignal }) =>
+      new Promise<void>((resolve, reject) => {
+        arrive = resolve;
+        signal.addEventListener('abort', () => reject(signal.reason));
+      });
+    travel = new TimeTravel({
+      session: place,
+      client: { lab: { clock } } as never,
+      refresh: async () => void looks.push([place.moment, place.listsOnly]),
+      restart: async () => {},
+    });
+    return () => vi.useRealTimers();
+  });
+
+  const go = async (to: string | undefined) => {
+    const gone = travel.goTo(to);
+    await vi.advanceTimersByTimeAsync(1_500);
+    await gone;
+  };
+
+  it('is shown with its lists, and the rest follows', async () => {
+    await go(moment);
+    expect([travel.moment, travel.going, travel.following]).toEqual([moment, false, true]);
+    arrive();
+    await vi.advanceTimersByTimeAsync(0);
+    expect([travel.following, travel.limit]).toEqual([false, undefined]);
+    expect(looks).toEqual([
+      [moment, true],
+      [moment, false],
+    ]);
+  });
+
+  it('keeps its lists when the person does not wait, and is left at once for another', async () => {
+    await go(moment);
+    travel.stopLoading('enough');
+    await vi.advanceTimersByTimeAsync(0);
+    expect([travel.moment, travel.following, travel.limit]).toEqual([moment, false, 'enough']);
+    await go('2026-01-01T00:00:20Z');
+    expect([travel.following, travel.limit]).toEqual([true, undefined]);
+    await go(undefined);
+    expect([travel.moment, travel.following]).toEqual([undefined, false]);
+    expect(looks).toEqual([
+      [moment, true],
+      ['2026-01-01T00:00:20Z', true],
+      [undefined, false],
+    ]);
+  });
+});

@@ -1,0 +1,291 @@
+import type { LabClock } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import { readMoment, writeMoment } from '../../engine/past/moment';
+import { parseTimestamp } from '../../sim';
+import type { Session } from '../session';
+
+/** The wall milliseconds between two frames during playback of the past. */
+const frameInterval = 250;
+/** The speed that "as fast as possible" means during playback, where changes should stay visible. */
+const maxPlaybackSpeed = 600;
+
+/** The wall milliseconds to wait for a whole moment. After that its lists count as shown, and the rest follows. */
+const loadTimeout = 1_000;
+
+interface TimeTravelOptions {
+  /** The session, whose `moment` and `listsOnly` time travel sets. */
+  readonly session: Pick<Session, 'moment' | 'listsOnly'>;
+  /** A client that always queries the present. */
+  readonly client: EngineClient;
+  /** Lists everything again, or only nodes, services and tasks while `listsOnly` is set. */
+  refresh(): Promise<void>;
+  /** Reloads the views after a switch to another history. */
+  restart(): Promise<void>;
+}
+
+/** Controls which moment of the simulation all views show: the present, or a read-only earlier moment. */
+export class TimeTravel {
+  readonly #options: TimeTravelOptions;
+  readonly #listeners = new Set<() => void>();
+  #speed = 1;
+  #playing = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #wanted: string | undefined;
+  #going: Promise<void> | undefined;
+  /** Aborts the loading of the moment that was chosen last. */
+  #loadAbort: AbortController | undefined;
+  #following = false;
+  #changing: Promise<void> | undefined;
+  #limit: string | undefined;
+
+  constructor(options: TimeTravelOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the displayed moment, or undefined for the present. */
+  get moment(): string | undefined {
+    return this.#options.session.moment;
+  }
+
+  /** Returns true while a chosen moment is loading. */
+  get going(): boolean {
+    return this.#going !== undefined;
+  }
+
+  /** Returns true if the moment's nodes, services and tasks are shown, and the rest is still loading. */
+  get following(): boolean {
+    return this.#following;
+  }
+
+  /** Returns a promise for the pending switch to another history, if there is one. */
+  get changing(): Promise<void> | undefined {
+    return this.#changing;
+  }
+
+  /** Returns the reason why only the moment's nodes, services and tasks are shown. */
+  get limit(): string | undefined {
+    return this.#limit;
+  }
+
+  get playing(): boolean {
+    return this.#playing;
+  }
+
+  /** Returns the playback speed in virtual seconds per second. 0 means as fast as possible. */
+  get speed(): number {
+    return this.#speed;
+  }
+
+  set speed(speed: number) {
+    this.#speed = speed;
+    this.#notify();
+  }
+
+  onDidChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /**
+   * Shows a moment, or the present. A later call supersedes a pending one. For a large cluster, nodes, services and
+   * tasks appear first.
+   */
+  async goTo(moment: string | undefined): Promise<void> {
+    if (moment !== this.#wanted) this.#loadAbort?.abort();
+    this.#wanted = moment;
+    this.#going ??= this.#go().finally(() => {
+      this.#going = undefined;
+      this.#notify();
+    });
+    this.#notify();
+    await this.#going;
+  }
+
+  /** Stops loading the rest of the moment, and keeps its lists. */
+  stopLoading(why: string): void {
+    if (!this.#following) return;
+    this.#loadAbort?.abort();
+    this.#following = false;
+    this.#limit = why;
+    this.#notify();
+  }
+
+  async #go(): Promise<void> {
+    const { session } = this.#options;
+    let arrived = this.moment;
+    while (this.#wanted !== arrived) {
+      const moment = this.#wanted;
+      const abort = new AbortController();
+      this.#loadAbort = abort;
+      this.#following = false;
+      this.#limit = undefined;
+      if (moment === undefined) {
+        session.listsOnly = false;
+        session.moment = undefined;
+        await this.#options.refresh();
+      } else {
+        try {
+          await this.#showLists(moment);
+        } catch (error) {
+          if (abort.signal.aborted) continue;
+          this.#wanted = arrived;
+          session.listsOnly = false;
+          session.moment = arrived;
+          throw error;
+        }
+        if (!abort.signal.aborted) await waitBriefly(this.#loadFully(moment, abort.signal));
+      }
+      arrived = moment;
+    }
+  }
+
+  /** Shows those lists of a moment that are available at once. */
+  async #showLists(moment: string): Promise<void> {
+    if (!readMoment(moment)) throw new Error(`${moment} isn't a valid RFC 3339 time`);
+    this.#options.session.moment = moment;
+    this.#options.session.listsOnly = true;
+    await this.#options.refresh();
+    this.#notify();
+  }
+
+  /** Replays a cluster up to the moment, to get its full state. If that fails, the lists stay. */
+  async #loadFully(moment: string, signal: AbortSignal): Promise<void> {
+    const { client, session } = this.#options;
+    this.#following = true;
+    try {
+      await client.lab.clock({ at: moment, signal });
+      if (signal.aborted) return;
+      session.listsOnly = false;
+      await this.#options.refresh();
+    } catch (error) {
+      if (!signal.aborted) this.#limit = error instanceof Error ? error.message : String(error);
+    }
+    if (signal.aborted) return;
+    this.#following = false;
+    this.#notify();
+  }
+
+  /** Returns to the present, which is unchanged. */
+  async present(): Promise<void> {
+    this.pause();
+    await this.goTo(undefined);
+  }
+
+  /** Plays the history back from the displayed moment up to the present. */
+  play(): void {
+    if (this.moment === undefined) return;
+    this.#playing = true;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#playOn().catch(() => this.pause()), frameInterval);
+    this.#notify();
+  }
+
+  async #playOn(): Promise<void> {
+    const { moment } = this;
+    if (moment === undefined || !this.#playing) return;
+    const t = timeOf(moment) + frameInterval * 1_000 * (this.#speed || maxPlaybackSpeed);
+    const { now } = await this.#options.client.lab.clock();
+    if (t >= parseTimestamp(now)) return this.present();
+    await this.goTo(writeMoment({ t: Math.round(t) }));
+    if (this.#playing) this.play();
+  }
+
+  pause(): void {
+    clearTimeout(this.#timer);
+    if (!this.#playing) return;
+    this.#playing = false;
+    this.#notify();
+  }
+
+  /** Goes to the next or previous event, including intermediate steps. */
+  async step(direction: 1 | -1): Promise<void> {
+    this.pause();
+    const { client } = this.#options;
+    const here = this.moment ?? `${(await client.lab.clock()).now}/${Number.MAX_SAFE_INTEGER}`;
+    const { events } = await client.lab.timeline({ around: here.split('/')[0]!, limit: 400 });
+    const next =
+      direction < 0
+        ? events.findLast(({ moment }) => compare(moment, here) < 0)
+        : events.find(({ moment }) => compare(moment, here) > 0);
+    if (next) await this.goTo(next.moment);
+    else if (direction > 0) await this.present();
+  }
+
+  /** Starts a new history at the displayed moment, and keeps the old history. Returns the new clock. */
+  async continueHere(): Promise<LabClock | undefined> {
+    const { moment } = this;
+    if (moment === undefined) return undefined;
+    this.pause();
+    return this.#change(() => this.#options.client.lab.fork(moment));
+  }
+
+  /** Switches back to a history that was left. */
+  async returnTo(branch: string): Promise<void> {
+    this.pause();
+    await this.#change(() => this.#options.client.lab.returnTo(branch));
+  }
+
+  /** Switches to another history, and shows it. */
+  async #change<T>(act: () => Promise<T>): Promise<T> {
+    const changed = act().then(async (result) => {
+      await this.#show();
+      return result;
+    });
+    const end = changed.then(
+      () => {},
+      () => {},
+    );
+    this.#changing = end;
+    this.#notify();
+    await end;
+    if (this.#changing === end) this.#changing = undefined;
+    this.#notify();
+    return changed;
+  }
+
+  async #show(): Promise<void> {
+    this.#leave();
+    await this.#options.restart();
+    this.#notify();
+  }
+
+  /** Resets to the present, because another cluster is shown. */
+  forget(): void {
+    this.pause();
+    this.#leave();
+    this.#notify();
+  }
+
+  #leave(): void {
+    this.#loadAbort?.abort();
+    this.#wanted = undefined;
+    this.#following = false;
+    this.#limit = undefined;
+    this.#options.session.listsOnly = false;
+    this.#options.session.moment = undefined;
+  }
+
+  #notify(): void {
+    for (const listener of [...this.#listeners]) listener();
+  }
+}
+
+/** Waits for a promise, but at most for `loadTimeout`. */
+async function waitBriefly(end: Promise<void>): Promise<void> {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const enough = new Promise<void>((resolve) => {
+    timer = setTimeout(resolve, loadTimeout);
+  });
+  await Promise.race([end, enough]);
+  clearTimeout(timer);
+}
+
+function timeOf(moment: string): number {
+  return parseTimestamp(moment.split('/')[0]!);
+}
+
+/** Compares two moments. A moment without an entry count comes after all entries at its time. */
+function compare(a: string, b: string): number {
+  const entries = (moment: string) => Number(moment.split('/')[1] ?? Number.MAX_SAFE_INTEGER);
+  return timeOf(a) - timeOf(b) || entries(a) - entries(b);
+}

@@ -1,0 +1,66 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { TaskItem } from './items';
+import { addressNumber, addressText, isTrouble, packTasks, phaseOf, taskStates, unpackTasks } from './items';
+
+const int = fc.integer({ min: 0, max: 2 ** 31 - 1 });
+const task: fc.Arbitrary<TaskItem> = fc.record({
+  key: int,
+  service: int,
+  node: int,
+  slot: int,
+  state: fc.constantFrom(...taskStates),
+  desired: fc.constantFrom(...taskStates),
+  error: fc.boolean(),
+  failures: int,
+  addresses: fc.array(fc.integer(), { maxLength: 6 }),
+});
+
+const plain: TaskItem = {
+  key: 1,
+  service: 2,
+  node: 3,
+  slot: 1,
+  state: 'running',
+  desired: 'running',
+  error: false,
+  failures: 0,
+  addresses: [],
+};
+
+describe('tasks on their way to the page', () => {
+  it('arrive as they were sent', () => {
+    fc.assert(
+      fc.property(fc.array(task, { maxLength: 20 }), (tasks) => {
+        expect(unpackTasks(packTasks(tasks))).toEqual(tasks);
+      }),
+    );
+  });
+
+  it('addresses are numbers, and written as addresses again', () => {
+    for (const address of ['10.0.1.3', '192.168.99.101', '255.255.255.255', '172.17.0.2'])
+      expect(addressText(addressNumber(`${address}/24`))).toBe(address);
+    expect(addressNumber('fd00::1/64')).toBe(0);
+  });
+});
+
+describe('how a task stands', () => {
+  it('ORCH-10: tells those that come, go, wait in vain, failed and are done', () => {
+    const standing = (more: Partial<TaskItem>) => phaseOf({ ...plain, ...more });
+    expect(standing({})).toBe('well');
+    expect(standing({ state: 'preparing' })).toBe('coming');
+    expect(standing({ state: 'pending' })).toBe('coming');
+    expect(standing({ state: 'pending', error: true })).toBe('waiting');
+    expect(standing({ desired: 'shutdown' })).toBe('going');
+    expect(standing({ state: 'rejected' })).toBe('failed');
+    expect(standing({ state: 'complete', desired: 'complete' })).toBe('done');
+    expect(standing({ desired: 'complete' })).toBe('well');
+  });
+
+  it('a slot that failed before needs a look even while its task runs', () => {
+    expect(isTrouble(plain)).toBe(false);
+    expect(isTrouble({ ...plain, failures: 2 })).toBe(false);
+    expect(isTrouble({ ...plain, failures: 2, state: 'starting' })).toBe(true);
+    expect(isTrouble({ ...plain, failures: 2, desired: 'shutdown' })).toBe(false);
+  });
+});

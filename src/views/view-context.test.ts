@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { openSimulation } from '../client/simulation';
+import { nodeTimers } from '../engine/listeners/host-timers';
+import { statusText } from './model/status';
+import { Session } from './session';
+import { createViewContext } from './view-context';
+
+it('the views go back to the only manager when it is on again', async () => {
+  const simulation = await openSimulation({ config: { nodes: 3, managers: 1 }, host: nodeTimers, speed: 100 });
+  const session = new Session(async () => ({
+    nodeNames: () => simulation.cluster.engines.map(({ name }) => name),
+    transportFor: (node = 'swarm-1') => simulation.transportFor(node),
+    simulated: true,
+    close: () => simulation.close(),
+  }));
+  const { model, client } = createViewContext(session, () => {});
+  await model.start();
+  await client.lab.power('swarm-1', 'off');
+  await expect.poll(() => [model.nodeName, model.swarm]).toEqual(['swarm-2', 'worker']);
+  expect(statusText(model)).toContain('swarm-2: worker');
+  await client.lab.power('swarm-1', 'on');
+  await expect.poll(() => [model.nodeName, model.swarm]).toEqual(['swarm-1', 'active']);
+  const { Spec, Version } = await client.swarm.inspect();
+  const post = (path: string, body: unknown) =>
+    simulation.transportFor('swarm-1').request({ method: 'POST', path, body });
+  await post(`/swarm/update?version=${Version.Index}`, { ...Spec, EncryptionConfig: { AutoLockManagers: true } });
+  const key = await simulation.transportFor('swarm-1').request({ method: 'GET', path: '/swarm/unlockkey' });
+  await client.lab.power('swarm-1', 'off');
+  await expect.poll(() => model.swarm).toBe('worker');
+  await client.lab.power('swarm-1', 'on');
+  await expect.poll(() => statusText(model)).toContain('swarm-1: locked');
+  await post('/swarm/unlock', key.body);
+  await expect.poll(() => model.swarm).toBe('active');
+  model.stop();
+  await simulation.close();
+});
