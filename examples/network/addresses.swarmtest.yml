@@ -1,4 +1,4 @@
-# Subnets, names and logins.
+# Problems with subnets, service names and registry logins.
 cluster: {nodes: 3}
 stacks: {app: subnet-stack.yml, shop: names-stack.yml, blog: neighbour-stack.yml, private: registry-stack.yml}
 

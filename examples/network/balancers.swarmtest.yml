@@ -1,4 +1,4 @@
-# Virtual IPs and the routing mesh do this, even in a healthy swarm.
+# Virtual IPs and the routing mesh cause these problems, even in a healthy swarm.
 cluster: {nodes: 3}
 stacks: {app: balancers-stack.yml}
 

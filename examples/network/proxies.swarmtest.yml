@@ -1,4 +1,4 @@
-# A proxy has its own idea of where the tasks are.
+# A proxy keeps its own connections and addresses, which can differ from the swarm's current tasks.
 cluster: {nodes: 3}
 stacks: {app: traefik-stack.yml, site: nginx-stack.yml}
 

@@ -1,4 +1,4 @@
-# A proxy on every node that takes its port directly, without the routing mesh.
+# A proxy on every node that publishes its port directly, without the routing mesh.
 services:
   edge:
     image: nginx

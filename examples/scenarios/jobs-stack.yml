@@ -1,4 +1,4 @@
-# A job that runs to its end beside a service that does not.
+# A job that runs to completion, and a service that keeps running.
 services:
   migrate:
     image: alpine

@@ -1,4 +1,4 @@
-# One service that may pause for a moment, and one that may not.
+# One service may be down briefly during maintenance; the other must stay up.
 services:
   batch:
     image: alpine

@@ -1,4 +1,4 @@
-# Nodes are emptied one after the other, as for an upgrade of their kernels.
+# Drains the nodes one after the other, as for a kernel upgrade.
 cluster: {nodes: 4, managers: 1}
 stacks: {app: maintenance-stack.yml}
 

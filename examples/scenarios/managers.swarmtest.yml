@@ -16,7 +16,7 @@ tests:
     steps:
       - deploy: app
       - kill: [swarm-2, swarm-3]
-      # Until the nodes have missed their neighbours, every other request still goes to a dead task.
+      # Until the nodes notice that their neighbours are gone, every second request still goes to a dead task.
       - wait: 30s
       - expect: {request: http://swarm-5/}
         for: 10s

@@ -1,4 +1,4 @@
-# Two versions of one service side by side, told apart by their aliases.
+# Two versions of one service run side by side, each with its own network alias.
 services:
   blue:
     image: vfarcic/go-demo:1.0

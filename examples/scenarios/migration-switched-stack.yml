@@ -1,4 +1,4 @@
-# The same after the switch: green has the name that clients ask for.
+# migration-stack.yml after the switch: green now has the alias "live", which clients use.
 services:
   blue:
     image: vfarcic/go-demo:1.0

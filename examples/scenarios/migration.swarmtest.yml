@@ -1,5 +1,5 @@
-# Blue and green: the name "live" is to go from one version to the other. Docker has a trap here, in every version up to 29:
-# an alias leads to the virtual IP of the service that had it first, until all tasks of that service were gone at once. So
+# A blue-green deployment moves the alias "live" from one version to the other. Every Docker version up to 29 has a trap:
+# an alias resolves to the virtual IP of the service that had it first, until that service has no tasks left. So
 # clients must be switched another way, or ask for "tasks.live".
 stacks: {app: migration-stack.yml}
 

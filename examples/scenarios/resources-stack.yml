@@ -1,4 +1,4 @@
-# Reservations are promises: what is not there cannot be promised.
+# A task starts only on a node that has enough unreserved memory for its reservation.
 services:
   cache:
     image: redis

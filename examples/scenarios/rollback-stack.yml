@@ -1,4 +1,4 @@
-# An update that fails is taken back by the swarm itself.
+# The swarm rolls back a failed update automatically.
 services:
   web:
     image: nginx:1.27

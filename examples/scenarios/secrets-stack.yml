@@ -1,4 +1,4 @@
-# A password as a file, and a page as a config.
+# Mounts a password from a secret, and a web page from a config.
 services:
   db:
     image: postgres:16

@@ -1,4 +1,4 @@
-# Run it in the Test view, or with: swarmscope test examples/scenarios/shop.swarmtest.yml
+# Run it in the Testing view, or with: swarmscope test examples/scenarios/shop.swarmtest.yml
 cluster: {nodes: 3, managers: 1}
 stacks: {shop: shop-stack.yml}
 
