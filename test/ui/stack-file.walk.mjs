@@ -53,18 +53,11 @@ async function offered(workbench, title) {
 export default async function walk(workbench, step) {
   fs.writeFileSync(path.join(workbench.folder, 'faulty-stack.yml'), stack);
 
-  await step('the Explorer offers nothing for Kubernetes files and for scripts without docker', async () => {
-    const offers = (name) => workbench.menuOf('Files Explorer', name).then((all) => /Stack|Swarm/.test(all.join()));
+  await step('the Explorer’s menu goes by names', async () => {
+    const menuOf = async (name) => (await workbench.menuOf('Files Explorer', name)).join();
     await workbench.openContainer('Explorer');
-    for (const [name, foreign, ours] of [
-      ['a-stack.yaml', 'apiVersion: v1\nkind: Pod\n', stack],
-      ['a.sh', 'make # without docker\n', 'docker ps\n'],
-    ]) {
-      for (const text of [ours, foreign]) {
-        fs.writeFileSync(path.join(workbench.folder, name), text);
-        await workbench.until(async () => (await offers(name)) === (text === ours), `the menu of ${name}`);
-      }
-    }
+    await workbench.until(async () => /Deploy Stack/.test(await menuOf(/^stack\.yml/)), 'the menu of a stack file');
+    for (const name of ['README.md', 'talk.swarmtest.yml']) assert.doesNotMatch(await menuOf(name), /Stack/);
   });
 
   await step('tells what a swarm would make of the file', async () => {

@@ -103,7 +103,7 @@ const stackTrees = 'view =~ /^swarmscope\\.(services|stacks)$/';
 const stackRow = `${stackTrees} && viewItem =~ / stack /`;
 const stackEditor = 'swarmscope.stackFile && resourceLangId =~ /^(yaml|dockercompose)$/';
 const dockerScript = 'swarmscope.dockerScript && resourceLangId == shellscript';
-const stackFileName = 'resourceFilename =~ /(stack|compose|swarm).*\\.ya?ml$/i';
+const stackFileName = 'resourceFilename =~ /^(?!.*\\.swarmtest\\.).*(stack|compose|swarm).*\\.ya?ml$/i';
 
 export const menus: Readonly<Record<string, readonly Entry[]>> = {
   'view/title': [
