@@ -74,8 +74,8 @@ const steps: Readonly<Record<string, Step>> = {
   lesson: {
     title: ['Take a lesson', '学习课程'],
     description: [
-      'Ten short lessons explain swarms, starting with your first service. Each step is ticked when your swarm meets its goal.',
-      '十个简短的课程从第一个服务开始讲解集群。当您的集群符合步骤的要求时，该步骤会打勾。',
+      'Eleven short lessons explain swarms, starting with your first service. Each step is ticked when your swarm meets its goal.',
+      '十一个简短的课程从第一个服务开始讲解集群。当您的集群符合步骤的要求时，该步骤会打勾。',
     ],
     button: { label: ['Start a Lesson', '开始课程'], command: 'startLesson' },
     alt: ['A lesson whose first two steps are ticked', '前两个步骤已打勾的课程'],
