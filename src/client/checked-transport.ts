@@ -15,6 +15,7 @@ export class CheckedTransport implements Transport {
 
   async request(request: TransportRequest): Promise<TransportResponse> {
     const answer = await this.inner.request(request);
+    if (request.isVerbatim) return answer;
     const { status, body } = answer;
     rejectWebPage(request, answer);
     if (status >= 400 || fitsRoute(routeOf(request), body)) return answer;
@@ -25,6 +26,7 @@ export class CheckedTransport implements Transport {
   }
 
   async open(request: TransportRequest): Promise<StreamedAnswer> {
+    if (request.isVerbatim) return this.inner.open(request);
     const refused = new AbortController();
     const signal = AbortSignal.any([refused.signal, ...(request.signal ? [request.signal] : [])]);
     const answer = await this.inner.open({ ...request, signal });

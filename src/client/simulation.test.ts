@@ -76,7 +76,7 @@ describe('openSimulation', () => {
     const before = await client.lab.clock();
     const after = await client.lab.step({ milliseconds: 500 });
     expect(Date.parse(after.now) - Date.parse(before.now)).toBe(500);
-    await expect(client.lab.setClock({ speed: -1 })).rejects.toThrow('speed must be a number');
+    await expect(client.lab.setClock({ speed: -1 })).rejects.toThrow('speed must be a non-negative number');
     await simulation.close();
   });
 

@@ -7,6 +7,8 @@ export interface TransportRequest {
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
+  /** True for a user's own request, as from `curl`: it gets no version prefix, and its response isn't checked. */
+  readonly isVerbatim?: boolean;
 }
 
 export interface TransportResponse {

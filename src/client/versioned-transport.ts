@@ -53,7 +53,7 @@ export class VersionedTransport implements Transport {
   }
 
   async #versioned(request: TransportRequest): Promise<TransportRequest> {
-    if (/^\/(?:_ping|lab|v\d[\d.]*)(?:[/?]|$)/.test(request.path)) return request;
+    if (request.isVerbatim || /^\/(?:_ping|lab|v\d[\d.]*)(?:[/?]|$)/.test(request.path)) return request;
     const version = await this.version();
     return version === '' ? request : { ...request, path: `/v${version}${request.path}` };
   }

@@ -34,6 +34,7 @@ export async function askEngine(
     method: method as TransportRequest['method'],
     path,
     headers,
+    isVerbatim: true,
     ...(body !== '' && { body }),
     signal: isLive ? AbortSignal.any([late.signal, signal]) : late.signal,
   };

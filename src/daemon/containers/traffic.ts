@@ -197,9 +197,7 @@ export class Traffic {
       : undefined;
   }
 
-  /**
-   * Sends a request from the host itself, whose bridges reach every container on them, even without published ports.
-   */
+  /** Sends a request from the host, whose bridges reach all their containers, even without published ports. */
   fromHost(host: string, port: number, request: HttpRequest, source?: string): HttpOutcome {
     const { networks, wire, hostname } = this.context;
     const { container, gateway } = this.#onBridge(host) ?? {};

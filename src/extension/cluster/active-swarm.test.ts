@@ -8,7 +8,7 @@ import type { RealTarget } from './real';
 
 const real = vi.hoisted(() => ({ answers: true, closed: 0 }));
 vi.mock('../ui/errors', () => ({ showError: async () => {} }));
-vi.mock('../ui/simulation-ended', () => ({ tellEnded: async () => {} }));
+vi.mock('../ui/simulation-ended', () => ({ notifySimulationEnded: async () => {} }));
 vi.mock('./real', () => ({
   openReal: async () => ({
     transportFor: () => ({

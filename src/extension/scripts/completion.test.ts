@@ -106,7 +106,7 @@ afterAll(() => simulation.close());
 it('names commands, options with what they are for, and what the cluster has', async () => {
   expect((await offered('docker service cr|')).map(({ label }) => label)).toEqual(['create']);
   expect(await offered('docker service create \\\n  --endp|')).toMatchObject([
-    { label: '--endpoint-mode', detail: expect.stringMatching(/endpoint mode/i) },
+    { label: '--endpoint-mode', detail: expect.stringMatching(/one address \(vip\)/) },
   ]);
   expect((await offered('docker service scale go|')).map(({ label }) => label)).toEqual([
     expect.stringMatching(/^go-demo/),
@@ -128,8 +128,8 @@ it('says nothing where no command of docker is', async () => {
 
 it('tells what a command and an option are for, where the mouse rests', async () => {
   expect(await hover('docker serv|ice scale web=3')).toContain('docker service');
-  expect(await hover('docker service sca|le web=3')).toContain('Scale one or multiple replicated services');
-  expect(await hover('docker run -d --na|me x nginx')).toMatch(/--name string[\s\S]*Assign a name to the container/);
-  expect(await hover('docker run -|d nginx')).toMatch(/-d, --detach[\s\S]*background/);
+  expect(await hover('docker service sca|le web=3')).toContain('Change how many tasks services have');
+  expect(await hover('docker run -d --na|me x nginx')).toMatch(/--name string[\s\S]*Its name/);
+  expect(await hover('docker run -|d nginx')).toMatch(/-d, --detach[\s\S]*Return at once/);
   expect(await hover('docker run nginx whatev|er')).toBeUndefined();
 });

@@ -146,6 +146,8 @@ beforeAll(async () => {
   };
   const objects = new ClusterState();
   objects.services.values = () => running;
+  const nodes = await client.nodes.list();
+  objects.nodes.values = () => nodes;
   const model = { simulated: true, objects, touchAll() {}, onDidChange: () => () => {} };
   const session = { client: () => client, clientForCommand: () => client, simulation: async () => simulation };
   app = { client, session, log, model, context: { secrets, globalState: { get: () => ({}) } } } as unknown as App;

@@ -30,7 +30,7 @@ class Addresses {
     return { networkID, poolID: '', address: `${last}` };
   }
 
-  giveAddress({ networkID, address }: HeldAddress): void {
+  releaseAddress({ networkID, address }: HeldAddress): void {
     this.#of(networkID).delete(address);
   }
 

@@ -26,7 +26,9 @@ async function engine(place: string | number, builds = '{}'): Promise<http.Serve
   const server = http.createServer(({ method, url = '' }, response) => {
     asked.push(`${method} ${url}`);
     const status = builds !== '{}' && url.includes('/lab/') ? 404 : 200;
-    const text = url.includes('/build?') ? builds : url.includes('/images/json') ? '[]' : '{}';
+    const info = '{"Swarm":{"LocalNodeState":"inactive"}}';
+    const other = /\/(images|containers)\/json/.test(url) ? '[]' : url.endsWith('/info') ? info : '{}';
+    const text = url.includes('/build?') ? builds : other;
     response.writeHead(status, { 'content-type': 'application/json', 'api-version': '1.50' }).end(text);
   });
   await new Promise<void>((resolve) =>

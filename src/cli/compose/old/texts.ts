@@ -224,7 +224,7 @@ Usage:
 
 Options:
     -d, --detach          Return at once, and leave it running
-    --name NAME           What to call it
+    --name NAME           Its name
     --entrypoint CMD      Program to run instead of the image's
     -e KEY=VAL            Variable for the process
     -l, --label KEY=VAL   Label to set, as key=value

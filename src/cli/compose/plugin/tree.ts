@@ -190,7 +190,7 @@ compose run | 1+ verbatim | [OPTIONS] SERVICE [COMMAND] [ARGS...] | Start an ext
   --env-from-file stringArray | File with NAME=value lines for the process
   -i --interactive | Pass your input to the process (default true)
   -l --label stringArray | Label to set, as key=value
-  --name string | What to call it
+  --name string | Its name
   -T --no-TTY | Give the process no terminal (default: auto-detected)
   --no-deps | Leave the services that they need alone
   -p --publish stringArray | Port to open on the host, as outer:inner

@@ -55,7 +55,7 @@ export const containerRunTree = `
   --io-maxiops uint {windows} | Windows: most operations in a second on the system disk
   --ip string | Fixed IPv4 address on the network
   --ip6 string | Fixed IPv6 address on the network
-  --ipc string | Whose shared memory it sees
+  --ipc string | Owner of the shared memory that it sees
   --isolation string | Windows: process or hyperv
   --kernel-memory bytes | Most memory for the kernel's own data
   -l --label list | Label to set, as key=value
@@ -70,13 +70,13 @@ export const containerRunTree = `
   --memory-swap bytes | Most memory and swap together; -1 has no limit
   --memory-swappiness int | Readiness to swap, from 0 to 100 (default -1)
   --mount mount | Volume, host path or tmpfs, as key=value pairs
-  --name string | What to call it
+  --name string | Its name
   --network network | Network to join
   --network-alias list | Further DNS name on the network
   --no-healthcheck | Never test, whatever the image says
   --oom-kill-disable | At the memory limit, stall instead of being killed
   --oom-score-adj int | From -1000 to 1000; higher is killed first without memory
-  --pid string | Whose processes it sees
+  --pid string | Owner of the processes that it sees
   --pids-limit int | Most processes; -1 has no limit
   --platform string | System and processor, as linux/arm64
   --privileged | Lift the restrictions, and grant all capabilities

@@ -27,7 +27,7 @@ const buildOptions = `  = docker image build, docker build, docker builder build
   --security-opt strings | Setting for seccomp, AppArmor or SELinux
   --shm-size bytes | Room for shared memory
   --squash {experimental} | Merge the new layers
-  -t --tag list | What to call the image, as name:tag
+  -t --tag list | The image, as name:tag
   --target string | End with this stage
   --ulimit ulimit | Limit of the process, as name=soft[:hard] (default [])
 `;
@@ -121,7 +121,7 @@ trust key |  |  | Work with signing keys
 trust key generate | 1 | NAME | Make a new pair of keys
   --dir string | Folder for the public key; else the current one
 trust key load | 1 | [OPTIONS] KEYFILE | Take a private key from a file
-  --name string | What to call it (default "signer")
+  --name string | Its name (default "signer")
 trust signer |  |  | Choose who may sign
 trust signer add | 2+ | OPTIONS NAME REPOSITORY [REPOSITORY...]\u0020 | Let a person sign in repositories
   --key list | File with the person's public key

@@ -57,14 +57,14 @@ service create | 1+ verbatim | [OPTIONS] IMAGE [COMMAND] [ARG...] | Start a serv
   -l --label list | Label to set, as key=value
   --mode string | How tasks are counted ("replicated", "global", "replicated-job", "global-job") (default "replicated")
   --mount mount | Volume, host path or tmpfs, as key=value pairs
-  --name string | What to call it
+  --name string | Its name
   --network network | Network to join
   --placement-pref pref | Label to spread the tasks over
   -p --publish port | Port to open on the nodes, as outer:inner
   --restart-condition string | Which ended tasks are replaced ("none", "on-failure", "any") (default "any")
   --restart-delay duration | Pause before a task is replaced (ns|us|ms|s|m|h) (default 5s)
   --rollback-delay duration | Pause between the batches of a rollback (ns|us|ms|s|m|h) (default 0s)
-  --rollback-failure-action string | What a failing rollback does ("pause", "continue") (default "pause")
+  --rollback-failure-action string | The step after a failed rollback ("pause", "continue") (default "pause")
   --rollback-max-failure-ratio float | Share of tasks that may fail in a rollback (default 0)
   --rollback-monitor duration | A task that ends sooner fails the rollback (ns|us|ms|s|m|h) (default 5s)
   --rollback-order string | Whether tasks overlap in a rollback ("start-first", "stop-first") (default "stop-first")
@@ -74,7 +74,7 @@ service create | 1+ verbatim | [OPTIONS] IMAGE [COMMAND] [ARG...] | Start a serv
   --sysctl list | Kernel parameter, as name=value
   --ulimit ulimit | Limit of the process, as name=soft[:hard] (default [])
   --update-delay duration | Pause between the batches of an update (ns|us|ms|s|m|h) (default 0s)
-  --update-failure-action string | What a failing update does ("pause", "continue", "rollback") (default "pause")
+  --update-failure-action string | The step after a failed update ("pause", "continue", "rollback") (default "pause")
   --update-max-failure-ratio float | Share of tasks that may fail in an update (default 0)
   --update-monitor duration | A task that ends sooner fails the update (ns|us|ms|s|m|h) (default 5s)
   --update-order string | Whether old and new tasks overlap ("start-first", "stop-first") (default "stop-first")
@@ -150,7 +150,7 @@ service update | 1 | [OPTIONS] SERVICE | Change a service's spec and roll it out
   --restart-delay duration | Pause before a task is replaced (ns|us|ms|s|m|h)
   --rollback | Go back to the spec before this one
   --rollback-delay duration | Pause between the batches of a rollback (ns|us|ms|s|m|h)
-  --rollback-failure-action string | What a failing rollback does ("pause", "continue")
+  --rollback-failure-action string | The step after a failed rollback ("pause", "continue")
   --rollback-max-failure-ratio float | Share of tasks that may fail in a rollback
   --rollback-monitor duration | A task that ends sooner fails the rollback (ns|us|ms|s|m|h)
   --rollback-order string | Whether tasks overlap in a rollback ("start-first", "stop-first")
@@ -163,7 +163,7 @@ service update | 1 | [OPTIONS] SERVICE | Change a service's spec and roll it out
   --ulimit-add ulimit | Set this limit of the process (default [])
   --ulimit-rm list | Unset this limit of the process
   --update-delay duration | Pause between the batches of an update (ns|us|ms|s|m|h)
-  --update-failure-action string | What a failing update does ("pause", "continue", "rollback")
+  --update-failure-action string | The step after a failed update ("pause", "continue", "rollback")
   --update-max-failure-ratio float | Share of tasks that may fail in an update
   --update-monitor duration | A task that ends sooner fails the update (ns|us|ms|s|m|h)
   --update-order string | Whether old and new tasks overlap ("start-first", "stop-first")

@@ -72,7 +72,7 @@ node update | 1 | [OPTIONS] NODE | Change a node's role, labels or availability
   --availability string | Whether the node takes and keeps tasks ("active", "pause", "drain")
   --label-add list | Set this label, as key=value
   --label-rm list | Drop the label with this key
-  --role string | What the node is ("worker", "manager")
+  --role string | Its role ("worker", "manager")
 stack {manager} |  | [OPTIONS] | Work with services that a file describes
   --orchestrator string {deprecated} | option will be ignored
 stack config | 0 | [OPTIONS] | Print the files as one, with variables filled in

@@ -25,7 +25,7 @@ network create | 1 | [OPTIONS] NETWORK | Set up a bridge, an overlay or another 
   --ipv6 | Hand out IPv6 addresses
   --label list | Label to set, as key=value
   -o --opt map | Setting of the driver, as key=value (default map[])
-  --scope string | Who knows it: local or swarm
+  --scope string | Its reach: local or swarm
   --subnet strings | Its addresses, as 10.1.0.0/24
 network disconnect | 2 | [OPTIONS] NETWORK CONTAINER | Take a container off a network
   -f --force | Also an endpoint whose container is gone
@@ -46,7 +46,7 @@ network rm | 1+ | NETWORK [NETWORK...] | Delete networks that are not in use
   -f --force | A missing network is fine
 volume |  | COMMAND | Work with storage that outlives containers
 volume create | 0-1 | [OPTIONS] [VOLUME] | Set up an empty volume
-  --name string {hidden} | What to call it
+  --name string {hidden} | Its name
   --availability string {1.42 manager} | Whether tasks may use the cluster volume ("active", "pause", "drain") (default "active")
   -d --driver string | Plugin that stores it (default "local")
   --group string {1.42 manager} | Set of cluster volumes that can stand for each other
@@ -127,7 +127,7 @@ plugin enable | 1 | [OPTIONS] PLUGIN | Switch a plugin on
 plugin inspect | 1+ | [OPTIONS] PLUGIN [PLUGIN...] | Print the full record of plugins
   -f --format string | FORMAT INSPECT
 plugin install | 1+ | [OPTIONS] PLUGIN [KEY=VALUE...] | Fetch a plugin and switch it on
-  --alias string | What to call it here
+  --alias string | Its name on this network
   --disable | Leave it switched off
   --disable-content-trust | Work without signatures (default true)
   --grant-all-permissions | Agree to everything that it asks for
