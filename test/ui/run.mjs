@@ -124,7 +124,8 @@ await Promise.all(Array.from({ length: lanes }, lane));
 const flaky = [];
 for (const { walk, failedStep } of again) {
   console.log(`\nonce more, alone: ${walk.name}`);
-  const result = await runWalk(walk);
+  // Another name keeps the pictures and logs of the failure.
+  const result = await runWalk({ ...walk, name: `${walk.name}-again` });
   results.push(result);
   if (result.failed === 0)
     flaky.push(
