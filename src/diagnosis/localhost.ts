@@ -1,6 +1,5 @@
 import type { Task } from '../api';
-import { namesDebian } from '../daemon/images/assumed-image';
-import { officialImages } from '../daemon/images/catalogue/official';
+import { mayBeAlpine } from '../engine/machines/image-system';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 
@@ -13,10 +12,7 @@ export const wgetOfLocalhost = /\bwget\s(?:[^|&;]*(?:[\s"'@]|\/\/))?localhost(?!
  */
 export function localhostAdvice({ Spec }: Task): Message | undefined {
   const { Image = '', Healthcheck } = Spec.ContainerSpec ?? {};
-  if (!wgetOfLocalhost.test(Healthcheck?.Test?.join(' ') ?? '')) return undefined;
-  // Official images that are built on Alpine have "alpine" in their tags.
-  const isOther = officialImages.has(Image.replace(/[:@].*/, '')) || namesDebian(Image);
-  if (isOther && !Image.includes('alpine')) return undefined;
+  if (!wgetOfLocalhost.test(Healthcheck?.Test?.join(' ') ?? '') || !mayBeAlpine(Image)) return undefined;
   return say(
     "On Alpine, wget asks ::1 for localhost, and a server that listens on IPv4 only refuses that. Use 127.0.0.1 in the check. If it still fails, read its output on the task's node.",
   );

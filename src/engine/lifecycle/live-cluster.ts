@@ -40,8 +40,8 @@ import type { OpenRequest } from '../request/request-runner';
 import { allRoutes } from '../routes';
 import type { ClusterEnvironment } from './cluster-environment';
 import { ClusterRun } from './cluster-run';
-import type { HostTimers, Pacer } from './pacer';
 import type { LiveOptions } from './live-options';
+import type { HostTimers, Pacer } from './pacer';
 
 export type { LiveOptions };
 

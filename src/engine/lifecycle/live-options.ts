@@ -1,10 +1,10 @@
+import type { Micros } from '../../sim';
+import type { ClusterConfig } from '../config';
+import type { DnsOpener } from '../dns/resolvers';
+import type { Branches } from '../journal/branches';
+import type { JournalSink } from '../journal/format';
 import type { PlayerOptions } from '../journal/player';
 import type { HostTimers } from './pacer';
-import type { ClusterConfig } from '../config';
-import type { JournalSink } from '../journal/format';
-import type { Branches } from '../journal/branches';
-import type { DnsOpener } from '../dns/resolvers';
-import type { Micros } from '../../sim';
 
 export interface LiveOptions extends PlayerOptions {
   readonly host: HostTimers;
