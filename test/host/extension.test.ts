@@ -411,8 +411,10 @@ describe('the extension', function () {
     const document = await vscode.workspace.openTextDocument(
       vscode.Uri.parse('vscode://defaultsettings/keybindings.json'),
     );
-    const bindings = [...document.getText().matchAll(/"key": "([^"]+)",\s*"command": "([^"]+)"(,\s*"when")?/g)];
-    const ours = bindings.filter(([, , command, when]) => command?.startsWith('swarmscope.') && !when);
+    const bindings = [...document.getText().matchAll(/"key": "([^"]+)",\s*"command": "([^"]+)"(,\s*"when".*)?/g)];
+    const ours = bindings.filter(
+      ([, , command, when]) => command?.startsWith('swarmscope.') && !when?.includes('focusedView'),
+    );
     assert.equal(ours.length, 4);
     assert.deepEqual(
       bindings.filter((other) => !ours.includes(other) && ours.some(([, key]) => key === other[1])),
