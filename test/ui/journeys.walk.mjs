@@ -147,7 +147,7 @@ export default async function walk(workbench, step) {
         assert.match(text, /docker service rollback shop_checkout\s+Roll Back.*Update Image.*Show Logs.*Copy Command/);
         await workbench.shot('hover');
         await workbench.hoverLink('Roll Back');
-        await workbench.dialog('Allow changes to swarm-1?', 'Allow Changes');
+        await workbench.dialog(/Allow changes to swarm-1( \(\d\))?\?/, 'Allow Changes');
         await workbench.dialog('shop_checkout', /^(Roll Back|Continue)$/);
         await workbench.until(
           async () => /^rollback/.test((await inspect('shop_checkout')).UpdateStatus.State),

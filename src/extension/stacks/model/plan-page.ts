@@ -63,12 +63,13 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
   ];
   // Extend the axis past the last event, so that bars starting then are visible.
   const end = Math.max(plan.settledAt ?? 0, ...rollouts.map(lastEvent), 1_000) * 1.25;
+  const isSafe = isSound(plan) && warnings.emptied.length === 0;
   const parts = [
     `<h1>${htmlText(t('Plan of {0}', stack))}</h1>`,
     `<p class="quiet">${htmlText(t('Tested with {0} on a copy of {1}. The swarm itself stays as it is.', file, cluster))}</p>`,
     `<p class="verdict ${verdictOf(plan).mood}">${htmlText(verdictOf(plan).text)}</p>`,
     ...warnings.emptied.map((text) => `<p class="bad">${htmlText(text)}</p>`),
-    `<nav>${deploys ? button(link('deployStack'), t('Deploy'), isSound(plan) ? 'primary' : '') : ''}${button(link('planStack'), t('Plan Again'))}${variables ? button(link('choosePlanVariables'), variables) : ''}${button(link('choosePlanCluster'), t('Another Swarm…'))}${button(link('openStackFile'), t('Open {0}', file), isSound(plan) ? '' : 'primary')}</nav>`,
+    `<nav>${deploys ? button(link('deployStack'), t('Deploy'), isSafe ? 'primary' : '') : ''}${button(link('planStack'), t('Plan Again'))}${variables ? button(link('choosePlanVariables'), variables) : ''}${button(link('choosePlanCluster'), t('Another Swarm…'))}${button(link('openStackFile'), t('Open {0}', file), isSafe ? '' : 'primary')}</nav>`,
     refusal === undefined ? '' : `<pre class="bad">${htmlText(refusal.trim())}</pre>`,
     ...refusalNotes.map((note) => `<p>${htmlText(note)}</p>`),
     ...failures.map(
