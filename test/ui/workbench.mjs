@@ -76,7 +76,13 @@ export class Workbench {
   async handOver({ name, theme = 'dark', viewport = usualViewport, settings = {} }) {
     this.#startShots(name);
     await this.page.setViewportSize(viewport);
-    if ((await this.page.locator('.tab.dirty').count()) > 0) await this.runCommand('File: Save All Files');
+    // Closing an editor before its save has finished opens a dialog, which blocks the palette.
+    const dirty = this.page.locator('.tab.dirty');
+    await this.until(async () => {
+      if ((await dirty.count()) > 0) await this.runCommand('File: Save All Files');
+      await dirty.first().waitFor({ state: 'detached', timeout: 5_000 });
+      return true;
+    }, 'all files to be saved');
     await this.#set(Object.entries(settings).filter(([key]) => key.startsWith('swarmscope.')));
     await this.runCommand('View: Close All Editors');
     if (await this.page.locator('.part.panel').isVisible()) await this.runCommand('View: Toggle Panel Visibility');
