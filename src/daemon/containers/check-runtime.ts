@@ -28,11 +28,12 @@ const runcError = (text: string, { startFailure, failureEnd }: Profile): string 
 export const runtimeError = (text: string, profile: Profile): string =>
   runcError(`unable to start container process: ${profile.initFailure}${text}`, profile);
 
-export function checkRuntime({ hostConfig, config }: Container, profile: Profile): void {
+export function checkRuntime({ hostConfig, given }: Container, profile: Profile): void {
   const error =
     sysctlError(hostConfig, profile) ??
     ulimitError(hostConfig, profile) ??
-    (new TextEncoder().encode(config.Hostname).length > longestHostname
+    // A container's merged `config` is built on first use, and would cost each task over a kilobyte.
+    (given.Hostname && new TextEncoder().encode(given.Hostname).length > longestHostname
       ? runtimeError('sethostname: invalid argument', profile)
       : undefined);
   if (error !== undefined) throw new DaemonError('system', error);
