@@ -6,6 +6,7 @@ import { runScript, testMachine } from '../cli/shell/testing/testbed';
 import { EngineClient } from '../client/engine-client';
 import { openSimulation } from '../client/simulation';
 import { nodeTimers } from '../engine/listeners/host-timers';
+import { waitForStack } from '../stack/doctor/wait';
 import { expiryOf } from '../swarm/ca/authority';
 import { certificateOne, keyOne } from '../swarm/ca/testing/certificates';
 import { diagnose } from './diagnose';
@@ -353,6 +354,11 @@ describe('a command that only looks shows the cause', () => {
         on: 'swarm-2',
         shows: /no database/,
       },
+      'a missing plugin': {
+        steps: [create('--mount source=data,target=/data,volume-driver=nope')],
+        code: 'no-suitable-node',
+        shows: /missing plugin/,
+      },
       'a missing program': { steps: [create('--entrypoint /nope')], code: 'start-failed', shows: /\/nope/ },
       'a closed gossip port': {
         steps: [
@@ -399,6 +405,25 @@ describe('a command that only looks shows the cause', () => {
     });
   });
 
+  it('the list of tasks shows the job that a wait gave up on', async () => {
+    const swarm = await swarmWithShell();
+    await take(swarm, [create('--label com.docker.stack.namespace=shop --mode replicated-job', 'alpine sleep 1d'), 20]);
+    let now = 0;
+    const clock = { now: () => now, sleep: async () => void (now += 1_000) };
+    const { findings } = await waitForStack(swarm.client, 'shop', { timeout: 2_000, clock });
+    const { command } = findings.find(({ code }) => code === 'wait-timeout')!;
+    expect(await swarm.run(command!)).toMatchObject({ code: 0, out: expect.stringMatching(/app\.\S+ .*Running/) });
+  });
+
+  // No simulated engine stays in the state `error`, so the test reports that state.
+  it('a node whose swarm has failed shows its journal', async () => {
+    const swarm = await swarmWithShell();
+    await take(swarm, ['docker swarm leave --force']);
+    const seen = await read(swarm.client);
+    const { command } = diagnose({ ...seen, self: { ...seen.self!, LocalNodeState: 'error' } }).findings[0]!;
+    expect(await swarm.run(command!, 'swarm-1')).toMatchObject({ code: 0, out: expect.stringMatching(/dockerd/) });
+  });
+
   // The simulation has no full disk and no mount that hangs, so the test gives the task that status.
   it.each([
     ['disk-full', { State: 'rejected', Err: 'write /var/lib/docker/tmp: no space left on device' }, /^Images +1 /m],
@@ -418,6 +443,21 @@ describe("a command of the probe's findings", () => {
     const plan = planProbe(await read(client), { network });
     return (await probe(client, plan, { pause: (milliseconds) => pass(milliseconds / 1_000) })).findings;
   };
+
+  it('captures the packets that a node sends to a closed VXLAN port', async () => {
+    const swarm = await swarmWithShell();
+    await take(swarm, [
+      'docker network create -d overlay old',
+      'ssh root@swarm-3 iptables -A INPUT -p udp --dport 4789 -j DROP',
+      create('--network old --constraint node.hostname==swarm-3'),
+      `docker service create -d --name client --network old ${on2} alpine sleep 1d`,
+      30,
+    ]);
+    const { command } = (await probed(swarm, 'old')).find(({ code }) => code === 'vxlan-blocked')!;
+    await take(swarm, ['docker service update -d --args "ping tasks.app" client', 30]);
+    const { out } = await swarm.run(`timeout 20 ${command}`, 'swarm-2');
+    expect(out).toMatch(/4789: VXLAN/);
+  });
 
   it.each<[string, Step, string]>([
     ['esp-blocked', 'ssh root@swarm-3 iptables -A INPUT -p esp -j DROP', 'old'],
