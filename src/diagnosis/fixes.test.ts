@@ -408,8 +408,8 @@ describe('a command that only looks shows the cause', () => {
   it('the list of tasks shows the job that a wait gave up on', async () => {
     const swarm = await swarmWithShell();
     await take(swarm, [create('--label com.docker.stack.namespace=shop --mode replicated-job', 'alpine sleep 1d'), 20]);
-    let now = 0;
-    const clock = { now: () => now, sleep: async () => void (now += 1_000) };
+    let polls = 0;
+    const clock = { now: () => polls * 1_000, sleep: async () => void polls++ };
     const { findings } = await waitForStack(swarm.client, 'shop', { timeout: 2_000, clock });
     const { command } = findings.find(({ code }) => code === 'wait-timeout')!;
     expect(await swarm.run(command!)).toMatchObject({ code: 0, out: expect.stringMatching(/app\.\S+ .*Running/) });
