@@ -10,12 +10,13 @@ import { parseArgs } from 'node:util';
 const usage = `Usage: node scripts/compare-plans.mjs --host ADDRESS [--seed 1] [--count 60] [--only N,N] [--parallel 5] [--program FILE]
 
 It deploys and removes stacks named compare-SEED-N, uses 10.213.0.0/16 and ports from 21000, and reserves most of the nodes' memory.
-Use a swarm for tests, of equal nodes that have or can pull busybox and alpine. It needs docker and a built program.`;
+Use a swarm for tests, of equal nodes that have or can pull busybox and alpine. It needs docker and a built program.
+npm run test:real -- --exec node scripts/compare-plans.mjs starts such a swarm, and needs no --host.`;
 
 const text = (value) => ({ type: 'string', default: value });
 const { values: given } = parseArgs({
   options: {
-    host: text(''),
+    host: text(process.env.TEST_SWARM ?? ''),
     seed: text('1'),
     count: text('60'),
     only: text(''),

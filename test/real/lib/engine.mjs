@@ -1,0 +1,90 @@
+// Unpacks Debian's Docker engine, with its libraries and tools, into a folder of the checkout. Nothing is installed on the machine.
+import { execFileSync, spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { root } from '../../../scripts/lib.mjs';
+
+const suite = process.env.DEBIAN_SUITE ?? 'sid';
+const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
+const packages =
+  `docker.io docker-cli containerd runc tini-static busybox-static iptables iproute2 procps mount util-linux
+  bash dash coreutils grep sed base-files base-passwd ca-certificates libnss-systemd-`.split(/\s+/);
+
+/** The root file system of every node. */
+export const engineRoot = path.join(root, '.vscode-test', `engine-${suite}`);
+
+const isInstalled = (program) => spawnSync('sh', ['-c', 'command -v "$0"', program]).status === 0;
+
+/** Returns the address from which this machine takes Debian's packages. */
+function mirror() {
+  if (process.env.DEBIAN_MIRROR) return process.env.DEBIAN_MIRROR;
+  const args = ['indextargets', '--no-release-info', '--format', '$(REPO_URI)', 'Created-By: Packages'];
+  return /^\S+\/debian\/$/m.exec(spawnSync('apt-get', args, { encoding: 'utf8' }).stdout ?? '')?.[0];
+}
+
+/** Lists everything that a real swarm needs and this machine lacks. */
+export function missingForRealSwarm() {
+  if (process.platform !== 'linux') return ['Linux'];
+  const mustFetch = !fs.existsSync(engineRoot);
+  const programs = ['unshare', 'nsenter', 'pivot_root', 'tar', ...(mustFetch ? ['apt-get', 'dpkg-deb'] : [])];
+  if (process.getuid() !== 0) return ['root'];
+  if (spawnSync('unshare', ['--net', '--mount', 'true']).status > 0) return ['the right to make namespaces'];
+  return [
+    ...programs.filter((program) => !isInstalled(program)),
+    ...(mustFetch && !fs.existsSync(keyring) ? ['the package debian-archive-keyring'] : []),
+    ...(mustFetch && !mirror() ? ['the address of a Debian mirror in DEBIAN_MIRROR'] : []),
+  ];
+}
+
+/** Fetches the engine unless it is there. An interrupted download starts again at the next run. */
+export function provideEngine() {
+  if (fs.existsSync(engineRoot)) return;
+  console.log(`Fetching Docker from Debian ${suite} into ${path.relative(root, engineRoot)}`);
+  const work = `${engineRoot}.partial`;
+  const inWork = (name) => path.join(work, name);
+  const removeWork = () => fs.rmSync(work, { recursive: true, force: true });
+  removeWork();
+  try {
+    for (const folder of ['lists/partial', 'archives/partial', 'root'])
+      fs.mkdirSync(inWork(folder), { recursive: true });
+    fs.writeFileSync(inWork('status'), '');
+    fs.writeFileSync(inWork('sources.list'), `deb [signed-by=${keyring}] ${mirror()} ${suite} main\n`);
+    const options = Object.entries({
+      'Dir::State::Lists': inWork('lists'),
+      'Dir::State::status': inWork('status'),
+      'Dir::Etc::SourceList': inWork('sources.list'),
+      'Dir::Etc::SourceParts': '/dev/null',
+      'Dir::Cache': work,
+      'APT::Install-Recommends': 0,
+      'Debug::NoLocking': 1,
+    }).map(([key, value]) => `-o${key}=${value}`);
+    const apt = (...args) => execFileSync('apt-get', [...options, '-qq', ...args], { stdio: 'inherit' });
+    apt('update');
+    apt('--yes', '--download-only', 'install', ...packages);
+    const files = fs.readdirSync(inWork('archives')).filter((file) => file.endsWith('.deb'));
+    // base-files comes first, because it makes the links /bin and /lib.
+    files.sort((a, b) => b.startsWith('base-files_') - a.startsWith('base-files_'));
+    for (const file of files) execFileSync('dpkg-deb', ['--extract', inWork(`archives/${file}`), inWork('root')]);
+    configure(inWork('root'));
+    fs.renameSync(inWork('root'), engineRoot);
+  } finally {
+    removeWork();
+  }
+}
+
+/** Does the part of the packages' installation scripts that the engine needs. */
+function configure(top) {
+  for (const name of ['passwd', 'group'])
+    fs.copyFileSync(path.join(top, `usr/share/base-passwd/${name}.master`), path.join(top, 'etc', name));
+  for (const program of ['iptables', 'ip6tables'])
+    for (const suffix of ['', '-save', '-restore'])
+      fs.symlinkSync('xtables-legacy-multi', path.join(top, 'usr/sbin', program + suffix));
+}
+
+/** Returns the words that run one of the engine's programs outside a node, with its own libraries. */
+export function outsideCommand(program) {
+  const folder = fs.readdirSync(path.join(engineRoot, 'usr/lib')).find((name) => name.endsWith('-linux-gnu'));
+  const libraries = path.join(engineRoot, 'usr/lib', folder);
+  const loader = fs.readdirSync(libraries).find((name) => name.startsWith('ld-linux'));
+  return [path.join(libraries, loader), '--library-path', libraries, path.join(engineRoot, 'usr/bin', program)];
+}

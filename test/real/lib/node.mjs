@@ -1,0 +1,76 @@
+// A machine with a Docker engine, and the faults that a test can give it.
+import path from 'node:path';
+import { until } from '../../ui/until.mjs';
+import { outsideCommand } from './engine.mjs';
+import { Machine, run, tryRun } from './machine.mjs';
+
+let cables = 0;
+
+export class RealNode extends Machine {
+  #swarm;
+  #number;
+
+  constructor(swarm, number) {
+    super(`swarm-${number}`, path.join(swarm.folder, `swarm-${number}`));
+    this.#swarm = swarm;
+    this.#number = number;
+    this.address = `192.168.99.${100 + number}`;
+    this.socket = path.join(this.folder, 'sockets/docker.sock');
+    this.host = `unix://${this.socket}`;
+  }
+
+  /** Runs the real `docker` on this node's engine, and returns its output. */
+  docker(...args) {
+    return run(['docker', '--host', this.host, ...args], this.#swarm.processOptions);
+  }
+
+  /** Runs the real `docker`, and returns `{ status, out, err }`. A last argument may give `timeout` or `input`. */
+  tryDocker(...args) {
+    const options = typeof args.at(-1) === 'object' ? args.pop() : {};
+    return tryRun(['docker', '--host', this.host, ...args], { ...this.#swarm.processOptions, ...options });
+  }
+
+  async powerOn() {
+    await this.boot();
+    // The cable of the last boot may linger, so each one has a new name. The address of the card stays, as neighbours remember it.
+    const cable = `cable${++cables}`;
+    const card = ['eth0', 'address', `02:00:00:00:00:0${this.#number}`, 'netns', String(this.pid)];
+    const peer = ['peer', 'name', cable, 'netns', String(this.#swarm.hub.pid)];
+    await run([...outsideCommand('ip'), 'link', 'add', ...card, 'type', 'veth', ...peer]);
+    await this.#swarm.hub.shell(`ip link set ${cable} master br0 up`);
+    await this.shell(`ip address add ${this.address}/24 dev eth0; ip link set eth0 up`);
+    await this.startEngine();
+  }
+
+  async startEngine() {
+    const options = `--host unix:///sockets/docker.sock --cgroup-parent /${this.#swarm.id}/${this.name}`;
+    await this.shell(`setsid --fork dockerd ${options} </dev/null >>/sockets/dockerd.log 2>&1`);
+    await until(() => this.docker('version'), `the engine of ${this.name}`, 120_000);
+  }
+
+  async stopEngine() {
+    await this.shell('pkill -TERM -x dockerd; while pgrep -x dockerd; do sleep 0.1; done');
+  }
+
+  async restartEngine() {
+    await this.stopEngine();
+    await this.startEngine();
+  }
+
+  /** Suspends the engine. Its socket still accepts connections, and its containers go on. */
+  async freeze() {
+    await this.shell('pkill -STOP -x dockerd');
+  }
+
+  async thaw() {
+    await this.shell('pkill -CONT -x dockerd');
+  }
+
+  /** Makes the node a manager, and waits until it answers as one. */
+  async promote() {
+    await this.#swarm.docker('node', 'promote', this.name);
+    const isManager = async () =>
+      (await this.docker('node', 'ls', '--format', '{{.Self}} {{.ManagerStatus}}')).includes('true Reachable');
+    await until(isManager, `${this.name} to be a manager`);
+  }
+}

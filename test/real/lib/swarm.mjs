@@ -1,0 +1,160 @@
+// Three real engines as one swarm. A hub in a namespace of its own joins them, and nothing joins the hub to the machine's network.
+import { execFileSync, spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { root } from '../../../scripts/lib.mjs';
+import { until } from '../../ui/until.mjs';
+import { engineRoot, outsideCommand } from './engine.mjs';
+import { Machine, run, tryRun } from './machine.mjs';
+import { RealNode } from './node.mjs';
+
+const PREFIX = 'swarmscope-real-';
+
+/** Each image is BusyBox with a default command that serves port 80 and ends at once when it is stopped. */
+export const images = ['busybox:latest', 'alpine:latest', 'acme/web:1', 'acme/web:2', 'acme/db:1'];
+
+const serve = `#!/bin/sh
+trap 'exit 0' TERM INT
+mkdir -p /tmp/www; hostname > /tmp/www/index.html; httpd -p 80 -h /tmp/www
+echo "serving on $(hostname)"
+while :; do sleep 3600 & wait $!; done
+`;
+
+export class RealSwarm {
+  /** Starts a swarm with the manager swarm-1 and the workers swarm-2 and swarm-3. */
+  static async start() {
+    removeAbandoned();
+    const swarm = new RealSwarm();
+    try {
+      await swarm.#start();
+      return swarm;
+    } catch (error) {
+      swarm.remove();
+      throw error;
+    }
+  }
+
+  constructor() {
+    this.folder = fs.mkdtempSync(path.join(os.tmpdir(), `${PREFIX}${process.pid}-`));
+    this.id = path.basename(this.folder);
+    this.hub = new Machine('hub', path.join(this.folder, 'hub'));
+    this.nodes = [1, 2, 3].map((number) => new RealNode(this, number));
+    this.host = this.nodes[0].host;
+    process.on('exit', this.remove);
+
+    const quoted = outsideCommand('docker').map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+    this.bin = path.dirname(this.write('bin/docker', `#!/bin/sh\nexec ${quoted.join(' ')} "$@"\n`, 0o755));
+    const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('DOCKER_'));
+    const env = {
+      PATH: `${this.bin}:${process.env.PATH}`,
+      DOCKER_HOST: this.host,
+      TEST_SWARM: this.host,
+      DOCKER_CONFIG: `${this.folder}/config`,
+    };
+    /** With these options, a process finds this swarm and its `docker`, and none of the user's Docker settings. */
+    this.processOptions = { cwd: this.folder, env: { ...Object.fromEntries(inherited), ...env } };
+  }
+
+  async #start() {
+    await this.hub.boot();
+    // The hub has the address of the nodes' name server and runs none, so that every pull fails at once.
+    await this.hub.shell('ip link add br0 up type bridge; ip address add 192.168.99.1/24 dev br0');
+    await Promise.all(this.nodes.map((node) => node.powerOn()));
+    await this.#buildImages();
+    const [first, ...others] = this.nodes;
+    await first.docker('swarm', 'init', '--advertise-addr', first.address);
+    const token = await first.docker('swarm', 'join-token', '--quiet', 'worker');
+    await Promise.all(others.map((node) => node.docker('swarm', 'join', '--token', token, first.address)));
+    const ready = async () => (await this.docker('node', 'ls', '--format', '{{.Status}}')).match(/Ready/g);
+    await until(async () => (await ready()).length === this.nodes.length, 'all nodes to be ready');
+    for (const node of this.nodes)
+      await until(() => node.docker('network', 'inspect', 'docker_gwbridge'), `the gateway of ${node.name}`);
+  }
+
+  async #buildImages() {
+    const top = path.join(this.folder, 'image');
+    this.write('image/bin/serve', serve, 0o755);
+    this.write('image/etc/passwd', 'root:x:0:0:root:/root:/bin/sh\n');
+    this.write('image/etc/group', 'root:x:0:\n');
+    fs.mkdirSync(path.join(top, 'tmp'));
+    fs.chmodSync(path.join(top, 'tmp'), 0o1777);
+    const busybox = path.join(top, 'bin/busybox');
+    fs.copyFileSync(path.join(engineRoot, 'usr/bin/busybox'), busybox);
+    for (const name of execFileSync(busybox, ['--list'], { encoding: 'utf8' }).trim().split('\n'))
+      if (name !== 'busybox') fs.symlinkSync('busybox', path.join(top, 'bin', name));
+    await run(['tar', '-C', top, '-cf', `${top}.tar`, '.']);
+    for (const image of images) await this.docker('import', '--change', 'CMD ["serve"]', `${top}.tar`, image);
+    // The other nodes load copies, so that the IDs agree.
+    await this.docker('save', '--output', 'images.tar', ...images);
+    await Promise.all(this.nodes.slice(1).map((node) => node.docker('load', '--input', 'images.tar')));
+  }
+
+  node(name) {
+    return this.nodes.find((node) => node.name === name);
+  }
+
+  docker(...args) {
+    return this.nodes[0].docker(...args);
+  }
+
+  tryDocker(...args) {
+    return this.nodes[0].tryDocker(...args);
+  }
+
+  /** Runs one of the built program's commands on this swarm, and returns `{ status, out, err }`. */
+  swarmscope(command, ...args) {
+    const program = path.join(root, 'dist/swarmscope.js');
+    return tryRun([process.execPath, program, command, '--host', this.host, ...args], this.processOptions);
+  }
+
+  /** Writes a file into the folder in which the commands run, and returns its path. */
+  write(name, text, mode) {
+    const file = path.join(this.folder, name);
+    fs.mkdirSync(path.dirname(file), { recursive: true });
+    fs.writeFileSync(file, text, { mode });
+    return file;
+  }
+
+  /** Deploys a stack file's text with the real `docker`, without waiting for the tasks. */
+  deploy(stack, text) {
+    return this.docker('stack', 'deploy', '--detach', '--compose-file', this.write(`${stack}.yml`, text), stack);
+  }
+
+  /** Waits until `docker service ls` shows these replicas, such as `2/2`. */
+  replicas(service, expected) {
+    const list = () => this.docker('service', 'ls', '--format', '{{.Name}} {{.Replicas}}');
+    return until(
+      async () => (await list()).split('\n').includes(`${service} ${expected}`),
+      `${service} at ${expected}`,
+      120_000,
+    );
+  }
+
+  /** Ends all machines, and removes their files and control groups. It is synchronous, because it also runs at the process's exit. */
+  remove = () => {
+    process.off('exit', this.remove);
+    const machines = [...this.nodes, this.hub];
+    for (const machine of machines) machine.kill();
+    for (let tries = 0; tries < 600 && machines.some(({ isOn }) => isOn); tries++) spawnSync('sleep', ['0.05']);
+    removeTraces(this.folder);
+  };
+}
+
+function removeTraces(folder) {
+  const id = path.basename(folder);
+  // Version 2 of control groups has one tree, and version 1 has one for each controller.
+  for (const tree of ['', ...fs.readdirSync('/sys/fs/cgroup')]) {
+    const group = path.join('/sys/fs/cgroup', tree, id);
+    if (fs.existsSync(group)) spawnSync('find', [group, '-type', 'd', '-delete']);
+  }
+  fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+}
+
+/** Removes the files of runners that were killed. Their machines have ended with them. */
+function removeAbandoned() {
+  for (const name of fs.readdirSync(os.tmpdir())) {
+    const pid = new RegExp(`^${PREFIX}(\\d+)-`).exec(name)?.[1];
+    if (pid && !fs.existsSync(`/proc/${pid}`)) removeTraces(path.join(os.tmpdir(), name));
+  }
+}
