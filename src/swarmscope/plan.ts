@@ -13,7 +13,7 @@ import type { Plan } from '../stack/plan/plan';
 import { planStack } from '../stack/plan/plan';
 import { imagesOf, queryRegistries } from '../stack/plan/registry';
 import { planText } from '../stack/plan/text';
-import { hasChanges, isCertain, isSound, planReport } from '../stack/plan/verdict';
+import { hasChanges, isSound, objectionsTo, planReport } from '../stack/plan/verdict';
 import { either, oneOf, readArguments } from './arguments';
 import { withSwarm } from './real-swarm';
 import { environment, stackFiles } from './stack-files';
@@ -95,13 +95,13 @@ export async function plan(args: readonly string[]): Promise<number> {
         ...(!cluster && { assumed: [...(first.assumed ?? []), ...assumedHosts(stack, first)] }),
       };
       const shown = { ...oneLineIn(found), refusal: found.refusal && eachLine(found.refusal) };
-      if (strict && isSound(found) && !isCertain(found))
-        printError('--strict: the plan has a specific doubt, or data stays behind');
+      const objections = strict && isSound(found) ? objectionsTo(found) : [];
+      if (objections.length > 0) printError(`--strict: ${objections.join('; ')}`);
       return {
         report: planReport(found),
         text: planText(shown),
         markdown: values.format === 'markdown' ? planMarkdown(shown) : undefined,
-        status: !isSound(found) || (strict && !isCertain(found)) ? 1 : isDetailed && hasChanges(found) ? 2 : 0,
+        status: !isSound(found) || objections.length > 0 ? 1 : isDetailed && hasChanges(found) ? 2 : 0,
       };
     },
     { formats: ['text', 'json', 'markdown'], unreadable: isDetailed ? 1 : 2 },

@@ -12,7 +12,7 @@ import { isFailure } from '../../swarm/precedent';
 import { scopedName } from '../convert/namespace';
 import { taggedImage } from '../deploy/image';
 import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
-import type { Evidence, TrialService } from './evidence';
+import type { ChangedService, Evidence, TrialService } from './evidence';
 import { nodesFor } from './evidence';
 import { settingsOf } from './fields';
 import type { PlanOptions } from './plan';
@@ -104,9 +104,9 @@ export function* doubtsOf(
 }
 
 /** Yields doubts about settings that depend on a node or a program, unless a running task proves that they work. */
-function* settingDoubts(
-  { name, image, before, running, wanted }: TrialService,
-  { cluster, showValues }: PlanOptions,
+export function* settingDoubts(
+  { name, image, before, running, wanted }: ChangedService,
+  { cluster, showValues }: Pick<PlanOptions, 'cluster' | 'showValues'>,
   evidence: Evidence,
   isUnknown: boolean,
 ): Generator<Doubt> {
@@ -156,7 +156,10 @@ function* settingDoubts(
 }
 
 /** Yields doubts about host ports, because a manager reports only its own containers' ports. */
-function* portDoubts({ name, before, wanted, running }: TrialService, { cluster }: PlanOptions): Generator<Doubt> {
+export function* portDoubts(
+  { name, before, wanted, running }: ChangedService,
+  { cluster }: Pick<PlanOptions, 'cluster'>,
+): Generator<Doubt> {
   for (const port of wanted.EndpointSpec?.Ports ?? []) {
     if (port.PublishMode !== 'host' || !port.PublishedPort) continue;
     const holders = before?.Spec.EndpointSpec?.Ports?.some((old) => sameSpec(old, port)) ? running : [];

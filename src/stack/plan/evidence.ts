@@ -10,15 +10,18 @@ import type { TrialCluster } from '../trial/trial-cluster';
 import { settingsOf } from './fields';
 import type { PlannedRollout, PlanOptions } from './plan';
 
-export interface TrialService {
+export interface ChangedService {
   readonly name: string;
   /** The image as written in the files. */
   readonly image: string;
   readonly before: Service | undefined;
   /** The tasks that were running before the trial. */
   readonly running: readonly Task[];
-  /** The deployed spec. It differs from the spec of `after` if the service rolled back. */
+  /** The deployed spec. The service has another one after a rollback. */
   readonly wanted: ServiceSpec;
+}
+
+export interface TrialService extends ChangedService {
   readonly after: StoredService;
   readonly rollout: PlannedRollout | undefined;
   /** True if the deployment starts tasks of this service. */

@@ -66,6 +66,7 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
     '',
     ...(refusal === undefined ? [] : [fenced(cut(refusal)), '', ...list('', refusalNotes.map(prose), first)]),
     ...list('Warning: emptied values', warnings.emptied.map(prose), first),
+    ...list('Warning: defaults replace values', warnings.defaulted.map(prose), first),
     ...list(
       '',
       failures.map(({ message, evidence, fix }) =>

@@ -7,21 +7,33 @@ import { joinedNetworks, networkName } from '../convert/objects';
 /** A swarm with up to this many services is copied whole, so that tasks get the same nodes as in the original. */
 const fewServices = 100;
 
+/** Drops the services of a large swarm that can't affect a stack. */
+export const neighbourhood = (cluster: ClusterView, config: ComposeConfig, stack: string): ClusterView =>
+  servicesNear(
+    cluster,
+    // A service with the stack's prefix may cause a name conflict.
+    ({ Spec }) => Spec.Labels?.[stackLabel] === stack || Spec.Name.startsWith(scopedName(stack, '')),
+    joinedNetworks(config).map((key) => networkName(stack, key, config.networks[key])),
+  );
+
 /**
- * Speeds up plans for large swarms by dropping the services that can't affect the stack: they share no network with it,
- * publish no port and reserve nothing.
+ * Speeds up trials on large swarms by dropping the other services that are on none of the `shared` networks (names or
+ * IDs), publish no port and reserve nothing.
  */
-export function neighbourhood(cluster: ClusterView, config: ComposeConfig, stack: string): ClusterView {
+export function servicesNear(
+  cluster: ClusterView,
+  isOwn: (service: Service) => boolean,
+  shared: readonly string[],
+): ClusterView {
   const { services = [], networks = [] } = cluster;
   if (services.length <= fewServices) return cluster;
-  const joined = new Set(joinedNetworks(config).map((key) => networkName(stack, key, config.networks[key])));
+  const joined = new Set(shared);
   const near = new Set([...joined, ...networks.flatMap(({ Id, Name }) => (joined.has(Name) ? [Id] : []))]);
-  const matters = ({ Spec, Endpoint }: Service): boolean => {
+  const matters = (service: Service): boolean => {
+    const { Spec, Endpoint } = service;
     const { Networks = [], Resources, Placement } = Spec.TaskTemplate;
     return (
-      Spec.Labels?.[stackLabel] === stack ||
-      // A service with the stack's prefix may cause a name conflict.
-      Spec.Name.startsWith(scopedName(stack, '')) ||
+      isOwn(service) ||
       [...(Endpoint?.Ports ?? []), ...(Spec.EndpointSpec?.Ports ?? [])].length > 0 ||
       Object.values(Resources?.Reservations ?? {}).some(Boolean) ||
       (Placement?.MaxReplicas ?? 0) > 0 ||

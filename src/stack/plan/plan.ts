@@ -50,8 +50,8 @@ import { giveUpLimits, outcomeOf, waitFor } from './outcome';
 import type { RegistryAnswers } from './registry';
 import type { ServicePlan } from './services';
 import { servicePlans } from './services';
-import { emptiedValues, variablesBehind } from './unset-variables';
-import { emptiedCode } from './verdict';
+import { defaultedValues, emptiedValues, variablesBehind } from './unset-variables';
+import { defaultedCode, emptiedCode } from './verdict';
 import { warningsOf } from './warnings';
 
 /**
@@ -177,16 +177,18 @@ export async function planStack(options: PlanOptions): Promise<Plan> {
   const { stack, loaded, cluster, env } = options;
   if (!env) return plan;
   const words = wordsFor(options);
-  const emptied = (cluster ? emptiedValues(cluster, loaded, stack, env) : []).map((message) => ({
-    code: emptiedCode,
-    message: words(message),
-  }));
+  const unset = cluster
+    ? [
+        ...emptiedValues(cluster, loaded, stack, env).map((message) => ({ code: emptiedCode, message })),
+        ...defaultedValues(cluster, loaded, stack, env).map(({ message }) => ({ code: defaultedCode, message })),
+      ].map(({ code, message }) => ({ code, message: words(message) }))
+    : [];
   const refusalOf = async (other: LoadedStack) => (await tryOnce({ ...options, loaded: other }, [])).plan.refusal;
   const cause = plan.refusal && (await variablesBehind(plan.refusal, loaded, env, refusalOf));
   return {
     ...plan,
     ...(cause && { refusal: `${plan.refusal?.trimEnd()}\n${words(cause)}` }),
-    ...(emptied.length > 0 && { warnings: [...emptied, ...(plan.warnings ?? [])] }),
+    ...(unset.length > 0 && { warnings: [...unset, ...(plan.warnings ?? [])] }),
   };
 }
 

@@ -29,7 +29,7 @@ export function planText(plan: Plan): string {
   return [
     `Plan for stack ${stack}: ${verdictText(plan)}`,
     ...(refusal === undefined ? [] : [refusal, ...refusalNotes].flatMap(indented)),
-    ...warnings.emptied.map((text) => `  Warning: ${text}`),
+    ...[...warnings.emptied, ...warnings.defaulted].map((text) => `  Warning: ${text}`),
     ...failures.flatMap(({ message, evidence, fix }) => [
       `  ${message}`,
       ...[...evidence, ...(fix ? [`fix: ${fix}`] : [])].map((line) => `    ${line}`),
@@ -71,6 +71,8 @@ export function verdictText(plan: Plan): string {
     ...(plan.leftData?.some(({ isCertain }) => isCertain) ? ['data stays behind'] : []),
   ];
   const works = drawbacks.length > 0 ? 'the tasks would start' : 'the deployment would work';
+  const { emptied, defaulted } = warningTexts(plan);
+  if (emptied.length + defaulted.length > 0) drawbacks.push('an unset variable changes a running value');
   return [
     hasChanges(plan) ? works : 'the deployment would change nothing',
     ...(plan.doubts.length > 0 || plan.assumed?.length ? ['as far as it was checked'] : []),

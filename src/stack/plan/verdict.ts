@@ -4,9 +4,19 @@ import type { Plan, PlanFlaw } from './plan';
 /** True if the engine accepts the deployment, its updates complete and all its tasks run. */
 export const isSound = ({ refusal, settledAt }: Plan): boolean => refusal === undefined && settledAt !== undefined;
 
-/** True if a plan has no specific doubt and leaves no data behind. */
-export const isCertain = ({ notChecked = [], leftData = [] }: Plan): boolean =>
-  leftData.length === 0 && notChecked.every(({ kind }) => kind === 'standing');
+/** Returns the reasons for which `--strict` stops a deployment that would work. */
+export function objectionsTo(plan: Plan): string[] {
+  const { notChecked = [], leftData = [] } = plan;
+  const { emptied, defaulted } = warningTexts(plan);
+  const objections = {
+    'an unset variable changes a running value': emptied.length + defaulted.length > 0,
+    'data stays behind': leftData.length > 0,
+    'the plan has a specific doubt': notChecked.some(({ kind }) => kind === 'specific'),
+  };
+  return Object.entries(objections).flatMap(([text, holds]) => (holds ? text : []));
+}
+
+export const isCertain = (plan: Plan): boolean => objectionsTo(plan).length === 0;
 
 /** True if the refusal depends on the random order in which Docker deploys services. */
 export const isRefusedByChance = ({ notChecked = [] }: Plan): boolean =>
@@ -24,12 +34,17 @@ export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
   objects.length > 0 || services.some(({ change }) => change !== 'none' && change !== 'leave');
 
 export const emptiedCode = 'emptied-value';
+export const defaultedCode = 'defaulted-value';
 
-/** Returns a plan's warning texts. Warnings about emptied values are separate, to be shown right below the verdict. */
-export function warningTexts({ warnings = [] }: Plan): { emptied: string[]; others: string[] } {
-  const texts = (isEmptied: boolean) =>
-    warnings.filter(({ code }) => (code === emptiedCode) === isEmptied).map(({ message }) => message);
-  return { emptied: texts(true), others: texts(false) };
+/** Returns a plan's warning texts. Those about unset variables are separate, to be shown right below the verdict. */
+export function warningTexts({ warnings = [] }: Plan): Record<'emptied' | 'defaulted' | 'others', string[]> {
+  const texts = (fits: (code: string) => boolean) =>
+    warnings.flatMap(({ code, message }) => (fits(code) ? message : []));
+  return {
+    emptied: texts((code) => code === emptiedCode),
+    defaulted: texts((code) => code === defaultedCode),
+    others: texts((code) => code !== emptiedCode && code !== defaultedCode),
+  };
 }
 
 /** A period in which a currently running service has no running task. */
@@ -41,7 +56,7 @@ export interface Outage {
   readonly keepsConnections?: true;
 }
 
-export const outagesOf = ({ rollouts, pending }: Plan): Outage[] =>
+export const outagesOf = ({ rollouts, pending }: Pick<Plan, 'rollouts' | 'pending'>): Outage[] =>
   rollouts
     .filter(({ before, lowest, isJob }) => before > 0 && lowest === 0 && !isJob)
     .map(({ service, capacity, tasks }) => {
