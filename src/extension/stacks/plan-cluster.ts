@@ -6,7 +6,7 @@ import { disk } from '../../client/node/disk';
 import type { DockerContext } from '../../client/node/docker-contexts';
 import { listDockerContexts } from '../../client/node/docker-contexts';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
-import { textOf } from '../../formats/text';
+import { plainTextOf } from '../../formats/text';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster as readDescription } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
@@ -82,7 +82,7 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
   if (!choice || choice.kind === 'shown' || !asks) return activeCluster(app);
   const { name } = choice;
   if (choice.kind === 'file') {
-    const text = textOf(await vscode.workspace.fs.readFile(vscode.Uri.file(name)));
+    const text = plainTextOf(await vscode.workspace.fs.readFile(vscode.Uri.file(name)));
     const swarm = { key: `snapshot ${name}`, name: path.basename(name) };
     return { name: swarm.name, swarm, cluster: readDescription(text) };
   }

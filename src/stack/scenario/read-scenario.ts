@@ -1,5 +1,6 @@
 import { defaultProfile, profileNames } from '../../api';
-import { readNodes } from '../checks/cluster/read-cluster';
+import { maxNodes, readNodes } from '../checks/cluster/read-cluster';
+import { strayProblem } from '../checks/stray-characters';
 import { readOrReport, ValueReader } from '../yaml/reader';
 import { SourceDocument } from '../yaml/source';
 import { readExpectations } from './read-expectations';
@@ -16,12 +17,14 @@ export interface ParsedScenario extends ScenarioFile {
 /** Parses a scenario file. Never throws: errors are returned with their positions. */
 export function readScenario(text: string): ParsedScenario {
   const document = new SourceDocument(text);
-  const problems: ScenarioProblem[] = document.problems.map(({ message, start, end }) => ({
+  const stray = strayProblem(document);
+  const problems: ScenarioProblem[] = (stray ? [stray] : document.problems).map(({ message, start, end }) => ({
     message,
     place: { start, end },
   }));
   const root = new ValueReader(document, [], document.value);
-  const part = <T>(read: () => T) => readOrReport(document, problems, read);
+  // Stray characters change the keys, so further messages would mislead.
+  const part = <T>(read: () => T) => readOrReport(document, stray ? [] : problems, read);
   part(() => root.entries('cluster', 'stacks', 'tests'));
   const cluster = part(() => readScenarioCluster(root.at('cluster'))) ?? {
     nodes: 3,
@@ -53,16 +56,25 @@ export function readScenario(text: string): ParsedScenario {
 
 function readScenarioCluster(cluster: ValueReader): ScenarioCluster {
   if (cluster.isPresent) cluster.entries('nodes', 'managers', 'profile', 'seed');
-  const nodes = cluster.at('nodes');
   const or = <T>(key: string, read: (value: ValueReader) => T, otherwise: T) =>
     cluster.at(key).isPresent ? read(cluster.at(key)) : otherwise;
+  const nodes = or('nodes', (value) => (value.isNumber ? value.whole(1, maxNodes) : readNodes(value)), 3);
   return {
-    isAssumed: !nodes.isPresent,
-    nodes: !nodes.isPresent ? 3 : typeof nodes.value === 'number' ? nodes.whole(1) : readNodes(nodes),
-    managers: or('managers', (value) => value.whole(1), 1),
+    isAssumed: !cluster.at('nodes').isPresent,
+    nodes,
+    managers: or('managers', (value) => readManagers(value, nodes), 1),
     profile: or('profile', (value) => value.oneOf(...profileNames), defaultProfile),
     seed: or('seed', (value) => value.whole(), 1),
   };
+}
+
+/** Reads the number of managers. The roles in a list of nodes decide it, so it must agree with them. */
+function readManagers(value: ValueReader, nodes: ScenarioCluster['nodes']): number {
+  const managers = value.whole(1);
+  if (typeof nodes === 'number') return managers;
+  const listed = Math.max(1, nodes.filter(({ Spec }) => Spec.Role === 'manager').length);
+  if (managers === listed) return managers;
+  return value.fail(`is ${managers}, but the list of nodes has ${listed}: give each manager "role: manager" there`);
 }
 
 function readStacks(stacks: ValueReader): NamedStacks {

@@ -52,13 +52,18 @@ export class ValueReader {
     return this.value.map((item, index) => new ValueReader(this.document, [...this.path, index], item));
   }
 
-  /** The scalar as a string, or an empty string for a mapping or list. */
+  /** The scalar as a string without outer blanks, or an empty string for a mapping or list. */
   get #plain(): string {
-    return typeof this.value === 'object' ? '' : String(this.value ?? '');
+    return typeof this.value === 'object' ? '' : String(this.value ?? '').trim();
   }
 
   get isMap(): boolean {
     return isMap(this.value);
+  }
+
+  /** True for a number, with or without quotes. */
+  get isNumber(): boolean {
+    return typeof this.value === 'number' || /^[-+]?[\d.]+$/.test(this.#plain);
   }
 
   text(): string {
@@ -68,7 +73,8 @@ export class ValueReader {
 
   flag(): boolean {
     if (this.value === undefined) return false;
-    return typeof this.value === 'boolean' ? this.value : this.fail('must be true or false');
+    if (/^(?:true|yes|on)$/i.test(this.#plain)) return true;
+    return /^(?:false|no|off)$/i.test(this.#plain) ? false : this.fail('must be true or false');
   }
 
   whole(low = 0, high = Number.MAX_SAFE_INTEGER): number {
@@ -93,8 +99,10 @@ export class ValueReader {
     return new ValueReader(this.document, this.path, { name, ...(this.value as YamlMap | null) });
   }
 
+  /** Returns the word that the value is, in any case: `docker node ls` prints `Ready` and `Drain`. */
   oneOf<T extends string>(...words: T[]): T {
-    const found = words.find((word) => word === this.#plain);
+    const text = (typeof this.value === 'number' ? this.#written() : this.#plain).toLowerCase();
+    const found = words.find((word) => word.toLowerCase() === text);
     return found ?? this.fail(`must be ${words.slice(0, -1).join(', ')} or ${words.at(-1)}`);
   }
 

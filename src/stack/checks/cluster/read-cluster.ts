@@ -7,10 +7,11 @@ import { Unreadable, ValueReader } from '../../yaml/reader';
 import { SourceDocument } from '../../yaml/source';
 import type { YamlValue } from '../../yaml/values';
 import { isList } from '../../yaml/values';
+import { strayProblem } from '../stray-characters';
 import type { ClusterView } from './cluster-view';
 
 /** The most nodes that a cluster description may have, the same as for a simulated cluster. */
-const maxNodes = 2_000;
+export const maxNodes = 2_000;
 
 /**
  * Parses a cluster description in either of two forms, or a mix:
@@ -32,6 +33,12 @@ export function readCluster(text: string): ClusterView {
   }
   // Joins the JSON lists of several inspect commands into one, without shifting any position.
   const document = new SourceDocument(text.replace(/^\](\s*)^\[/gm, ',$1 '));
+  const errorAt = (offset: number, message: string) => {
+    const { line, column } = document.position(offset);
+    return new Error(`line ${line}, column ${column}: ${message}`);
+  };
+  const stray = strayProblem(document);
+  if (stray) throw errorAt(stray.start, stray.message);
   const problem = document.problems[0];
   if (problem) throw new Error(problem.message);
   try {
@@ -39,8 +46,7 @@ export function readCluster(text: string): ClusterView {
   } catch (error) {
     if (!(error instanceof Unreadable)) throw error;
     const { key, value } = document.locate(error.path);
-    const { line, column } = document.position((key ?? value).start);
-    throw new Error(`line ${line}, column ${column}: ${error.message}`);
+    throw errorAt((key ?? value).start, error.message);
   }
 }
 
@@ -112,7 +118,7 @@ function itemsOf(section: ValueReader): readonly ValueReader[] {
 
 /** Reads nodes from a list, a mapping, or a count of default nodes. */
 export function readNodes(section: ValueReader): readonly Node[] {
-  if (typeof section.value === 'number' || (typeof section.value === 'string' && /^\d+$/.test(section.value))) {
+  if (section.isNumber) {
     const names = Array.from({ length: section.whole(1, maxNodes) }, (_, index) => `node-${index + 1}`);
     return names.map((name, index) => node(name, { Role: index === 0 ? 'manager' : 'worker' }));
   }
@@ -214,7 +220,7 @@ function readNode(item: ValueReader): readonly Node[] {
 const usualPlatform = { OS: 'linux', Architecture: 'x86_64' };
 
 function platform(value: ValueReader): Node['Description']['Platform'] {
-  const [os = '', name = '', ...variant] = value.text().split('/');
+  const [os = '', name = '', ...variant] = value.text().toLowerCase().split('/');
   const architecture = architectureOf(name);
   if (architecture && variant.length <= 1) return { OS: os, Architecture: kernelName(architecture) };
   return value.fail(`must be a platform such as linux/arm64; the architectures are ${allArchitectures.join(', ')}`);
