@@ -5,7 +5,7 @@ import { redactedFix } from '../stack/checks/redacted-fix';
 import type { SourceDocument } from '../stack/yaml/source';
 
 type Documents = ReadonlyMap<string, SourceDocument>;
-type Format = (found: readonly Diagnostic[], files: Documents) => string;
+type Format = (found: readonly Diagnostic[], files: Documents, hidesNotes?: boolean) => string;
 
 export const formats: ReadonlyMap<string, Format> = new Map([
   ['text', text],
@@ -21,22 +21,30 @@ function region(files: Documents, file: string, range: { readonly start: number;
   return { line: start.line, column: start.column, endLine: end.line, endColumn: end.column };
 }
 
-/** Formats each diagnostic on one line, as compilers do, followed by its first fix. */
-function text(all: readonly Diagnostic[], files: Documents): string {
+/**
+ * Formats each diagnostic on one line, as compilers do, followed by its first fix. With `hidesNotes`, a closing line
+ * has only the codes of the notes.
+ */
+function text(all: readonly Diagnostic[], files: Documents, hidesNotes = false): string {
   const found = groupDiagnostics(all);
-  const lines = found.map((diagnostic) => {
-    const { line, column } = region(files, diagnostic.file, diagnostic.range);
-    const first = diagnostic.fixes[0] && redactedFix(files.get(diagnostic.file)!, diagnostic.fixes[0]);
-    const fix = first ? `\n    ${first.isSecondChoice ? 'or' : 'fix'}: ${oneLine(english(first.title))}` : '';
-    const message = oneLine(english(diagnostic.message));
-    return `${oneLine(diagnostic.file)}:${line}:${column}: ${diagnostic.severity}: ${message} [${diagnostic.code}]${fix}\n`;
-  });
+  const isHidden = ({ severity }: Diagnostic) => hidesNotes && severity === 'information';
+  const lines = found
+    .filter((diagnostic) => !isHidden(diagnostic))
+    .map((diagnostic) => {
+      const { line, column } = region(files, diagnostic.file, diagnostic.range);
+      const first = diagnostic.fixes[0] && redactedFix(files.get(diagnostic.file)!, diagnostic.fixes[0]);
+      const fix = first ? `\n    ${first.isSecondChoice ? 'or' : 'fix'}: ${oneLine(english(first.title))}` : '';
+      const message = oneLine(english(diagnostic.message));
+      return `${oneLine(diagnostic.file)}:${line}:${column}: ${diagnostic.severity}: ${message} [${diagnostic.code}]${fix}\n`;
+    });
   const count = (severity: Diagnostic['severity'], word: string) => {
     const number = found.filter((diagnostic) => diagnostic.severity === severity).length;
     return `${number} ${word}${number === 1 ? '' : 's'}`;
   };
   const where = `${files.size} file${files.size === 1 ? '' : 's'}`;
-  return `${withoutCommands(lines.join(''))}${count('error', 'error')}, ${count('warning', 'warning')}, ${count('information', 'note')} in ${where}\n`;
+  const codes = [...new Set(found.filter(isHidden).map(({ code }) => code))];
+  const notes = codes.length > 0 ? `Notes: ${codes.join(', ')}. Add --notes to see them.\n` : '';
+  return `${withoutCommands(lines.join(''))}${count('error', 'error')}, ${count('warning', 'warning')}, ${count('information', 'note')} in ${where}\n${notes}`;
 }
 
 function json(found: readonly Diagnostic[], files: Documents): string {

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { check } from './check';
+import { plan } from './plan';
 import { catchOutput } from './testing/testbed';
 import { UsageError } from './usage';
 
@@ -81,6 +82,42 @@ describe('swarmscope check', () => {
     expect(out).toContain('0 errors, 0 warnings, 1 note in 1 file');
   });
 
+  it('shows only the codes of notes on a terminal, unless --notes or another format asks for them', async () => {
+    const file = write(
+      'stack.yml',
+      'services: {web: {image: nginx, restart: always, privileged: true}, Db: {image: redis}}',
+    );
+    const printed = async (...args: string[]) => {
+      out = '';
+      await check([file, ...args]);
+      return out;
+    };
+    const [piped, json] = [await printed(), await printed('--format', 'json')];
+    const { isTTY } = process.stdout;
+    process.stdout.isTTY = true;
+    try {
+      const short = await printed();
+      expect(short).toMatch(/"privileged".*2 notes in 1 file\nNotes: ignored-key, poor-host-name\. Add --notes.*\n$/s);
+      expect(short).not.toContain('information');
+      expect([await printed('--notes'), await printed('--format', 'json')]).toEqual([piped, json]);
+    } finally {
+      process.stdout.isTTY = isTTY;
+    }
+    expect(piped).not.toContain('--notes');
+  });
+
+  it('stops reading the standard input at the limit of a file, as plan does', async () => {
+    const megabyte = Buffer.alloc(2 ** 20, '#');
+    const endless = {
+      async *[Symbol.asyncIterator]() {
+        for (;;) yield megabyte;
+      },
+    };
+    vi.spyOn(process, 'stdin', 'get').mockReturnValue(endless as never);
+    expect([await check(['-']), await plan(['-'])]).toEqual([2, 2]);
+    expect(err.match(/the standard input is larger than the limit of 256 MB/g)).toHaveLength(2);
+  });
+
   it('ends with 2 when a file cannot be read, and checks the others', async () => {
     const file = write('stack.yml', faulty);
     expect(await check([path.join(folder, 'missing.yml'), file])).toBe(2);
@@ -124,7 +161,7 @@ describe('swarmscope check', () => {
     const text = 'services: {web: {image: nginx, profiles: [a]}}';
     vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([Buffer.from(text, 'utf8')]) as never);
     expect(await check(['-'])).toBe(1);
-    expect(out).toMatch(/^-:1:32: error: .*docker compose config.*\n {4}or: Remove "profiles"\n1 error/);
+    expect(out).toMatch(/^-:1:32: error: .*docker compose -p NAME config.*\n {4}or: Remove "profiles"\n1 error/);
   });
 
   it('checks an override file with the base beside it, and says so', async () => {

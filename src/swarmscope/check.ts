@@ -1,6 +1,5 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import { profileFor } from '../api';
 import { codesIn } from '../diagnosis/causes';
 import { textOf } from '../formats/text';
@@ -12,7 +11,7 @@ import { lookupIn } from '../stack/compose/template';
 import { readArguments } from './arguments';
 import { formats } from './check-formats';
 import { clusterOf, clusterOptions } from './real-swarm';
-import { variablesOf, variablesOptions } from './stack-files';
+import { readInput, stackFiles, variablesOf, variablesOptions } from './stack-files';
 import { fileErrorText, isUsageError, printError, UsageError } from './usage';
 
 const usage = `Usage: swarmscope check [OPTIONS] STACK.yml...
@@ -28,6 +27,7 @@ Options:
       --engine VERSION  Docker's version there, such as 29 (default: that of the cluster, else 28). Use it before an upgrade
       --format FORMAT   text, json or sarif (default text)
       --ignore CODE     Leave out the messages with this code, as the comment '# swarmscope-ignore CODE' does for its file
+      --notes           Show the notes on a terminal too, and not only their codes
       --stack NAME      Name of the stack
       --variables FILE  Variables for the stack files
 
@@ -45,6 +45,7 @@ const options = {
   engine: { type: 'string' },
   format: { type: 'string' },
   ignore: { type: 'string', multiple: true },
+  notes: { type: 'boolean' },
   stack: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
 } as const;
@@ -79,28 +80,28 @@ export async function check(args: readonly string[]): Promise<number> {
   }
   const groups = [...(parts.length > 0 ? [parts] : []), ...[...new Set(positionals)].map((file) => [file])];
   const names = [...new Set(groups.flat())];
-  const input = names.includes('-') ? textOf(await buffer(process.stdin)) : '';
-  const texts = new Map(names.map((file) => [file, file === '-' ? input : readText(file)]));
+  const texts = new Map<string, string | null>();
+  for (const file of names) texts.set(file, await readText(file));
   const read = await Promise.all(groups.map((files) => readStackFiles(files, texts, values.stack, env)));
   const stacks = read.filter((stack) => stack !== null);
   const contents = new Map(
-    (await Promise.all(stacks.map(({ stack }) => readContents(stack, (file) => fs.promises.readFile(file))))).flatMap(
-      (entries) => [...entries],
-    ),
+    (await Promise.all(stacks.map(({ stack }) => readContents(stack, stackFiles.read)))).flatMap((entries) => [
+      ...entries,
+    ]),
   );
   const found = checkStacks(stacks, { cluster, contents, ignore, ...engine });
   const documents = new Map(
     stacks.flatMap(({ stack }) => stack.sources.map((source) => [source.name, source.document] as const)),
   );
-  process.stdout.write(format(found, documents));
+  process.stdout.write(format(found, documents, process.stdout.isTTY && !values.notes));
   if (read.includes(null)) return 2;
   return found.some(({ severity }) => severity === 'error') ? 1 : 0;
 }
 
-/** Reads a text file. On failure it prints the error and returns null. */
-function readText(file: string): string | null {
+/** Reads a text file, or the standard input for `-`. On failure it prints the error and returns null. */
+async function readText(file: string): Promise<string | null> {
   try {
-    return textOf(fs.readFileSync(file));
+    return textOf(await (file === '-' ? readInput() : stackFiles.read(file)));
   } catch (error) {
     printError(fileErrorText(file, error));
     return null;
@@ -122,13 +123,13 @@ async function readStackFiles(
   const first = names[0]!;
   const folder = path.dirname(path.resolve(first));
   const beside = path.join(folder, '.env');
-  const variables = fs.existsSync(beside) ? readText(beside) : null;
+  const variables = fs.existsSync(beside) ? await readText(beside) : null;
   const load = (all: readonly StackFile[]) => loadStack({ files: all, folder, env, keepUnset: true });
   const stack = load(files);
   const dotEnv = variables === null ? {} : { dotEnv: readDotEnv(variables, lookupIn(env)) };
   const found = { stack, ...dotEnv, ...(name === undefined ? {} : { name }) };
   if (names.length > 1 || first === '-') return found;
-  const readBeside = (file: string) => fs.promises.readFile(path.join(folder, file)).then(textOf);
+  const readBeside = (file: string) => stackFiles.read(path.join(folder, file)).then(textOf);
   const base = await baseFileOf(stack, path.basename(first), readBeside);
   if (!base) return found;
   // If the user also named the base file, keep that spelling, so that its messages appear only once.

@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs';
-import fs from 'node:fs/promises';
-import { buffer } from 'node:stream/consumers';
+import { createReadStream, readFileSync } from 'node:fs';
 import { parseCatalogue as readImages } from '../daemon/images/catalogue-file';
 import { plainTextOf } from '../formats/text';
 import type { ClusterView } from '../stack/checks';
@@ -37,14 +35,30 @@ export function variablesOf(
   return file === undefined ? environment() : { ...readEnvFile(file), ...environment() };
 }
 
+const maxMegabytes = 256;
+
+/** Reads a stream to its end. Throws as soon as it passes the limit of a file, since a pipe has no size to ask for. */
+async function readLimited(stream: AsyncIterable<Uint8Array>, subject: string): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of stream) {
+    size += chunk.length;
+    if (size > maxMegabytes * 2 ** 20) throw new Error(`${subject} is larger than the limit of ${maxMegabytes} MB`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}
+
+export const readInput = (): Promise<Uint8Array> => readLimited(process.stdin, 'the standard input');
+
 export const stackFiles = {
   from: (env: StackFiles['env']): StackFiles => ({
     folder: process.cwd(),
     env,
-    read: (path) => fs.readFile(path),
-    stdin: () => (input ??= buffer(process.stdin)),
+    read: stackFiles.read,
+    stdin: () => (input ??= readInput()),
   }),
-  read: (path: string): Promise<Uint8Array> => fs.readFile(path),
+  read: (path: string): Promise<Uint8Array> => readLimited(createReadStream(path), 'the file'),
 };
 
 function readEnvFile(file: string): Readonly<Record<string, string>> {

@@ -101,10 +101,10 @@ describe('checks of stack files', () => {
 
   it('name all data of a service that stays on a node in one message', () => {
     const text =
-      'services: {db: {image: mysql, volumes: ["data:/var/lib/mysql", "./logs:/logs"]}}\nvolumes: {data: {}}\n';
+      'services: {db: {image: mysql, volumes: ["data:/var/lib/mysql", "./files:/files"]}}\nvolumes: {data: {}}\n';
     const found = diagnose(text).filter(({ code }) => code === 'local-data');
     expect(found.map(({ message }) => english(message))).toEqual([
-      'Each node has its own "data", "./logs". A task of "db" that moves to another node finds other data, or doesn’t start.',
+      'Each node has its own "data", "./files". A task of "db" that moves to another node finds other data, or doesn’t start.',
     ]);
   });
 
@@ -184,9 +184,7 @@ describe('checks of stack files', () => {
   ])('have one message for %s, with the way through Compose before the removal', (key, text) => {
     const found = diagnose(text);
     expect(found.map(({ message }) => english(message))).toEqual([
-      expect.stringMatching(
-        `"${key}".*docker compose config \\| docker stack deploy -c - NAME.*"name".*ports.*"depends_on"`,
-      ),
+      expect.stringMatching(`"${key}".*: docker compose -p NAME config \\| sed .* \\| docker stack deploy -c - NAME$`),
     ]);
     expect(found[0]!.fixes).toMatchObject([{ isSecondChoice: true }]);
     expect(pageText(found[0]!.code)).toContain('docker compose -p NAME config');
@@ -207,7 +205,8 @@ describe('checks of stack files', () => {
       return diagnose(text, undefined, undefined, {}, engine).map(({ severity }) => severity);
     };
     const site = 'configs: [{source: c, target: /etc/nginx/nginx.conf}]';
-    expect([severities(site), severities(''), severities(site, '20.10')]).toEqual([['warning'], ['information'], []]);
+    expect([severities(site), severities(''), severities(site, '20.10')]).toEqual([['warning'], [], []]);
+    expect([severities('read_only: true'), severities('user: nginx')]).toEqual([['information'], ['information']]);
   });
 
   it('are silenced by a comment, unless Docker refuses the file', () => {

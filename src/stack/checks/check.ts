@@ -25,6 +25,7 @@ import { checkHiddenAddresses } from './rules/hidden-addresses';
 import { checkIgnored } from './rules/ignored';
 import { checkLabelPlaces, checkNetworkLabels } from './rules/labels';
 import { checkLocalData } from './rules/local-data';
+import { checkLocalImages } from './rules/local-image';
 import { checkLocalhostProbes } from './rules/localhost-probe';
 import { checkMerge } from './rules/merge';
 import { checkMovedData } from './rules/moved-data';
@@ -103,6 +104,7 @@ export function* checkStacksInSteps(
       checkIgnored,
       checkOldForms,
       checkReferences,
+      () => checkLocalImages(view, report, cluster),
       checkNames,
       checkObjectNames,
       checkNameServers,
@@ -134,7 +136,7 @@ export function* checkStacksInSteps(
       checkNetworkLabels,
       () => checkLabelPlaces(view, report, neighbours),
       checkProxies,
-      () => checkProxyNetworks(view, report, neighbours),
+      () => checkProxyNetworks(view, report, neighbours, contents),
       () => checkUpstreams(view, report, names, contents),
       () => checkSharedUpstreams(view, report, contents),
       () => checkAllowLists(view, report, neighbours, contents),

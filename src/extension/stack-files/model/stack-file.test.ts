@@ -41,14 +41,18 @@ describe('a stack file', () => {
   });
 });
 
-it('a clash with a port that a running service has is an error, also on the simulated swarm; other wishes are hints there', () => {
+it('a clash with a port that a running service has is an error, also on the simulated swarm; other wishes are information there, and notes are hints', () => {
   const text =
-    'services: {web: {image: nginx, ports: ["8080:80"], deploy: {placement: {constraints: [node.labels.a == b]}}}}';
+    'services: {web: {image: nginx, restart: always, ports: ["8080:80"], deploy: {placement: {constraints: [node.labels.a == b]}}}}';
   const cluster = readCluster('{nodes: [{name: a, role: manager}], services: [{name: other, ports: ["8080:80"]}]}');
   const stack = loadStack({ files: [{ name: 's.yml', text }], folder: '/', env: {} });
   const found = checkStacks([{ stack }], { cluster });
   const severity = (isSimulated: boolean) =>
     found.map((one) => `${one.code}: ${severityOf(one, isSimulated)}`).toSorted();
-  expect(severity(true)).toEqual(['no-suitable-node: information', 'port-conflict: error']);
-  expect(severity(false)).toEqual([expect.not.stringContaining('information'), 'port-conflict: error']);
+  expect(severity(true)).toEqual(['ignored-key: hint', 'no-suitable-node: information', 'port-conflict: error']);
+  expect(severity(false)).toEqual([
+    'ignored-key: hint',
+    expect.not.stringContaining('information'),
+    'port-conflict: error',
+  ]);
 });

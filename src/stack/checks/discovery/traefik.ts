@@ -7,12 +7,14 @@ import { ownServices } from './neighbours';
 export interface Traefik {
   readonly name: string;
   readonly service: Pick<ComposeService, 'image' | 'command' | 'environment'>;
+  /** The proxy's stack, unless the proxy is known only from the cluster. */
+  readonly stack?: StackView;
   /** Returns true if the proxy is attached to this network of the checked stack. */
   readonly isOn: (network: string) => boolean;
   readonly usesMesh: boolean;
 }
 
-const isTraefik = (image = ''): boolean => /(?:^|\/)traefik(?:[:@]|$)/.test(image);
+export const isTraefik = (image = ''): boolean => /(?:^|\/)traefik(?:[:@]|$)/.test(image);
 
 export const usesMesh = ({ ports = [] }: ComposeService): boolean =>
   ports.length > 0 && ports.every(({ mode }) => mode !== 'host');
@@ -33,6 +35,7 @@ export function traefiksOf(view: StackView, neighbours: Neighbours): Traefik[] {
         ([name, service]): Traefik => ({
           name,
           service,
+          stack,
           isOn: (network) => stack.networksOf(service).some((key) => isSameNetwork(view, network, stack, key)),
           usesMesh: usesMesh(service),
         }),

@@ -86,7 +86,8 @@ export const discoveryPages = {
     title: 'Two services on one network have the same name',
     what: 'Requests for the name reach one service or the other, by chance. This happens when several stacks share a network and each has a `db` or an `app` on it.',
     rule: 'Each service has its short name on all of its networks, including networks of other stacks. The full name, `STACK_SERVICE`, is unique.',
-    mend: 'Use the full name, or add only those services to the shared network that other stacks need.',
+    mend: 'Use the full name, or add only those services to the shared network that other stacks need. Tomcat and Django refuse a host name with an underscore, so give such a server a unique alias instead.',
+    example: 'networks:\n  shared:\n    aliases: [shop-api]',
   },
   'poor-host-name': {
     title: 'Some programs refuse the name of this service as a host name',

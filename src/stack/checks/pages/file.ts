@@ -1,16 +1,24 @@
 import type { Page } from './page';
 
-/** This script was tested with Compose 2.40 and docker 28. */
+/**
+ * The `sed` expressions that turn the output of `docker compose config` into a stack file. They match the indentation,
+ * so that a variable named `mode` or `size` keeps its quotes.
+ */
+const corrections = [
+  '/^name:/d',
+  String.raw`s/^( {8}(published|mode): | {10}size: )"([0-9]+)"$/\1\3/`,
+  String.raw`s/^( {10}cpus: )([0-9.]+)$/\1"\2"/`,
+  '/^    profiles:/,/^    [a-z]/{/^    (profiles:| )/d;}',
+  '/^    depends_on:/,/^    [a-z]/{/^    (depends_on:| )/d;}',
+].map((expression) => `-e '${expression}'`);
+
+/** The command that deploys a Compose file as a stack, on one line. */
+export const composeRecipe = `docker compose -p NAME config | sed -E ${corrections.join(' ')} | docker stack deploy -c - NAME`;
+
 const throughCompose = {
   about:
-    'For `extends`, `include` and `profiles`, let docker compose write the stack. docker stack deploy refuses parts of its output: the top-level `name`, quoted ports and modes, unquoted `cpus`, `depends_on` and `profiles`. This command corrects them. `-p` keeps the names of volumes and networks, and `--profile` adds the services of a profile.',
-  text: String.raw`docker compose -p NAME config | sed -E \
-  -e '/^name:/d' \
-  -e 's/^( +(published|mode): )"([0-9]+)"$/\1\3/' \
-  -e 's/^( +cpus: )([0-9.]+)$/\1"\2"/' \
-  -e '/^    profiles:/,/^    [a-z]/{/^    (profiles:| )/d;}' \
-  -e '/^    depends_on:/,/^    [a-z]/{/^    (depends_on:| )/d;}' |
-  docker stack deploy -c - NAME`,
+    'For `extends`, `include` and `profiles`, let docker compose write the stack. docker stack deploy refuses parts of its output: the top-level `name`, quoted ports, modes and `tmpfs.size`, unquoted `cpus`, `depends_on` and `profiles`. This command corrects them. `-p` keeps the names of volumes and networks, `-f` names a file other than `compose.yml`, and `--profile` adds the services of a profile.',
+  text: composeRecipe.replaceAll(" -e '", " \\\n  -e '").replace('| docker stack', '|\n  docker stack'),
 };
 
 export const filePages = {
@@ -149,6 +157,13 @@ export const filePages = {
     rule: 'Since September 2025, `bitnami` on Docker Hub has only the newest images. Those with a version are in `bitnamilegacy`, and get no updates.',
     mend: 'Use the image at its new place, and plan a move to one that is maintained.',
     example: 'image: bitnamilegacy/redis:7.4',
+  },
+  'local-image': {
+    title: 'Only the node that built the image has it',
+    what: 'Other nodes reject the tasks with "No such image". A global service never runs there, and replicas gather on one node.',
+    rule: 'A swarm doesn’t copy images between nodes. Each node pulls a name without a slash from the official images of Docker Hub.',
+    mend: 'Push the image to a registry, and use its name there. Or load the image on each node, or keep the service on the node that has it.',
+    example: 'image: registry.example.com/agent:1.0',
   },
   'refused-service': {
     title: 'Docker refuses this service',

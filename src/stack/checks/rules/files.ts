@@ -6,6 +6,7 @@ import { absolute } from '../../compose/paths';
 import type { ComposeService } from '../../compose/types';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
+import { isTraefik } from '../discovery/traefik';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
@@ -36,12 +37,27 @@ function filesOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): Re
   return found;
 }
 
-export const mountedSettings = ({ image = '', volumes = [] }: ComposeService): string[] =>
-  /nginx|openresty|haproxy|caddy|httpd/.test(image)
-    ? volumes.flatMap(({ type, source = '' }) =>
-        type === 'bind' && /\.(?:conf|cfg)$|Caddyfile$/.test(source) ? source : [],
-      )
-    : [];
+/** Returns the paths of the configuration files that a proxy mounts from the deploying machine. */
+export function mountedSettings(service: ComposeService): string[] {
+  const { image = '', volumes = [] } = service;
+  const binds = volumes.filter(({ type }) => type === 'bind');
+  if (isTraefik(image))
+    return traefikFiles(service).flatMap((file) =>
+      binds.flatMap(({ source = '', target = '' }) => {
+        const folder = target.replace(/\/$/, '');
+        return `${file}/`.startsWith(`${folder}/`) ? source + file.slice(folder.length) : [];
+      }),
+    );
+  if (!/nginx|openresty|haproxy|caddy|httpd/.test(image)) return [];
+  return binds.flatMap(({ source = '' }) => (/\.(?:conf|cfg)$|Caddyfile$/.test(source) ? source : []));
+}
+
+/** Returns the paths in its container at which Traefik looks for its static configuration. */
+function traefikFiles({ command = [] }: ComposeService): string[] {
+  const named = /--configfile[= ](\S+)/i.exec(command.join(' '))?.[1];
+  if (named) return [absolute('/', named)];
+  return ['/etc/traefik/traefik', '/traefik'].flatMap((stem) => ['toml', 'yaml', 'yml'].map((end) => `${stem}.${end}`));
+}
 
 /** Reads a stack's env, secret, config and proxy configuration files. `read` rejects if a file is missing. */
 export async function readContents(

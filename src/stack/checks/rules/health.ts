@@ -47,7 +47,7 @@ export function checkHealth(view: StackView, report: Report, names: StackNames):
 /** Matches commands that block until another service answers. */
 const waitCommand = /\bwait-for(-it)?(\.sh)?\b|\bdockerize\b.*-wait|\buntil\b.*\bdo\b|\bwhile\s+!.*\bdo\b/s;
 
-function dependenciesOf(view: StackView, name: string, names: StackNames): Dependency[] {
+export function dependenciesOf(view: StackView, name: string, names: StackNames): Dependency[] {
   const service = view.config.services[name]!;
   const test = service.healthcheck?.test?.join(' ') ?? '';
   // A health check that can't fail doesn't hold back its service.

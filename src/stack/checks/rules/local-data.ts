@@ -20,7 +20,8 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
     const mounts = service.volumes.map((mount) => locateMount(view, name, mount));
     const nodes = nodeSpreadOf(service, cluster?.nodes);
     const local = nodes === 'one' ? [] : mounts.filter((mount) => isLocal(view, mount));
-    const losable = local.filter((mount) => !isOnlyRead(mount) && !isCache(service, mount));
+    const isKept = ({ mount, source }: LocatedMount) => !isDisposable(service, { ...mount, source });
+    const losable = local.filter((mount) => !isOnlyRead(mount) && isKept(mount));
     const needed = local.filter((mount) => !losable.includes(mount) && isRelativeBind(mount));
     reportPaths(report, name, needed, nodes);
     if (replicas === undefined) {
@@ -36,8 +37,15 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
   }
 }
 
-const isRedis = ({ image = '' }: ComposeService): boolean => /(?:^|\/)(?:redis|valkey|keydb)(?:[:@]|$)/.test(image);
-const appendsOnly = ({ command = [] }: ComposeService): boolean => /--appendonly[ ="']+yes/i.test(command.join(' '));
+type Program = Pick<ComposeService, 'image' | 'command'>;
+type PlainMount = Pick<ComposeMount, 'type' | 'source' | 'target'>;
+
+/** Returns true if a mount holds only a cache or logs, so that a task can start without its contents. */
+export const isDisposable = (service: Program, mount: PlainMount): boolean =>
+  isCache(service, mount) || isLog(service, mount);
+
+const isRedis = ({ image = '' }: Program): boolean => /(?:^|\/)(?:redis|valkey|keydb)(?:[:@]|$)/.test(image);
+const appendsOnly = ({ command = [] }: Program): boolean => /--appendonly[ ="']+yes/i.test(command.join(' '));
 
 const cacheName = /cache(?!t)|(?:^|[_.-])te?mp(?:$|[_.-])/i;
 const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\/lib\/varnish|\/node_modules\/?$/i;
@@ -46,13 +54,23 @@ const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\
  * Returns true if a mount holds only data that can be rebuilt. Redis counts as a cache unless its command turns on
  * persistence.
  */
-const isCache = (service: ComposeService, { source, mount: { type, target = '' } }: LocatedMount): boolean =>
+const isCache = (service: Program, { type, source = '', target = '' }: PlainMount): boolean =>
   cacheName.test(source.replace(/^.*\/(?=.)/, '')) ||
   cacheFolder.test(target) ||
   (type === 'volume' &&
     isRedis(service) &&
     !appendsOnly(service) &&
     !/--save \d|\.conf/.test(service.command?.join(' ') ?? ''));
+
+const logName = /(?:^|[/_.-])logs?\/?$/i;
+const logFolder = /\/logs?(?:\/|$)|\.log$/i;
+/** Matches servers that keep their data in a folder named for logs. */
+const storesLogs = /kafka|zookeeper|redpanda|mssql|loki|victoria-?logs/;
+
+/** Returns true if a mount holds only log files, which a new task doesn't need. */
+const isLog = (service: Program, { source = '', target = '' }: PlainMount): boolean =>
+  /^\/var\/log(?:\/|$)/.test(target) ||
+  (!storesLogs.test(service.image ?? '') && (logFolder.test(target) || (logName.test(source) && !isDatabase(service))));
 
 /** Matches settings and scripts, which programs only read, even from a writable mount. */
 const settingsFile = /\.(?:conf|cnf|cfg|ini|ya?ml|toml|sh|sql)$|\/Caddyfile$|^\/docker-entrypoint/;
@@ -207,7 +225,7 @@ const databases = new Set(
   portainer-ce portainer-ee sonarqube uptime-kuma n8n gitlab-ce gitlab-ee meilisearch qdrant`.split(/\s+/),
 );
 
-function isDatabase({ image = '' }: ComposeService): boolean {
+function isDatabase({ image = '' }: Program): boolean {
   try {
     const { repository } = parseReference(image);
     const last = repository.split('/').at(-1)!;

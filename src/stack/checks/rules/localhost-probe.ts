@@ -1,5 +1,7 @@
 import type { Profile } from '../../../api';
+import { isBefore } from '../../../daemon/images/releases';
 import { wgetOfLocalhost } from '../../../diagnosis/localhost';
+import { parseReference } from '../../../formats/reference';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
@@ -12,7 +14,10 @@ import { settingFiles } from './proxy-paths';
 import { settingsOf } from './watchers';
 
 /** Servers that listen on IPv6 too, unless their settings name an address. */
-const dualStack = /(?:^|\/)(?:caddy|httpd|nginx|traefik)(?:[:@]|$)/;
+const dualStack =
+  /(?:^|\/)(?:adminer|caddy|grafana|httpd|influxdb|nats|nginx|nginx-unprivileged|registry|traefik)(?:[:@]|$)/;
+/** Matches a server's setting or a probe for an IPv4 address. Caddy's admin port 2019 is open on 127.0.0.1 only. */
+const onlyIPv4 = /\b(?:bind|address|addr)[\s=:"']+(?:127\.|tcp4)|\bListen \d+\.|localhost:2019\b/i;
 
 /**
  * Reports health checks in which Alpine's wget requests `localhost`: it connects to `::1` and tries no other address.
@@ -29,6 +34,7 @@ export function checkLocalhostProbes(view: StackView, report: Report, engine: Pr
       continue;
     const settings = `${settingsOf(service)} ${settingFiles(view, service, contents)}`;
     if (/\[::1?\]|[\s=]::(?:\s|$)/.test(settings)) continue;
+    if (hasIPv6(service) && isStock(service) && !onlyIPv4.test(`${settings} ${test.join(' ')}`)) continue;
     const text = textsOf(view, name, 'healthcheck').find(({ text }) => /\blocalhost\b/.test(text));
     if (!text) continue;
     // In a list of words, `wget` and the address are separate strings.
@@ -51,4 +57,12 @@ const isAlpine = (service: ComposeService): boolean =>
 /** Returns true if the image's server listens on IPv6. The nginx image enables IPv6 only for its default site. */
 function hasIPv6({ image = '', configs = [], volumes = [] }: ComposeService): boolean {
   return dualStack.test(image) && ![...configs, ...volumes].some(({ target }) => target?.startsWith('/etc/nginx'));
+}
+
+/** Returns true if a known image starts as published. nginx adds IPv6 in a start script, which edits a file as root. */
+function isStock(service: ComposeService): boolean {
+  const { image = '', entrypoint, command: [program = 'nginx'] = [], user, read_only } = service;
+  if (!describedImage(service) || entrypoint) return false;
+  if (!image.includes('nginx')) return true;
+  return program === 'nginx' && !user && !read_only && !isBefore(parseReference(image).tag ?? '', '1.18');
 }

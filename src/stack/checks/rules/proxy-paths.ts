@@ -8,6 +8,7 @@ import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
 import type { Neighbours } from '../discovery/neighbours';
 import { textsOf } from '../discovery/texts';
+import type { Traefik } from '../discovery/traefik';
 import { traefiksOf, usesMesh } from '../discovery/traefik';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
@@ -17,10 +18,21 @@ import { isHiddenFromTraefik } from './labels';
 import { routeLabel } from './proxies';
 import { followsSwarm, settingsOf } from './watchers';
 
+/** Matches a provider's default network in Traefik's YAML or TOML. No other setting has this key. */
+const networkSetting = /(?<![\w-])network["']?[ \t]*[:=][ \t]*["']?\w/i;
+
 /** Reports services without a network label or default, for which Traefik may pick a network that it isn't on. */
-export function checkProxyNetworks(view: StackView, report: Report, neighbours: Neighbours): void {
+export function checkProxyNetworks(
+  view: StackView,
+  report: Report,
+  neighbours: Neighbours,
+  contents: FileContents,
+): void {
   const proxies = traefiksOf(view, neighbours);
-  if (proxies.some(({ service }) => /(?:docker|swarm)[._]network\b/i.test(settingsOf(service)))) return;
+  const hasDefault = ({ service, stack }: Traefik) =>
+    /(?:docker|swarm)[._]network\b/i.test(settingsOf(service)) ||
+    (stack !== undefined && networkSetting.test(settingFiles(stack, service, contents)));
+  if (proxies.some(hasDefault)) return;
   const proxy = proxies.find(({ service }) => followsSwarm(service));
   for (const [name, service] of view.services) {
     const labels = Object.keys(service.deploy?.labels ?? {});

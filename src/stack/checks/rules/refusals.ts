@@ -13,6 +13,7 @@ import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import { removal, renaming, replacement } from '../edits';
 import type { PageCode } from '../pages';
+import { composeRecipe } from '../pages/file';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -102,8 +103,9 @@ function reportForbidden(view: StackView, report: Report, { path }: LoadProblem)
 function reportComposed(view: StackView, report: Report, path: Path, code: PageCode): void {
   const key = String(path.at(-1));
   const message = say(
-    'Only docker compose knows "{0}". Let it write the stack: docker compose config | docker stack deploy -c - NAME. Between the two, remove the top-level "name", the quotes around ports, and "depends_on".',
+    'Only docker compose knows "{0}". Let it write the stack, with the name of your stack for NAME: {1}',
     key,
+    composeRecipe,
   );
   const remove = fix(view, path, say('Remove "{0}"', key), (file) => removal(file, path));
   report.add(view, path, 'error', code, message, { key: true, fixes: [{ ...remove, isSecondChoice: true }] });

@@ -36,6 +36,16 @@ export const dataCases = {
     },
   ],
   'local-data': [
+    ...['data:/var/log/mysql', 'data:/app/logs', '/srv/a.log:/app/out.log'].map((logs) => ({
+      bad: db('', 'data:/catalog'),
+      marks: '"data:/catalog"',
+      fine: db('', logs),
+    })),
+    {
+      bad: db('', 'data:/var/lib/kafka/logs').replace('mysql', 'apache/kafka'),
+      marks: '"data:/var/lib/kafka/logs"',
+      fine: db('', '/srv/app-logs:/out').replace('mysql', 'acme/app'),
+    },
     { bad: db(), marks: mount, fine: db(on('node.labels.db == true')) },
     { bad: db(), marks: mount, fine: db('', 'data:/var/cache/pages') },
     { bad: db(deploy('mode: global'), './a:/a'), marks: '"./a:/a"', fine: db(deploy('mode: global'), '/srv/a:/a') },

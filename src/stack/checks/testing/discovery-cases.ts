@@ -23,7 +23,15 @@ const withNginx = (file: string) =>
     `web: {image: nginx, ports: ["80:80"], volumes: ["./${file}.conf:/etc/nginx/nginx.conf"]}`,
     'api: {image: x}',
   );
+const configured = (mount: string, folder: string) =>
+  `${twoNetworks(route).replace('command: --providers.swarm', mount)}configs: {main: {file: DIR/traefik.yml}}\n`.replaceAll(
+    'DIR',
+    folder,
+  );
 const files = {
+  '/stack/plain/traefik.yml': btoa('providers:\n  swarm:\n    # network: s_default\n    network: ""\n'),
+  '/stack/named/traefik.yml': btoa('providers:\r\n  swarm:\r\n    network: s_default\r\n'),
+  '/stack/named/own.toml': btoa('[providers.swarm]\nnetwork = "s_default"\n'),
   '/stack/tasks.conf': btoa('allow 192.0.2.1; proxy_pass http://tasks.api:80;'),
   '/stack/both.conf': btoa('proxy_pass http://api/a; set $to "http://api:80"; proxy_pass $to$request_uri;'),
   '/stack/apart.conf': btoa(
@@ -48,6 +56,12 @@ export const discoveryCases = {
       marks: 'networks',
       fine: twoNetworks(route).replace('.swarm', '.swarm.network=s_default'),
     },
+    ...[
+      'volumes: ["./DIR/traefik.yml:/etc/traefik/traefik.yml:ro"]',
+      'volumes: ["./DIR:/etc/traefik/"]',
+      'volumes: ["./DIR/own.toml:/own.toml"], command: --configFile=/own.toml',
+      'configs: [{source: main, target: /traefik.yml}]',
+    ].map((mount) => ({ files, bad: configured(mount, 'plain'), marks: 'networks', fine: configured(mount, 'named') })),
   ],
   'stale-upstream': [
     { files, bad: withNginx('tasks'), marks: 'web', fine: withNginx('vip') },

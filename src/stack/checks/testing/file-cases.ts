@@ -9,6 +9,10 @@ const nodes = `nodes:
 const probed = (image: string, test: string, more = '') =>
   services(`web: {image: "${image}", healthcheck: {test: ${test}}${more}}`);
 
+const placed = (deploy: string, image = 'myagent:latest') => services(`a: {image: ${image}, deploy: {${deploy}}}`);
+const runningOn = (node: string) =>
+  `{ID: t${node}, NodeID: ${node}, CreatedAt: now, DesiredState: running, Status: {State: running, Timestamp: now}, Spec: {ContainerSpec: {Image: "loaded:latest"}}}`;
+
 export const fileCases = {
   'yaml-syntax': [
     { bad: 'services:\n  a:\n\timage: x\n', marks: '\t', fine: 'services:\n  a:\n    image: x\n' },
@@ -357,6 +361,31 @@ export const fileCases = {
       fine: `${service('networks: [a]')}networks: {a: {ipam: {config: [{subnet: 10.9.0.0/24}]}}}`,
     },
   ],
+  'local-image': [
+    ...['nginx', 'acme/agent', 'localhost:5000/agent', '$IMAGE'].map((image) => ({
+      bad: placed('mode: global'),
+      marks: 'myagent:latest',
+      fine: placed('mode: global', image),
+    })),
+    { bad: placed('replicas: 3'), marks: 'myagent:latest', fine: placed('replicas: 1') },
+    ...['node.role == manager', 'node.hostname == a', 'node.labels.built == here'].map((constraint) => ({
+      bad: placed('placement: {constraints: [node.role == worker]}'),
+      marks: 'myagent:latest',
+      fine: placed(`replicas: 2, placement: {constraints: [${constraint}]}`),
+    })),
+    {
+      cluster: 'nodes: [{name: a, role: manager, labels: {x: y}}, {name: b, role: manager}]',
+      bad: placed('mode: global, placement: {constraints: [node.role == manager]}'),
+      marks: 'myagent:latest',
+      fine: placed('mode: global, placement: {constraints: [node.labels.x == y]}'),
+    },
+    {
+      cluster: `{snapshot: 1, nodes: [a, b], tasks: [${['a', 'b'].map(runningOn)}]}`,
+      bad: placed('mode: global'),
+      marks: 'myagent:latest',
+      fine: placed('mode: global', 'loaded'),
+    },
+  ],
   'localhost-ipv6': [
     {
       bad: probed('node:22-alpine', '"wget -qO- http://localhost:3000/ || exit 1"'),
@@ -368,7 +397,13 @@ export const fileCases = {
       marks: 'localhost',
       fine: probed('node:22', '[CMD, wget, --spider, "localhost:80"]'),
     },
-    { bad: probed('caddy', 'wget localhost'), marks: 'localhost', fine: probed('caddy', 'curl localhost') },
+    { bad: probed('caddy', 'wget localhost:2019'), marks: 'localhost', fine: probed('caddy', 'wget localhost') },
+    { bad: probed('caddy', 'wget localhost:2019'), marks: 'localhost', fine: probed('caddy', 'curl localhost:2019') },
+    ...['acme/nginx:1-alpine', 'nginx:1.16-alpine'].map((image) => ({
+      bad: probed(image, 'wget localhost'),
+      marks: 'localhost',
+      fine: probed('nginx:1.27-alpine', 'wget localhost'),
+    })),
     {
       bad: probed('alpine', 'wget localhost', ', environment: {HOST: 0.0.0.0}'),
       marks: 'localhost',
