@@ -45,13 +45,9 @@ export function createApp(context: vscode.ExtensionContext): App {
   setIsReal(() => active.real !== undefined);
 
   let checkpoint: ReturnType<typeof setTimeout> | undefined;
-  let before = model.state;
   const stop = model.onDidChange((change) => {
-    const { real, file } = active;
+    const { file } = active;
     updateContextKeys(model, active, session.guest);
-    if (model.state === 'failed' && before === 'running' && real !== undefined)
-      void notifyConnectionLost(real, model.failure);
-    before = model.state;
     // Don't save a guest's pace: its clock is paused and follows the other window's journal.
     if (model.clock && !model.clock.present && file === undefined && !session.guest && model.state === 'running')
       rememberPace(context, model.clock);
@@ -110,15 +106,6 @@ export function createApp(context: vscode.ExtensionContext): App {
     disconnect: () => active.disconnect(),
     reconnect: () => active.reconnect(),
   };
-}
-
-/** Reports a lost connection, and offers to reconnect or to return to the simulation. */
-async function notifyConnectionLost(label: string, why: string): Promise<void> {
-  const again = t('Reconnect');
-  const back = t('Return to the Simulation');
-  const chosen = await notify('error', t('The connection to {0} was lost: {1}', label, why), again, back);
-  if (chosen === again) await vscode.commands.executeCommand('swarmscope.reconnect');
-  else if (chosen === back) await vscode.commands.executeCommand('swarmscope.disconnectReal');
 }
 
 /** The context keys already sent to the editor. Each message takes time from its rendering. */

@@ -1,9 +1,11 @@
 import * as vscode from 'vscode';
 import { moment } from '../views/model/age';
+import { outageTexts } from '../views/model/connection';
 import { t } from '../views/model/l10n';
-import { code } from '../views/model/markdown';
+import { code, escapeMarkdown } from '../views/model/markdown';
 import { markText, speedText, statusText, untilNextMinute } from '../views/model/status';
 import type { App } from './app';
+import { announceOutages } from './ui/outage';
 
 /** A temporary state, such as an update, shown at the end of the status bar item. The item's menu offers `command`. */
 export interface StatusPart {
@@ -43,6 +45,10 @@ export function registerStatusBar(app: App): void {
     const { real, file } = app;
     item.command = real === undefined ? 'swarmscope.timeActions' : 'swarmscope.realActions';
     const { guest } = app.session;
+    const outage = outageTexts(model.connection);
+    const diagnose = { title: t('Diagnose'), command: 'swarmscope.diagnose' };
+    if (outage) parts.set('outage', { icon: 'pulse', text: diagnose.title, command: diagnose });
+    else parts.delete('outage');
     const access = app.readOnly ? `$(lock) ${t('READ ONLY')}` : `$(unlock) ${t('CHANGES ALLOWED')}`;
     item.text = [
       file === undefined ? statusText(model, real, guest, app.copyOf) : `$(file) ${markText(app)}`,
@@ -69,12 +75,13 @@ export function registerStatusBar(app: App): void {
       if (!past)
         lines.push(model.clock.paused ? t('Time is paused.') : t('Time runs: {0}', speedText(model.clock.speed)));
     }
-    if (model.state === 'failed') lines.push(code(model.failure));
+    if (outage) lines.unshift(`**${escapeMarkdown(outage.text)}**`);
+    else if (model.state === 'failed') lines.push(code(model.failure));
     if (real === undefined) lines.push(t('Click to pause, step or change the speed.'));
     item.tooltip = new vscode.MarkdownString(lines.join('\n\n'));
     item.accessibilityInformation = { label: item.text.replace(/\$\([^)]*\)/g, '').trim(), role: 'button' };
     item.backgroundColor =
-      model.state === 'failed'
+      outage || model.state === 'failed'
         ? new vscode.ThemeColor('statusBarItem.errorBackground')
         : real === undefined && !past && !file
           ? undefined
@@ -86,5 +93,10 @@ export function registerStatusBar(app: App): void {
   };
   redraw = show;
   show();
-  app.context.subscriptions.push(item, { dispose: app.model.onDidChange(show) }, { dispose: () => clearTimeout(next) });
+  app.context.subscriptions.push(
+    item,
+    { dispose: app.model.onDidChange(show) },
+    { dispose: () => clearTimeout(next) },
+    { dispose: announceOutages(app) },
+  );
 }

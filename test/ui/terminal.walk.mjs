@@ -156,13 +156,15 @@ export default async function walk(workbench, step) {
       assert.ok(!(await workbench.commands('Swarmscope: pause')).some((title) => title.includes('Swarm Time')));
     });
 
-    await step('when it goes away that is told; Reconnect finds it again', async () => {
+    await step('the rows stay as old data when the engine stops, and are current again after its restart', async () => {
       server.kill('SIGKILL');
-      await workbench.notification('was lost');
+      await workbench.notification(/The data is .* old/);
+      await rowLike(workbench, 'Nodes', /^Engine unreachable .* old/);
+      await rowLike(workbench, 'Nodes', /^swarm-1/);
       await workbench.shot('lost');
       server = await serve(socket);
-      await workbench.notificationButton('was lost', 'Reconnect');
-      await rowLike(workbench, 'Nodes', /^swarm-1/);
+      await workbench.notification('answers again');
+      await workbench.statusItem('3 nodes');
     });
 
     await step('disconnected, the simulation is as it was', async () => {

@@ -65,10 +65,11 @@ export class ActiveSwarm {
     return this.#started !== undefined;
   }
 
-  /** Opens the cluster and subscribes to it. Returns the same promise each time; `again` retries a failed start. */
+  /** Opens the cluster and subscribes to it, once. `again` retries a failed start. */
   start(again = false): Promise<void> {
     const { session, model, log } = this.#options;
     if (this.#resuming) return this.#resuming.then(() => this.start(again));
+    if (this.#real !== undefined) return this.#startReal(again);
     if (again && model.state === 'failed') this.#started = undefined;
     if (!this.#started) {
       this.#started = session.open().then(() => model.start());
@@ -78,6 +79,15 @@ export class ActiveSwarm {
       });
     }
     return this.#started;
+  }
+
+  /** Rejects while a real swarm has never answered. The model retries by itself, and the views show the cause. */
+  async #startReal(again: boolean): Promise<void> {
+    const { model } = this.#options;
+    if (again && model.state === 'failed') await model.refresh();
+    this.#started ??= model.start().catch(() => {});
+    await this.#started;
+    if (model.state === 'failed') throw new Error(model.failure);
   }
 
   /** Opens a new, empty simulation. Throws while a real cluster is active. */
@@ -166,7 +176,9 @@ export class ActiveSwarm {
     return this.#switchTo(undefined, {});
   }
 
+  /** Lists everything again. During an outage, the last lists stay until the manager answers. */
   async reconnect(): Promise<void> {
+    if (this.#options.model.connection.outage) return this.#options.model.refresh();
     this.#options.model.stop();
     this.#started = undefined;
     await this.start();
@@ -183,6 +195,9 @@ export class ActiveSwarm {
     this.#started = undefined;
     remember(names.real === undefined ? undefined : this.#place);
     await session.show(cluster);
-    await this.start();
+    await this.start().catch((error: unknown) => {
+      // A real swarm that can't be listed stays connected, so that it can be diagnosed.
+      if (names.real === undefined) throw error;
+    });
   }
 }

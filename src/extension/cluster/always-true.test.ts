@@ -4,7 +4,6 @@ import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import type { Transport } from '../../client/transport';
-import type { HostTimers } from '../../engine/lifecycle/pacer';
 import { Random } from '../../sim';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { NetworkRows } from '../../views/model/network-rows';
@@ -18,25 +17,12 @@ import { unpackTasks } from '../../views/topology/model/items';
 import { Keys } from '../../views/topology/model/keys';
 import { TopologyGraph } from '../../views/topology/model/topology-graph';
 import { withoutLab } from './real';
-
-const { setImmediate: turn, clearImmediate: noTurn } = globalThis;
-const host: HostTimers = {
-  now: () => Date.now() * 1_000,
-  schedule(milliseconds, run) {
-    if (milliseconds <= 0) {
-      const next = turn(run);
-      return () => noTurn(next);
-    }
-    const timer = setTimeout(run, milliseconds);
-    return () => clearTimeout(timer);
-  },
-  drain: () => new Promise((resolve) => turn(resolve)),
-};
+import { fakeHost } from './testing/fake-host';
 
 let simulation: OpenSimulation;
 beforeEach(async () => {
   vi.useFakeTimers();
-  simulation = await openSimulation({ host, config: { nodes: 5, managers: 3 } });
+  simulation = await openSimulation({ host: fakeHost, config: { nodes: 5, managers: 3 } });
 });
 afterEach(async () => {
   vi.useRealTimers();

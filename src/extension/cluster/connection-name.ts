@@ -1,6 +1,10 @@
 import { parseHost } from '../../client/node/endpoint';
 import type { Transport } from '../../client/transport';
+import { withTimeout } from '../../diagnosis/requests';
 import type { RealTarget } from './real';
+
+/** The views wait this many milliseconds at most for an engine's name. Without a leader, `/info` takes five seconds. */
+const nameTimeout = 7_000;
 
 /** Gives connections short names. Terminals recognize their swarm by its name, so two addresses never share a name. */
 export class ConnectionNames {
@@ -23,7 +27,8 @@ export class ConnectionNames {
 async function hostOf({ endpoint }: RealTarget, transport: Transport): Promise<string | undefined> {
   const address = parseHost(endpoint);
   if (address.kind !== 'socket' && !/^(localhost$|127\.|\[::1\])/.test(address.host)) return address.host;
-  const info = await transport.request({ method: 'GET', path: '/info' }).catch(() => undefined);
+  const ask = (signal: AbortSignal) => transport.request({ method: 'GET', path: '/info', signal });
+  const info = await withTimeout(nameTimeout, ask).catch(() => undefined);
   const name = (info?.body as { readonly Name?: unknown } | null | undefined)?.Name;
   return typeof name === 'string' && /^[\w.-]{1,64}$/.test(name) ? name : undefined;
 }

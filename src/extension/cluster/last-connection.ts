@@ -36,7 +36,7 @@ export async function resumeConnection(state: vscode.Memento, shown: ActiveSwarm
   try {
     await shown.start();
   } catch {
-    // The views show the failure, and offer to reconnect or to return to the simulation.
+    // The views show the failure, and the model retries.
     return;
   }
   if (shown.real !== undefined)

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import type { EventMessage } from '../../api';
 import { messageOf } from '../../api/errors';
 import { shownOption, shownText } from '../../formats/credentials';
+import { wordsOf } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 
@@ -43,7 +44,9 @@ export class EventChannel {
   async #follow(): Promise<void> {
     const { client, model, real } = this.app;
     const channel = this.#channel;
-    if (model.state !== 'running') return this.#following?.abort();
+    const outage = real === undefined ? undefined : model.connection.outage;
+    if (outage && this.#following?.signal.aborted === false) channel?.appendLine(`-- ${wordsOf(outage)[1]} --`);
+    if (outage || model.state !== 'running') return this.#following?.abort();
     if (!channel || this.#following?.signal.aborted === false) return;
     const following = new AbortController();
     this.#following = following;

@@ -102,6 +102,7 @@ const services = 'view == swarmscope.services';
 const stackTrees = 'view =~ /^swarmscope\\.(services|stacks)$/';
 const stackRow = `${stackTrees} && viewItem =~ / stack /`;
 const stackEditor = 'swarmscope.stackFile && resourceLangId =~ /^(yaml|dockercompose)$/';
+const outageRow = 'view =~ /^swarmscope\\./ && viewItem =~ / outage /';
 const dockerScript = 'swarmscope.dockerScript && resourceLangId == shellscript';
 const stackFileName = 'resourceFilename =~ /^(?!.*\\.swarmtest\\.).*(stack|compose|swarm).*\\.ya?ml$/i';
 
@@ -152,6 +153,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
         ? entry
         : { ...entry, when: `${entry.when} && !listMultiSelection` },
     ),
+    { command: 'diagnose', when: outageRow, group: 'inline@1' },
     { command: 'deployStack', when: stackRow, group: 'inline@1' },
     { command: 'removeStack', when: stackRow, group: 'inline@2' },
     { command: 'deployStack', when: stackRow, group: '1_stack@1' },

@@ -155,14 +155,6 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
   },
   {
     view: 'nodes',
-    when: 'swarmscope.state == failed && swarmscope.real',
-    contents: [
-      'The real swarm does not answer.\n[Reconnect](command:swarmscope.reconnect)\n[Return to the Simulation](command:swarmscope.disconnectReal)\n[Show Log](command:swarmscope.showLog)',
-      '真实集群没有应答。\n[重新连接](command:swarmscope.reconnect)\n[返回模拟集群](command:swarmscope.disconnectReal)\n[显示日志](command:swarmscope.showLog)',
-    ],
-  },
-  {
-    view: 'nodes',
     when: `swarmscope.state == running && ${inNoSwarm} && swarmscope.real`,
     contents: [
       'This engine is not a manager of a swarm.\n[Create a Swarm](command:swarmscope.initSwarm)\n[Return to the Simulation](command:swarmscope.disconnectReal)',

@@ -2,6 +2,7 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { registerAll, target } from '../commands/command';
 import { oneTab } from '../ui/one-tab';
+import { followOutage } from '../ui/outage';
 import { RolloutPanel } from './panel';
 import { readSavedState } from './protocol';
 import { UpdateTracker } from './update-tracker';
@@ -9,6 +10,8 @@ import { UpdateTracker } from './update-tracker';
 export function registerRollout(app: App): void {
   const updates = new UpdateTracker(app);
   const tab = oneTab(app, RolloutPanel.viewType, t('Rollout'), (panel, kept) => {
+    const banner = followOutage(app, panel.webview);
+    panel.onDidDispose(() => banner.dispose());
     return new RolloutPanel(app, updates, panel, readSavedState(kept));
   });
   app.context.subscriptions.push(updates);

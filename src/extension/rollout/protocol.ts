@@ -61,10 +61,12 @@ export type ToPage =
   | { readonly kind: 'past'; readonly rolloutChart: RolloutChart; readonly earlier?: boolean }
   /** All recorded updates, newest first. Their start time `at` identifies them. */
   | { readonly kind: 'updates'; readonly updates: readonly PastUpdate[] }
+  | { readonly kind: 'outage'; readonly text: string; readonly title: string }
   | { readonly kind: 'gone'; readonly message: string };
 
 export type FromPage =
   | { readonly kind: 'ready' }
+  | { readonly kind: 'diagnose' }
   /** Requests the update that started at `at`, or the list of updates if `at` is absent. */
   | { readonly kind: 'past'; readonly at?: string }
   | {

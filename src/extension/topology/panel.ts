@@ -112,6 +112,9 @@ export class TopologyPanel implements vscode.Disposable {
         if (action) await vscode.commands.executeCommand(`swarmscope.${action.id}`);
         break;
       }
+      case 'diagnose':
+        await vscode.commands.executeCommand('swarmscope.diagnose');
+        break;
       case 'drop':
         await this.#run(dropCommands[message.on], message.key);
         break;

@@ -8,6 +8,7 @@ import type { App, RowTexts, TreeName } from '../app';
 import { registerAll } from '../commands/command';
 import type { StackDocuments } from '../stack-files/documents';
 import { baseName } from '../stacks/files';
+import { notifyOutage } from '../ui/outage';
 import { ServicesView } from './services-view';
 import { ClusterTree } from './tree-view';
 
@@ -46,9 +47,16 @@ export function registerTrees(app: App, { names }: StackDocuments): (view: TreeN
     ...services.commands,
     {
       id: 'refresh',
-      async run() {
-        // For a past moment, only the lists may be loaded.
-        await (session.listsOnly ? model.refreshLists() : model.refresh());
+      opens: false,
+      async run(_, input) {
+        try {
+          await app.start(true);
+          // For a past moment, only the lists may be loaded.
+          await (session.listsOnly ? model.refreshLists() : model.refresh());
+        } catch (error) {
+          if (input.form || !model.connection.outage) throw error;
+          void notifyOutage(app);
+        }
         services.tidy();
       },
     },

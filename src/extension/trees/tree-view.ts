@@ -1,5 +1,7 @@
 import * as vscode from 'vscode';
+import { t } from '../../views/model/l10n';
 import { commandLink } from '../../views/model/markdown';
+import { OutageRows, outageNote, outageRowID } from '../../views/model/outage-rows';
 import type { TreeElement } from '../../views/model/row-tree';
 import { RowTree } from '../../views/model/row-tree';
 import type { RowSource } from '../../views/model/rows';
@@ -21,6 +23,7 @@ const reveals = { most: 5, pause: 250 };
 
 /** A tree in the Activity Bar. It supplies rows to VS Code, and reports which ones changed. */
 export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode.Disposable {
+  readonly source: RowSource;
   readonly rows: RowTree;
   /** Called when the pointer rests on a row. */
   onDidHover = (): void => {};
@@ -36,13 +39,10 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   /** True if VS Code has fetched the rows of the last refresh. */
   #isFetched = true;
 
-  constructor(
-    app: App,
-    id: string,
-    readonly source: RowSource,
-  ) {
+  constructor(app: App, id: string, source: RowSource) {
     this.#app = app;
-    this.rows = new RowTree(source);
+    this.source = new OutageRows(app.model, source);
+    this.rows = new RowTree(this.source);
     this.view = vscode.window.createTreeView(id, {
       treeDataProvider: this,
       showCollapseAll: true,
@@ -66,7 +66,8 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     try {
       if (!element) await this.#app.start().then(() => this.source.prepare?.());
     } catch {
-      return []; // `start` reports its own failure, and the welcome text offers remedies.
+      // `start` reports its own failure, and the welcome text offers remedies. An outage has a row.
+      if (!this.#app.model.connection.outage) return [];
     }
     return this.rows.children(element);
   }
@@ -89,6 +90,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     item.id = row.id;
     item.description = row.description;
     item.contextValue = row.context;
+    if (row.id === outageRowID) item.command = { title: t('Diagnose'), command: 'swarmscope.diagnose' };
     item.iconPath = new vscode.ThemeIcon(
       row.icon.name,
       row.icon.color ? new vscode.ThemeColor(row.icon.color) : undefined,
@@ -102,7 +104,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     this.onDidHover();
     const { kind, object } = element.row;
     const sickness = kind === 'service' && object ? await this.#sickness(object.id) : '';
-    const hover = new vscode.MarkdownString(sickness + this.rows.tooltip(element));
+    const hover = new vscode.MarkdownString(outageNote(this.#app.model) + sickness + this.rows.tooltip(element));
     if (sickness) hover.isTrusted = { enabledCommands: [remedyCommand] };
     item.tooltip = hover.value ? hover : undefined;
     return item;

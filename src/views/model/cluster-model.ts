@@ -1,10 +1,12 @@
-import type { LabClock, NetworkResource } from '../../api';
+import type { LabClock, NetworkResource, SystemInfo } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { EngineApiError } from '../../client/transport';
 import { parseTimestamp } from '../../sim';
 import { AssumedImages } from './assumed-images';
 import type { Change } from './cluster-state';
 import { ClusterState, isEmpty, noChange } from './cluster-state';
+import type { Connection, Outage } from './connection';
+import { ConnectionWatch, outageOf, retryPause, wordsOf } from './connection';
 import { DataListing, isData } from './data-listing';
 import { Health } from './health';
 import { RefreshTimer } from './refresh-timer';
@@ -29,7 +31,7 @@ const delays = {
   slow: 4_000,
   /** The polling interval for a settled real swarm. */
   idle: 15_000,
-  /** The retry delays after a broken stream or refused listing: for the first failure, and for repeated failures. */
+  /** The retry delays after a broken stream or refused listing: for the first failure, and for a simulation's next. */
   again: 250,
   reconnect: 1_000,
 };
@@ -44,7 +46,8 @@ export type ModelState = 'stopped' | 'starting' | 'running' | 'failed';
  * they name.
  *
  * A simulation also reports changed tasks, so it needs no polling. On a real swarm, the model polls unsettled tasks,
- * less often while nothing changes.
+ * less often while nothing changes. While the manager doesn't confirm the lists, the model keeps them, marks them as
+ * old in `connection`, and retries.
  */
 export class ClusterModel {
   readonly objects = new ClusterState();
@@ -60,6 +63,12 @@ export class ClusterModel {
   #skew = 0;
   #stale = new StaleSet();
   readonly #timer = new RefreshTimer(() => this.#refreshInBackground());
+  readonly #watch = new ConnectionWatch({
+    probe: () =>
+      this.#swarm === 'active' ? this.#client.nodes.list({ role: ['manager'] }) : this.#client.system.version(),
+    onProbeFailed: (error) => this.#lose(outageOf(error)),
+    onAged: () => this.redraw(),
+  });
   readonly #tasks: TaskListing;
   /** The reasons why tasks wait, where the engine's lists give none. */
   readonly waits: WaitReasons;
@@ -70,14 +79,17 @@ export class ClusterModel {
   #changedAt = 0;
   readonly #unsure = new Set<string>();
   #bridgePolls = 0;
-  /** The number of consecutive refused listings. */
-  #refused = 0;
+  /** True if the last listing failed. */
+  #hasFailed = false;
+  /** The number of retries since the lists were last current. */
+  #retries = 0;
   /** True if the present changed while an earlier moment was shown. */
   #missed = false;
   #refreshing: Promise<void> | undefined;
-  /** Called once everything except a large cluster's tasks is listed. */
+  /** Called once everything except a large cluster's tasks is listed, or the manager turns out not to answer. */
   #opened = (): void => {};
   #abort: AbortController | undefined;
+  #streams: AbortController | undefined;
   #requests = 0;
   /** True if only the managers' store is listed, because the rest of the displayed moment isn't known yet. */
   #listsOnly = false;
@@ -102,6 +114,11 @@ export class ClusterModel {
 
   get state(): ModelState {
     return this.#state;
+  }
+
+  /** Says whether the lists are current. A change of it, or of the lists' age, is emitted as a change of the clock. */
+  get connection(): Connection {
+    return this.#watch.state;
   }
 
   /** Returns the reason why the model couldn't start. */
@@ -159,40 +176,31 @@ export class ClusterModel {
 
   /**
    * Lists everything and subscribes to events. A large cluster's tasks arrive later, as changes. If the engine refuses,
-   * rejects and sets `state` to `failed`.
+   * rejects and sets `state` to `failed`. A real swarm is then retried, and `state` becomes `running` once it answers.
    */
   async start(): Promise<void> {
     this.opening();
     const abort = new AbortController();
     this.#abort = abort;
+    this.#subscribe();
+    this.#client.lab.clock().catch(() => abort.signal.aborted || this.#watch.expectAnswer());
+    this.#stale = StaleSet.everything();
     try {
-      void this.#follow(
-        abort,
-        (signal) => this.#client.system.events({ signal }),
-        (event) => {
-          if (isData(event.Type)) this.data.touch();
-          return this.#stale.addEvent(event);
-        },
-      );
-      void this.#follow(
-        abort,
-        (signal) => this.#client.lab.changes(signal),
-        (change) => this.#stale.addLabChanges(change),
-      );
-      this.#stale = StaleSet.everything();
-      const opened = new Promise<void>((done) => {
+      // An outage resolves this promise before the listing rejects.
+      await new Promise<void>((done, fail) => {
         this.#opened = done;
+        this.#refresh().then(done, fail);
       });
-      const listed = this.#refresh();
-      await Promise.race([listed, opened]);
-      if (abort.signal.aborted) return;
-      this.#state = 'running';
-      this.#emit({ ...noChange(), clock: true });
-      listed.catch((error: unknown) => this.#onRefreshError(error));
     } catch (error) {
+      if (abort.signal.aborted) return;
       this.fail(error);
       throw error;
     }
+    if (abort.signal.aborted) return;
+    if (this.#state === 'failed') throw new Error(this.#failure);
+    if (!this.connection.outage) this.#confirm(true);
+    this.#state = 'running';
+    this.redraw();
   }
 
   /** Stops the model, and records why the cluster can't be followed. */
@@ -206,7 +214,11 @@ export class ClusterModel {
   stop(): void {
     this.#abort?.abort();
     this.#abort = undefined;
+    this.#streams?.abort();
     this.#timer.cancel();
+    this.#watch.reset();
+    this.#hasFailed = false;
+    this.#retries = 0;
     this.#state = 'stopped';
     this.#clock = undefined;
     this.#listsOnly = false;
@@ -214,11 +226,17 @@ export class ClusterModel {
     this.#clear();
   }
 
+  /** Lists everything. If that fails, rejects with the cause in plain words. */
   async refresh(): Promise<void> {
     this.#listsOnly = false;
     if (!this.#abort) return;
     this.#stale = StaleSet.everything();
-    await this.#refresh();
+    await this.#refresh().catch((error: unknown) => {
+      const outage = this.#outageOf(error);
+      if (!outage) throw error;
+      if (this.#abort && !this.connection.outage) this.#lose(outage);
+      throw new Error(wordsOf(outage)[1], { cause: error });
+    });
   }
 
   /**
@@ -271,17 +289,32 @@ export class ClusterModel {
     this.touch();
   }
 
-  /** Reads a stream, and reopens it when it breaks. `addEvent` marks stale objects, and returns true if there are any. */
-  async #follow<T>(
-    abort: AbortController,
-    open: (signal: AbortSignal) => AsyncIterable<T>,
-    take: (message: T) => boolean,
-  ): Promise<void> {
-    const { signal } = abort;
+  #subscribe(): void {
+    this.#streams?.abort();
+    this.#streams = new AbortController();
+    const { signal } = this.#streams;
+    void this.#follow(
+      signal,
+      () => this.#client.system.events({ signal }),
+      (event) => {
+        if (isData(event.Type)) this.data.touch();
+        return this.#stale.addEvent(event);
+      },
+    );
+    void this.#follow(
+      signal,
+      () => this.#client.lab.changes(signal),
+      (change) => this.#stale.addLabChanges(change),
+    );
+  }
+
+  /** Reads a stream, and reopens it when it breaks. `take` marks stale objects, and returns true if there are any. */
+  async #follow<T>(signal: AbortSignal, open: () => AsyncIterable<T>, take: (message: T) => boolean): Promise<void> {
+    let breaks = 0;
     while (!signal.aborted) {
       const began = Date.now();
       try {
-        for await (const message of open(signal)) {
+        for await (const message of open()) {
           if (signal.aborted) return;
           // An earlier moment doesn't change, so only note the missed event.
           if (this.#clock?.present) this.#missed = true;
@@ -291,7 +324,9 @@ export class ClusterModel {
         if (error instanceof EngineApiError && error.status === 404) return; // A real engine has no such stream.
         // The stream broke. The full refresh below recovers missed events.
       }
-      const wait = Date.now() - began > delays.reconnect ? delays.again : delays.reconnect;
+      if (Date.now() - began > retryPause(breaks)) breaks = 0;
+      const later = this.#clock ? delays.reconnect : retryPause(breaks);
+      const wait = breaks++ === 0 ? delays.again : later;
       do await new Promise((done) => setTimeout(done, wait));
       while (this.#swarm === 'off' && !signal.aborted);
       if (signal.aborted || this.#state !== 'running') continue;
@@ -306,17 +341,59 @@ export class ClusterModel {
     this.#timer.scheduleThrottled(delays.debounce);
   }
 
-  /** Starts a refresh without waiting. An unreachable real engine fails the model, and a refusal is retried. */
+  /** Starts a refresh without waiting. `#refresh` has already handled its failure. */
   #refreshInBackground(): void {
-    this.#refresh().catch((error: unknown) => this.#onRefreshError(error));
+    this.#refresh().catch(() => {});
+  }
+
+  /** Returns the outage behind an error. A simulation's only outage is a missing leader. */
+  #outageOf(error: unknown): Outage | undefined {
+    const outage = outageOf(error);
+    return !this.#clock || outage.cause === 'no-quorum' || outage.cause === 'no-leader' ? outage : undefined;
   }
 
   #onRefreshError(error: unknown): void {
-    if (this.#state === 'running' && !this.#clock && !(error instanceof EngineApiError)) this.fail(error);
-    else if (this.#abort) {
-      this.#stale = StaleSet.everything(); // The failed refresh left its objects stale.
-      this.#timer.scheduleThrottled(this.#refused++ === 0 ? delays.again : delays.reconnect);
+    const outage = this.#outageOf(error);
+    const isFirst = !this.#hasFailed && this.connection.kind === 'current';
+    this.#hasFailed = true;
+    // A single refusal may come from an object that was just removed, so it is retried at once.
+    if (outage && !(isFirst && outage.cause === 'refused')) this.#lose(outage);
+    else this.#retryAfter(isFirst ? delays.again : delays.reconnect);
+  }
+
+  #retryAfter(delay: number): void {
+    this.#stale = StaleSet.everything(); // The failed refresh left its objects stale.
+    this.#timer.cancel();
+    this.#timer.scheduleThrottled(delay);
+  }
+
+  /** Marks the lists as old or unread, and schedules a retry. */
+  #lose(outage: Outage): void {
+    const isNews = JSON.stringify(outage) !== JSON.stringify(this.connection.outage);
+    this.#watch.lose(outage);
+    this.#retryAfter(this.#clock ? delays.reconnect : retryPause(this.#retries++));
+    if (!this.#clock) {
+      // Each attempt to reopen a stream would be another SSH login.
+      this.#streams?.abort();
+      if (this.connection.kind === 'unread') [this.#state, this.#failure] = ['failed', wordsOf(outage)[1]];
     }
+    this.#opened();
+    if (isNews) this.redraw();
+  }
+
+  /** Records that the manager answered. After an outage, only a complete listing makes the lists current. */
+  #confirm(isComplete: boolean): void {
+    const { outage } = this.connection;
+    if (outage && !isComplete) return;
+    this.#watch.confirm(this.simulated);
+    if (!outage) return;
+    this.#retries = 0;
+    this.#state = 'running';
+    if (this.#streams?.signal.aborted) {
+      this.#subscribe();
+      this.touchAll(); // Changes since this listing began had no events.
+    }
+    this.redraw();
   }
 
   /** Runs one refresh at a time. Objects that become stale meanwhile are refreshed afterwards. */
@@ -327,13 +404,16 @@ export class ClusterModel {
     this.#refreshing = this.#list(abort);
     try {
       await this.#refreshing;
+    } catch (error) {
+      if (!abort.signal.aborted) this.#onRefreshError(error);
+      throw error;
     } finally {
       this.#refreshing = undefined;
     }
   }
 
   async #list(abort: AbortController): Promise<void> {
-    const stale = this.#stale;
+    const stale = this.connection.outage ? StaleSet.everything() : this.#stale;
     this.#stale = new StaleSet();
     // Only a real swarm needs guessing: a simulation names the services whose tasks changed.
     if (!this.#clock) stale.addAffectedServices(this.objects);
@@ -347,24 +427,24 @@ export class ClusterModel {
       const tasks = await this.#tasks.tasksOf(stale.watched);
       if (abort.signal.aborted) return;
       for (const id of this.objects.servicesWithChangedTasks(tasks, stale.watched)) stale.addService(id);
+      this.#confirm(false);
       if (stale.isEmpty) return this.#scheduleNext();
     }
-    const full = !this.#listsOnly && stale.nodes && stale.services === 'all' && stale.tasks === 'all';
+    const isComplete = stale.nodes && stale.services === 'all' && stale.tasks === 'all';
+    const full = isComplete && !this.#listsOnly;
     if (full) {
       this.#missed = false;
-      this.data.touch();
       const info = await this.#client.system.info().catch(async (error: unknown) => {
         if (!(await this.#allOff())) throw error;
         return undefined;
       });
       if (!info) return this.#showAllOff(abort);
-      this.#swarm = info.Swarm.LocalNodeState;
-      this.#name = info.Name;
-      this.#skew = Date.parse(String(info.SystemTime)) - Date.now() || 0;
-      if (!info.Swarm.ControlAvailable) this.#swarm = info.Swarm.LocalNodeState === 'active' ? 'worker' : this.#swarm;
+      if (abort.signal.aborted) return;
+      this.#takeInfo(info);
     }
     const control = this.#swarm === 'active';
     const { services: staleServices, tasks: staleTasks } = stale;
+    const clockRead = full || this.#clock ? this.#client.lab.clock().catch(() => undefined) : undefined;
     const [nodes, services, networks, containers, clock] = await Promise.all([
       stale.nodes && control ? this.#client.nodes.list() : undefined,
       control && hasAny(staleServices)
@@ -377,10 +457,16 @@ export class ClusterModel {
       stale.networks && !this.#listsOnly
         ? this.#client.containers.list({ filters: { 'is-task': ['false'] } })
         : undefined,
-      full || this.#clock ? this.#client.lab.clock().catch(() => undefined) : undefined,
-    ]);
+      clockRead,
+    ]).catch(async (error: unknown) => {
+      // A simulation's time runs on without a leader.
+      const clock = await clockRead;
+      if (clock && !abort.signal.aborted && this.#takeClock(clock)) this.redraw();
+      throw error;
+    });
     if (abort.signal.aborted) return;
     const change = noChange();
+    if (full) this.data.touch();
     if (full && !control) this.#forgetSwarm(change);
     if (nodes) for (const { id } of this.objects.nodes.replace(nodes)) change.nodes.add(id);
     if (services) {
@@ -404,23 +490,38 @@ export class ClusterModel {
         }
       }
     }
-    if (clock) {
-      const known = this.#clock;
-      change.clock =
-        clock.paused !== known?.paused ||
-        clock.speed !== known?.speed ||
-        (clock.present && clock.now) !== (known?.present && known?.now);
-      this.#clockReadAt = Date.now();
-    }
-    if (full || clock) this.#clock = clock;
+    if (clock) change.clock = this.#takeClock(clock) || change.clock;
+    else if (full) this.#clock = undefined;
     const changed = change.services;
     if (control && hasAny(staleTasks)) await this.#tasks.list(staleTasks, change, abort.signal);
     else this.#emitIfChanged(change);
-    this.#refused = 0;
     if (abort.signal.aborted) return;
+    this.#hasFailed = false;
+    if (full || nodes || services) this.#confirm(isComplete);
     this.#trackChanges(changed, staleTasks);
     this.health.diagnose();
     this.#scheduleNext();
+  }
+
+  #takeInfo({ Name, SystemTime, Swarm: { LocalNodeState, ControlAvailable } }: SystemInfo): void {
+    this.#name = Name;
+    this.#skew = Date.parse(String(SystemTime)) - Date.now() || 0;
+    // A real manager that restarts isn't back in its swarm at once. Its lists stay, and their requests give the reason.
+    const isAway = !this.#clock && this.objects.nodes.size > 0 && /^(pending|error|locked)$/.test(LocalNodeState);
+    if (ControlAvailable || isAway) this.#swarm = 'active';
+    else this.#swarm = LocalNodeState === 'active' ? 'worker' : LocalNodeState;
+  }
+
+  /** Stores a simulation's clock. Returns true if its pace or the displayed moment changed. */
+  #takeClock(clock: LabClock): boolean {
+    const known = this.#clock;
+    this.#clock = clock;
+    this.#clockReadAt = Date.now();
+    return (
+      clock.paused !== known?.paused ||
+      clock.speed !== known.speed ||
+      (clock.present && clock.now) !== (known.present && known.now)
+    );
   }
 
   /**
@@ -463,6 +564,7 @@ export class ClusterModel {
     this.#forgetSwarm(change);
     for (const network of this.objects.networks.replace([])) change.networks.add(network.id);
     this.objects.containers.replace([]);
+    this.#confirm(true);
     this.#emit(change);
   }
 
@@ -494,6 +596,7 @@ export class ClusterModel {
       for (const id of unsure) this.#stale.addService(id);
       for (const id of settling) this.#stale.watched.add(id);
       if (restless || bridge) return;
+      if (this.#swarm !== 'active') this.#stale = StaleSet.everything();
       this.#stale.services = 'all'; // List the counts. Tasks follow where the counts differ.
       this.#stale.nodes = true;
     });

@@ -1,5 +1,5 @@
-import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
+import { outageOf, wordsOf } from './connection';
 import type { DataType, RowObject } from './rows';
 import { byName } from './rows';
 
@@ -18,6 +18,7 @@ const debounce = 200;
 export class DataListing {
   /** The engine's errors from the last listing. */
   failures: Partial<Record<DataType, string>> = {};
+  isRead = false;
   #objects: readonly DataObject[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #begun = 0;
@@ -39,15 +40,18 @@ export class DataListing {
     const lists = await Promise.all(
       dataTypes.map((type) =>
         this.#list(type).catch((error: unknown) => {
-          failures[type] = messageOf(error);
-          return [];
+          const outage = outageOf(error);
+          const isRefused = outage.cause === 'refused';
+          failures[type] = isRefused ? outage.error : wordsOf(outage)[0];
+          return isRefused ? [] : this.named(type);
         }),
       ),
     );
     if (turn <= this.#taken) return;
     this.#taken = turn;
     const objects = lists.flat().sort((a, b) => byName(a.name, b.name));
-    if (JSON.stringify([objects, failures]) === JSON.stringify([this.#objects, this.failures])) return;
+    if (this.isRead && JSON.stringify([objects, failures]) === JSON.stringify([this.#objects, this.failures])) return;
+    this.isRead = true;
     this.#objects = objects;
     this.failures = failures;
     this.changed();
@@ -66,6 +70,7 @@ export class DataListing {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#taken = this.#begun;
+    this.isRead = false;
     this.#objects = [];
     this.failures = {};
   }

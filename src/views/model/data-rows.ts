@@ -57,14 +57,13 @@ export class DataRows implements RowSource {
     const labels = { secret: t('Secrets'), config: t('Configs'), volume: t('Volumes') };
     return dataTypes.map((type) => {
       const failure = this.model.data.failures[type];
-      const count = this.#objects(type).length;
+      const count = this.model.data.isRead && String(this.#objects(type).length);
       return {
         id: type,
         kind: 'group',
         label: labels[type],
         description:
-          failure ??
-          describe(String(count), type === 'volume' && t('used by services, or on {0}', this.model.nodeName)),
+          failure ?? describe(count, type === 'volume' && t('used by services, or on {0}', this.model.nodeName)),
         icon: failure ? { name: 'warning', color: colors.warn } : { name: icons[type] },
         context: ` ${type}s `,
         folding: 'unfolded',

@@ -5,6 +5,7 @@ import { runsNow } from '../../diagnosis/observation';
 import { isLive } from '../../diagnosis/slots';
 import { say } from '../../formats/message';
 import type { ClusterState } from './cluster-state';
+import type { Connection } from './connection';
 
 /** The interval for rechecking findings that depend on time, and the longest slice of work, in wall milliseconds. */
 const pace = { again: 3_000, slice: 8 };
@@ -56,7 +57,7 @@ export class Health {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
-    private readonly model: { readonly objects: ClusterState; now(): string },
+    private readonly model: { readonly objects: ClusterState; readonly connection: Connection; now(): string },
     private readonly changed: (services: Set<string>) => void,
   ) {}
 
@@ -82,6 +83,8 @@ export class Health {
 
   /** Diagnoses the changed and unsettled services. Call it after their tasks are listed. */
   diagnose(): void {
+    // Old lists are no evidence that a task has lasted.
+    if (this.model.connection.outage) return;
     this.touch(this.#unsettled);
     this.#diagnoseDue();
   }

@@ -15,11 +15,11 @@ function messages(): Set<string> {
     ...literals('src/views', 't'),
     ...literals('src/site', 't'),
     ...literals('src/extension', 't'),
-    ...literals('src/stack/checks', 'say'),
-    ...literals('src/stack/plan', 'say'),
-    ...literals('src/stack/language', 'say'),
+    ...['checks', 'plan', 'language', 'doctor', 'connections', 'forecast']
+      .map((folder) => `src/stack/${folder}`)
+      .filter((folder) => fs.existsSync(path.join(root, folder)))
+      .flatMap((folder) => literals(folder, 'say')),
     ...literals('src/diagnosis', 'say'),
-    ...literals('src/stack/doctor', 'say'),
     ...pageTexts,
   ]);
 }

@@ -23,7 +23,7 @@ export async function sicknessText(
   const finding = model.health.of(service);
   if (!finding) return '';
   const words = (message: Message) => escapeMarkdown(formatMessage(message, t));
-  const task = model.objects.tasks.get(finding.task ?? '');
+  const task = model.connection.outage ? undefined : model.objects.tasks.get(finding.task ?? '');
   const log =
     task &&
     (await withTimeout(limits.wait, (signal) => logOf(client, task, limits.lines, signal)).then(

@@ -1,5 +1,6 @@
 import { minute, parseTimestamp } from '../../sim';
 import type { ClusterModel } from './cluster-model';
+import { outageTexts } from './connection';
 import { t } from './l10n';
 
 /**
@@ -7,7 +8,7 @@ import { t } from './l10n';
  * shows another window's cluster, and doesn't control its clock.
  */
 export function statusText(model: ClusterModel, real?: string, guest = false, copy?: string): string {
-  if (real !== undefined) return `$(warning) ${t('REAL: {0}', real)}${realText(model)}`;
+  if (real !== undefined) return `$(warning) ${t('REAL: {0}', real)} · ${outageText(model) ?? realText(model)}`;
   if (model.state === 'starting') return `$(loading~spin) ${t('Swarm starting')}`;
   if (model.state === 'failed') return `$(error) ${t('Swarm')}`;
   if (model.state === 'stopped') return `$(server-environment) ${t('Swarm')}`;
@@ -15,7 +16,7 @@ export function statusText(model: ClusterModel, real?: string, guest = false, co
   if (model.swarm !== 'active') return `$(server-environment) ${model.nodeName}: ${noSwarmReason(model)}`;
   const rest = guest && !model.clock?.present ? ` $(lock) ${t('READ ONLY')}` : timeText(model);
   const mark = copy === undefined ? '' : `${t('COPY OF {0}', copy)} · `;
-  return `$(server-environment) ${mark}${nodesText(model)}${rest}`;
+  return `$(server-environment) ${mark}${outageText(model) ?? nodesText(model)}${rest}`;
 }
 
 function noSwarmReason({ swarm }: ClusterModel): string {
@@ -30,10 +31,15 @@ function nodesText(model: ClusterModel): string {
   return nodes.length === 1 ? t('1 node') : t('{0} nodes', nodes.length);
 }
 
+/** Returns an outage's cause and the data's age in a few words, or undefined without an outage. */
+export function outageText({ connection }: Pick<ClusterModel, 'connection'>): string | undefined {
+  const texts = outageTexts(connection);
+  return texts && `${texts.cause} · ${texts.age}`;
+}
+
 function realText(model: ClusterModel): string {
-  if (model.state === 'failed') return ` · ${t('not connected')}`;
-  if (model.state !== 'running') return ' · …';
-  return ` · ${model.swarm === 'active' ? nodesText(model) : noSwarmReason(model)}`;
+  if (model.state !== 'running') return '…';
+  return model.swarm === 'active' ? nodesText(model) : noSwarmReason(model);
 }
 
 function timeText(model: ClusterModel): string {
@@ -54,19 +60,20 @@ export function untilNextMinute(model: Pick<ClusterModel, 'clock' | 'now'>): num
   return Math.max(1_000, (minute - passed) / 1_000 / clock.speed);
 }
 
-/** Returns the marks beside a view's title, for a swarm that is real, copied, from a file, read-only or in the past. */
+/** Returns the marks beside a view's title: an outage, and a swarm that is real, copied, a file, read-only or past. */
 export function markText(shown: {
   readonly real: string | undefined;
   readonly file: string | undefined;
   /** The name of the real swarm that this swarm was copied from. */
   readonly copyOf?: string | undefined;
   readonly session: { readonly guest: boolean };
-  readonly model: Pick<ClusterModel, 'clock'>;
+  readonly model: Pick<ClusterModel, 'clock' | 'connection'>;
 }): string {
   const { real, file, copyOf, session, model } = shown;
   const past = model.clock?.present && t('PAST: {0}', clockTime(model.clock.now));
   const guest = session.guest && t('READ ONLY');
-  return [real && t('REAL'), copyOf && t('COPY OF {0}', copyOf), file && t('FILE: {0}', file), guest, past]
+  const copy = copyOf && t('COPY OF {0}', copyOf);
+  return [real && t('REAL'), outageText(model), copy, file && t('FILE: {0}', file), guest, past]
     .filter(Boolean)
     .join(' · ');
 }

@@ -1,4 +1,5 @@
 import { EngineApiError } from '../../client/transport';
+import { outageTexts } from '../model/connection';
 import { t } from '../model/l10n';
 import { menuContext } from '../model/menu-row';
 import type { Row } from '../model/rows';
@@ -61,6 +62,8 @@ export class TopologyHost {
   #moment: string | undefined;
   /** Identifies the cluster of the last `begin` message, to detect a switch. */
   #began = '';
+  /** The text of the outage that the webview shows. */
+  #outage: string | undefined;
 
   constructor(context: ViewContext, environment: TopologyEnvironment) {
     this.#context = context;
@@ -111,6 +114,7 @@ export class TopologyHost {
   /** Sends the full state to a newly loaded webview. */
   begin(): void {
     this.#ready = true;
+    this.#outage = undefined;
     this.#began = '';
     this.#send();
   }
@@ -142,6 +146,7 @@ export class TopologyHost {
     if (!this.#ready || !this.#environment.visible) return;
     this.#resetIfNeeded();
     this.#sendMoment();
+    this.#sendOutage();
     while (this.#inFlight < maxInFlight) {
       const message = this.#containers.next(!this.#feed.isEmpty) ?? this.#feed.next(objectsPerMessage);
       if (!message) break;
@@ -163,6 +168,14 @@ export class TopologyHost {
     if (moment === this.#moment) return;
     this.#moment = moment;
     this.#environment.post({ kind: 'moment', played: playing });
+  }
+
+  #sendOutage(): void {
+    const text = outageTexts(this.#context.model.connection)?.text ?? '';
+    if (text === this.#outage) return;
+    this.#outage = text;
+    const [action] = this.#environment.offer([{ id: 'diagnose', title: t('Diagnose') }]);
+    this.#environment.post({ kind: 'outage', text, ...(action && { action }) });
   }
 
   /** Resets the webview when it should show another cluster, or none. */
@@ -223,10 +236,11 @@ export class TopologyHost {
 
 /** Explains a missing diagram, with an action that helps. */
 export function emptyStateOf({ model, real }: ViewContext): EmptyState | undefined {
-  if (model.state === 'failed') {
+  if (model.connection.kind === 'unread' && model.connection.outage) {
     const action = real === undefined ? undefined : { id: 'reconnect', title: t('Reconnect') };
-    return { text: t('Can’t show the swarm: {0}', model.failure), ...(action && { action }) };
+    return { text: t('Swarmscope retries by itself.'), ...(action && { action }) };
   }
+  if (model.state === 'failed') return { text: t('Can’t show the swarm: {0}', model.failure) };
   if (model.state !== 'running') return { text: t('Opening the swarm…') };
   if (model.swarm === 'off')
     return { text: t('All nodes are off.'), action: { id: 'startNodes', title: t('Start Nodes') } };

@@ -81,6 +81,8 @@ export type ToPage =
   | { readonly kind: 'tasks'; readonly tasks: Int32Array; readonly gone: Int32Array; readonly more: boolean }
   /** Another moment is shown. Unless `played` is true, its differences aren't announced as events. */
   | { readonly kind: 'moment'; readonly played: boolean }
+  /** The cause of an outage and the data's age. The text is empty while the data is current. */
+  | { readonly kind: 'outage'; readonly text: string; readonly action?: Action }
   | { readonly kind: 'details'; readonly details?: Details }
   /** Opens the requested context menu. `context` holds the keys for its `when` clauses. */
   | { readonly kind: 'menu'; readonly key: number; readonly context: string }
@@ -98,6 +100,7 @@ export type FromPage =
   | { readonly kind: 'menu'; readonly key: number }
   | { readonly kind: 'run'; readonly key: number; readonly action: string }
   | { readonly kind: 'empty' }
+  | { readonly kind: 'diagnose' }
   | { readonly kind: 'drop'; readonly key: number; readonly on: Drop }
   | { readonly kind: 'attach'; readonly service: number; readonly network: number }
   | { readonly kind: 'trace'; readonly from: number; readonly question: string }
@@ -122,6 +125,7 @@ export function readFromPage(message: unknown): FromPage | undefined {
     case 'ready':
     case 'taken':
     case 'empty':
+    case 'diagnose':
       return { kind };
     case 'select':
     case 'menu':

@@ -49,3 +49,23 @@ export function showReal(name: string): void {
   place.textContent = name === '' ? '' : say('real', name);
   place.title = place.textContent;
 }
+
+/**
+ * Shows a banner with an outage's cause and the data's age, and takes the green out of the page. An empty text removes
+ * the banner.
+ */
+export function showOutage(text: string, button?: { readonly title: string; run(): void }): void {
+  document.body.classList.toggle('outage', text !== '');
+  const banner = document.getElementById('outage') ?? Object.assign(make('section'), { id: 'outage' });
+  if (text === '') {
+    banner.remove();
+    return;
+  }
+  if (!banner.isConnected) {
+    banner.append(make('span'));
+    if (button) banner.appendChild(make('button', 'primary', button.title)).onclick = button.run;
+    document.body.prepend(banner);
+  }
+  banner.firstChild!.textContent = text;
+  banner.setAttribute('aria-label', text);
+}

@@ -1,4 +1,4 @@
-import { applyStrings, element, make, say, showReal } from '../../../views/webview/dom';
+import { applyStrings, element, make, say, showOutage, showReal } from '../../../views/webview/dom';
 import type { Knobs } from '../model/knob-names';
 import { duration } from '../model/time';
 import type { FromPage, SavedState, Side, ToPage, View } from '../protocol';
@@ -182,6 +182,9 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
   switch (data.kind) {
     case 'begin':
       begin(data);
+      break;
+    case 'outage':
+      showOutage(data.text, { title: data.title, run: () => postMessage({ kind: 'diagnose' }) });
       break;
     case 'plan':
     case 'wrong': {

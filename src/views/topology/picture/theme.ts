@@ -15,6 +15,8 @@ export interface Theme {
   readonly good: string;
   readonly warn: string;
   readonly bad: string;
+  /** True if the data is old, so that services lose their colours. */
+  readonly isFaded?: boolean;
   readonly font: string;
 }
 
@@ -28,6 +30,7 @@ export const palettes: Readonly<Record<'dark' | 'light', readonly string[]>> = {
 };
 
 export function serviceColour(theme: Theme, hue: number): string {
+  if (theme.isFaded) return theme.quiet;
   return palettes[theme.kind === 'dark' || theme.kind === 'contrast-dark' ? 'dark' : 'light'][hue % hues]!;
 }
 

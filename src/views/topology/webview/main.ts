@@ -1,6 +1,6 @@
 /** The topology's webview. It passes the host's changes to the diagram, the tables and the details pane. */
 
-import { applyStrings, element, say, showReal } from '../../webview/dom';
+import { applyStrings, element, say, showOutage, showReal } from '../../webview/dom';
 import { isTrouble, unpackTasks } from '../model/items';
 import { createMatcher } from '../model/query';
 import { TopologyGraph } from '../model/topology-graph';
@@ -237,6 +237,9 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       if (data.played) break;
       loaded = false;
       activity.write('');
+      break;
+    case 'outage':
+      showOutage(data.text, data.action && { title: data.action.title, run: () => send({ kind: 'diagnose' }) });
       break;
     case 'details':
       details = data.details;

@@ -33,6 +33,7 @@ export function readTheme(): Theme {
     good: read(text, 'charts-green'),
     warn: read(text, 'editorWarning-foreground', 'charts-yellow'),
     bad: read(text, 'editorError-foreground', 'charts-red'),
+    isFaded: classList.contains('outage'),
     font: style.getPropertyValue('--vscode-font-family').trim() || 'sans-serif',
   };
 }

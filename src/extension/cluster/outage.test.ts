@@ -1,0 +1,251 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { EngineClient } from '../../client/engine-client';
+import type { OpenSimulation } from '../../client/simulation';
+import { openSimulation } from '../../client/simulation';
+import type { Transport, TransportRequest } from '../../client/transport';
+import { ClusterModel } from '../../views/model/cluster-model';
+import { DataRows } from '../../views/model/data-rows';
+import { NetworkRows } from '../../views/model/network-rows';
+import { NodeRows } from '../../views/model/node-rows';
+import { OutageRows, outageNote } from '../../views/model/outage-rows';
+import type { Row, RowSource } from '../../views/model/rows';
+import { colors } from '../../views/model/rows';
+import { ServiceTree } from '../../views/model/service-tree';
+import { statusText } from '../../views/model/status';
+import { TopologyHost } from '../../views/topology/host';
+import type { ViewContext } from '../../views/view-context';
+import { withoutLab } from './real';
+import { fakeHost } from './testing/fake-host';
+
+/** Imitates the way to a real engine, which a test can freeze or stop. */
+class Remote implements Transport {
+  readonly label = 'remote';
+  /** The times of the requests and streams that failed to connect. Each would be an SSH login. */
+  readonly attempts: number[] = [];
+  /** Changes the answer of `/info`. */
+  swarmInfo = {};
+  /** The milliseconds for which a list of tasks is delayed. */
+  taskDelay = 0;
+  #thawed: Promise<void> | undefined;
+  #thaw = (): void => {};
+  #process = new AbortController();
+
+  constructor(private readonly engine: Transport) {}
+
+  freeze(): void {
+    this.#thawed = new Promise((done) => {
+      this.#thaw = done;
+    });
+  }
+
+  stop(): void {
+    this.#process.abort();
+  }
+
+  recover(): void {
+    this.#thaw();
+    if (this.#process.signal.aborted) this.#process = new AbortController();
+  }
+
+  async request(request: TransportRequest) {
+    await this.#connect();
+    if (request.path.startsWith('/tasks') && this.taskDelay)
+      await new Promise((done) => setTimeout(done, this.taskDelay));
+    const answer = await this.engine.request(request);
+    if (request.path !== '/info') return answer;
+    const info = answer.body as { Swarm: object };
+    return { ...answer, body: { ...info, Swarm: { ...info.Swarm, ...this.swarmInfo } } };
+  }
+
+  async open(request: TransportRequest) {
+    await this.#connect();
+    return this.engine.open({ ...request, signal: AbortSignal.any([request.signal!, this.#process.signal]) });
+  }
+
+  hijack = (request: TransportRequest) => this.engine.hijack(request);
+
+  close(): void {}
+
+  async #connect(): Promise<void> {
+    await this.#thawed;
+    if (!this.#process.signal.aborted) return;
+    this.attempts.push(Date.now());
+    throw new Error('Cannot connect to the Docker daemon at ssh://remote. Is the docker daemon running?');
+  }
+}
+
+let simulation: OpenSimulation;
+let near: EngineClient;
+let remote: Remote;
+let model: ClusterModel;
+const pass = (seconds: number) => vi.advanceTimersByTimeAsync(seconds * 1_000);
+const power = (to: 'on' | 'off') => Promise.all(['swarm-2', 'swarm-3'].map((node) => near.lab.power(node, to)));
+const createService = (Name: string) =>
+  near.services.create({ Name, TaskTemplate: { ContainerSpec: { Image: 'nginx:alpine' } } });
+
+beforeEach(async () => {
+  vi.useFakeTimers();
+  simulation = await openSimulation({ host: fakeHost, config: { nodes: 3, managers: 3 } });
+  near = new EngineClient(simulation.transportFor('swarm-1'));
+  remote = new Remote(simulation.transportFor('swarm-1'));
+  model = new ClusterModel(new EngineClient(withoutLab(remote)));
+  await createService('web');
+  await near.secrets.create({ Name: 'key', Data: 'eA==' });
+  await pass(30);
+});
+
+afterEach(async () => {
+  model.stop();
+  vi.useRealTimers();
+  await simulation.close();
+});
+
+async function start(): Promise<void> {
+  await model.start();
+  await model.data.read();
+  await pass(10);
+}
+
+/** Returns all rows of all trees, as the editor wraps them. */
+function trees(): Row[][] {
+  const sources = [
+    new NodeRows(model),
+    new ServiceTree(model, () => undefined),
+    new NetworkRows(model),
+    new DataRows(model),
+  ];
+  const below = (source: RowSource, rows: Row[]): Row[] =>
+    rows.flatMap((row) => [row, ...(row.folding === 'none' ? [] : below(source, source.children(row)))]);
+  return sources.map((source) => new OutageRows(model, source)).map((source) => below(source, source.roots()));
+}
+
+const labels = () => trees().flatMap((rows) => rows.map(({ label }) => label));
+const greenRows = () => trees().flatMap((rows) => rows.filter(({ icon }) => icon.color === colors.good));
+
+/** Returns a function that gives the text of the topology's banner. */
+function openTopology(): () => string {
+  let banner = '';
+  const host = new TopologyHost({ model, real: 'prod', travel: {} } as ViewContext, {
+    visible: true,
+    post(message) {
+      if (message.kind === 'outage') banner = message.text;
+    },
+    offer: (actions) => actions,
+    colorSchemes: undefined,
+    saveColorSchemes() {},
+  });
+  host.begin();
+  return () => banner;
+}
+
+/** Passes time until `docker node ls` no longer gets an answer at once. */
+async function untilNodeLsFails(): Promise<void> {
+  for (let isListed = true; isListed; ) {
+    isListed = false;
+    near.nodes.list().then(
+      () => (isListed = true),
+      () => {},
+    );
+    await pass(1);
+  }
+}
+
+const outages = {
+  'a lost quorum': { cause: 'No quorum', begin: () => power('off').then(untilNodeLsFails), end: () => power('on') },
+  'a frozen manager': { cause: 'Manager silent', begin: () => remote.freeze(), end: () => remote.recover() },
+  'a stopped engine': { cause: 'Engine unreachable', begin: () => remote.stop(), end: () => remote.recover() },
+};
+
+describe.each(Object.entries(outages))('a real swarm with %s', (_, { cause, begin, end }) => {
+  it.each([0, 6, 13])('shows no green row 30 s later, if it begins %i s into a poll', async (offset) => {
+    await start();
+    await pass(offset);
+    expect(greenRows()).not.toEqual([]);
+    await begin();
+    await pass(29);
+    expect([model.connection.kind, greenRows()]).toEqual(['old', []]);
+  });
+
+  it('shows the cause and the age in every view, keeps the rows, and recovers by itself', async () => {
+    await start();
+    const banner = openTopology();
+    await begin();
+    await pass(130);
+    for (const [first] of trees()) expect(first).toMatchObject({ label: cause, description: '2 min old · Diagnose' });
+    expect(labels()).toEqual(expect.arrayContaining(['swarm-3', 'web', 'web.1', 'ingress', 'key']));
+    expect(statusText(model, 'prod')).toContain(`${cause} · 2 min old`);
+    for (const text of [banner(), outageNote(model)]) expect(text).toMatch(/The data is 2 min old/);
+    expect(banner()).not.toContain('rpc error');
+
+    await end();
+    await pass(60);
+    expect([model.connection.kind, banner(), labels().includes(cause)]).toEqual(['current', '', false]);
+    expect(greenRows()).not.toEqual([]);
+    // Only an event can bring the news this soon.
+    await near.networks.create({ Name: 'later', Driver: 'overlay' });
+    await pass(1);
+    expect(labels()).toContain('later');
+  });
+
+  it('says that it was never read after a reload, and recovers by itself', async () => {
+    await begin();
+    await pass(30);
+    const started = expect(model.start()).rejects.toThrow(/^(?!rpc error)/);
+    await pass(29);
+    await started;
+    for (const rows of trees()) expect(rows).toMatchObject([{ label: cause, description: 'never read · Diagnose' }]);
+    await end();
+    await pass(60);
+    expect([model.state, model.connection.kind]).toEqual(['running', 'current']);
+    expect(labels()).toContain('web');
+  });
+});
+
+it('Refresh without a quorum fails in plain words', async () => {
+  await start();
+  await power('off');
+  await pass(60);
+  await expect(model.refresh()).rejects.toThrow(/^The swarm has no leader, because too few managers are online\.$/);
+});
+
+it('retries a stopped engine with growing pauses, and connects at most five times in 30 s', async () => {
+  await start();
+  remote.stop();
+  await pass(300);
+  const { attempts } = remote;
+  expect(attempts.filter((at, index) => (attempts[index + 5] ?? Infinity) - at <= 30_000)).toEqual([]);
+  const pauses = attempts.slice(1).map((at, index) => Math.round((at - attempts[index]!) / 1_000));
+  expect(pauses.slice(0, 6)).toEqual([0, 3, 6, 12, 20, 20]);
+});
+
+it('keeps the rows of a manager that has restarted and isn’t back in its swarm', async () => {
+  await start();
+  await power('off');
+  remote.swarmInfo = { LocalNodeState: 'pending', ControlAvailable: false };
+  await pass(90);
+  expect(labels()).toEqual(expect.arrayContaining(['No quorum', 'web']));
+});
+
+it('stays current while a healthy swarm is idle, or slow to list its tasks', async () => {
+  await start();
+  const kinds = new Set<string>();
+  model.onDidChange(() => kinds.add(model.connection.kind));
+  await pass(300);
+  remote.taskDelay = 60_000;
+  await createService('more');
+  await pass(200);
+  expect([...kinds]).toEqual(['current']);
+});
+
+it('marks the simulation’s own lists as old while it has no quorum, also when it is opened then', async () => {
+  model = new ClusterModel(near);
+  await start();
+  await power('off');
+  await pass(60);
+  expect([statusText(model), greenRows()]).toEqual([expect.stringMatching(/No quorum · \d+ s old/), []]);
+  await model.start();
+  expect([model.state, statusText(model)]).toEqual(['running', expect.stringContaining('No quorum · never read')]);
+  await power('on');
+  await pass(60);
+  expect([model.connection.kind, labels()]).toEqual(['current', expect.arrayContaining(['web'])]);
+});

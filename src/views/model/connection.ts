@@ -1,0 +1,176 @@
+import { messageOf } from '../../api/errors';
+import { isRefusal } from '../../client/transport';
+import { NoAnswer, withTimeout } from '../../diagnosis/requests';
+import { t } from './l10n';
+
+/** The reason why the manager doesn't confirm the lists. */
+export interface Outage {
+  readonly cause: 'no-quorum' | 'no-leader' | 'locked' | 'silent' | 'unreachable' | 'refused';
+  /** The error's message, without gRPC's prefix. */
+  readonly error: string;
+}
+
+/** Says whether the model's lists are current. `since` is their last confirmation, in wall milliseconds. */
+export type Connection =
+  | { readonly kind: 'current'; readonly outage?: undefined }
+  | { readonly kind: 'old'; readonly outage: Outage; readonly since: number }
+  | { readonly kind: 'unread'; readonly outage?: Outage };
+
+/** Delays in wall milliseconds. A hanging manager is noticed after `silence` plus `patience` at most. */
+const delays = {
+  /** The time without a confirmation after which a probe is sent. The model's slowest poll comes earlier. */
+  silence: 17_000,
+  /** The same for a swarm that was never read. */
+  firstSilence: 4_000,
+  /** The timeout of a probe. */
+  patience: 8_000,
+  /** The step in which an age below a minute is shown. */
+  ageStep: 5_000,
+};
+
+/**
+ * Returns the growing pause before a retry, in wall milliseconds. Each retry may be an SSH login, and `ufw limit ssh`
+ * allows five in 30 seconds.
+ */
+export const retryPause = (failures: number): number => Math.min(3_000 * 2 ** failures, 20_000);
+
+export function outageOf(thrown: unknown): Outage {
+  const error = messageOf(thrown).replace(/rpc error: code = \w+ desc = /g, '');
+  if (!isRefusal(thrown))
+    return { cause: thrown instanceof NoAnswer || /^timed out/.test(error) ? 'silent' : 'unreachable', error };
+  if (/does not have a leader/.test(error)) return { cause: 'no-quorum', error };
+  if (/deadline exceeded|no elected cluster leader/.test(error)) return { cause: 'no-leader', error };
+  return { cause: /needs to be unlocked/.test(error) ? 'locked' : 'refused', error };
+}
+
+/** Returns an outage's cause as a label and as a sentence. */
+export function wordsOf({ cause, error }: Outage): readonly [label: string, sentence: string] {
+  switch (cause) {
+    case 'no-quorum':
+      return [t('No quorum'), t('The swarm has no leader, because too few managers are online.')];
+    case 'no-leader':
+      return [t('No leader'), t('The manager gets no answer from a leader. The quorum is probably lost.')];
+    case 'locked':
+      return [t('Swarm locked'), t('The swarm is locked. Run docker swarm unlock on a manager.')];
+    case 'silent':
+      return [t('Manager silent'), t('The manager doesn’t answer.')];
+    case 'unreachable':
+      return [t('Engine unreachable'), error];
+    case 'refused':
+      return [t('Engine refuses'), error];
+  }
+}
+
+export interface OutageTexts {
+  /** The cause in two words, such as "No quorum". */
+  readonly cause: string;
+  /** The data's age, such as "45 s old" or "never read". */
+  readonly age: string;
+  /** The cause and the age in whole sentences. */
+  readonly text: string;
+}
+
+/** Returns the words that a view shows while the manager doesn't confirm its data. Otherwise returns undefined. */
+export function outageTexts(connection: Connection): OutageTexts | undefined {
+  if (!connection.outage) return undefined;
+  const [cause, reason] = wordsOf(connection.outage);
+  const sentence = reason.replace(/(?<![.?!。])$/, '.');
+  if (connection.kind !== 'old')
+    return { cause, age: t('never read'), text: `${sentence} ${t('Swarmscope hasn’t read the swarm yet.')}` };
+  const age = durationText(Date.now() - connection.since);
+  return { cause, age: t('{0} old', age), text: `${sentence} ${t('The data is {0} old.', age)}` };
+}
+
+const stepOf = (age: number): number => (age < 60_000 ? delays.ageStep : 60_000);
+
+function durationText(age: number): string {
+  const seconds = Math.max(1, (age - (age % stepOf(age))) / 1_000);
+  if (seconds < 60) return t('{0} s', seconds);
+  return seconds < 7_200 ? t('{0} min', seconds / 60) : t('{0} h', Math.floor(seconds / 3_600));
+}
+
+interface WatchListener {
+  /** Sends a small request that fails whenever `docker node ls` would. */
+  probe(): Promise<unknown>;
+  onProbeFailed(error: unknown): void;
+  /** Called when the text of the data's age changes. */
+  onAged(): void;
+}
+
+/** Holds the state of the connection, and probes a real swarm's manager when no listing has confirmed it for a while. */
+export class ConnectionWatch {
+  #state: Connection = { kind: 'unread' };
+  /** Undefined for a simulation, which reports every change and so is current until a listing fails. */
+  #confirmedAt: number | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(private readonly listener: WatchListener) {}
+
+  get state(): Connection {
+    return this.#state;
+  }
+
+  /** Starts to probe a real swarm whose first listing hasn't ended. */
+  expectAnswer(): void {
+    if (this.#state.kind === 'unread' && !this.#state.outage) this.#probeAfter(delays.firstSilence);
+  }
+
+  /** Records that the lists are current. */
+  confirm(isSimulated: boolean): void {
+    this.reset();
+    this.#state = { kind: 'current' };
+    if (isSimulated) return;
+    this.#confirmedAt = Date.now();
+    this.#probeAfter(delays.silence);
+  }
+
+  lose(outage: Outage): void {
+    const state = this.#state;
+    this.#cancel();
+    if (state.kind === 'unread') {
+      this.#state = { kind: 'unread', outage };
+      return;
+    }
+    const since = state.kind === 'old' ? state.since : (this.#confirmedAt ?? Date.now());
+    this.#state = { kind: 'old', outage, since };
+    this.#announceAge(since);
+  }
+
+  reset(): void {
+    this.#cancel();
+    this.#state = { kind: 'unread' };
+    this.#confirmedAt = undefined;
+  }
+
+  #cancel(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
+  #probeAfter(delay: number): void {
+    this.#cancel();
+    // A probe's result counts only if no listing has ended meanwhile.
+    const timer = setTimeout(() => {
+      withTimeout(delays.patience, () => this.listener.probe()).then(
+        () => {
+          if (this.#timer !== timer) return;
+          if (this.#state.kind === 'current') this.confirm(false);
+          else this.#probeAfter(delay);
+        },
+        (error: unknown) => this.#timer === timer && this.listener.onProbeFailed(error),
+      );
+    }, delay);
+    this.#timer = timer;
+  }
+
+  #announceAge(since: number): void {
+    const age = Date.now() - since;
+    this.#timer = setTimeout(
+      () => {
+        this.#announceAge(since);
+        this.listener.onAged();
+      },
+      stepOf(age) - (age % stepOf(age)),
+    );
+  }
+}
