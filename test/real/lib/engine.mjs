@@ -74,6 +74,8 @@ export function provideEngine() {
 
 /** Does the part of the packages' installation scripts that the engine needs. */
 function configure(top) {
+  fs.rmSync(path.join(top, 'var/run'), { recursive: true, force: true });
+  fs.symlinkSync('../run', path.join(top, 'var/run'));
   for (const name of ['passwd', 'group'])
     fs.copyFileSync(path.join(top, `usr/share/base-passwd/${name}.master`), path.join(top, 'etc', name));
   for (const program of ['iptables', 'ip6tables'])
