@@ -1,6 +1,7 @@
 // Bundles the shell library (just-bash) for the simulation. Its asynchronous functions become generators over a promise
 // that it is handed, and time, timers and chance are parameters too: so the core drives it by itself, without Node and
 // without races, and it is a file of its own that is loaded when the first script runs.
+import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -233,10 +234,12 @@ export async function writeLibrary(folder) {
   return metafile;
 }
 
-/** Makes the cached bundle unless it is there already for this version of the library. */
+/** Makes the cached bundle unless it is there already for this version of the library and of our patches. */
 export async function makeCached() {
   const { version } = JSON.parse(fs.readFileSync(path.join(root, 'node_modules/just-bash/package.json'), 'utf8'));
-  const stamp = `// just-bash ${version}, made by ${fs.statSync(import.meta.filename).size}, ${interpretersMark()}\n`;
+  const scripts = [import.meta.filename, path.join(import.meta.dirname, 'changed-bundle.mjs')];
+  const hash = scripts.reduce((sum, file) => sum.update(fs.readFileSync(file)), createHash('sha256')).digest('hex');
+  const stamp = `// just-bash ${version}, made by ${hash}, ${interpretersMark()}\n`;
   if (fs.existsSync(cached) && fs.readFileSync(cached, 'utf8').startsWith(stamp)) return;
   fs.mkdirSync(path.dirname(cached), { recursive: true });
   const own = `${cached}.${process.pid}`;
