@@ -2,10 +2,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { aptIn, debianKeyring, debianMirror } from '../../../scripts/debian.mjs';
 import { root } from '../../../scripts/lib.mjs';
 
 const suite = process.env.DEBIAN_SUITE ?? 'sid';
-const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
 const packages =
   `docker.io docker-cli containerd runc tini-static busybox-static iptables iproute2 procps mount util-linux
   bash dash coreutils grep sed base-files base-passwd ca-certificates libnss-systemd-`.split(/\s+/);
@@ -14,13 +14,6 @@ const packages =
 export const engineRoot = path.join(root, '.vscode-test', `engine-${suite}`);
 
 const isInstalled = (program) => spawnSync('sh', ['-c', 'command -v "$0"', program]).status === 0;
-
-/** Returns the address from which this machine takes Debian's packages. */
-function mirror() {
-  if (process.env.DEBIAN_MIRROR) return process.env.DEBIAN_MIRROR;
-  const args = ['indextargets', '--no-release-info', '--format', '$(REPO_URI)', 'Created-By: Packages'];
-  return /^\S+\/debian\/$/m.exec(spawnSync('apt-get', args, { encoding: 'utf8' }).stdout ?? '')?.[0];
-}
 
 /** Lists everything that a real swarm needs and this machine lacks. */
 export function missingForRealSwarm() {
@@ -31,8 +24,8 @@ export function missingForRealSwarm() {
   if (spawnSync('unshare', ['--net', '--mount', 'true']).status > 0) return ['the right to make namespaces'];
   return [
     ...programs.filter((program) => !isInstalled(program)),
-    ...(mustFetch && !fs.existsSync(keyring) ? ['the package debian-archive-keyring'] : []),
-    ...(mustFetch && !mirror() ? ['the address of a Debian mirror in DEBIAN_MIRROR'] : []),
+    ...(mustFetch && !fs.existsSync(debianKeyring) ? ['the package debian-archive-keyring'] : []),
+    ...(mustFetch && !debianMirror() ? ['the address of a Debian mirror in DEBIAN_MIRROR'] : []),
   ];
 }
 
@@ -45,22 +38,9 @@ export function provideEngine() {
   const removeWork = () => fs.rmSync(work, { recursive: true, force: true });
   removeWork();
   try {
-    for (const folder of ['lists/partial', 'archives/partial', 'root'])
-      fs.mkdirSync(inWork(folder), { recursive: true });
-    fs.writeFileSync(inWork('status'), '');
-    fs.writeFileSync(inWork('sources.list'), `deb [signed-by=${keyring}] ${mirror()} ${suite} main\n`);
-    const options = Object.entries({
-      'Dir::State::Lists': inWork('lists'),
-      'Dir::State::status': inWork('status'),
-      'Dir::Etc::SourceList': inWork('sources.list'),
-      'Dir::Etc::SourceParts': '/dev/null',
-      'Dir::Cache': work,
-      'APT::Install-Recommends': 0,
-      'Debug::NoLocking': 1,
-    }).map(([key, value]) => `-o${key}=${value}`);
-    const apt = (...args) => execFileSync('apt-get', [...options, '-qq', ...args], { stdio: 'inherit' });
-    apt('update');
-    apt('--yes', '--download-only', 'install', ...packages);
+    const apt = aptIn(work, suite);
+    if (!apt('update') || !apt('--yes', '--download-only', 'install', ...packages))
+      throw new Error(`apt-get couldn't fetch Docker from Debian ${suite}`);
     const files = fs.readdirSync(inWork('archives')).filter((file) => file.endsWith('.deb'));
     // base-files comes first, because it makes the links /bin and /lib.
     files.sort((a, b) => b.startsWith('base-files_') - a.startsWith('base-files_'));

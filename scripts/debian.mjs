@@ -1,0 +1,33 @@
+// Fetches Debian's packages into a folder. Nothing is installed, and the machine's own lists of packages stay as they are.
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+
+export const debianKeyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
+
+/** Returns the address from which this machine takes Debian's packages, or undefined on another system. */
+export function debianMirror() {
+  if (process.env.DEBIAN_MIRROR) return process.env.DEBIAN_MIRROR;
+  const args = ['indextargets', '--no-release-info', '--format', '$(REPO_URI)', 'Created-By: Packages'];
+  return /^\S+\/debian\/$/m.exec(spawnSync('apt-get', args, { encoding: 'utf8' }).stdout ?? '')?.[0];
+}
+
+/** Returns a function that runs `apt-get` with its lists and downloads in `folder`, and says whether it succeeded. */
+export function aptIn(folder, suite) {
+  const inFolder = (name) => path.join(folder, name);
+  for (const name of ['lists/partial', 'archives/partial']) fs.mkdirSync(inFolder(name), { recursive: true });
+  fs.writeFileSync(inFolder('status'), '');
+  fs.writeFileSync(inFolder('sources.list'), `deb [signed-by=${debianKeyring}] ${debianMirror()} ${suite} main\n`);
+  const options = Object.entries({
+    'Dir::Etc::SourceList': inFolder('sources.list'),
+    'Dir::Etc::SourceParts': '/dev/null',
+    'Dir::State::Lists': inFolder('lists'),
+    'Dir::State::status': inFolder('status'),
+    'Dir::Cache': folder,
+    'APT::Install-Recommends': 0,
+    'APT::Sandbox::User': 'root',
+    'Debug::NoLocking': 1,
+  }).map(([name, value]) => `-o${name}=${value}`);
+  return (...args) =>
+    spawnSync('apt-get', [...options, '-qq', ...args], { cwd: folder, stdio: 'inherit' }).status === 0;
+}
