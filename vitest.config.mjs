@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import { defineConfig } from 'vitest/config';
-import { files, root, runsLongTests } from './scripts/lib.mjs';
+import { files, root } from './scripts/lib.mjs';
+import { runsInSuite, suiteOfUnitFile, unitFiles } from './scripts/suites.mjs';
 import './test/state-folder.mjs';
 
 /** The tests of the extension and the client that replace a module, a global or the timers. */
@@ -14,8 +15,7 @@ const finalizers = 'src/client/background/list-sender.test.ts';
 /** This test runs a thread out of memory, which ends the whole process where the young generation is larger than the limit. */
 const outOfMemory = 'src/client/background/open.test.ts';
 
-/** These fill the stated limits, or start a real client many times. */
-const long = ['src/engine/past/timeline-store.test.ts', 'test/conformance/{buildx,limits,stack-merge}.test.ts'];
+const otherSuite = unitFiles().filter((file) => !runsInSuite(suiteOfUnitFile(file)));
 
 /** The swarm, its network and its DNS have to work without guests. */
 const withoutGuests = [
@@ -33,6 +33,8 @@ const lessCollecting = ['--min-semi-space-size=64', '--max-semi-space-size=64', 
 export default defineConfig({
   test: {
     environment: 'node',
+    // Each project adds its own exclusions to these.
+    exclude: otherSuite,
     execArgv: laterCompiler,
     globalSetup: ['scripts/just-bash.mjs'],
     setupFiles: ['test/seed.mjs', 'test/shell-library.mjs'],
@@ -53,7 +55,7 @@ export default defineConfig({
           name: 'core',
           execArgv: lessCollecting,
           include: ['src/**/*.test.ts', 'test/*.test.ts', 'test/conformance/**/*.test.ts'],
-          exclude: [...editor, finalizers, outOfMemory, ...withoutGuests, ...(runsLongTests() ? [] : long)],
+          exclude: [...editor, finalizers, outOfMemory, ...withoutGuests],
           isolate: false,
           setupFiles: ['test/guests.mjs', 'test/plain-exports.mjs'],
         },

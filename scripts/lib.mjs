@@ -61,6 +61,3 @@ export function counts(output) {
   const found = [...output.matchAll(/(\d+) passed, (\d+) failed/g)].at(-1);
   return found ? { passed: Number(found[1]), failed: Number(found[2]) } : undefined;
 }
-
-/** Whether the long tests run too, as with `npm run test:all`. */
-export const runsLongTests = () => Boolean(process.env.LONG_TESTS);

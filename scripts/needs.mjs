@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { findChromium, hostDir, hostSupported } from '../test/host/host.mjs';
 import { provideDescriptions } from './api-descriptions.mjs';
-import { run, runsLongTests } from './lib.mjs';
+import { run } from './lib.mjs';
 
 const succeeds = (command, ...args) => spawnSync(command, args, { stdio: 'ignore' }).status === 0;
 
@@ -65,7 +65,7 @@ export async function provideComparisons() {
  * Installs the browser and the hosts while other tests run. Gives one sentence that says why the tests in the editor cannot
  * run here; undefined when they can.
  */
-export async function provideEditor() {
+export async function provideEditor({ oldest = false } = {}) {
   if (!hostSupported) return 'The tests in the editor need Linux on x64.';
   await install(forEditor);
   const left = missingOf(forEditor);
@@ -75,7 +75,7 @@ export async function provideEditor() {
   // A part that finds no host installs it itself, so a failure here costs only time.
   if (!process.env.VSCODE_HOST_DIR) {
     await succeedsBeside('bash', 'test/host/install.sh');
-    if (runsLongTests()) await succeedsBeside('bash', 'test/host/install.sh', '--oldest');
+    if (oldest) await succeedsBeside('bash', 'test/host/install.sh', '--oldest');
   }
   return undefined;
 }

@@ -1,21 +1,22 @@
 // Runs the tests, part after part, and ends in one line `N passed, N failed, N skipped`.
-//   node scripts/test.mjs                      all parts, without the long tests
-//   node scripts/test.mjs all                  the same with them; LONG_TESTS=1 adds them to one part
-//   node scripts/test.mjs PART [FILTER...]     one part, with what it needs; the filter goes to its runner
-// A part that fails does not keep the next ones from running. A part that has test files but runs none of their tests
-// has failed; a part that has no test file is left out, with a word about it. A part that this machine cannot run is
-// skipped; in CI it has failed.
+//   node scripts/test.mjs                      the quick suite, for each commit; scripts/suites.mjs divides the files
+//   node scripts/test.mjs long                 the long suite, which has the rest
+//   node scripts/test.mjs all                  both
+//   node scripts/test.mjs PART [FILTER...]     one part of both suites, with what it needs; the filter goes to its runner
+// A part that fails does not keep the next ones from running. A part that runs no test has failed. A part that this machine
+// cannot run is skipped; in CI it has failed.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { condaNode } from './conda-node.mjs';
-import { counts, files, node, root, run, runsLongTests } from './lib.mjs';
+import { condaNode } from './conda.mjs';
+import { counts, files, node, root, run } from './lib.mjs';
 import '../test/state-folder.mjs';
 import { provideComparisons, provideEditor } from './needs.mjs';
+import { runsInSuite, suiteOfUnitFile, suiteOfWalk, unitFiles, walkNames } from './suites.mjs';
 
-const filters = process.argv.slice(3);
-if (process.argv[2] === 'all') process.env.LONG_TESTS = '1';
-const only = process.argv[2] === 'all' ? undefined : process.argv[2];
+const [asked = 'quick', ...filters] = process.argv.slice(2);
+const only = ['quick', 'long', 'all'].includes(asked) ? undefined : asked;
+process.env.TEST_SUITE = asked === 'quick' || asked === 'long' ? asked : '';
 // The bundler and the compiler are written in Go, and are faster when they collect garbage less often.
 process.env.GOGC ??= '400';
 
@@ -46,11 +47,11 @@ async function countedBeside(args) {
 }
 const build = async () => asTest(await node(['build.mjs']));
 
-async function unit(program = process.execPath, chosen = filters) {
+async function unit(program = process.execPath, chosen = filters, env = {}) {
   const report = path.join(root, 'out/unit.json');
   fs.rmSync(report, { force: true });
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  const { code } = await run(program, ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...chosen]);
+  const { code } = await run(program, ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...chosen], { env });
   if (!fs.existsSync(report)) return { passed: 0, failed: 1 };
   const { numPassedTests, numFailedTests, testResults } = JSON.parse(fs.readFileSync(report, 'utf8'));
   // A file that could not even be loaded has failed without a test in it that did.
@@ -78,7 +79,7 @@ async function newest() {
     'node/real-engine',
     'node/http-',
   ];
-  if (program) return unit(program, filters.length > 0 ? filters : sockets);
+  if (program) return unit(program, filters.length > 0 ? filters : sockets, { TEST_SUITE: '' });
   return lacking('The part "newest" needs micromamba to install Node 26, or the path of that program in NEWEST_NODE.');
 }
 
@@ -105,21 +106,19 @@ async function conformance() {
 
 /** Programs in test/conformance that end in `N passed, N failed`; `lib*.mjs` is what they share. */
 const conformanceFiles = () => files('test/conformance', (file) => /^test\/conformance\/(?!lib)[^/]+\.mjs$/.test(file));
-const hasExtension = () => fs.existsSync(path.join(root, 'src/extension/extension.ts'));
-const hasHostTests = () => hasExtension() && files('test/host', (file) => file.endsWith('.test.ts')).length > 0;
-const hasWalks = () => hasExtension() && files('test/ui', (file) => file.endsWith('.walk.mjs')).length > 0;
 
 // In the order in which they run. `needs`: parts to run first when this one is asked for alone. `machine`: needs
 // Chromium and the extension host. `beside`: it leaves a processor free, so the parts after it run beside it.
+// `suite`: the only suite that has the part.
 const parts = {
-  lint: { run: () => counted(['scripts/lint.mjs']) },
-  build: { run: build },
-  conformance: { run: conformance, exists: () => conformanceFiles().length > 0, needs: ['build'] },
+  lint: { run: () => counted(['scripts/lint.mjs']), suite: 'quick' },
+  build: { run: build, suite: 'long' },
+  conformance: { run: conformance, needs: ['build'], suite: 'long' },
   // It replaces that build, so the hosts of a whole run load what users get.
-  package: { run: async () => asTest(await node(['scripts/package.mjs'])), exists: hasExtension },
+  package: { run: async () => asTest(await node(['scripts/package.mjs'])) },
   // The program as users install it, by a package and by a git address. It takes the time in which unit tests wait.
-  install: { run: install, beside: true },
-  unit: { run: unit, exists: () => files('src', (file) => file.endsWith('.test.ts')).length > 0 },
+  install: { run: install, beside: true, suite: 'long' },
+  unit: { run: unit },
   // Recordings of real engines, where a folder of them is named: those whose outcome hangs least on the machine's speed.
   replay: {
     async run() {
@@ -132,35 +131,39 @@ const parts = {
     },
     beside: true,
     exists: () => Boolean(process.env.SWARMSCOPE_ORACLE),
+    suite: 'long',
   },
   oldest: {
     run: () => countedBeside(['test/runTest.mjs', '--oldest']),
-    exists: () => hasHostTests() && (only === 'oldest' || runsLongTests()),
+    suite: 'long',
     needs: ['build'],
     machine: true,
     beside: true,
   },
   host: {
     run: () => countedBeside(['test/runTest.mjs', ...filters]),
-    exists: hasHostTests,
+    suite: 'quick',
     needs: ['build'],
     machine: true,
     beside: true,
   },
-  newest: { run: newest },
-  ui: { run: () => counted(['test/ui/run.mjs', ...filters]), exists: hasWalks, needs: ['package'], machine: true },
+  newest: { run: newest, suite: 'long' },
+  ui: { run: () => counted(['test/ui/run.mjs', ...filters]), needs: ['package'], machine: true },
 };
 if (only && !parts[only]) {
   console.error(`There is no part ${only}; there are ${Object.keys(parts).join(', ')}.`);
   process.exit(2);
 }
 
-const chosen = only ? [...(parts[only].needs ?? []), only] : Object.keys(parts);
+const isInSuite = (name) => !parts[name].suite || runsInSuite(parts[name].suite);
+const chosen = only ? [...(parts[only].needs ?? []), only] : Object.keys(parts).filter(isInSuite);
 if (!only || process.env.CI) process.env.UI_SHOTS ??= '0';
 // Lint needs none of the downloads, so it runs beside them.
 const linted = chosen.includes('lint') ? runPart('lint') : undefined;
 await provideComparisons();
-const editor = chosen.some((name) => parts[name].machine && parts[name].exists()) ? provideEditor() : undefined;
+const editor = chosen.some((name) => parts[name].machine)
+  ? provideEditor({ oldest: chosen.includes('oldest') })
+  : undefined;
 
 async function runPart(name) {
   const { run, exists, machine } = parts[name];
@@ -204,6 +207,14 @@ const reasons = results.flatMap(({ skipped = [] }) => skipped);
 for (const reason of new Set(reasons))
   console.log(`${reasons.filter((one) => one === reason).length} skipped: ${reason}`);
 for (const line of results.flatMap(({ flaky = [] }) => flaky)) console.log(line);
+if (asked === 'quick') {
+  const longFiles = unitFiles().filter((file) => suiteOfUnitFile(file) === 'long').length;
+  const longWalks = walkNames().filter((name) => suiteOfWalk(name) === 'long').length;
+  const longParts = Object.keys(parts).filter((name) => parts[name].suite === 'long' && name !== 'build');
+  console.log(
+    `npm run test:long has ${longFiles} more test files, ${longWalks} more walks, and ${longParts.join(', ')}.`,
+  );
+}
 const sum = (key) => results.reduce((total, result) => total + (result[key] ?? 0), 0);
 console.log(`${sum('passed')} passed, ${sum('failed')} failed, ${reasons.length} skipped`);
 process.exit(sum('failed') > 0 || sum('passed') === 0 ? 1 : 0);

@@ -8,7 +8,6 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { runsLongTests } from '../scripts/lib.mjs';
 
 os.setPriority(Math.max(os.getPriority(), 7)); // other tests run beside it, and go first
 
@@ -79,13 +78,11 @@ const tests = {
     );
   },
 
-  ...(runsLongTests() && {
-    'a git address installs the program': () => {
-      const home = emptyHome('git');
-      shell(`npm install --global "git+file://${encodeURI(checkout)}"`, home);
-      assert.match(shell("swarmscope sh -c 'docker node ls | grep -c swarm-'", home), /^3$/m);
-    },
-  }),
+  'a git address installs the program': () => {
+    const home = emptyHome('git');
+    shell(`npm install --global "git+file://${encodeURI(checkout)}"`, home);
+    assert.match(shell("swarmscope sh -c 'docker node ls | grep -c swarm-'", home), /^3$/m);
+  },
 
   'each command of the installed program runs': () => {
     const home = path.join(scratch, 'action');

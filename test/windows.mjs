@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { condaNode } from '../scripts/conda-node.mjs';
+import { condaNode } from '../scripts/conda.mjs';
 import { bin, root } from '../scripts/lib.mjs';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-'));

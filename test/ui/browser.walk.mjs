@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 
 export const options = { settings: { 'remote.extensionKind': { 'swarmscope.swarmscope': ['web'] } } };
-export const isLong = true;
 
 export default async function walk(workbench, step) {
   const { keyboard } = workbench.page;

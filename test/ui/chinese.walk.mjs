@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 
 export const options = { theme: 'dark', locale: 'zh-cn', settings: { 'swarmscope.speed': 10 } };
-export const isLong = true;
 
 export default async function walk(workbench, step) {
   await step('views and welcome texts', async () => {

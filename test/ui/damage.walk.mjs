@@ -5,7 +5,6 @@ import path from 'node:path';
 import { crc32 } from 'node:zlib';
 
 export const options = { theme: 'dark' };
-export const isLong = true;
 
 export default async function walk(workbench, step) {
   const journal = () => workbench.files(/cluster\.jsonl$/)[0];

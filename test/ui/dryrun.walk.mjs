@@ -9,7 +9,6 @@ import { connect, serve } from './real-engine.mjs';
 
 export const options = { theme: 'dark', settings: { 'editor.fontSize': 14 } };
 export const follows = 'rollout';
-export const isLong = true;
 
 const stack = `services:
   web:

@@ -10,7 +10,6 @@ export const options = {
   settings: { 'swarmscope.speed': 100, 'swarmscope.memoryLimit': 64 },
 };
 export const follows = 'first-minute';
-export const isLong = true;
 
 export default async function walk(workbench, step) {
   const { keyboard } = workbench.page;

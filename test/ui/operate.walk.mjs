@@ -6,7 +6,6 @@ import { connect, serve } from './real-engine.mjs';
 import { changeSettings, makeNetwork } from './web-service.mjs';
 
 export const options = { theme: 'light', settings: { 'swarmscope.speed': 10 }, viewport: { width: 1280, height: 900 } };
-export const isLong = true;
 export const follows = 'terminal';
 
 const data = 'Secrets, Configs and Volumes';

@@ -2,10 +2,11 @@
 //   node test/ui/run.mjs [PART OF A FILE NAME...]
 // A walk exports `options` (see Workbench.open) and a default function that gets the workbench and `step`:
 //   export default async function walk(workbench, step) { await step('opens the trees', async () => {...}); }
-// One that exports `isLong` runs only by its name, or with the long tests.
+// scripts/suites.mjs names the walks of `npm test`.
 // `Place` is what it goes through, where that isn't the workbench.
 // A workbench takes longer to start than many walks take. So a walk may name another one in `follows`, and then gets the
-// window of that one, with a new swarm. Where that one failed or isn't chosen, it gets a server and a browser of its own.
+// window of that one, with a new swarm. Where that one isn't chosen, it follows the one before that. Where none is left, or
+// that one failed, it gets a server and a browser of its own.
 // Each step counts as a test. When one fails, a picture and the logs are kept in out/shots/<walk>/, and the rest of the
 // walk is left out, since steps build on each other.
 // Two walks go side by side, since most of their time is waiting; UI_LANES changes that. What a walk prints comes at its end.
@@ -14,35 +15,35 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { runsLongTests } from '../../scripts/lib.mjs';
+import { runsInSuite, suiteOfWalk, walkNames } from '../../scripts/suites.mjs';
 import { exitOnSignals, installHost, repo } from '../host/host.mjs';
 import { runWalk } from './run-walk.mjs';
 
 const chosen = process.argv.slice(2);
-const folder = path.join(repo, 'test/ui');
-const files = fs
-  .readdirSync(folder)
-  .filter((file) => file.endsWith('.walk.mjs'))
-  .filter((file) => chosen.length === 0 || chosen.some((part) => file.includes(part)))
-  .sort();
 const lanes = Number(process.env.UI_LANES ?? 2);
 
 exitOnSignals();
 installHost();
 const found = await Promise.all(
-  files.map(async (file) => ({
-    ...(await import(pathToFileURL(path.join(folder, file)))),
-    name: file.replace(/\.walk\.mjs$/, ''),
-    size: fs.statSync(path.join(folder, file)).size,
-  })),
+  walkNames().map(async (name) => {
+    const file = path.join(repo, `test/ui/${name}.walk.mjs`);
+    return { ...(await import(pathToFileURL(file))), name, size: fs.statSync(file).size };
+  }),
 );
-const walks = found.filter(({ isLong }) => !isLong || chosen.length > 0 || runsLongTests());
+const walks = found.filter(({ name }) =>
+  chosen.length > 0 ? chosen.some((part) => `${name}.walk.mjs`.includes(part)) : runsInSuite(suiteOfWalk(name)),
+);
+/** Returns the chosen walk whose window this one gets. */
+function predecessorOf({ follows }) {
+  const named = found.find(({ name }) => name === follows);
+  return !named || walks.includes(named) ? named : predecessorOf(named);
+}
 /** A walk with those that follow it. */
-const routeOf = (walk) => [walk, ...walks.filter(({ follows }) => follows === walk.name).flatMap(routeOf)];
+const routeOf = (walk) => [walk, ...walks.filter((next) => predecessorOf(next) === walk).flatMap(routeOf)];
 const sizeOf = (route) => route.reduce((total, { size }) => total + size, 0);
 // The longest files first: those take the most time, and no lane stands idle while the other one ends a long route.
 const waiting = walks
-  .filter(({ follows }) => !walks.some(({ name }) => name === follows))
+  .filter((walk) => !predecessorOf(walk))
   .map(routeOf)
   .sort((a, b) => sizeOf(b) - sizeOf(a));
 if (waiting.flat().length < walks.length) throw new Error('Some walks follow each other in a circle.');

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { SiteTab } from './site-tab.mjs';
 
 export const Place = SiteTab;
-export const isLong = true;
 export const options = { viewport: { width: 1024, height: 768 } };
 
 export default async function walk(site, step) {

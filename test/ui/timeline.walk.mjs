@@ -4,7 +4,6 @@ import path from 'node:path';
 import { makeNetwork, makeWeb } from './web-service.mjs';
 
 export const options = { theme: 'dark', viewport: { width: 1280, height: 900 }, settings: { 'swarmscope.speed': 10 } };
-export const isLong = true;
 
 export default async function walk(workbench, step) {
   const panel = () => workbench.webview('#axis');

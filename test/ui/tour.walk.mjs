@@ -8,7 +8,6 @@ export const options = {
   viewport: { width: 1440, height: 900 },
   settings: { 'swarmscope.speed': 5 },
 };
-export const isLong = true;
 
 const rowLike = (workbench, view, text) =>
   workbench.until(async () => (await workbench.rowTexts(view)).find((row) => text.test(row)), `${text} in ${view}`);

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 
-export const isLong = true;
 export const options = {
   asksForTrust: true,
   settings: {

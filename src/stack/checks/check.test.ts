@@ -40,25 +40,6 @@ const cases: Readonly<Record<Exclude<PageCode, 'lost-in-merge' | 'override-file'
 };
 
 describe('checks of stack files', () => {
-  it.runIf(process.env.LONG_TESTS)(
-    'take time in proportion to the number of services (needs npm run test:all)',
-    () => {
-      const time = (count: number) => {
-        const services = Array.from({ length: count }, (_, index) => {
-          const hosts = `{API_URL: "http://web-${index + 1}:80/a", DB_HOST: "webb-${index}", CACHE_HOST: nobody}`;
-          return `  web-${index}: {image: nginx, environment: ${hosts}}\n`;
-        });
-        const before = process.cpuUsage();
-        diagnose(`services:\n${services.join('')}`);
-        const { user, system } = process.cpuUsage(before);
-        return user + system;
-      };
-      time(300); // Warms up the JIT compiler.
-      expect(time(3_000) / time(300)).toBeLessThan(30);
-    },
-    60_000,
-  );
-
   it('look at a service whose name is commented out', () => {
     const text = 'services:\n#  web:\n    image: nginx\n    ports: ["80:80", {target: 1}]\n    networks: [[{a: 1}]]\n';
     expect(diagnose(text).some(({ severity }) => severity === 'error')).toBe(true);

@@ -19,11 +19,11 @@ import { RecordingTransport, ReplayingTransport } from './tape';
 
 /**
  * Types the same commands into the docker command that Docker ships and into ours, each at a simulated swarm of its own, and
- * compares what they print letter by letter. That is a long test. In every run ours also gets the answers that an
+ * compares what they print letter by letter. Ours also gets the answers that an
  * engine once gave, and must print what the other printed then. After a change of the commands, or of the requests that ours makes,
  * record both again: `RECORD=1 npx vitest run test/conformance/docker-cli`.
  */
-const isReal = (process.env.LONG_TESTS || process.env.RECORD) && versionOfDocker().startsWith('Docker version 28.2.2,');
+const isReal = versionOfDocker().startsWith('Docker version 28.2.2,');
 const files = path.resolve('test/conformance/docker-cli/files');
 
 function versionOfDocker(): string {
@@ -110,7 +110,7 @@ const scenarios = readScenarios();
 const commandsOf = ({ steps }: Scenario) => steps.flatMap((step) => ('line' in step ? [step] : []));
 const numbered = (scenario: Scenario) => commandsOf(scenario).map(({ line }, index) => [line, index] as const);
 
-describe.runIf(isReal)('as the real command (needs npm run test:all, with docker 28.2.2)', () => {
+describe.runIf(isReal)('as the real command (needs docker 28.2.2)', () => {
   const made: Record<string, readonly (Outcome & { readonly tape: readonly Exchange[] })[]> = {};
   const now = Date.now();
   afterAll(() => {
