@@ -100,7 +100,7 @@ export const traced = {
       ),
     fix: ({ node }: { node: string }) =>
       say(
-        'Load the modules on {0} (for an LXC container, on its host) with modprobe -a ip_vs ip_vs_rr xt_ipvs, and restart the engine. Or use endpoint_mode: dnsrr, and publish ports with mode: host.',
+        'Load the modules on {0} (for an LXC container, on its host) with modprobe -a ip_vs ip_vs_rr xt_ipvs, and restart the engine, which stops its containers. Or use endpoint_mode: dnsrr, and publish ports with mode: host.',
         node,
       ),
   },
@@ -214,7 +214,7 @@ export const traced = {
       ),
     fix: ({ name, services }) =>
       say(
-        'Use a full name such as {0}, or take these services off the shared network.',
+        'Use a full name such as {0}, or rename one of them. Tomcat and Django refuse an underscore in a host name, so give such a server a unique alias instead.',
         services.find((service) => service !== name) ?? name,
       ),
   },
@@ -230,7 +230,10 @@ export const traced = {
     explain: ({ node, service, address }) =>
       say('{0} missed the end of a task of {1}, and still gives out its address {2}.', node, service, address),
     fix: ({ node }: { node: string }) =>
-      say('If the record stays for minutes, drain {0} and restart its engine: systemctl restart docker', node),
+      say(
+        'If the record stays for minutes, restart the engine of {0}. That stops all its containers, and a task that moves leaves its local volumes behind: systemctl restart docker',
+        node,
+      ),
   },
   'search-skipped': {
     check: ['search-domain'],
@@ -261,7 +264,9 @@ function entry<Facts extends unknown[]>(
 
 const readOutput = say('Look for the error in its output.');
 const tryAgain = say('Correct that, and try again.');
-const addManagers = say('Run three managers.');
+const addManagers = say(
+  'Run three managers. A promoted node can control the swarm and holds all its secrets, and tasks that are constrained to workers leave it.',
+);
 const startNode = (node: string) =>
   say(
     'Start {0} and its engine, and check that it reaches the managers on 2377/tcp. If it is gone for good, remove it from the swarm.',
@@ -294,7 +299,7 @@ const observed = {
     (image: string, service: string, nodes: string) =>
       say("The image {0} of {1} can't be pulled on {2}.", image, service, nodes),
     say('Check the name and the tag. For a private registry, log in and pass the login to the nodes.'),
-    { check: ['gone-image'] },
+    { check: ['gone-image', 'local-image'] },
   ),
   'disk-full': entry(
     (nodes: string, service: string) =>
@@ -336,6 +341,29 @@ const observed = {
   'tasks-missing': entry(
     (service: string, count: number) => say('{0} has no task for {1} of its replicas.', service, count),
     say('Start its tasks again. If it should always run, give it the restart condition "any".'),
+  ),
+  'mutual-wait': entry(
+    (services: string) => say('These services wait for each other, and none becomes ready: {0}.', services),
+    say(
+      "A service's name resolves only while one of its tasks runs and is healthy. Let one of them start and pass its health check without the other.",
+    ),
+    { check: ['health-check-cycle'] },
+  ),
+  'data-left-behind': entry(
+    (service: string, volumes: string, home: string, node: string) =>
+      say(
+        '{0} has moved from {2} to {3}, and its data in {1} stayed behind. On {3} the volume was empty, or had other data.',
+        service,
+        volumes,
+        home,
+        node,
+      ),
+    (_service, _volumes, home, node) =>
+      say(
+        'Constrain it to {0}, or copy the data to {1}. Data that it has written on {1} since then stays there.',
+        home,
+        node,
+      ),
   ),
   'runs-nowhere': entry(
     (service: string) => say('The global service {0} runs nowhere: no node meets its constraints.', service),

@@ -20,6 +20,8 @@ export interface SpecChange {
   readonly value?: string | number;
   /** A side effect besides the replacement of tasks. */
   readonly effect?: Message | undefined;
+  /** True if the change ties the service to the node with its data. */
+  readonly pins?: boolean;
 }
 
 /** Joins sentences, and skips the absent ones. */
@@ -47,12 +49,12 @@ function moveWarning({ service, swarm: { nodes = [] } }: ServiceView): Message |
  * Adds a change of the spec to a fix. A stack's service gets an edit of its file, because the next deployment would undo
  * a command. Any other service gets the command, with its side effects.
  */
-export function changeFix(view: ServiceView, fix: Message, { flags, key, value, effect }: SpecChange): Advice {
+export function changeFix(view: ServiceView, fix: Message, { flags, key, value, effect, pins }: SpecChange): Advice {
   const { service, name } = view;
   const stack = stackOf(service);
   if (stack === undefined)
     return {
-      fix: sentences(fix, say('The change can replace all tasks of {0}.', name), effect, moveWarning(view)),
+      fix: sentences(fix, say('The change can replace all tasks of {0}.', name), effect, !pins && moveWarning(view)),
       command: `docker service update ${flags} ${name}`,
     };
   const inFile = name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;

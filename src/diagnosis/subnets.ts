@@ -5,6 +5,8 @@ import { hostOf } from '../network/address';
 import { parsePrefix } from '../network/ipam/prefix';
 import { once } from '../sim/once';
 import { traced } from './causes';
+import type { Advice } from './fixes';
+import { planCommand, sentences } from './fixes';
 import type { Observation } from './observation';
 import { attachmentsOf } from './observation';
 
@@ -92,10 +94,25 @@ export const servicesOn = (network: NetworkResource, { services = [] }: Observat
   services.filter((service) => isOn(network, service)).map(({ ID }) => ID);
 
 /** Returns the fix that replaces a network. A swarm can have only one ingress network at a time. */
-export function replacementOf({ Name, Ingress }: NetworkResource, cause: 'subnet-full' | 'subnet-hides-address') {
+export function replacementOf(
+  { Name, Ingress, Labels }: NetworkResource,
+  cause: 'subnet-full' | 'subnet-hides-address',
+): Advice {
   const fix = traced[cause].fix({ network: Name });
-  return {
-    fix: Ingress ? say('{0} First take all published ports off the routing mesh, and remove {1}.', [fix], Name) : fix,
-    command: `docker network create --driver overlay ${Ingress ? '--ingress ' : ''}--subnet SUBNET NAME`,
-  };
+  const command = `docker network create --driver overlay ${Ingress ? '--ingress ' : ''}--subnet SUBNET NAME`;
+  if (Ingress)
+    return {
+      fix: say('{0} First take all published ports off the routing mesh, and remove {1}.', [fix], Name),
+      command,
+    };
+  const stack = Labels?.['com.docker.stack.namespace'];
+  return stack === undefined
+    ? { fix: sentences(fix, say('Each service that moves to the new network gets new tasks.')), command }
+    : {
+        fix: sentences(
+          fix,
+          say('In the stack file, give the network a new name and that subnet, and run plan before you deploy.'),
+        ),
+        command: planCommand(stack),
+      };
 }

@@ -54,7 +54,7 @@ describe('swarmscope doctor', () => {
     expect(out).toMatch(/^No errors or warnings.*swarm-1 +is lost.*\nNot checked\n( {2}- [^\n]*\n)+$/s);
     expect(err).toContain('(3 of 3)');
     await client.lab.power('swarm-2', 'off');
-    await client.lab.step({ milliseconds: 30_000 });
+    await client.lab.step({ milliseconds: 60_000 });
     out = '';
     expect(await doctor(['--host', host, '--format', 'json'])).toBe(1);
     expect(JSON.parse(out).findings[0]).toEqual({
@@ -82,7 +82,7 @@ describe('swarmscope doctor', () => {
     ['broken facts of the engine', /\/info/, 'application/json', /GET \/info isn't that of a Docker engine/],
   ])('ends with 2 and names the route for %s, also when a node is down', async (_, route, type, message) => {
     await client.lab.power('swarm-2', 'off');
-    await client.lab.step({ milliseconds: 30_000 });
+    await client.lab.step({ milliseconds: 60_000 });
     broken = { route, type };
     expect(await doctor(['--host', host])).toBe(2);
     expect([out, err]).toEqual(['', expect.stringMatching(message)]);
@@ -111,7 +111,7 @@ describe('swarmscope doctor', () => {
       Labels,
       TaskTemplate: { ContainerSpec: { Image: 'nginx', Mounts } },
     });
-    await client.lab.step({ milliseconds: 30_000 });
+    await client.lab.step({ milliseconds: 60_000 });
     await doctor(['--host', host, '--format', 'json']);
     const { fix } = JSON.parse(out).findings.find(({ code }: { code: string }) => code === 'local-data');
     const [program, verb, ...args] = fix.split('\n')[1].split(' ');
@@ -125,7 +125,7 @@ describe('swarmscope doctor', () => {
     const Labels = { 'com.docker.stack.namespace': 'shop' };
     await client.services.create({ Name: 'shop_web', Labels, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
     expect(await doctor(['--host', host, '--wait', 'shop', '--timeout', '0s'])).toBe(1);
-    await client.lab.step({ milliseconds: 30_000 });
+    await client.lab.step({ milliseconds: 60_000 });
     expect(await doctor(['--host', host, '--wait', 'shop'])).toBe(0);
     expect(err).toMatch(/shop_web: 0\/1, starting\n.*shop_web: 1\/1, well\n$/);
     expect(await doctor(['--host', host, '--wait', 'shpo'])).toBe(2);

@@ -35,9 +35,7 @@ it('DISC-79: lab breaks the network and explains it, also in a stored copy of th
   const second = await openSimulation({ ...options, journal: await client.lab.state() });
   client = new EngineClient(second.transportFor('swarm-1'));
   expect((await lab('dns client tasks.web')).match(/^Fix: .*/gm)).toEqual(
-    ['4789/udp', 'ethtool', 'mtu=1300', 'drain swarm-1 and restart its engine'].map((word) =>
-      expect.stringContaining(word),
-    ),
+    ['4789/udp', 'ethtool', 'mtu=1300', 'restart the engine of swarm-1'].map((word) => expect.stringContaining(word)),
   );
   expect((await lab('dns web tasks.web')).match(/ 600 A /g)).toHaveLength(1);
   const keysOn = (node: string) =>

@@ -14,7 +14,8 @@ export function managerCount({ nodes = [] }: Observation): Finding[] {
       severity: managers.length === 1 ? 'note' : 'warning',
       subject: theSwarm,
       evidence: [say('Managers: {0}', shortList(managers.map(hostnameOf).sort()))],
-      command: 'docker node promote NODE',
+      // A swarm with two managers is worse off than one with a single manager.
+      command: managers.length === 1 ? 'docker node promote NODE OTHER' : 'docker node promote NODE',
     },
   ];
 }

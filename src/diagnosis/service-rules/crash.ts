@@ -1,11 +1,16 @@
+import type { Node, Task } from '../../api';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
 import { causeOf } from '../causes';
 import type { Failures } from '../failures';
 import { exitsWith, failuresBy, showsError } from '../failures';
-import { nodeNameOf } from '../observation';
-import type { ServiceRule, ServiceView, Symptom } from '../slots';
-import { restartCommand } from './missing-tasks';
+import { shortList } from '../finding';
+import type { Advice } from '../fixes';
+import { changeFix, restartFix } from '../fixes';
+import { byID, nodeNameOf } from '../observation';
+import { buildTargets, imagePlatforms, nodePlatform } from '../platforms';
+import type { ServiceRule, ServiceView } from '../slots';
 
 /** Finds tasks that exit with an error. */
 export const crash: ServiceRule = (view) => {
@@ -21,32 +26,35 @@ export const crash: ServiceRule = (view) => {
     evidence,
     task: last.ID,
     ...(limit
-      ? {
-          fix: say('The program was killed, probably at its memory limit of {0}. Raise the limit.', formatSize(limit)),
-          command: `docker service update --limit-memory ${formatSize(2 * limit)} ${view.name}`,
-        }
+      ? changeFix(
+          view,
+          say('The program was killed, probably at its memory limit of {0}. Raise the limit.', formatSize(limit)),
+          {
+            flags: `--limit-memory ${formatSize(2 * limit)}`,
+            key: 'deploy.resources.limits.memory',
+            value: formatSize(2 * limit),
+          },
+        )
       : adviceFor(found, status, view)),
   };
 };
 
 /** Chooses the fix for a crash. It points to the log only if the task has a log. */
-function adviceFor(
-  { last, count }: Failures,
-  status: number,
-  { service, name, swarm }: ServiceView,
-): Partial<Pick<Symptom, 'fix' | 'command'>> {
+function adviceFor({ last, count }: Failures, status: number, view: ServiceView): Partial<Advice> {
+  const { name, swarm } = view;
   const log = swarm.logs?.get(last.ID);
   const node = nodeNameOf(swarm, last);
   const command = `docker service logs --tail 20 ${name}`;
   const hasError = log !== undefined && showsError(log);
-  if (status === 255 && count === 1)
-    return {
-      fix: say(
-        'Either the program failed, or {0} rebooted: the engine reports 255 then. After a reboot, a service with the restart condition "none" needs a new start.',
-        node,
-      ),
-      command: !hasError && last.Spec.RestartPolicy?.Condition === 'none' ? restartCommand(service) : undefined,
-    };
+  const host = byID(swarm.nodes, last.NodeID);
+  if (host && log?.some((line) => line.includes('exec format error'))) return { fix: platformFix(last, host) };
+  if (status === 255 && count === 1) {
+    const fix = say(
+      'Either the program failed, or {0} rebooted: the engine reports 255 then. After a reboot, a service with the restart condition "none" needs a new start.',
+      node,
+    );
+    return !hasError && last.Spec.RestartPolicy?.Condition === 'none' ? restartFix(view, fix) : { fix };
+  }
   if (hasError) return { fix: say('Correct the error that the log shows.'), command };
   if (status === 137) return { fix: say('The program was killed. Check whether {0} ran out of memory.', node) };
   if (last.Spec.LogDriver?.Name === 'none')
@@ -56,4 +64,21 @@ function adviceFor(
   if (log && !log.some((line) => line.trim()))
     return { fix: say('The program wrote nothing. Run its command by hand, with the same environment and mounts.') };
   return { command };
+}
+
+/** Explains a program that the kernel can't run. The swarm knows an image's platform only if it asked the registry. */
+function platformFix(task: Task, node: Node): Message {
+  const platforms = imagePlatforms(task);
+  return platforms.length > 0
+    ? say(
+        "The image is labelled {0}, but its program doesn't run on {1}. Build the program for {2}. A script needs #! in its first line.",
+        shortList(platforms),
+        nodePlatform(node),
+        buildTargets(task, [node]),
+      )
+    : say(
+        'The image is probably built for another platform than {0}. Build it for {1}. A script needs #! in its first line.',
+        nodePlatform(node),
+        buildTargets(task, [node]),
+      );
 }

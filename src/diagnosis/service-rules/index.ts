@@ -4,6 +4,7 @@ import { aboutService, bySeverity } from '../finding';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
 import { crash } from './crash';
 import { earlyExit } from './early-exit';
+import { withRestart } from './given-up';
 import { missingTasks, runsNowhere } from './missing-tasks';
 import { noAddress } from './no-address';
 import { pending } from './pending';
@@ -12,24 +13,17 @@ import { slowStart } from './slow-start';
 import { unhealthy } from './unhealthy';
 import { withUpdate } from './update';
 
-const rules: readonly ServiceRule[] = [
-  rejected,
-  crash,
-  unhealthy,
-  earlyExit,
-  pending,
-  noAddress,
-  slowStart,
-  missingTasks,
-  runsNowhere,
-];
+const failureRules: readonly ServiceRule[] = [rejected, crash, unhealthy];
+const otherRules: readonly ServiceRule[] = [earlyExit, pending, noAddress, slowStart, missingTasks, runsNowhere];
 
 /**
  * Returns a service's findings, the worst first. Other services' tasks are examined only if a task waits or has ended,
  * and their totals are cached for `swarm`.
  */
 export function findingsOf(view: ServiceView): ServiceFinding[] {
-  const symptoms = rules.flatMap((rule) => rule(view) ?? []).sort(bySeverity);
+  const apply = (rules: readonly ServiceRule[]) => rules.flatMap((rule) => rule(view) ?? []);
+  const failures = apply(failureRules).map((symptom) => withRestart(view, symptom));
+  const symptoms = [...failures, ...apply(otherRules)].sort(bySeverity);
   return withUpdate(view, symptoms)
     .map((symptom) => findingOf(view.service, symptom))
     .sort(bySeverity);

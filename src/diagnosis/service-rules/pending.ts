@@ -2,12 +2,16 @@ import type { Task } from '../../api';
 import { say } from '../../formats/message';
 import { formatCpus, formatSize } from '../../formats/size';
 import { quoted } from '../../formats/words';
-import { freeCPUs, freeMemory } from '../../swarm/scheduler/node-info';
+import type { NodeView } from '../../swarm/scheduler/node-info';
+import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from '../../swarm/scheduler/node-info';
 import type { Requirements } from '../../swarm/scheduler/requirements';
 import { causeOf } from '../causes';
-import { hostnameOf, verbatim } from '../finding';
+import { hostnameOf, shortList, verbatim } from '../finding';
+import type { SpecChange } from '../fixes';
+import { changeFix, unpinFix, writtenSources } from '../fixes';
 import { labelCommand, lostLabels, successorOf } from '../nodes';
-import { byID, isDown } from '../observation';
+import { byID, isDown, nodeNameOf } from '../observation';
+import { buildTargets, imagePlatforms } from '../platforms';
 import type { Candidate } from '../room';
 import { candidatesFor, suitsWhenEmpty } from '../room';
 import type { ServiceRule, ServiceView, Slot, Symptom } from '../slots';
@@ -46,12 +50,8 @@ export const pending: ServiceRule = (view) => {
   };
 };
 
-function obstacleOf(
-  task: Task,
-  needs: Requirements,
-  candidates: readonly Candidate[],
-  { name, wanted, swarm }: ServiceView,
-): Obstacle {
+function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candidate[], view: ServiceView): Obstacle {
+  const { service, name, wanted, swarm } = view;
   const constraints = task.Spec.Placement?.Constraints;
   for (const { node } of candidates) {
     const successor = meets(constraints, node) && successorOf(node, swarm);
@@ -68,24 +68,23 @@ function obstacleOf(
     reason: say('no suitable node'),
     command: `docker service ps --no-trunc ${name}`,
   };
-  const [nearest] = candidates;
-  if (!nearest) return other;
-  const { node, failed } = nearest;
-  const hostname = hostnameOf(node);
-  if (failed.has('Constraint')) {
-    const all = constraints ?? [];
-    const unmet = all.find((constraint) => !candidates.some((candidate) => meets([constraint], candidate.node)));
-    const label = /^\s*node\.labels\.(\S+?)\s*==\s*(.+)/.exec(unmet ?? '');
+  const allowed = candidates.filter(({ failed }) => !failed.has('Constraint'));
+  if (candidates.length === 0) return other;
+  if (allowed.length === 0) return unmetConstraint(constraints ?? [], candidates, view);
+  const nearest = allowed.find(({ failed }) => !failed.has('Platform'));
+  if (!nearest) {
+    const platforms = shortList(imagePlatforms(task));
+    const targets = buildTargets(
+      task,
+      allowed.map(({ node }) => node),
+    );
     return {
-      reason: say('no node meets {0}', unmet ?? all.join(', ')),
-      fix: label
-        ? say('Give a node the label, or remove the constraint.')
-        : say('Change the constraint, or add a node that meets it.'),
-      command: label
-        ? `docker node update --label-add ${quoted(`${label[1]}=${label[2]}`)} NODE`
-        : `docker service update --constraint-rm ${quoted(unmet ?? all[0] ?? '')} ${name}`,
+      reason: say('its image is only for {0}', platforms),
+      fix: say('Build it for {0}, or add a node with the platform {1}.', targets, platforms),
     };
   }
+  const { node, failed } = nearest;
+  const hostname = hostnameOf(node);
   if (failed.has('Ready') && failed.size === 1) {
     const reason = say('waits for {0}', hostname);
     return node.Status.State === 'ready'
@@ -106,14 +105,51 @@ function obstacleOf(
   if (failed.has('MaxReplicas')) {
     const nodes =
       candidates.filter((other) => [...other.failed.keys()].every((filter) => filter === 'MaxReplicas')).length || 1;
+    const value = Math.max(needs.maxReplicas + 1, Math.ceil(wanted / nodes));
+    const shared = shortList(writtenSources(service).filter((source) => !source.includes('{{.Task')));
     return {
       reason: say('at most {0} per node', needs.maxReplicas),
-      fix: say('Allow more replicas per node, or add a node.'),
-      command: `docker service update --replicas-max-per-node ${Math.max(needs.maxReplicas + 1, Math.ceil(wanted / nodes))} ${name}`,
+      ...changeFix(view, say('Allow more replicas per node, or add a node.'), {
+        flags: `--replicas-max-per-node ${value}`,
+        key: 'deploy.placement.max_replicas_per_node',
+        value,
+        effect: shared
+          ? say('Tasks on one node then write to {0} at once, which destroys a database.', shared)
+          : undefined,
+      }),
     };
   }
   const short = candidates.filter((candidate) => candidate.failed.size === 1 && candidate.failed.has('Resource'));
-  return shortage(task, needs, short, name) ?? other;
+  return shortage(task, needs, short, view) ?? other;
+}
+
+function unmetConstraint(all: readonly string[], candidates: readonly Candidate[], view: ServiceView): Obstacle {
+  const unmet = all.find((constraint) => !candidates.some(({ node }) => meets([constraint], node)));
+  const reason = say('no node meets {0}', unmet ?? all.join(', '));
+  const [, key, value] = /^\s*node\.labels\.(\S+?)\s*==\s*(.+)/.exec(unmet ?? '') ?? [];
+  if (!key)
+    return {
+      reason,
+      ...unpinFix(view, say('Change the constraint, or add a node that meets it.'), unmet ?? all[0] ?? ''),
+    };
+  const label = (node: string) => `docker node update --label-add ${quoted(`${key}=${value}`)} ${quoted(node)}`;
+  const data = shortList(writtenSources(view.service));
+  if (!data) return { reason, fix: say('Give a node the label, or remove the constraint.'), command: label('NODE') };
+  const ran = view.slots.flatMap(({ tasks }) => tasks.find(({ Status }) => Status.ContainerStatus?.ContainerID) ?? []);
+  const homes = [...new Set(ran.map((task) => nodeNameOf(view.swarm, task)))];
+  return {
+    reason,
+    fix: say("Give the label to the node that has the data in {0}. Another node doesn't have it.", data),
+    command: label(homes.length === 1 ? homes[0]! : 'NODE'),
+  };
+}
+
+interface Resource extends Pick<SpecChange, 'flags' | 'key'> {
+  readonly need: number;
+  readonly free: (info: NodeView) => number;
+  readonly text: (amount: number) => string;
+  /** The name of a generic resource. */
+  readonly kind?: string;
 }
 
 /** Describes the resource that all given nodes lack. */
@@ -121,20 +157,36 @@ function shortage(
   task: Task,
   { footprint }: Requirements,
   nodes: readonly Candidate[],
-  name: string,
+  view: ServiceView,
 ): Obstacle | undefined {
-  const resources = [
-    { need: footprint.memoryBytes, free: freeMemory, text: formatSize, flag: '--reserve-memory SIZE' },
+  const resources: readonly Resource[] = [
+    { need: footprint.memoryBytes, free: freeMemory, text: formatSize, flags: '--reserve-memory SIZE', key: 'memory' },
     {
       need: footprint.nanoCPUs,
       free: freeCPUs,
       text: (nano: number) => `${formatCpus(nano)} CPU`,
-      flag: '--reserve-cpu CPUS',
+      flags: '--reserve-cpu CPUS',
+      key: 'cpus',
     },
+    ...footprint.generic.map(({ kind, value }) => ({
+      need: Number.isFinite(value) ? Math.max(1, value) : 1,
+      free: (info: NodeView) => freeGeneric(info, kind),
+      text: (count: number) => `${count} ${kind}`,
+      flags: `--generic-resource-add ${quoted(`${kind}=COUNT`)}`,
+      key: 'generic_resources',
+      kind,
+    })),
   ];
-  for (const { need, free, text, flag } of resources) {
+  for (const { need, free, text, flags, key, kind } of resources) {
     const [best] = nodes.toSorted((a, b) => free(b.info) - free(a.info));
     if (!best || free(best.info) >= need) continue;
+    if (kind && nodes.every(({ info }) => describedGeneric(info.node, kind) === 0))
+      return {
+        reason: task.NodeID
+          ? say("{0} doesn't offer {1}", hostnameOf(best.node), kind)
+          : say('no node offers {0}', kind),
+        fix: say('List {0} under node-generic-resources in daemon.json of a node that has it, or reserve none.', kind),
+      };
     const hostname = hostnameOf(best.node);
     return {
       ...(task.NodeID
@@ -150,8 +202,10 @@ function shortage(
               ),
             ],
           }),
-      fix: say('Reserve less, or add a node with enough resources.'),
-      command: `docker service update ${flag} ${name}`,
+      ...changeFix(view, say('Reserve less, or add a node with enough resources.'), {
+        flags,
+        key: `deploy.resources.reservations.${key}`,
+      }),
     };
   }
   return undefined;

@@ -1,13 +1,20 @@
 import type { Task } from '../../api';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoted } from '../../formats/words';
+import { once } from '../../sim/once';
+import { vxlanIDList } from '../../swarm/allocator/networks';
 import { causeOf } from '../causes';
 import { failuresBy } from '../failures';
 import { shortList } from '../finding';
+import type { Advice } from '../fixes';
+import { changeFix, sentences } from '../fixes';
 import type { Observation } from '../observation';
-import { isRunning, nodeNameOf } from '../observation';
-import type { ServiceRule, Symptom } from '../slots';
-import { fullNetworkOf } from '../subnets';
+import { byID, isGlobal, isRunning, nodeNameOf } from '../observation';
+import { buildTargets, nodePlatform } from '../platforms';
+import type { ServiceRule, ServiceView, Symptom } from '../slots';
+import { fullNetworkOf, subnetsOf } from '../subnets';
 
 /** Finds tasks whose node can't create or start the container. */
 export const rejected: ServiceRule = (view) => {
@@ -26,16 +33,27 @@ export const rejected: ServiceRule = (view) => {
       command: 'docker system df',
     };
   }
-  if (/No such image|pull access denied|manifest (for .* not found|unknown)|failed to resolve reference/i.test(error)) {
-    const holders = nodesWithImage(last, view.swarm);
-    if (holders) return { ...common, cause: `${error} ${nodes}`, ...missingOnSomeNodes(last, name, nodes, holders) };
+  const node = byID(view.swarm.nodes, last.NodeID);
+  if (
+    node &&
+    /no matching manifest|no match for platform|not match the specified platform|exec format error/.test(error)
+  )
     return {
       ...common,
-      ...causeOf('image-missing', last.Spec.ContainerSpec?.Image?.split('@')[0] ?? '', name, nodes),
-      reason: say('no such image'),
-      command: `docker service update --with-registry-auth --image IMAGE ${name}`,
+      ...causeOf('start-failed', name, nodes),
+      reason: say("its image isn't for {0}", nodePlatform(node)),
+      fix: say("The image isn't built for {0}. Build it for {1}.", nodePlatform(node), buildTargets(last, [node])),
     };
-  }
+  if (/No such image|pull access denied|manifest (for .* not found|unknown)|failed to resolve reference/i.test(error))
+    return { ...common, ...missingImage(last, nodes, view) };
+  if (error.includes('error creating vxlan interface: file exists'))
+    return {
+      ...common,
+      cause: `${error} ${nodes}`,
+      ...causeOf('start-failed', name, nodes),
+      reason: say('leftover VXLAN interface'),
+      ...vxlanFix(last, nodes, view.swarm),
+    };
   const path = /bind source path does not exist: (.+)/.exec(error)?.[1];
   if (path) {
     return {
@@ -43,10 +61,7 @@ export const rejected: ServiceRule = (view) => {
       cause: `${error} ${nodes}`,
       ...causeOf('bind-path-missing', nodes, name, path),
       reason: say('no path {0}', path),
-      ...(isFolder(path, last) && {
-        fix: say('Create the folder on {0}, or constrain the service to the nodes that have it.', nodes),
-        command: `mkdir -p ${quoted(path)}`,
-      }),
+      ...(isFolder(path, last) && folderFix(path, nodes, view)),
     };
   }
   const isPort = /port is already allocated|address already in use/.test(error);
@@ -61,38 +76,100 @@ export const rejected: ServiceRule = (view) => {
   };
 };
 
-function nodesWithImage({ Spec, NodeID }: Task, swarm: Observation): string {
-  const image = Spec.ContainerSpec?.Image;
-  const running = (swarm.tasks ?? []).filter(
-    (task) => isRunning(task) && task.NodeID !== NodeID && task.Spec.ContainerSpec?.Image === image,
-  );
-  return shortList(running.map((task) => nodeNameOf(swarm, task)).sort());
-}
+const hadContainer = ({ Status }: Task): boolean => Boolean(Status.ContainerStatus?.ContainerID);
+const nodesOf = (tasks: readonly Task[], swarm: Observation): string =>
+  shortList(tasks.map((task) => nodeNameOf(swarm, task)).sort());
 
-/** Describes an image that only some nodes can't pull. The engine reports "No such image" for any failed pull. */
-function missingOnSomeNodes(
-  task: Task,
-  name: string,
-  nodes: string,
-  holders: string,
-): Omit<Symptom, 'severity' | 'evidence'> {
+const startedByImage = once(({ tasks = [] }: Observation) =>
+  groupBy(tasks.filter(hadContainer), ({ Spec }) => Spec.ContainerSpec?.Image),
+);
+
+/** Explains a failed pull. The engine reports "No such image" for any, so only other evidence can clear the name. */
+function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Symptom, 'severity' | 'evidence'> {
+  const { name, swarm } = view;
   const image = task.Spec.ContainerSpec?.Image ?? '';
   const [tagged = '', digest] = image.split('@');
-  return {
-    code: 'image-missing',
-    reason: say("{0} can't pull", nodes),
-    message: say("{0} can't pull the image {1} of {2}, although it runs on {3}.", nodes, tagged, name, holders),
-    fix: digest
-      ? say(
-          "The name and the tag are right. Probably the disk of {0} is full; or it can't reach the registry, or has no login. A pull there shows the real error.",
-          nodes,
-        )
-      : say(
-          'The image has no digest, so it may exist only on {0}. Otherwise {1} has a full disk, no way to the registry or no login. A pull there shows the real error.',
-          holders,
-          nodes,
-        ),
+  const usual = { ...causeOf('image-missing', tagged, name, nodes), reason: say('no such image') };
+  const started = startedByImage(swarm).get(image) ?? [];
+  if (!digest && started.length === 0)
+    return { ...usual, ...changeFix(view, usual.fix, { flags: '--with-registry-auth --image IMAGE', key: 'image' }) };
+  const pull = (fix: Message) => ({
+    fix: sentences(fix, say('A pull on {0} shows the real error.', nodes)),
     command: `docker pull ${quoted(image)}`,
+  });
+  // The docker command adds the platforms only when the registry knows the image.
+  if (started.length === 0 && !task.Spec.Placement?.Platforms?.length)
+    return { ...usual, ...pull(say('Check that the registry answers, and that it has this digest.')) };
+  const running = nodesOf(
+    started.filter((other) => isRunning(other) && other.NodeID !== task.NodeID),
+    swarm,
+  );
+  const holders = running || nodesOf(started, swarm);
+  const fix = !digest
+    ? say(
+        'The image has no digest, so it may exist only on {0}. Otherwise {1} has a full disk, no way to the registry or no login.',
+        holders,
+        nodes,
+      )
+    : say(
+        "The name is right, because the registry has had this digest. Check that the registry answers and still has it, that the nodes have a login (--with-registry-auth), and that the disk of {0} isn't full.",
+        nodes,
+      );
+  return {
+    ...usual,
+    ...pull(fix),
+    cause: `${task.Status.Err} ${nodes}`,
+    reason: say("{0} can't pull", nodes),
+    ...(holders && {
+      message: running
+        ? say("{0} can't pull the image {1} of {2}, although it runs on {3}.", nodes, tagged, name, holders)
+        : say("{0} can't pull the image {1} of {2}, although it has run on {3}.", nodes, tagged, name, holders),
+    }),
+  };
+}
+
+/** Names the interface that a crashed engine has left. It is called after the VXLAN ID and the network that had it. */
+function vxlanFix({ Status, NetworksAttachments }: Task, nodes: string, { networks = [] }: Observation): Advice {
+  const subnet = /join failed for "([^"]+)"/.exec(Status.Err ?? '')?.[1] ?? '';
+  const attached = new Set(NetworksAttachments?.map(({ Network }) => Network.ID));
+  const [network] = networks
+    .filter((network) => subnetsOf(network).includes(subnet))
+    .sort((a, b) => Number(attached.has(b.Id)) - Number(attached.has(a.Id)));
+  const id = Number(network?.Options?.[vxlanIDList]?.split(',')[subnetsOf(network).indexOf(subnet)]);
+  const link = network && id ? `vx-${id.toString(16).padStart(6, '0')}-${network.Id.slice(0, 5)}` : 'INTERFACE';
+  return {
+    fix: say(
+      'Delete the leftover VXLAN interface on {0}. "ip -d link show type vxlan" lists it there; its name starts with "vx-".',
+      nodes,
+    ),
+    command: `sudo ip link del ${quoted(link)}`,
+  };
+}
+
+/** Offers to create a missing folder, unless the service has kept data in it on another node. */
+function folderFix(path: string, nodes: string, { service, slots, swarm }: ServiceView): Advice {
+  const hasUsed = (task: Task) =>
+    hadContainer(task) && task.Spec.ContainerSpec?.Mounts?.some(({ Source }) => Source === path);
+  const homes = isGlobal(service)
+    ? ''
+    : nodesOf(
+        slots.flatMap(({ tasks }) => tasks.filter(hasUsed)),
+        swarm,
+      );
+  if (homes)
+    return {
+      fix: say(
+        'It has used that folder on {0}. Copy the data to {1}, or constrain the service to the nodes that have it.',
+        homes,
+        nodes,
+      ),
+    };
+  return {
+    fix: sentences(
+      say('Create the folder on {0}, or constrain the service to the nodes that have it.', nodes),
+      say('The service then starts with an empty folder.'),
+    ),
+    command: `mkdir -p ${quoted(path)}`,
   };
 }
 

@@ -115,7 +115,7 @@ const constraint: Filter = {
   explain: (count) => `scheduling constraints not satisfied on ${nodes(count)}`,
 };
 
-function architecture(name: string | undefined): string {
+export function architecture(name: string | undefined): string {
   if (name === 'x86_64') return 'amd64';
   return name === 'aarch64' ? 'arm64' : (name ?? '');
 }

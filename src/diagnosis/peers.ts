@@ -1,0 +1,27 @@
+import type { Service } from '../api';
+import { groupBy } from '../formats/collections';
+import { once } from '../sim/once';
+import type { Observation } from './observation';
+import { attachmentsOf } from './observation';
+
+/** Returns the services that have each name on each network, keyed by the network's ID and the name in lower case. */
+export const nameOwners = once(({ services = [] }: Observation) =>
+  groupBy(
+    services.flatMap((service) =>
+      attachmentsOf(service).flatMap(({ Target: network = '', Aliases }) => {
+        const names = new Set([service.Spec.Name, ...(Aliases ?? [])].map((name) => name.toLowerCase()));
+        return [...names].map((name) => ({ name, network, service }));
+      }),
+    ),
+    ({ name, network }) => `${network} ${name}`,
+  ),
+);
+
+/** Returns the other services on a service's networks whose names occur as words in a text. */
+export function peersNamedIn(text: string, service: Service, swarm: Observation): Service[] {
+  const words = new Set(text.toLowerCase().match(/\w(?:[\w.-]*\w)?/g));
+  const owners = attachmentsOf(service).flatMap(({ Target }) =>
+    [...words].flatMap((word) => nameOwners(swarm).get(`${Target} ${word.replace(/^tasks\./, '')}`) ?? []),
+  );
+  return [...new Set(owners.map((owner) => owner.service))].filter(({ ID }) => ID !== service.ID);
+}

@@ -1,0 +1,19 @@
+import type { Node, Platform, Task } from '../api';
+import { architecture } from '../swarm/scheduler/filters';
+import { shortList } from './finding';
+
+const textOf = ({ OS, Architecture }: Platform): string => [OS, architecture(Architecture)].filter(Boolean).join('/');
+
+/** Returns the platforms of a task's image, as the registry listed them. Attestations are listed as `unknown`. */
+export const imagePlatforms = ({ Spec }: Task): string[] =>
+  (Spec.Placement?.Platforms ?? []).filter(({ OS }) => OS !== 'unknown').map(textOf);
+
+export const nodePlatform = ({ Description }: Node): string => textOf(Description?.Platform ?? {});
+
+/** Names the platforms that an image must be built for. Linux goes without saying, unless the image is for another system. */
+export function buildTargets(task: Task, nodes: readonly Node[]): string {
+  const isLinux = imagePlatforms(task).every((platform) => !platform.startsWith('windows'));
+  return shortList(
+    nodes.map((node) => (isLinux ? nodePlatform(node).replace('linux/', '') : nodePlatform(node))).sort(),
+  );
+}

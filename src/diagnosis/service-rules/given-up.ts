@@ -1,0 +1,43 @@
+import type { Service, Task } from '../../api';
+import { say } from '../../formats/message';
+import { shortList } from '../finding';
+import { restartFix, sentences } from '../fixes';
+import { isJob, runsNow, tasksByService } from '../observation';
+import { peersNamedIn } from '../peers';
+import type { ServiceView, Symptom } from '../slots';
+
+/** Adds the restart to the symptom of a task that the swarm has given up. Removing the cause alone starts nothing. */
+export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
+  const last = view.slots.find(
+    ({ current, failures }) => current.DesiredState === 'shutdown' && failures[0] === current,
+  )?.current;
+  if (!last || symptom.severity === 'note') return symptom;
+  const returned = shortList(returnedPeers(last, view).map(({ Spec }) => Spec.Name));
+  if (returned)
+    return {
+      ...symptom,
+      evidence: [...symptom.evidence, say('It uses {0}, which has started since the last attempt.', returned)],
+      ...restartFix(view, say('It probably failed while {0} was down. Start it again.', returned)),
+    };
+  const attempts = last.Spec.RestartPolicy?.MaxAttempts;
+  if (!attempts || isJob(view.service)) return symptom;
+  const { fix, command = '' } = restartFix(
+    view,
+    sentences(symptom.fix, say('Its attempts are used up (max_attempts: {0}), so restart it afterwards.', attempts)),
+  );
+  return symptom.command
+    ? { ...symptom, fix: sentences(fix, say('For that, run: {0}', command)) }
+    : { ...symptom, fix, command };
+}
+
+/** Returns the services that a crashed task's settings or log name, and whose tasks all started after its attempt. */
+function returnedPeers(last: Task, { service, swarm }: ServiceView): Service[] {
+  if (!last.Status.ContainerStatus?.ContainerID || last.Status.ContainerStatus.ExitCode === 137) return [];
+  const { Env, Command, Args } = last.Spec.ContainerSpec ?? {};
+  const values = (Env ?? []).map((variable) => variable.slice(variable.indexOf('=') + 1));
+  const text = [values, Command, Args, swarm.logs?.get(last.ID)?.slice(-5)].flat().join(' ');
+  return peersNamedIn(text, service, swarm).filter(({ ID }) => {
+    const running = (tasksByService(swarm).get(ID) ?? []).filter((task) => runsNow(task, swarm));
+    return running.length > 0 && running.every(({ UpdatedAt }) => Date.parse(UpdatedAt) > Date.parse(last.CreatedAt));
+  });
+}
