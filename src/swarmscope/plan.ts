@@ -4,10 +4,10 @@ import { userLogins } from '../client/node/user-logins';
 import type { LoginLookup } from '../client/registry-login';
 import { eachLine, oneLineIn } from '../formats/one-line';
 import { textOf } from '../formats/text';
-import { checkStacks, readContents } from '../stack/checks';
+import { checkStacks, english, readContents } from '../stack/checks';
 import { readDotEnv } from '../stack/compose/dotenv';
 import { lookupIn } from '../stack/compose/template';
-import { assumedHosts, withFlaws } from '../stack/plan/flaws';
+import { assumedHosts, newErrors, withFlaws } from '../stack/plan/flaws';
 import { planMarkdown } from '../stack/plan/markdown';
 import type { Plan } from '../stack/plan/plan';
 import { planStack } from '../stack/plan/plan';
@@ -90,7 +90,7 @@ export async function plan(args: readonly string[]): Promise<number> {
       const contents = await readContents(stack, trial.read);
       const flaws = checkStacks([{ stack, name, dotEnv }], { cluster, contents, ...(values.profile && { engine }) });
       const found: Plan = {
-        ...withFlaws(first, stack, flaws),
+        ...withFlaws(first, stack, flaws, english, newErrors(flaws, options, cluster)),
         ...(first.missing && { withExamples: await planStack({ ...options, ...(await withExamples()) }) }),
         ...(!cluster && { assumed: [...(first.assumed ?? []), ...assumedHosts(stack, first)] }),
       };

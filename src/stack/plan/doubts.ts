@@ -9,13 +9,16 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import { isFailure } from '../../swarm/precedent';
+import { sharedFolder } from '../checks/rules/local-data';
 import { scopedName } from '../convert/namespace';
 import { taggedImage } from '../deploy/image';
 import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
 import type { ChangedService, Evidence, TrialService } from './evidence';
-import { nodesFor } from './evidence';
-import { settingsOf } from './fields';
+import { distinctSpecs, nodesFor, openRisks } from './evidence';
+import { isRaised, settingsOf, universalPath } from './fields';
+import { dataMountsOf, isLocalVolume } from './left-data';
 import type { PlanOptions } from './plan';
+import { mentions } from './risky-changes';
 
 /**
  * An unverified assumption. A specific doubt concerns this deployment; a standing doubt applies to most deployments and
@@ -67,6 +70,8 @@ export function* doubtsOf(
     if (state) continue;
     yield* settingDoubts(service, options, evidence, unknown.includes(service.image));
     yield* portDoubts(service, options);
+    yield* writerDoubts(service, options, rollout!.updates.length > 0);
+    if (unknown.includes(service.image)) yield* targetPortDoubts(service);
     if (after.Precedents?.some(isFailure) && !rollout!.tasks.some(({ error }) => error))
       yield specific(
         'earlier-failure',
@@ -118,13 +123,17 @@ export function* settingDoubts(
       say('whether the health check of {0} passes: it reads {1} in {2}', name, mount.Target!, mount.Source!),
     );
   const shown = settingsOf((showValues ? wanted : withoutCredentials(wanted)).TaskTemplate);
-  const present = new Set(running.flatMap(({ Spec }) => settingsOf(Spec).map(({ text }) => text)));
+  const current = distinctSpecs(running).flatMap(settingsOf);
+  const present = new Set(current.map(({ text }) => text));
   const nodes = nodesFor(wanted, cluster);
   const oldNodes = before ? nodesFor(before.Spec, cluster) : [];
-  const ofProgram: string[] = [];
+  const risks = openRisks({ before, running, wanted });
+  const ofProgram = risks.flatMap((risk) => risk.with ?? []);
   const ofNodes: string[] = [];
   const unproven = new Set<Node>();
-  for (const [index, { on, key, text }] of settingsOf(wanted.TaskTemplate).entries()) {
+  for (const [index, setting] of settingsOf(wanted.TaskTemplate).entries()) {
+    if (current.some((old) => isRaised(old, setting))) continue;
+    const { on, key, text } = setting;
     const proven = evidence.get(key);
     const whole = shown[index]?.text ?? '';
     const short = whole.length > 100 ? `${whole.slice(0, 100)}…` : whole;
@@ -144,6 +153,13 @@ export function* settingDoubts(
       'program-settings',
       name,
       say('whether {0} ({1}) works with {2}', name, image, ofProgram.join('; ')),
+    );
+  const removed = risks.flatMap((risk) => risk.without ?? []);
+  if (removed.length > 0)
+    yield specific(
+      'removed-settings',
+      name,
+      say('whether {0} ({1}) works without {2}', name, image, removed.join('; ')),
     );
   if (ofNodes.length === 0) return;
   yield specific(
@@ -172,6 +188,52 @@ export function* portDoubts(
         say('whether the host port {0} of {1} is free on {2}', port.PublishedPort, name, hostnamesOf(others)),
       );
   }
+}
+
+/** Yields a doubt for each published port that now leads to a port which the program was never told about. */
+export function* targetPortDoubts({ name, before, wanted }: ChangedService): Generator<Doubt> {
+  const old = before?.Spec.EndpointSpec?.Ports ?? [];
+  for (const { PublishedPort, TargetPort } of wanted.EndpointSpec?.Ports ?? []) {
+    const isMoved =
+      old.some((port) => port.PublishedPort === PublishedPort) && !old.some((port) => port.TargetPort === TargetPort);
+    if (isMoved && !mentions(wanted.TaskTemplate.ContainerSpec ?? {}, String(TargetPort)))
+      yield specific('target-port', name, say('whether {0} listens on the port {1}', name, TargetPort ?? 0));
+  }
+}
+
+/** Yields a doubt if two tasks may write to the same files of a node for the first time, as a database doesn't allow. */
+export function* writerDoubts(
+  { name, before, running, wanted }: ChangedService,
+  { cluster }: Pick<PlanOptions, 'cluster'>,
+  isReplaced: boolean,
+): Generator<Doubt> {
+  const isAlone = wanted.TaskTemplate.Placement?.MaxReplicas === 1;
+  const sharesNode = new Set(running.map(({ NodeID }) => NodeID)).size < running.length;
+  if (!before || !cluster || running.length === 0 || isAlone || sharesNode) return;
+  const overlaps = isReplaced && wanted.UpdateConfig?.Order === 'start-first';
+  const replicas = wanted.Mode?.Replicated?.Replicas ?? 0;
+  const isCrowded = replicas > replicasOf(before) && replicas > nodesFor(wanted, cluster).length;
+  if (!overlaps && !isCrowded) return;
+  const shared = dataMountsOf(wanted.TaskTemplate).filter((mount) => {
+    const { Type, Source, Target = '', ReadOnly } = mount;
+    // The old and the new task of a slot differ only in their ID and name.
+    if (!Source || ReadOnly || (overlaps ? /\.Task\.(ID|Name)/ : /\.Task\./).test(Source)) return false;
+    if (Type === 'volume') return isLocalVolume(mount, cluster);
+    return !universalPath.test(Source) && !sharedFolder.test(Source) && !/^\/etc\/|\.\w+$/.test(Target);
+  });
+  if (shared.length === 0) return;
+  const sources = shortList(shared.map(({ Source }) => Source!));
+  yield specific(
+    'shared-data',
+    name,
+    overlaps
+      ? say(
+          'whether the new task of {0} can use {1} while the old one still does, which start-first requires',
+          name,
+          sources,
+        )
+      : say('whether two tasks of {0} can use {1} on one node', name, sources),
+  );
 }
 
 function* imageDoubts(options: PlanOptions, services: readonly TrialService[]): Generator<Doubt> {

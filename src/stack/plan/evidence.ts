@@ -1,14 +1,16 @@
 // Collects what the real swarm's tasks prove about each service in the stack files.
-import type { Node, Service, ServiceSpec, Task } from '../../api';
+import type { Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { isRunning, takesTasks } from '../../diagnosis/observation';
 import { meets } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { StoredService } from '../../swarm/objects';
+import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../checks';
 import { scopedName } from '../convert/namespace';
 import type { TrialCluster } from '../trial/trial-cluster';
-import { settingsOf } from './fields';
+import { risksOf, settingsOf } from './fields';
 import type { PlannedRollout, PlanOptions } from './plan';
+import type { RiskyChange } from './risky-changes';
 
 export interface ChangedService {
   readonly name: string;
@@ -56,6 +58,17 @@ export function evidenceOf(cluster: ClusterView | undefined): Evidence {
   for (const { Spec, NodeID } of cluster?.tasks?.filter(isRunning) ?? [])
     for (const { key } of settingsOf(Spec)) evidence.set(key, (evidence.get(key) ?? new Set()).add(NodeID));
   return evidence;
+}
+
+export const distinctSpecs = (tasks: readonly Task[]): TaskSpec[] => [
+  ...new Map(tasks.map(({ Spec }) => [JSON.stringify(Spec), Spec])).values(),
+];
+
+/** Returns the risky changes of a service, without those that one of its running tasks has already survived. */
+export function openRisks({ before, running, wanted }: Omit<ChangedService, 'name' | 'image'>): RiskyChange[] {
+  const specs = running.length > 0 ? distinctSpecs(running) : before ? [before.Spec.TaskTemplate] : [];
+  const [first = [], ...others] = specs.map((spec) => risksOf(spec, wanted.TaskTemplate));
+  return first.filter((risk) => others.every((risks) => risks.some((other) => sameSpec(other, risk))));
 }
 
 /** Returns all nodes eligible for a spec's new tasks, not just the nodes that the trial picked. */

@@ -1,11 +1,15 @@
+import { groupBy } from '../../formats/collections';
 import type { ClusterView, Diagnostic } from '../checks';
 import { checkStacks, english, groupDiagnostics } from '../checks';
 import { say } from '../checks/diagnostic';
 import type { PageCode } from '../checks/pages';
 import type { LoadedStack } from '../compose/load';
+import { loadStack } from '../compose/load';
 import { scopedName } from '../convert/namespace';
-import type { Plan, PlanFailure, PlanFlaw } from './plan';
-import { isSound } from './verdict';
+import { exportStack, stackText } from '../export/export-stack';
+import { withFileValues } from './credentials';
+import type { Plan, PlanFailure, PlanFlaw, PlanOptions } from './plan';
+import { hasChanges, isSound } from './verdict';
 
 /** Errors that stop a real task even if its stand-in runs in the trial, each with the keys whose change triggers it. */
 const taskStoppingErrors: Readonly<Record<string, readonly string[] | undefined>> = {
@@ -33,8 +37,45 @@ const startErrors: ReadonlySet<string> = new Set([
   ] satisfies PageCode[]),
 ]);
 
-/** Adds the errors and warnings of `check` to a plan, and keeps the verdict consistent with them. */
-export function withFlaws(tried: Plan, stack: LoadedStack, found: readonly Diagnostic[], words = english): Plan {
+const placeOf = ({ file, range, code }: Diagnostic) => `${file} ${range.start} ${code}`;
+
+/** Returns the errors of `check` that a deployment brings in: the running stack has fewer of their kind in that place. */
+export function newErrors(
+  found: readonly Diagnostic[],
+  files: Pick<PlanOptions, 'loaded' | 'stack'>,
+  cluster: ClusterView | undefined,
+): Set<Diagnostic> {
+  const errors = (all: readonly Diagnostic[]) =>
+    groupBy(
+      all.filter(({ severity }) => severity === 'error'),
+      // A running service has lost its `container_name`, so a use of that name looks unknown.
+      ({ code, subject }) => `${code === 'ignored-name' ? 'unknown-name' : code} ${subject}`,
+    );
+  const now = errors(found);
+  if (!cluster || now.size === 0) return new Set([...now.values()].flat());
+  const text = stackText(exportStack(withFileValues(cluster, files).cluster, files.stack).config);
+  const running = loadStack({
+    files: [{ name: 'running.yml', text }],
+    folder: files.loaded.folder,
+    env: {},
+    keepUnset: true,
+  });
+  const old = errors(checkStacks([{ stack: running, name: files.stack }], { cluster }));
+  return new Set([...now].flatMap(([key, same]) => (same.length > (old.get(key)?.length ?? 0) ? same : [])));
+}
+
+/**
+ * Adds the errors and warnings of `check` to a plan, and keeps the verdict consistent with them. `brought` is the result
+ * of `newErrors`.
+ */
+export function withFlaws(
+  tried: Plan,
+  stack: LoadedStack,
+  found: readonly Diagnostic[],
+  words = english,
+  brought: ReadonlySet<Diagnostic> = new Set(),
+): Plan {
+  const broughtAt = new Set([...brought].map(placeOf));
   const documents = new Map(stack.sources.map((source) => [source.name, source.document]));
   const lineOf = ({ file, range }: Diagnostic) => documents.get(file)!.position(range.start).line;
   const serviceOf = ({ subject = '' }: Diagnostic) => scopedName(tried.stack, subject);
@@ -72,6 +113,8 @@ export function withFlaws(tried: Plan, stack: LoadedStack, found: readonly Diagn
           message: words(message),
           ...fix,
           ...(repeated && { isRepeated: true }),
+          ...(hasChanges(plan) &&
+            [flaw, ...flaw.repeats].some((each) => broughtAt.has(placeOf(each))) && { isNew: true }),
         };
       },
     );
@@ -108,7 +151,6 @@ export function assumedHosts(stack: LoadedStack, { stack: name, refusal, assumed
   if (refusal !== undefined) return [];
   const unknown = (cluster?: ClusterView) =>
     checkStacks([{ stack, name }], { ...(cluster && { cluster }) }).filter(({ code }) => code === 'unknown-name');
-  const placeOf = ({ file, range }: Diagnostic) => `${file} ${range.start}`;
   const faults = new Set(unknown().map(placeOf));
   const { services, networks } = stack.config;
   // Checking against an empty swarm reveals every name expected from other stacks.

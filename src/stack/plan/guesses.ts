@@ -29,20 +29,19 @@ export const isSameGuess = (a: Guess, b: Guess): boolean =>
 
 /** Returns the assumption that would avoid a failure, or undefined if the failure is certain. */
 export function guessFor(
-  service: TrialService,
-  { error, isUnhealthy, isProven }: NonNullable<Failure['end']>,
-  { cluster, loaded }: PlanOptions,
+  { name, image, wanted }: Pick<TrialService, 'name' | 'image' | 'wanted'>,
+  { reason, exitCode, output, isProven }: NonNullable<Failure['end']>,
+  { cluster, loaded }: Pick<PlanOptions, 'cluster' | 'loaded'>,
   evidence: Evidence,
 ): Guess | undefined {
   if (isProven) return undefined;
-  const { name, image, wanted } = service;
   const container = wanted.TaskTemplate.ContainerSpec ?? {};
-  const settings = settingsOf(wanted.TaskTemplate).filter((setting) => setting.error?.test(error));
+  const settings = settingsOf(wanted.TaskTemplate).filter((setting) => setting.error?.test(output));
   if (settings.length > 0) {
     const { waives } = settings[0]!;
     const guess = { service: name, kind: waives ? 'starts' : 'runs', waives } as const;
     if (settings.every(({ key }) => evidence.has(key))) return guess;
-    const address = /dial tcp (\S+): connect: connection refused/.exec(error)?.[1];
+    const address = /dial tcp (\S+): connect: connection refused/.exec(output)?.[1];
     if (address === undefined) return undefined;
     const warning = say(
       'The tasks of {0} start only if a log server listens on {1}. No service does, so the plan guesses that a program on the nodes does.',
@@ -51,9 +50,10 @@ export function guessFor(
     );
     return { ...guess, warning };
   }
-  if (!isUnhealthy && !error.startsWith('exits with')) return undefined;
+  const isUnhealthy = reason === 'unhealthy';
+  if (!isUnhealthy && reason !== 'exit') return undefined;
   const guess = { service: name, kind: isUnhealthy ? 'healthy' : 'runs' } as const;
-  const host = unknownHost.exec(error)?.[1];
+  const host = unknownHost.exec(output)?.[1];
   if (host !== undefined) {
     const swarmNames = [
       ...Object.keys(loaded.config.services),
@@ -73,30 +73,45 @@ export function guessFor(
       : undefined;
     return { ...guess, warning, doubt: specific('name', name, say('whether {0} can resolve {1}', name, host)) };
   }
+  const file = missingFileIn(output);
   const isGap =
-    needsRealMachine(error, container, cluster !== undefined) || (isUnhealthy && isImitated(container, error));
+    needsRealMachine(output, container, cluster !== undefined) ||
+    (isUnhealthy && isImitated(container, exitCode, output));
   if (!isGap) return undefined;
   const doubt = isUnhealthy
     ? say('whether the health check of {0} passes: it doesn’t in the simulation, which only imitates {1}', name, image)
-    : say('whether {0} keeps running: its program needs something that the simulation doesn’t have', name);
+    : file
+      ? say('whether {0} finds {1}: in the simulation, its program ends because that file is missing', name, file)
+      : say('whether {0} keeps running: its program needs something that the simulation doesn’t have', name);
   return { ...guess, doubt: specific(isUnhealthy ? 'health-check' : 'program', name, doubt) };
 }
 
+/** Returns the path in a program's complaint about a missing file. */
+const missingFileIn = (output: string): string | undefined =>
+  /no such file|not found|not exist/i.test(output) ? output.match(/(?<![\w/.:-])\/[^\s"':,()]+/g)?.at(-1) : undefined;
+
 /** True if an error refers to resources that only real machines have: kernel files, stored files or outside hosts. */
-function needsRealMachine(error: string, { Mounts = [], Secrets, Configs }: ContainerSpec, hasData: boolean): boolean {
+function needsRealMachine(error: string, container: ContainerSpec, hasData: boolean): boolean {
+  const { Image = '', Command, Args, Mounts = [], Secrets, Configs } = container;
   if (/(n't|not) simulated|\/(proc|sys)\/|timed out|unreachable|no route to host/i.test(error)) return true;
-  if ((Secrets || Configs) && /\b(tls|ssl|x509|pem|certificate)/i.test(error)) return true;
+  const file = missingFileIn(error);
   const stored = hasData ? Mounts.filter(({ Type, Source }) => Type !== 'tmpfs' && Source) : [];
-  return /no such file|not found|not exist/i.test(error) && stored.some(({ Target }) => error.includes(`${Target}/`));
+  if (stored.some(({ Target }) => file?.startsWith(`${Target}/`))) return true;
+  // A stock image that starts in its usual way has no certificate besides the mounted ones.
+  const targets = [...Mounts.map(({ Target }) => Target), ...(Configs ?? []).map(({ File }) => File?.Name)];
+  const isStock =
+    !Image.includes('/') && !Command && !Args && !targets.some((path) => path?.startsWith('/docker-entrypoint'));
+  return Boolean(Secrets ?? Configs) && /\b(tls|ssl|x509|pem|certificate)/i.test(error) && !(file && isStock);
 }
 
 /** Commands that the simulation reproduces faithfully. The last three contact a server. */
 const exactCommands = /^(true|false|exit|test|\[|cat|grep|ls|stat|echo|sleep|sh|bash|curl|wget|nc)$/;
 
 /** True if a health check's result depends on an imitated program. */
-function isImitated(container: ContainerSpec, error: string): boolean {
+function isImitated(container: ContainerSpec, exitCode: number | undefined, error: string): boolean {
   // A missing program is a real failure, because the catalogue lists each image's programs.
-  if (/^its health check ends with (127|126|-1)\b|: not found$|executable file not found/.test(error)) return false;
+  if (exitCode === 127 || exitCode === 126 || exitCode === -1 || /: not found$|executable file not found/.test(error))
+    return false;
   const test = container.Healthcheck?.Test?.slice(1).join(' ');
   if (!test || /\/(proc|sys|dev\/tcp)\/|\.(pid|sock)\b/.test(test)) return true;
   const programs = test

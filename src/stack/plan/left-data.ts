@@ -5,8 +5,8 @@ import { isJob, isRunning } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ClusterView } from '../checks';
-import { sharedFolder } from '../checks/rules/local-data';
-import { stackLabel } from '../convert/namespace';
+import { isDisposable, sharedFolder } from '../checks/rules/local-data';
+import { shortName, stackLabel } from '../convert/namespace';
 import type { TrialService } from './evidence';
 import { nodesFor } from './evidence';
 import type { PlanOptions } from './plan';
@@ -19,10 +19,17 @@ export interface LeftData<Text = Message> {
   readonly message: Text;
 }
 
-const volumesOf = ({ ContainerSpec }: TaskSpec): Mount[] =>
-  ContainerSpec?.Mounts?.filter(
-    ({ Type, VolumeOptions }) => Type === 'volume' && VolumeOptions?.DriverConfig?.Options?.type !== 'tmpfs',
-  ) ?? [];
+/** Returns a task's mounts, without those that hold only a cache, logs or files in memory. */
+export function dataMountsOf({ ContainerSpec = {} }: TaskSpec): Mount[] {
+  const { Image: image, Command = [], Args = [], Mounts = [], Labels } = ContainerSpec;
+  return Mounts.filter(({ Type: type, Source = '', Target: target, VolumeOptions }) => {
+    const source = shortName(Labels?.[stackLabel] ?? '', Source);
+    if ((type !== 'volume' && type !== 'bind') || VolumeOptions?.DriverConfig?.Options?.type === 'tmpfs') return false;
+    return !isDisposable({ image, command: [...Command, ...Args] }, { type, source, target });
+  });
+}
+
+const volumesOf = (task: TaskSpec): Mount[] => dataMountsOf(task).filter(({ Type }) => Type === 'volume');
 
 /** Yields the volumes that new tasks would leave behind. `replaced` names the services whose tasks are replaced. */
 export function* leftData(
@@ -53,7 +60,7 @@ export function* leftData(
         source ? mount.Source === source : !mount.Source && mount.Target === target,
       );
       const volume = source || target;
-      if (isKept && source && isLocal(old, cluster)) {
+      if (isKept && source && isLocalVolume(old, cluster)) {
         const holders = tasks.filter(({ Spec }) => volumesOf(Spec).some(({ Source }) => Source === source));
         yield* moved(service, source, holders, cluster);
       } else if (!isKept && before) {
@@ -112,7 +119,10 @@ function* moved(
  * True if a volume is local to each node. An external volume's driver isn't in the spec, so the swarm's volume list
  * supplies it.
  */
-function isLocal({ Source, VolumeOptions }: Mount, { volumes = [] }: ClusterView): boolean {
+export function isLocalVolume(
+  { Source, VolumeOptions }: Mount,
+  { volumes = [] }: Pick<ClusterView, 'volumes'>,
+): boolean {
   const known = volumes.find(({ Name }) => Name === Source);
   const { Name = known?.Driver, Options = known?.Options } = VolumeOptions?.DriverConfig ?? {};
   const { type = '', o = '', device = '' } = Options ?? {};

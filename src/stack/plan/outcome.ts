@@ -1,5 +1,4 @@
-// Thresholds for abandoning a trial: a service has made more than `tasks` tasks after `after` milliseconds, or is stuck
-// with more than `ends` tasks.
+// Runs a trial until its outcome is known, and names the services that fail.
 
 import type { Service } from '../../api';
 import type { ServiceFinding, ServiceState } from '../../diagnosis';
@@ -16,9 +15,13 @@ import type { ServiceNameFilter } from '../trial/settled';
 import { settle } from '../trial/settled';
 import { statesOf } from '../trial/sick-services';
 import type { TrialCluster } from '../trial/trial-cluster';
-import type { WaitingTask } from '../trial/waiting-tasks';
+import type { TaskEnd, WaitingTask } from '../trial/waiting-tasks';
 import { containerExitOf, stripRuntimePrefix } from '../trial/waiting-tasks';
 
+/**
+ * Thresholds for abandoning a trial: a service has made more than `tasks` tasks after `after` milliseconds, or is stuck
+ * with more than `ends` tasks.
+ */
 export const giveUpLimits = { after: 5 * 60_000, tasks: 25, ends: 3 };
 /** The interval, in simulated milliseconds, between checks for permanently rejected tasks. */
 const stuckCheckInterval = 15_000;
@@ -30,7 +33,7 @@ export async function waitFor(
   trial: TrialCluster,
   recorder: RolloutRecorder,
   isOwn: ServiceNameFilter,
-  signal?: AbortSignal,
+  signal?: { readonly aborted: boolean },
 ) {
   const nodes = trial.all('node').length;
   const own = trial.all('service').filter(({ Spec }) => isOwn(Spec.Name));
@@ -85,8 +88,8 @@ function updateTime({ Spec: { Mode, UpdateConfig, TaskTemplate } }: StoredServic
 export interface Failure extends Pick<ServiceFinding, 'code' | 'message' | 'evidence'> {
   readonly service: string;
   readonly fix?: Message;
-  /** The error that ended a new task. `isProven` is true if the real swarm's tasks ended the same way. */
-  readonly end?: { readonly error: string; readonly isUnhealthy: boolean; readonly isProven: boolean };
+  /** The end of a new task. `isProven` is true if the real swarm's tasks ended the same way. */
+  readonly end?: TaskEnd & { readonly isProven: boolean };
 }
 
 /**
@@ -119,7 +122,7 @@ export async function outcomeOf(
     }
     const end = waiting?.state === 'pending' ? undefined : await firstEnd(trial, rollout);
     const { code, message, evidence } = finding ?? unready(service, state);
-    const cause = end?.error ?? waiting?.message;
+    const cause = end?.message ?? waiting?.message;
     (finding || end ? failures : unfinished).push({
       service: name,
       code,
@@ -147,14 +150,11 @@ async function firstEnd(trial: TrialCluster, { tasks = [] }: Partial<Rollout> = 
   const failed = ended.filter(({ error }) => error);
   const task = [...failed, ...ended].map(({ id }) => store.get('task', id)).find(Boolean);
   const end = task && (await containerExitOf(trial, task, await trial.client.nodes.list()));
-  const error = end?.message ?? task?.Status.Err ?? failed[0]?.error;
-  if (!error) return undefined;
+  const error = stripRuntimePrefix(task?.Status.Err ?? failed[0]?.error ?? '');
+  if (!end && !error) return undefined;
   const precedent = task && precedentFor(task, store.get('service', task.ServiceID ?? '')?.Precedents);
-  return {
-    error: stripRuntimePrefix(error),
-    isUnhealthy: end?.isUnhealthy ?? false,
-    isProven: !!precedent && isFailure(precedent),
-  };
+  const isProven = !!precedent && isFailure(precedent);
+  return { ...(end ?? { reason: 'engine-error', output: error, message: error }), isProven };
 }
 
 /**
@@ -163,11 +163,10 @@ async function firstEnd(trial: TrialCluster, { tasks = [] }: Partial<Rollout> = 
  */
 function fixOf({ Spec }: Service, finding: ServiceFinding | undefined, end: Failure['end']): Message | undefined {
   if (!end) return finding?.fix;
-  if (end.isProven && end.error.startsWith('exits'))
-    return say('docker service logs {0} shows why they end.', Spec.Name);
+  if (end.reason !== 'exit') return undefined;
+  if (end.isProven) return say('docker service logs {0} shows why they end.', Spec.Name);
   const isMeantToEnd =
-    end.error.startsWith('exits with 0') &&
-    /^(none|on-failure)$/.test(Spec.TaskTemplate.RestartPolicy?.Condition ?? '');
+    end.exitCode === 0 && /^(none|on-failure)$/.test(Spec.TaskTemplate.RestartPolicy?.Condition ?? '');
   return isMeantToEnd
     ? say('If its tasks are meant to end, set update_config.failure_action to continue, or make it a job.')
     : undefined;

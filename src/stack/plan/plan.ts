@@ -122,6 +122,8 @@ export interface PlanFlaw {
   readonly fix?: string;
   /** True if a failure or a left-behind volume already reports this problem. */
   readonly isRepeated?: boolean;
+  /** True for an error of `check` that the running stack doesn't have. */
+  readonly isNew?: boolean;
 }
 
 export interface PlannedRollout extends Rollout {

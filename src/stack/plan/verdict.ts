@@ -6,10 +6,11 @@ export const isSound = ({ refusal, settledAt }: Plan): boolean => refusal === un
 
 /** Returns the reasons for which `--strict` stops a deployment that would work. */
 export function objectionsTo(plan: Plan): string[] {
-  const { notChecked = [], leftData = [] } = plan;
+  const { notChecked = [], leftData = [], flaws = [] } = plan;
   const { emptied, defaulted } = warningTexts(plan);
   const objections = {
     'an unset variable changes a running value': emptied.length + defaulted.length > 0,
+    'the change brings in an error of check': flaws.some(({ isNew }) => isNew),
     'data stays behind': leftData.length > 0,
     'the plan has a specific doubt': notChecked.some(({ kind }) => kind === 'specific'),
   };

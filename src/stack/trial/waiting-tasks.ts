@@ -58,7 +58,7 @@ export async function waitingTasks(
       if (newest.Status.State === 'shutdown') continue;
       // A task that seems complete may have been stopped by its health check, which the copy can verify.
       const ended = isDone(found, service) && tasks.find(({ Status }) => isTerminal(Status.State));
-      if (ended && !(await containerExitOf(trial, ended, nodes))?.isUnhealthy) continue;
+      if (ended && (await containerExitOf(trial, ended, nodes))?.reason !== 'unhealthy') continue;
       const explained = await explain(newest);
       const isPending = explained?.outcome === 'pending';
       // Report the failed task, because its replacement has no error yet.
@@ -72,7 +72,7 @@ export async function waitingTasks(
           ? unmetConstraints(service, nodes) + (Status.Err ?? explained.message)
           : (end?.message ?? stripRuntimePrefix(Status.Err ?? explained?.message ?? Status.Message ?? ''));
       const remedies = isPending && !contradiction ? explained.remedies : [];
-      const state = end?.isUnhealthy ? 'unhealthy' : Status.State;
+      const state = end?.reason === 'unhealthy' ? 'unhealthy' : Status.State;
       pending.push({ service: service.Spec.Name, slot, state, message, remedies });
     }
   }
@@ -121,18 +121,23 @@ export const stripRuntimePrefix = (text: string): string =>
     '',
   );
 
-interface ContainerExit {
-  /** The exit code with a line of the log, or the health check's output. */
+/** The way in which a task ended. */
+export interface TaskEnd {
+  /** The engine stops an `unhealthy` container, whose own exit code may be 0. `engine-error` covers all other errors. */
+  readonly reason: 'exit' | 'unhealthy' | 'out-of-memory' | 'engine-error';
+  /** The exit code of the program or of its health check. */
+  readonly exitCode?: number;
+  /** A line that the program, its health check or the engine wrote. */
+  readonly output: string;
+  /** A sentence for the user. */
   readonly message: string;
-  /** True if the engine stopped the container as unhealthy, in which case its exit code may be 0. */
-  readonly isUnhealthy?: boolean;
 }
 
 export async function containerExitOf(
   trial: TrialCluster,
   { Status, NodeID }: Task,
   nodes: readonly Node[],
-): Promise<ContainerExit | undefined> {
+): Promise<TaskEnd | undefined> {
   const id = Status.ContainerStatus?.ContainerID;
   const hostname = nodes.find(({ ID }) => ID === NodeID)?.Description.Hostname;
   if (!id || !hostname) return undefined;
@@ -142,24 +147,28 @@ export async function containerExitOf(
   const { ExitCode, Health, OOMKilled } = found.State;
   const checked = Health?.Status === 'unhealthy' ? Health.Log?.at(-1) : undefined;
   if (checked) {
-    const said = stripRuntimePrefix(checked.Output).trim().split('\n').at(-1) || 'no output';
-    return { message: `its health check ends with ${checked.ExitCode}: ${said}`, isUnhealthy: true };
+    const output = stripRuntimePrefix(checked.Output).trim().split('\n').at(-1)!;
+    const message = `its health check ends with ${checked.ExitCode}: ${output || 'no output'}`;
+    return { reason: 'unhealthy', exitCode: checked.ExitCode, output, message };
   }
   const isComplete = Status.State === 'complete';
   if (!isComplete && !Status.Err?.startsWith('task: non-zero exit')) return undefined;
-  if (found.Path === standIn) return { message: `exits with ${ExitCode}, as its tasks do in the swarm` };
-  if (OOMKilled)
-    return { message: `killed: it needs more memory than its limit of ${formatSize(found.HostConfig?.Memory ?? 0)}` };
-  const last = await lastLine(containers.logs(id, { stdout: true, stderr: true, tail: '20' }));
-  const end = `exits with ${ExitCode}${last === undefined ? ' and writes nothing' : `: ${last}`}`;
-  if (!isComplete) return { message: end };
+  const exit = { reason: 'exit', exitCode: ExitCode, output: '' } as const;
+  if (found.Path === standIn) return { ...exit, message: `exits with ${ExitCode}, as its tasks do in the swarm` };
+  if (OOMKilled) {
+    const message = `killed: it needs more memory than its limit of ${formatSize(found.HostConfig?.Memory ?? 0)}`;
+    return { ...exit, reason: 'out-of-memory', message };
+  }
+  const output = (await lastLine(containers.logs(id, { stdout: true, stderr: true, tail: '20' }))) ?? '';
+  const message = `exits with ${ExitCode}${output ? `: ${output}` : ' and writes nothing'}`;
+  if (!isComplete) return { ...exit, output, message };
   const image = found.Config.Cmd?.length ? undefined : (await images.inspect(found.Config.Image ?? '')).Config;
   const isSameScript = image?.Entrypoint?.length === 1 && found.Config.Entrypoint?.join(' ') === image.Entrypoint[0];
   const usual = isSameScript ? image.Cmd : undefined;
   const advice = usual?.length
     ? `With "entrypoint", a service loses the command of its image: ${usual.join(' ')}`
     : 'Its command finishes; set restart_policy condition: on-failure to run it only once';
-  return { message: `${end}. ${advice}` };
+  return { ...exit, output, message: `${message}. ${advice}` };
 }
 
 /** Returns the first log line that looks like an error, or else the last non-empty line. */
