@@ -1,5 +1,5 @@
 // The interface between the daemon and its guests, the imitations of other software in src/guests.
-import type { TlsAnswer } from '../api';
+import type { TlsAnswer, Trouble } from '../api';
 import type { Micros, Simulation } from '../sim';
 import type { GuestPrograms, HttpOutcome, HttpRequest, Process, Program, Wait } from '../unix';
 import type { Files } from '../unix/files';
@@ -132,6 +132,10 @@ export interface Server {
   /** Returns true if the server certainly listens only for IPv4 on a port. */
   lacksIPv6?(port: number): boolean;
   answer(port: number, request: HttpRequest): HttpReply;
+  /** Lists the servers that a proxy's configuration passes requests to. */
+  backends?(): readonly Backend[];
+  /** Reads the services' labels once, and returns a lookup of the routes that the proxy makes of them. */
+  labelRoutes?(): (service: string, label: string) => LabelRoute | undefined;
   /** Answers a database client. Returns undefined for an unsupported protocol. */
   query?(port: number, query: DatabaseQuery): HttpReply | undefined;
   /** Strips the server's path prefix from a request, so that it matches the image's description. */
@@ -149,6 +153,27 @@ export interface Server {
   /** Runs the server's background work for as long as the container runs. Returns an exit code if the program ends. */
   work?(): Generator<Wait, number | undefined, void>;
 }
+
+/** A server behind a proxy. */
+export interface Backend {
+  readonly host: string;
+  readonly port?: number | undefined;
+  /** The file that names the server, with the line if it is known. */
+  readonly declaredAt?: string;
+  /** The addresses that the proxy has kept for the host, and its setting that would look the host up again. */
+  readonly kept?: { readonly addresses: readonly string[]; readonly setting: string } | undefined;
+  /** The cause of failing requests that the proxy's own choice of address brings about. */
+  readonly trouble?: Trouble | undefined;
+  /** The error with which the proxy refuses to pass requests on. */
+  readonly error?: string | undefined;
+}
+
+/** The route that a proxy makes of a service's label. It has no backends if the proxy answers itself. */
+export type LabelRoute =
+  | { readonly backends: readonly Backend[] }
+  /** The error in the proxy's log. */
+  | { readonly error: string }
+  | { readonly ignored: 'not enabled' | 'no access' };
 
 /** A server's response. `hops` record where it forwarded the request, and what came back. */
 export interface HttpReply {

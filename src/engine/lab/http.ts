@@ -17,12 +17,30 @@ import { nameTroubles, portTroubles, troublesField } from './troubles';
  * (DISC-70, DISC-71).
  */
 export function http({ engine, json }: RouteContext<NodeEngine>) {
-  const [response, all] = traced(() => send(engine, json<LabHttpRequest>()));
+  return ok(withTroubles(() => send(engine, json<LabHttpRequest>())));
+}
+
+/** Traces a connection as `lab trace FROM tcp://HOST:PORT` does. Without a container, it comes from outside. */
+export function traceConnection(
+  engine: NodeEngine,
+  container: Container | undefined,
+  host: string,
+  port: number,
+): LabHttpResponse {
+  const target = { scheme: 'http', host, port, path: '/', user: undefined, authority: host };
+  const request = readRequest({ url: '', isProbe: true }, target);
+  return withTroubles(() =>
+    container ? fromContainer(engine, container, target, request) : fromNode(engine, target, request, undefined),
+  );
+}
+
+function withTroubles(request: () => LabHttpResponse): LabHttpResponse {
+  const [response, all] = traced(request);
   // An address from the swarm's own DNS records isn't a hidden LAN address.
   const isOfSwarm = response.dns?.some(({ hop }) => hop === 'record');
   const isAsked = (trouble: Trouble) => trouble.kind === 'subnet-hides-address' && trouble.address === response.address;
   const troubles = isOfSwarm ? all.filter((trouble) => !isAsked(trouble)) : all;
-  return ok({ ...response, ...troublesField(troubles) });
+  return { ...response, ...troublesField(troubles) };
 }
 
 function send(engine: NodeEngine, asked: LabHttpRequest): LabHttpResponse {

@@ -126,6 +126,10 @@ export class TrialCluster {
     return [...this.#store.all(kind)];
   }
 
+  get engines(): readonly NodeEngine[] {
+    return this.#simulation.cluster.engines;
+  }
+
   get poweredOff(): ReadonlySet<string> {
     const { engines } = this.#simulation.cluster;
     return new Set(
@@ -186,12 +190,12 @@ export class TrialCluster {
       }
       if (cluster.sim.now >= until) return false;
       await live.pacer.advanceTo(Math.min(cluster.sim.next ?? until, until, look));
-      await this.#yieldToHost();
+      await this.yieldToHost();
     }
   }
 
   /** Yields to the event loop once per time slice, to keep the editor responsive. */
-  async #yieldToHost(): Promise<void> {
+  async yieldToHost(): Promise<void> {
     if (this.#host.now() - this.#lastYield < sliceTarget) return;
     await new Promise<void>((resolve) => {
       this.#host.schedule(0, resolve);

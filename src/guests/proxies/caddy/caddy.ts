@@ -1,6 +1,6 @@
 import type { Container } from '../../../daemon/containers/container';
 import type { Neighbours } from '../../../daemon/containers/neighbours';
-import type { HttpReply, Server } from '../../../daemon/guest';
+import type { Backend, HttpReply, Server } from '../../../daemon/guest';
 import { millisecond } from '../../../sim';
 import { fromBase64 } from '../../../sim/base64';
 import { hashText } from '../../../sim/hash';
@@ -204,6 +204,22 @@ export class Caddy implements Server {
     if (port === adminPort) return client === '127.0.0.1';
     const all = this.#sites.flatMap(({ addresses }) => addresses);
     return all.some((one) => one.port === port || (one.isSecure && port === 80));
+  }
+
+  backends(): readonly Backend[] {
+    const declaredAt = optionValue(this.process.argv, '--config') ?? usualFile;
+    const placesIn = ({ words: [name = '', ...rest], block }: Directive): readonly string[] =>
+      /^(?:reverse_proxy|php_fastcgi|forward_auth|to)$/.test(name)
+        ? [...rest, ...block.flatMap(placesIn)]
+        : block.flatMap(placesIn);
+    const places = readsLabels(this.process)
+      ? []
+      : this.#sites.flatMap(({ directives }) => directives.flatMap(placesIn));
+    // Matchers, sockets, placeholders and ranges of ports name no single server.
+    return places
+      .filter((place) => /^(?:https?:\/\/)?[\w.-]+(?::\d+)?$/.test(place))
+      .map(partsOf)
+      .map(({ scheme, host, port }) => ({ host, port: Number(port ?? (scheme === 'https' ? 443 : 80)), declaredAt }));
   }
 
   /** Its own authority certifies local names, and sites with `tls internal`. Other certificates aren't known. */

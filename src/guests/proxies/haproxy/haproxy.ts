@@ -1,4 +1,4 @@
-import type { HttpReply, Server } from '../../../daemon/guest';
+import type { Backend, HttpReply, Server } from '../../../daemon/guest';
 import { timestamp } from '../../../sim';
 import { hashText } from '../../../sim/hash';
 import type { HttpRequest, Process, Program } from '../../../unix';
@@ -181,6 +181,18 @@ export class Haproxy implements Server {
   listens(port: number): boolean {
     this.#read(this.make?.());
     return this.#listening(port) !== undefined;
+  }
+
+  backends(): readonly Backend[] {
+    // A file that the image writes itself isn't the user's configuration.
+    const slots = this.make ? [] : this.#sections.flatMap((section) => this.#places(section, false));
+    return slots.flatMap(({ host, port, line, address, options, isTemplate }) => {
+      const isKept = address !== '' && !options.includes('resolvers');
+      const kept = isKept ? { addresses: [address], setting: 'server … resolvers docker' } : undefined;
+      const hasPort = /:\d+$/.test(line.words[isTemplate ? 3 : 2] ?? '');
+      const declaredAt = `${haproxyFile(this.process.argv)}:${line.number}`;
+      return options.includes('disabled') ? [] : [{ host, port: hasPort ? port : undefined, declaredAt, kept }];
+    });
   }
 
   /** The last line with these first words, in a section or in the defaults before it. */

@@ -1,4 +1,4 @@
-import type { HttpReply, Server } from '../../../daemon/guest';
+import type { Backend, HttpReply, Server } from '../../../daemon/guest';
 import { usualPorts } from '../../../daemon/images/catalogue/programs';
 import { percentDecoded } from '../../../formats/percent';
 import type { HttpRequest, Process } from '../../../unix';
@@ -98,6 +98,10 @@ export class Nginx implements Server {
 
   listens(port: number, client = '127.0.0.1'): boolean {
     return [...this.#servers(port), ...serversAt(port, this.#stream)].some((server) => isOpenTo(client, server));
+  }
+
+  backends(): readonly Backend[] {
+    return this.upstreams.backends();
   }
 
   lacksIPv6(port: number): boolean {

@@ -1,4 +1,4 @@
-import type { HttpReply } from '../../../daemon/guest';
+import type { Backend, HttpReply } from '../../../daemon/guest';
 import { millisecond, second } from '../../../sim';
 import { hashText } from '../../../sim/hash';
 import type { HttpRequest, Process } from '../../../unix';
@@ -93,6 +93,37 @@ export class Upstreams {
       }
     };
     walk(this.directives);
+  }
+
+  /** Lists the servers of each `proxy_pass` and its like. `outer` holds the directives of the enclosing blocks. */
+  backends(block = this.directives, outer: readonly Directive[] = []): Backend[] {
+    const scope = [...outer, ...block.filter(({ name }) => name === 'set' || name === 'resolver')];
+    return block.flatMap((directive) => {
+      const { name, args, block: inner } = directive;
+      if (inner) return this.backends(inner, scope);
+      if (!/^(?:proxy|fastcgi|grpc|uwsgi)_pass$/.test(name)) return [];
+      const [written = ''] = args;
+      const url = written.replace(
+        /\$\{?(\w+)\}?/g,
+        (whole, variable) => all(scope, 'set').findLast((set) => set.args[0] === `$${variable}`)?.args[1] ?? whole,
+      );
+      const [, scheme = '', authority] =
+        /^(?:(\w+):\/\/)?([\w.-]+(?::\d+)?)(?:$|\/|\$(?:request_)?uri)/.exec(url) ?? [];
+      if (!authority) return [];
+      const group = this.#upstream(authority);
+      const isLookedUp = !group && written.includes('$') && !this.#fixed.has(placeOf(scheme, authority));
+      const servers = group ? all(group.block, 'server') : [{ ...directive, args: [authority] }];
+      return servers.flatMap(({ args: [place = '', ...options], file, line }): Backend[] => {
+        const [host = '', given] = place.split(':');
+        if (host === 'unix' || options.includes('down')) return [];
+        const port = Number(given) || (group ? 80 : (usualPorts[scheme] ?? 80));
+        const addresses = isLookedUp || options.includes('resolve') ? undefined : this.#found.get(host);
+        const lacksResolver = isLookedUp && !/^[\d.]+$/.test(host) && all(scope, 'resolver').length === 0;
+        const error = lacksResolver ? `no resolver defined to resolve ${host}` : undefined;
+        const kept = addresses && { addresses, setting: resolving(host, port) };
+        return [{ host, port, declaredAt: `${file}:${line}`, kept, error }];
+      });
+    });
   }
 
   /** A server of `stream` passes bytes on as they are, to databases as well. */

@@ -15,7 +15,7 @@ import type { Options, Setup } from './setup';
 import { has, isOn, ownLabels } from './setup';
 import type { Host } from './tasks';
 import { hostsInSwarm } from './tasks';
-import { apiRefusal } from './version';
+import { apiRefusal, refusesMixedLabels } from './version';
 
 export type Protocol = 'http' | 'tcp';
 
@@ -242,9 +242,15 @@ function addLabelled(
     const label = (wanted: string) =>
       Object.entries(labels).find(([one]) => one.toLowerCase() === `traefik.${wanted}`)?.[1];
     const ofFirst = (wanted: string) => (isKnown ? undefined : label(wanted));
+    const isFor = (kind: RegExp) => Object.keys(labels).some((one) => kind.test(one));
+    const isMixed = engine === '@swarm' && isFor(/^traefik\.docker\./) && isFor(/^traefik\.swarm\./);
+    if (isMixed && refusesMixedLabels(setup.image)) {
+      const error = 'both Docker and Swarm labels are defined';
+      found.complaints.push({ message: `Skip container ${name}`, error, providerName });
+      continue;
+    }
     if (!/^(?:1|t|true|)$/i.test(label('enable') ?? setting('exposedbydefault'))) continue;
     if (!meetsConstraints(written, settings.get(`providers.${providerName}.constraints`))) continue;
-    const isFor = (kind: RegExp) => Object.keys(labels).some((one) => kind.test(one));
     const isHttp = !isFor(/^traefik\.(?:tcp|udp)\.(?:routers|services)\./i);
     // Labels for TCP or UDP alone give no router for HTTP.
     if (isTcp ? !isFor(/^traefik\.tcp\./i) : !isHttp && !isFor(/^traefik\.http\./i)) continue;

@@ -12,6 +12,8 @@ import type { Process } from '../../../unix';
 export interface Host {
   readonly address: string;
   readonly trouble?: Trouble | undefined;
+  /** The trouble with another address that Traefik may choose instead. */
+  readonly risk?: Trouble | undefined;
 }
 
 export interface Discovery {
@@ -72,16 +74,16 @@ export function hostsInSwarm(process: Process, store: Store, name: string, disco
       return address && !Ingress ? [{ network: Name, address: hostOf(address), isShared: own.has(id) }] : [];
     });
     // Without a label that fits, it takes the first of a map of Go, whose order differs each time.
-    const chosen =
-      all.find(({ network }) => network === wanted) ?? all[(hashText(`${time} ${owner}`) >>> 8) % all.length];
+    const named = all.find(({ network }) => network === wanted);
+    const chosen = named ?? all[(hashText(`${time} ${owner}`) >>> 8) % all.length];
     if (!chosen) return [];
-    const { address, network, isShared } = chosen;
-    const setting = `${prefix}.network=${all.find((one) => one.isShared)?.network ?? network}`;
-    return [
-      isShared
-        ? { address }
-        : { address, trouble: { kind: 'wrong-network', proxy: 'Traefik', service: name, network, setting } },
-    ];
+    const far = named ? (named.isShared ? undefined : named) : all.find(({ isShared }) => !isShared);
+    const troubleOn = ({ network }: typeof chosen): Trouble => {
+      const setting = `${prefix}.network=${all.find((one) => one.isShared)?.network ?? network}`;
+      return { kind: 'wrong-network', proxy: 'Traefik', service: name, network, setting };
+    };
+    const { address, isShared } = chosen;
+    return [{ address, trouble: isShared ? undefined : troubleOn(chosen), risk: far && troubleOn(far) }];
   };
   const virtual = isVirtual ? (service.Endpoint.VirtualIPs ?? []) : [];
   if (virtual.length > 0)

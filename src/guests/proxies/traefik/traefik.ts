@@ -19,6 +19,7 @@ import { apiPage, providersPage } from './api';
 import { certificatesOf } from './certificates';
 import { listOf } from './fields';
 import { folderFault, routesInFiles } from './files';
+import { labelRoutes } from './label-routes';
 import type { Way } from './log';
 import { isAmong, TraefikLog } from './log';
 import type { Passage } from './middlewares';
@@ -189,6 +190,10 @@ export class Traefik implements Server {
     if (port === 443 && this.#options.size === 0) return true;
     // `traefik healthcheck` always asks at 8080 here.
     return [...this.#setup.entryPoints.values()].includes(port) || (port === 8_080 && this.#has('ping'));
+  }
+
+  labelRoutes() {
+    return labelRoutes(this.process, this.neighbours, this.#setup);
   }
 
   speaksTls(port: number): boolean {

@@ -26,6 +26,10 @@ export function apiRefusal(image: string, minApiVersion: string): string | undef
     : undefined;
 }
 
+/** Returns true from release 3.2.2 on, which skips a service that has both `traefik.docker.*` and `traefik.swarm.*`. */
+export const refusesMixedLabels = (image: string): boolean =>
+  releaseOf(image).version.localeCompare('3.2.2', 'en', { numeric: true }) >= 0;
+
 /** `traefik version`. */
 export function traefikVersion(
   { created, behaviour }: ImageDefinition,

@@ -15,6 +15,12 @@ class Whoami implements Server {
 
   constructor(private readonly process: Process) {}
 
+  listens(port: number): boolean | undefined {
+    const { argv, env } = this.process;
+    const told = optionValue(argv, '--port', '-port') ?? env.get('WHOAMI_PORT_NUMBER');
+    return told ? Number(told) === port : undefined;
+  }
+
   answer(_port: number, { method, path, headers, body, client }: HttpRequest): HttpReply {
     const { hostname, machine, sandbox, env, argv } = this.process;
     const [place] = path.split('?');

@@ -2,6 +2,8 @@ import { unsetText } from '../../compose/interpolate';
 import type { StackNames } from './names';
 import type { ServiceText } from './texts';
 
+type KnownNames = Pick<StackNames, 'isKnown' | 'suggestName'>;
+
 export interface Reference {
   readonly in: ServiceText;
   readonly host: string;
@@ -37,7 +39,7 @@ const nonAddressKey =
 const nonHostKey =
   /name|user|login|passw|secret|_db$|database|schema|type|driver|engine|provider|mode|prefix|role|realm|bucket|topic|queue|image|version|tag|label|profile|store$|cache$|connection$|client|group|cluster$|env$|environment$|channel|index$|level|service$/i;
 
-export function referencesIn(text: ServiceText, names: StackNames): Reference[] {
+export function referencesIn(text: ServiceText, names: KnownNames): Reference[] {
   if (text.place === 'label' && !text.text.includes('://')) return [];
   if (text.place === 'environment' && nonAddressKey.test(text.key)) return [];
   const found = new Map<number, Reference>();
@@ -55,7 +57,7 @@ export function referencesIn(text: ServiceText, names: StackNames): Reference[] 
 const addressSigns = /[:='"]|tasks\./i;
 
 /** Finds addresses by their form: in URLs, before a port, and in settings. */
-function addressesIn(text: ServiceText, names: StackNames): Reference[] {
+function addressesIn(text: ServiceText, names: KnownNames): Reference[] {
   const found = urlsIn(text);
   if (text.place === 'label') return found;
   for (const match of matchesOf(text.text, hostAndPort)) {
@@ -136,6 +138,9 @@ function urlsIn(text: ServiceText): Reference[] {
 const serverKey =
   /(^|_)(db|database|mysql|mariadb|postgres|postgresql|pg|mongo|mongodb|redis|cache|memcached?|rabbitmq|rabbit|amqp|kafka|zookeeper|zk|elasticsearch|es|opensearch|influxdb|consul|nats|minio|clickhouse|api|backend|worker|queue)_(\w+_)?(hosts?|hostname|addr|address|servers?|brokers?|endpoints?|url|uri)$/i;
 
+/** Matches variables that hold the name of a server that is usually outside the swarm. */
+const outsideServerKey = /(^|_)(smtp|imap|ldap)_+(host|server|addr|address)$/i;
+
 /** Returns true if a variable surely holds a server's address, even when the stack doesn't know the name. */
 function namesServer({ place, key }: ServiceText): boolean {
   return place === 'environment' && serverKey.test(key);
@@ -153,7 +158,7 @@ const serverWord =
   /(^|_)(kafka|zookeeper|redis|mongo|mongodb|etcd|consul|nats|rabbitmq|elasticsearch|memcached|bootstrap_?servers|zoo_?keepers)$/i;
 
 /** Finds hosts in a variable whose value is a bare name or a list of names. */
-function wordsIn(text: ServiceText, names: StackNames): Reference[] {
+function wordsIn(text: ServiceText, names: KnownNames): Reference[] {
   const isHostKey = hostKey.test(text.key);
   if (!isHostKey && nonHostKey.test(text.key)) return [];
   const words = matchesOf(text.text, /[^\s,;]+/g);
@@ -164,6 +169,7 @@ function wordsIn(text: ServiceText, names: StackNames): Reference[] {
       if (names.isKnown(word)) return true;
       if (!isHostKey) return false;
       if (isOwnHost(word) || names.suggestName(word) !== undefined) return true;
+      if (/\.[a-z]{2,}$/i.test(word)) return namesServer(text) || outsideServerKey.test(text.key);
       return namesServer(text) && /^[a-z][a-z0-9_-]*$/i.test(word);
     })
     .map((word) => ({ in: text, host: word[0], start: word.index, certainty: isHostKey ? 'sure' : 'likely' }));
@@ -177,7 +183,7 @@ const clientCommand =
   /(?:^|[\s;&|(/])(?:curl|dig|getent|nc|ncat|nslookup|ping|telnet|wait-for|wait-for-it|wait-for-it\.sh|wget)(?:[ \t]+[^\s;&|]+){0,5}[ \t]+['"]?$/;
 
 /** Finds known names after flags such as `--host=db` and `-h db`, and after commands that connect. */
-function argumentsIn(text: ServiceText, names: StackNames): Reference[] {
+function argumentsIn(text: ServiceText, names: KnownNames): Reference[] {
   return matchesOf(text.text, /[^\s'"=,;]+/g).flatMap((word): Reference[] => {
     if (!names.isKnown(word[0])) return [];
     const before = text.before + text.text.slice(0, word.index);

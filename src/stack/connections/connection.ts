@@ -1,0 +1,54 @@
+// The connections that a swarm's services declare, and their results, as plain data.
+import type { Message } from '../../formats/message';
+
+export interface Connection {
+  /** A published port, a route in Traefik's labels, an upstream of a proxy, or a name in a variable or command. */
+  readonly kind: 'port' | 'route' | 'upstream' | 'reference';
+  /** The full name of the service that declares the connection. */
+  readonly service: string;
+  /** The variable, label or file that declares it, or `command` or `ports`. */
+  readonly declaredAt: string;
+  /** The name that the client asks for. A port and a route have their service's name. */
+  readonly host: string;
+  /** The port that the client connects to, if it is declared. For a published port, this is the port on the nodes. */
+  readonly port?: number | undefined;
+  /** The port in the container, for a published port. */
+  readonly targetPort?: number | undefined;
+  /** The router's name, for a route. */
+  readonly router?: string;
+}
+
+export type Result = 'works' | 'fails' | 'not checked';
+
+/** A question for the DNS panel. `from` is a service's full name. */
+export interface ConnectionQuestion {
+  readonly from: string;
+  readonly name: string;
+  readonly port?: number | undefined;
+}
+
+export interface Outcome {
+  readonly result: Result;
+  /** The kind of a failure: a cause of `lab trace`, a code of `check`, `no-task`, `no-way-out` or `proxy-error`. */
+  readonly code?: string;
+  /** The cause of a failure, the reason for "not checked", or a remark on a connection that works. */
+  readonly cause?: Message;
+  readonly fix?: Message;
+  /** True if only the name and the network were tried, because the server's ports are unknown. */
+  readonly isPartial?: boolean;
+  /** The services that the connection leads to, or is meant to. */
+  readonly leadsTo?: readonly string[];
+  /** Absent if a request from a container can't show the outcome. */
+  readonly question?: ConnectionQuestion | undefined;
+}
+
+export interface TriedConnection extends Connection, Outcome {
+  /** The result before a change. Absent if the connection is new, or if there was no change. */
+  readonly before?: Result | undefined;
+}
+
+export const notChecked = (cause: Message): Outcome => ({ result: 'not checked', cause });
+
+/** Identifies a connection before and after a change. Lines of a file move, so the place doesn't count. */
+export const keyOf = ({ kind, service, host, port, targetPort, router }: Connection): string =>
+  [kind, service, host.toLowerCase(), port, targetPort, router].join(' ');

@@ -1,0 +1,66 @@
+// Sorts and words the results of connections, for plans, the doctor and the editor's confirmations.
+import { codesIn } from '../../diagnosis/causes';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { english, say } from '../../formats/message';
+import type { Connection, TriedConnection } from './connection';
+
+/** Returns true if a change breaks a connection, or brings it in broken. */
+export const isNewlyBroken = ({ result, before }: TriedConnection): boolean => result === 'fails' && before !== 'fails';
+
+/** Returns the broken connections, each trouble of a service once. Those that a change breaks come first. */
+export function brokenOf(connections: readonly TriedConnection[]): TriedConnection[] {
+  const broken = connections
+    .filter(({ result }) => result === 'fails')
+    .sort((a, b) => Number(isNewlyBroken(b)) - Number(isNewlyBroken(a)));
+  return [...groupBy(broken, ({ service, cause }) => `${service} ${english(cause!)}`).values()].map(
+    ([first]) => first!,
+  );
+}
+
+/** Returns the working connections whose name leads to several services. Their `cause` says so. */
+export const sharedOf = (connections: readonly TriedConnection[]): TriedConnection[] =>
+  connections.filter(({ result, cause }) => result === 'works' && cause);
+
+/** Names a connection and its place: "shop_web → db:5432 (DB_URL)". */
+export function titleOf({ kind, service, host, port, targetPort = 0, router = '', declaredAt }: Connection): Message {
+  if (kind === 'route') return say('Route {0} → {1}', router, service);
+  if (kind === 'port') return say('Published port {0} → {1}:{2}', port ?? '*', service, targetPort);
+  return say('{0} → {1} ({2})', service, port === undefined ? host : `${host}:${port}`, declaredAt);
+}
+
+/** Returns a connection's title with the cause of its result. */
+export const lineOf = (connection: TriedConnection): Message =>
+  connection.cause ? say('{0}: {1}', [titleOf(connection)], [connection.cause]) : titleOf(connection);
+
+/** Counts the connections that aren't broken: "14 connections work, 3 not checked." Undefined if there are none. */
+export function countsOf(connections: readonly TriedConnection[]): Message | undefined {
+  const working = connections.filter(({ result }) => result === 'works');
+  const unchecked = connections.filter(({ result }) => result === 'not checked').length;
+  if (working.length === 0) {
+    if (unchecked === 0) return undefined;
+    return unchecked === 1 ? say('1 connection is not checked.') : say('{0} connections are not checked.', unchecked);
+  }
+  const work = working.length === 1 ? say('1 connection works') : say('{0} connections work', working.length);
+  const counts = unchecked === 0 ? say('{0}.', [work]) : say('{0}, {1} not checked.', [work], unchecked);
+  const partial = working.filter(({ isPartial }) => isPartial).length;
+  return partial === 0 ? counts : say('{0} For {1}, only the name and the network were tried.', [counts], partial);
+}
+
+const checkCodes: Readonly<Record<string, readonly string[]>> = {
+  'no-shared-network': ['no-shared-network'],
+  'wrong-network': ['proxy-network', 'wrong-network-label', 'no-shared-network'],
+  'unknown-name': ['unknown-name', 'ignored-name'],
+  'proxy-error': ['unknown-entry-point'],
+};
+
+/** Returns the codes with which `check` and `doctor` report the trouble of a broken connection. */
+export const codesOf = ({ code = '' }: TriedConnection): readonly string[] => [
+  ...new Set([...(checkCodes[code] ?? []), ...codesIn('check', code), ...codesIn('doctor', code)]),
+];
+
+/** Converts a connection for JSON output. `words` formats its messages. */
+export function connectionData(connection: TriedConnection, words: (message: Message) => string = english) {
+  const { cause, fix, ...rest } = connection;
+  return { ...rest, title: words(titleOf(connection)), cause: cause && words(cause), fix: fix && words(fix) };
+}
