@@ -119,7 +119,15 @@ export default async function walk(workbench, step) {
         async () => (await workbench.lines()).filter((line) => line.includes('127.0.0.1:3000')).length === 2,
         'both edits',
       );
-      await workbench.until(async () => /overrides "shop-stack.yml"/.test(await shown()), 'the note of the base');
+      await workbench.page.locator('.squiggly-hint').first().waitFor();
+      assert.doesNotMatch(await shown(), /overrides "shop-stack.yml"/);
+      fs.writeFileSync(path.join(workbench.folder, 'shop-stack.yml'), 'services:\n  web:\n    image: node:22-alpine\n');
+      await workbench.until(
+        async () => /"api" has no image/.test(await shown()),
+        'the check after a change of the base',
+      );
+      fs.writeFileSync(path.join(workbench.folder, 'shop-stack.yml'), both('image: node:22-alpine'));
+      await workbench.until(async () => !/has no image/.test(await shown()), 'the message to go');
       await workbench.openFile('faulty-stack.yml');
     },
   );

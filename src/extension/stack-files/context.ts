@@ -4,14 +4,16 @@ import { textOf } from '../../formats/text';
 import type { DotEnv, LoadedStack } from '../../stack';
 import { readDotEnv } from '../../stack';
 import type { ClusterView } from '../../stack/checks';
-import { readContents } from '../../stack/checks';
 import type { App } from '../app';
-import { readerFor } from '../stacks/files';
+import { nameOf } from '../stacks/files';
 
-export async function dotEnvBeside(document: vscode.TextDocument): Promise<DotEnv | undefined> {
+export async function dotEnvBeside(
+  document: vscode.TextDocument,
+  read: (path: string) => Promise<Uint8Array>,
+): Promise<DotEnv | undefined> {
   const file = vscode.Uri.joinPath(document.uri, '..', '.env');
   try {
-    const text = textOf(await vscode.workspace.fs.readFile(file));
+    const text = textOf(await read(nameOf(file)));
     return readDotEnv(text, (name) => process.env[name]);
   } catch {
     return undefined;
@@ -24,10 +26,10 @@ export function folderOf(document: vscode.TextDocument): string {
   return path.dirname(scheme === 'file' ? fsPath : name);
 }
 
-/** Returns the active cluster if it is already open and a swarm. Viewing a file never starts one. */
+/** Returns the active cluster if it is already open, a swarm, and current. Viewing a file never starts one. */
 export async function activeClusterView(app: App, stack: LoadedStack): Promise<ClusterView | undefined> {
-  const { state, objects } = app.model;
-  if (state !== 'running' || objects.nodes.size === 0) return undefined;
+  const { state, objects, connection } = app.model;
+  if (state !== 'running' || connection.outage || objects.nodes.size === 0) return undefined;
   const list = async <T>(isUsed: boolean, ask: () => Promise<T[]>) =>
     isUsed ? ask().catch(() => undefined) : undefined;
   const { secrets, configs } = stack.config;
@@ -39,5 +41,3 @@ export async function activeClusterView(app: App, stack: LoadedStack): Promise<C
     configs: await list(Object.keys(configs).length > 0, () => app.client.configs.list()),
   };
 }
-
-export const contentsOf = (stack: LoadedStack, { uri }: vscode.TextDocument) => readContents(stack, readerFor(uri));

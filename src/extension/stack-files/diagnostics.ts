@@ -1,12 +1,14 @@
 import * as vscode from 'vscode';
 import type { Diagnostic, Fix, Message } from '../../stack/checks';
-import { checkStacksInSteps, formatMessage, groupDiagnostics } from '../../stack/checks';
+import { checkStacksInSteps, formatMessage, groupDiagnostics, readContents } from '../../stack/checks';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import { inSlices } from '../slices';
-import { activeClusterView, contentsOf, dotEnvBeside } from './context';
+import { fileBeside, readerFor } from '../stacks/files';
+import { activeClusterView, dotEnvBeside } from './context';
 import type { StackDocuments } from './documents';
+import { FileWatch } from './file-watch';
 import { severityOf } from './model/severity';
 import { pageLink } from './pages';
 
@@ -43,6 +45,10 @@ export class StackDiagnostics implements vscode.Disposable {
   readonly #collection = vscode.languages.createDiagnosticCollection('swarmscope');
   readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #offers = new Map<string, { readonly version: number; readonly offers: readonly FixOffer[] }>();
+  /** The other files that each document's checks read, such as its base file. */
+  readonly #watches = new Map<string, FileWatch>();
+  /** The newest check of each document. An older one may have read other files before they changed. */
+  readonly #turns = new Map<string, symbol>();
   readonly #subscriptions: vscode.Disposable[];
 
   constructor(app: App, documents: StackDocuments) {
@@ -77,7 +83,7 @@ export class StackDiagnostics implements vscode.Disposable {
 
   dispose(): void {
     for (const timer of this.#timers.values()) clearTimeout(timer);
-    for (const subscription of this.#subscriptions) subscription.dispose();
+    for (const subscription of [...this.#subscriptions, ...this.#watches.values()]) subscription.dispose();
   }
 
   #scheduleAll(delay: number): void {
@@ -99,7 +105,21 @@ export class StackDiagnostics implements vscode.Disposable {
     clearTimeout(this.#timers.get(uri.toString()));
     this.#timers.delete(uri.toString());
     this.#offers.delete(uri.toString());
+    this.#watches.get(uri.toString())?.dispose();
+    this.#watches.delete(uri.toString());
+    this.#turns.delete(uri.toString());
     this.#collection.delete(uri);
+  }
+
+  /** Returns a reader of other files, whose changes make the document be checked again. */
+  #readerFor(document: vscode.TextDocument): (path: string) => Promise<Uint8Array> {
+    const key = document.uri.toString();
+    const watch = this.#watches.get(key) ?? new FileWatch(() => this.#schedule(document, typingDelay));
+    this.#watches.set(key, watch);
+    return (path) => {
+      watch.add(fileBeside(document.uri, path));
+      return readerFor(document.uri)(path);
+    };
   }
 
   async #check(document: vscode.TextDocument): Promise<void> {
@@ -108,16 +128,19 @@ export class StackDiagnostics implements vscode.Disposable {
       return;
     }
     const { version } = document;
-    const isWanted = () => document.version === version && !document.isClosed;
+    const turn = Symbol();
+    this.#turns.set(document.uri.toString(), turn);
+    const isWanted = () => document.version === version && this.#turns.get(document.uri.toString()) === turn;
+    const read = this.#readerFor(document);
     const alone = (await this.#documents.read(document))?.stack;
     if (!alone) return;
-    const stack = (await this.#documents.withBase(document, alone)) ?? alone;
-    const dotEnv = await dotEnvBeside(document);
+    const stack = (await this.#documents.withBase(document, alone, read)) ?? alone;
+    const dotEnv = await dotEnvBeside(document, read);
     const name = this.#documents.names.known(document.uri);
     const cluster = setting('stackFiles.compareWithCluster', document)
       ? await activeClusterView(this.#app, stack)
       : undefined;
-    const contents = await contentsOf(stack, document);
+    const contents = await readContents(stack, read);
     const found = await inSlices(
       checkStacksInSteps([{ stack, name, isBaseAssumed: stack !== alone, ...(dotEnv && { dotEnv }) }], {
         cluster,

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import type { Service } from '../../api';
 import { textOf } from '../../formats/text';
 import type { LoadedStack } from '../../stack';
 import { loadStack, SourceDocument } from '../../stack';
@@ -8,7 +9,7 @@ import type { StackFile } from '../../stack/compose/load';
 import { StackSymbols } from '../../stack/language';
 import { setting } from '../cluster/settings';
 import { inSlices } from '../slices';
-import { readerFor } from '../stacks/files';
+import { nameOf } from '../stacks/files';
 import { folderOf } from './context';
 import { isStackFile } from './model/stack-file';
 import type { StackNames } from './stack-names';
@@ -50,6 +51,8 @@ export class StackDocuments implements vscode.Disposable {
   constructor(
     readonly names: StackNames,
     readonly variables: StackVariables,
+    /** Returns the services of the swarm that the editor shows. */
+    readonly runningServices: () => readonly Service[],
   ) {
     this.#subscriptions = [
       vscode.workspace.onDidCloseTextDocument(({ uri }) => {
@@ -93,10 +96,13 @@ export class StackDocuments implements vscode.Disposable {
   }
 
   /** Loads an override file's stack together with the base file beside it. Returns undefined for other files. */
-  async withBase(document: vscode.TextDocument, stack: LoadedStack): Promise<LoadedStack | undefined> {
+  async withBase(
+    document: vscode.TextDocument,
+    stack: LoadedStack,
+    readFile: (path: string) => Promise<Uint8Array>,
+  ): Promise<LoadedStack | undefined> {
     const { uri } = document;
-    const beside = (name: string) => vscode.Uri.joinPath(uri, '..', name);
-    const read = (name: string) => readerFor(uri)(beside(name)[uri.scheme === 'file' ? 'fsPath' : 'path']).then(textOf);
+    const read = (name: string) => readFile(nameOf(vscode.Uri.joinPath(uri, '..', name))).then(textOf);
     const base = await baseFileOf(stack, uri.path.split('/').at(-1)!, read);
     const own = stack.sources[0]!;
     return (

@@ -12,7 +12,7 @@ export function registerStackFiles(app: App): StackDocuments {
   const { context } = app;
   const names = new StackNames(context.workspaceState);
   const variables = new StackVariables(app);
-  const documents = new StackDocuments(names, variables);
+  const documents = new StackDocuments(names, variables, () => app.model.objects.services.values());
   const diagnostics = new StackDiagnostics(app, documents);
   registerPages(context);
   context.subscriptions.push(

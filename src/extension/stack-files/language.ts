@@ -14,6 +14,7 @@ import {
 import { assumedImageAdvice } from '../../views/model/assumed-images';
 import { t } from '../../views/model/l10n';
 import { code, escapeMarkdown } from '../../views/model/markdown';
+import { outageNote } from '../../views/model/outage-rows';
 import { isHistory } from '../../views/model/task-group';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
@@ -57,9 +58,11 @@ export class StackLanguage
     private readonly documents: StackDocuments,
   ) {
     const { languages } = vscode;
+    const redraw = eachSecond(() => this.#hintsChanged.fire());
     this.#subscriptions = [
       this.#hintsChanged,
-      app.onDidChange(eachSecond(() => this.#hintsChanged.fire())),
+      app.onDidChange(redraw),
+      { dispose: app.model.onDidChange(({ clock }) => clock && redraw()) },
       documents.names.onDidChange(() => this.#hintsChanged.fire()),
       languages.registerHoverProvider(selector, this),
       languages.registerCompletionItemProvider(selector, this, '[', '/', '@', '='),
@@ -80,7 +83,8 @@ export class StackLanguage
     if (!found) return this.#hoverImage(document, symbols, offset);
     const lines = found.lines.map((line) => escapeMarkdown(say(line)));
     const text = found.title === undefined ? lines.join('\n\n') : `${code(found.title)}\n\n- ${lines.join('\n- ')}`;
-    return new vscode.Hover(new vscode.MarkdownString(text), rangeOf(document, found.range));
+    const note = found.title === undefined ? '' : outageNote(this.app.model);
+    return new vscode.Hover(new vscode.MarkdownString(note + text), rangeOf(document, found.range));
   }
 
   /** Returns a hover for an image that the simulation only assumes to work, with advice on describing it. */
@@ -183,7 +187,7 @@ export class StackLanguage
   async provideInlayHints(document: vscode.TextDocument, range: vscode.Range): Promise<vscode.InlayHint[]> {
     const symbols = await this.#symbols(document);
     if (!symbols) return [];
-    return hints(symbols, this.#cluster())
+    return hints(symbols, this.app.model.connection.outage ? undefined : this.#cluster())
       .map(({ offset, text }) => new vscode.InlayHint(document.positionAt(offset), say(text)))
       .filter(({ position }) => range.contains(position))
       .map((hint) => Object.assign(hint, { paddingLeft: true }));

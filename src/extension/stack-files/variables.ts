@@ -7,6 +7,7 @@ import type { App } from '../app';
 import type { VariableSource } from '../stacks/answers';
 import { readAnswers, rememberAnswers } from '../stacks/answers';
 import { nameOf, readerFor } from '../stacks/files';
+import { FileWatch } from './file-watch';
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -37,8 +38,8 @@ export class StackVariables implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   /** Fires when the user chooses a source, a variables file changes, or the editor switches swarms. */
   readonly onDidChange = this.#changed.event;
-  readonly #watched = new Set<string>();
-  readonly #subscriptions: vscode.Disposable[] = [this.#changed];
+  readonly #watch = new FileWatch(() => this.#changed.fire());
+  readonly #subscriptions: vscode.Disposable[] = [this.#changed, this.#watch];
 
   constructor(private readonly app: App) {
     let shown = currentSwarm(app).key;
@@ -64,7 +65,7 @@ export class StackVariables implements vscode.Disposable {
     if (source.file === undefined) return { source, env: given, title: titleOf() };
     const file = vscode.Uri.parse(source.file);
     const name = vscode.workspace.asRelativePath(file);
-    this.#watch(file);
+    this.#watch.add(file);
     try {
       const text = plainTextOf(await readerFor(file)(nameOf(file)));
       const own = parseDotEnv(
@@ -97,16 +98,6 @@ export class StackVariables implements vscode.Disposable {
 
   dispose(): void {
     for (const subscription of this.#subscriptions) subscription.dispose();
-  }
-
-  #watch(file: vscode.Uri): void {
-    if (this.#watched.has(file.toString())) return;
-    this.#watched.add(file.toString());
-    const folder = new vscode.RelativePattern(vscode.Uri.joinPath(file, '..'), '*');
-    const watcher = vscode.workspace.createFileSystemWatcher(folder);
-    for (const on of [watcher.onDidCreate, watcher.onDidChange, watcher.onDidDelete])
-      on((changed) => changed.path === file.path && this.#changed.fire());
-    this.#subscriptions.push(watcher);
   }
 }
 

@@ -1,4 +1,7 @@
 import * as vscode from 'vscode';
+import { formatMessage } from '../../formats/message';
+import type { LoadedStack } from '../../stack';
+import type { defaultedValues } from '../../stack/plan/unset-variables';
 import { unsetVariables } from '../../stack/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { StackVariables, SwarmIdentity, Variables } from '../stack-files/variables';
@@ -9,7 +12,7 @@ export async function chooseVariables(
   store: StackVariables,
   file: vscode.Uri,
   swarm: SwarmIdentity,
-  { onlyFiles = false } = {},
+  { onlyFiles = false, defaulted = [] }: { onlyFiles?: boolean; defaulted?: readonly string[] } = {},
 ): Promise<boolean> {
   const { source } = await store.of(file, swarm);
   const useFile = async (uri: vscode.Uri | undefined) => {
@@ -36,7 +39,10 @@ export async function chooseVariables(
     },
   ];
   const others = [
-    { label: `$(edit) ${t('Enter values…')}`, run: () => enterValues(store, file, swarm, Object.keys(source.values)) },
+    {
+      label: `$(edit) ${t('Enter values…')}`,
+      run: () => enterValues(store, file, swarm, [...defaulted, ...Object.keys(source.values)]),
+    },
     {
       label: `$(clear-all) ${t('Use only the editor’s environment')}`,
       description: t('Forgets the file and your values'),
@@ -51,17 +57,17 @@ export async function chooseVariables(
 const titleOf = (file: vscode.Uri, { name = t('the simulated swarm') }: SwarmIdentity): string =>
   t('Variables of {0} for {1}', baseName(file), name);
 
-/** Prompts for each unset variable, and again for those in `typed`. Returns false if the user cancels. */
+/** Prompts for each unset variable, and for those in `more`. Returns false if the user cancels. */
 async function enterValues(
   store: StackVariables,
   file: vscode.Uri,
   swarm: SwarmIdentity,
-  typed: readonly string[] = [],
+  more: readonly string[],
 ): Promise<boolean> {
   const { source, env } = await store.of(file, swarm);
   const unset = unsetVariables(await loadFile(file, env), env).map(({ name }) => name);
   const values = { ...source.values };
-  const names = [...unset, ...typed];
+  const names = [...new Set([...unset, ...more])];
   if (names.length === 0) throw new Error(t('All variables of {0} have a value already.', baseName(file)));
   for (const name of names) {
     const value = await vscode.window.showInputBox({
@@ -82,37 +88,51 @@ async function enterValues(
 export const isSecretName = (name: string): boolean => /pass|pwd?\b|secret|token|key/i.test(name);
 
 /**
- * Returns the variables for deploying to a real swarm, after prompting about unset ones. Returns undefined if the user
- * cancels.
+ * Returns the variables for deploying to a real swarm, after prompting about unset ones. A variable with a default
+ * counts only if `defaultedIn` finds that it replaces a running value. Returns undefined if the user cancels.
  */
 export async function settleVariables(
   store: StackVariables,
   file: vscode.Uri,
   swarm: SwarmIdentity,
+  defaultedIn: (loaded: LoadedStack, env: Variables['env']) => Promise<ReturnType<typeof defaultedValues>>,
 ): Promise<Variables | undefined> {
   for (;;) {
     const variables = await store.of(file, swarm);
     const { env, title, problem } = variables;
-    const unset = unsetVariables(await loadFile(file, env), env);
-    if (unset.length === 0 && !problem) return variables;
-    const [pick, enter, leave] = [t('Choose a File…'), t('Enter Values…'), t('Leave Empty')];
+    const loaded = await loadFile(file, env);
+    const unset = unsetVariables(loaded, env);
+    const defaulted = await defaultedIn(loaded, env);
+    const open = [...new Set([...unset.map(({ name }) => name), ...defaulted.map(({ variable }) => variable)])];
+    if (open.length === 0 && !problem) return variables;
+    const [pick, enter] = [t('Choose a File…'), t('Enter Values…')];
+    const leave =
+      defaulted.length === 0 ? t('Leave Empty') : unset.length === 0 ? t('Use the Default') : t('Leave Unset');
     const buttons = problem
       ? [pick]
       : unset.some(({ isRequired }) => isRequired)
         ? [pick, enter]
         : [pick, enter, leave];
-    const names = unset.map(({ name }) => name).join(', ');
+    const names = open.join(', ');
     const question =
-      unset.length === 1
+      open.length === 1
         ? t('The variable {0} isn’t set for {1}.', names, swarm.name ?? '')
         : t('The variables {0} aren’t set for {1}.', names, swarm.name ?? '');
-    const detail = `${t('An unset variable becomes empty on the real swarm. docker stack deploy doesn’t read .env.')}\n\n${title}`;
+    const detail = [
+      ...(unset.length > 0
+        ? [t('An unset variable becomes empty on the real swarm. docker stack deploy doesn’t read .env.')]
+        : []),
+      ...defaulted.map(({ message }) => formatMessage(message, t)),
+      title,
+    ].join('\n\n');
     const [text, more] = problem ? [problem, title] : [question, detail];
     const chosen = await vscode.window.showWarningMessage(text, { modal: true, detail: more }, ...buttons);
     if (chosen === undefined) return undefined;
     if (chosen === leave) return variables;
     const asking =
-      chosen === pick ? chooseVariables(store, file, swarm, { onlyFiles: true }) : enterValues(store, file, swarm);
+      chosen === pick
+        ? chooseVariables(store, file, swarm, { onlyFiles: true })
+        : enterValues(store, file, swarm, open);
     if (!(await asking)) return undefined;
   }
 }

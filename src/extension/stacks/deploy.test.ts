@@ -97,6 +97,8 @@ vi.mock('vscode', () => {
     },
     workspace: {
       textDocuments: [],
+      onDidChangeTextDocument: () => {},
+      onDidCloseTextDocument: () => {},
       asRelativePath: (file: unknown) => String(file).replace(/.*\/here\//, ''),
       createFileSystemWatcher: () => ({ onDidCreate() {}, onDidChange() {}, onDidDelete() {} }),
       fs: {
@@ -326,6 +328,34 @@ it.each([undefined, 'VAULT_PW="open', 'VAULT_PW=$VAULT_OTHER'])('a chosen file w
   else editor.files.set('/here/prod.env', text);
   const call = { ...vault, isProgram: true, allowUnset: true };
   await expect(deploy(on('prod'), documents, call)).rejects.toThrow('can’t read the variables in prod.env');
+});
+
+it('a deployment to a real swarm stops at a default that replaces a running value, and at no other', async () => {
+  const call = { ...vault, file: vscode.Uri.file('/here/safe.yml'), stack: 'safe' };
+  const text = (password: string) =>
+    `services: {db: {image: nginx, user: "\${SAFE_USER:-root}", environment: {DB_PASSWORD: "${password}"}}}`;
+  editor.files.set('/here/safe.yml', text('Zq7xKv9w'));
+  await deploy(on('prod'), documents, { ...call, isProgram: true });
+  editor.files.set('/here/safe.yml', text(`\${SAFE_PW:-changeme}`));
+  expect(await deploy(on('prod'), documents, call)).toBeUndefined();
+  expect(editor.asked).toEqual([
+    expect.stringMatching(
+      /^The variable SAFE_PW isn’t set for prod.*safe_db environment.DB_PASSWORD.*Use the Default$/s,
+    ),
+  ]);
+  await expect(deploy(on('prod'), documents, { ...call, isProgram: true })).rejects.toThrow("aren't set: SAFE_PW.");
+  expect(await passwordOf('safe')).toBe('DB_PASSWORD=Zq7xKv9w');
+  editor.answers = ['Use the Default', 'Deploy'];
+  await deploy(on('prod'), documents, call);
+  expect(editor.asked.at(-1)).toContain('its default replaces another value');
+  expect(editor.asked.join()).not.toMatch(/Zq7xKv9w|SAFE_USER/);
+  expect(await passwordOf('safe')).toBe('DB_PASSWORD=changeme');
+
+  editor.files.set('/here/safe.yml', text(`\${SAFE_PW:-other}`));
+  editor.type = { SAFE_PW: 'typed' };
+  editor.answers = ['Enter Values…', 'Deploy'];
+  await deploy(on('prod'), documents, call);
+  expect(await passwordOf('safe')).toBe('DB_PASSWORD=typed');
 });
 
 it('values from an earlier release count for the simulation only', async () => {

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
 import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy, deployStack, shortName } from '../../stack';
-import { emptiedValues, unsetVariables } from '../../stack/plan/unset-variables';
+import { defaultedValues, emptiedValues, unsetVariables } from '../../stack/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
@@ -55,14 +55,21 @@ export async function deploy(
   const swarm = currentSwarm(app);
   const asks = swarm.name !== undefined && !call.isProgram;
   const store = documents.variables;
-  const variables = await (asks ? settleVariables(store, file, swarm) : store.usable(file, swarm));
+  const defaultedIn = async (loaded: LoadedStack, env: Variables['env']) => {
+    if (!usesVariables(loaded)) return [];
+    const cluster = { ...(await snapshot(plain, stack)), networks: app.model.objects.networks.values() };
+    return defaultedValues(cluster, loaded, stack, env);
+  };
+  const variables = await (asks ? settleVariables(store, file, swarm, defaultedIn) : store.usable(file, swarm));
   if (!variables) return undefined;
   const { env } = prepared ?? variables;
   const loaded = prepared?.loaded ?? (await loadFile(file, env));
   await throwRefusal(loaded, env);
-  const unset = unsetVariables(loaded, env).map(({ name }) => name);
-  if (swarm.name !== undefined && call.isProgram && !call.allowUnset && unset.length > 0)
-    throw new Error(`These variables aren't set: ${unset.join(', ')}. Choose their source, or add "allowUnset": true.`);
+  if (swarm.name !== undefined && call.isProgram && !call.allowUnset) {
+    const defaulted = (await defaultedIn(loaded, env)).map(({ variable }) => variable);
+    const unset = [...new Set([...unsetVariables(loaded, env).map(({ name }) => name), ...defaulted])].join(', ');
+    if (unset) throw new Error(`These variables aren't set: ${unset}. Choose their source, or add "allowUnset": true.`);
+  }
   const { notes } = beforeDeploy(loaded);
   if (notes) app.log.info(notes.trimEnd());
   const client = app.real ? plain : userFilesFor(app, [vscode.Uri.joinPath(file, '..').fsPath]).withFiles(plain);
@@ -73,7 +80,10 @@ export async function deploy(
   if (prune === undefined) return undefined;
   if (asks) {
     const cluster = { ...before, networks: app.model.objects.networks.values() };
-    const emptied = emptiedValues(cluster, loaded, stack, env).map((message) => formatMessage(message, t));
+    const defaulted = defaultedValues(cluster, loaded, stack, env).map(({ message }) => message);
+    const emptied = [...emptiedValues(cluster, loaded, stack, env), ...defaulted].map((message) =>
+      formatMessage(message, t),
+    );
     const source = usesVariables(loaded) ? [variables.title] : [];
     const effects = deploymentEffects(app.model.objects, cluster, loaded.config, stack, prune);
     const detail = effectsText(app.real, effects, [...source, ...emptied]);

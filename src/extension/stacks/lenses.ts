@@ -7,6 +7,7 @@ import { describe } from '../../views/model/rows';
 import { reasonOf, replicasOf } from '../../views/model/service-rows';
 import { isGlobal } from '../../views/model/spec';
 import { stackCount } from '../../views/model/stack-rows';
+import { outageText } from '../../views/model/status';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
 import type { ParsedStack, StackDocuments } from '../stack-files/documents';
@@ -76,7 +77,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
         ? [
             lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the swarm', stack)),
             new vscode.CodeLens(range, {
-              title: t('{0} tasks run', stackCount(this.app.model, services)),
+              title: describe(t('{0} tasks run', stackCount(this.app.model, services)), outageText(this.app.model)),
               command: 'swarmscope.revealRow',
               tooltip: t('Show {0}', stack),
               arguments: [{ type: 'stack', id: stack }],
@@ -96,7 +97,10 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       // Pass the service as a webview's context menu does.
       const call = [{ webview: 'stack', row }];
       const state = new vscode.CodeLens(range, {
-        title: describe(t('running {0}', replicasOf(this.app.model, service)), reasonOf(this.app.model, service)),
+        title: describe(
+          t('running {0}', replicasOf(this.app.model, service)),
+          outageText(this.app.model) ?? reasonOf(this.app.model, service),
+        ),
         command: 'swarmscope.showLogs',
         tooltip: t('Show the logs'),
         arguments: call,

@@ -6,7 +6,7 @@ import { disk } from '../../client/node/disk';
 import type { DockerContext } from '../../client/node/docker-contexts';
 import { listDockerContexts } from '../../client/node/docker-contexts';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
-import { plainTextOf } from '../../formats/text';
+import { plainTextOf, textOf } from '../../formats/text';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster as readDescription } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
@@ -19,6 +19,7 @@ import { profileOf } from '../cluster/profile';
 import { openReal } from '../cluster/real';
 import type { SwarmIdentity } from '../stack-files/variables';
 import { currentSwarm, realSwarm } from '../stack-files/variables';
+import { readerFor } from './files';
 
 /** The cluster to plan against: the active one, a Docker context's, or a saved snapshot. */
 type Choice = { readonly kind: 'shown' } | { readonly kind: 'context' | 'file'; readonly name: string };
@@ -29,6 +30,8 @@ export interface PlanCluster {
   /** The swarm whose variables the plan uses. */
   readonly swarm: SwarmIdentity;
   readonly cluster: ClusterView;
+  /** The saved snapshot that `cluster` was read from. */
+  readonly snapshot?: { readonly file: vscode.Uri; readonly text: string };
   readonly profile?: ProfileName;
   /** The full state, which only a simulation has. */
   readonly state?: readonly string[];
@@ -82,9 +85,15 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
   if (!choice || choice.kind === 'shown' || !asks) return activeCluster(app);
   const { name } = choice;
   if (choice.kind === 'file') {
-    const text = plainTextOf(await vscode.workspace.fs.readFile(vscode.Uri.file(name)));
+    const file = vscode.Uri.file(name);
+    const bytes = await readerFor(file)(name);
     const swarm = { key: `snapshot ${name}`, name: path.basename(name) };
-    return { name: swarm.name, swarm, cluster: readDescription(text) };
+    return {
+      name: swarm.name,
+      swarm,
+      cluster: readDescription(plainTextOf(bytes)),
+      snapshot: { file, text: textOf(bytes) },
+    };
   }
   const context = (await listDockerContexts()).find((candidate) => candidate.name === name);
   if (!context)

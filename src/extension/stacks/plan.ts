@@ -3,6 +3,8 @@ import type { LoadedStack } from '../../stack';
 import { checkStacksInSteps, formatMessage, readContents } from '../../stack/checks';
 import { withFlaws } from '../../stack/plan/flaws';
 import type { Plan } from '../../stack/plan/plan';
+import { defaultedValues } from '../../stack/plan/unset-variables';
+import { warningTexts } from '../../stack/plan/verdict';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
@@ -16,17 +18,19 @@ import { setTabIcon } from '../ui/older-editors';
 import { confirm } from '../ui/undo';
 import type { StackCall } from './call';
 import { chooseVariables } from './choose-variables';
-import { baseName, chooseFile, loadFile, nameStack, readerFor, usesVariables } from './files';
+import { baseName, chooseFile, loadFile, nameStack, usesVariables } from './files';
 import { planPage } from './model/plan-page';
-import type { PlanCluster } from './plan-cluster';
 import { planCluster } from './plan-cluster';
+import { PlanInputs } from './plan-inputs';
 
 /** Tries a deployment on a copy of the chosen cluster, and shows the plan. Programs pass `{ file, stack?, prune? }`. */
 export class StackPlans implements vscode.Disposable {
   static readonly viewType = 'swarmscope.plan';
   readonly #panels = new Map<string, vscode.WebviewPanel>();
-  /** The swarm of each file's last plan. */
-  readonly #swarms = new Map<string, SwarmIdentity>();
+  /** The inputs of the plan in each panel. */
+  readonly #inputs = new Map<string, PlanInputs>();
+  /** The swarm of each file's last plan, and the variables whose defaults would replace its values. */
+  readonly #last = new Map<string, { readonly swarm: SwarmIdentity; readonly defaulted: readonly string[] }>();
 
   constructor(
     private readonly app: App,
@@ -42,28 +46,33 @@ export class StackPlans implements vscode.Disposable {
     const target = await planCluster(this.app, !call.isProgram);
     if (!target) return undefined;
     const variables = await this.documents.variables.of(file, target.swarm);
-    this.#swarms.set(file.toString(), target.swarm);
+    this.#last.set(file.toString(), { swarm: target.swarm, defaulted: [] });
     if (variables.problem) {
       if (call.isProgram) throw new Error(variables.problem);
       return (await confirm(variables.problem, t('Choose Variables…')))
         ? this.chooseVariables({ ...call, file })
         : undefined;
     }
-    const loaded = await loadFile(file, variables.env);
+    const inputs = new PlanInputs(this.app, this.documents.variables, file, variables, target);
+    const loaded = await loadFile(file, variables.env, inputs.read);
     const title = t('Testing the stack {0} on a copy of the swarm', stack);
     const plan = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
-      const found = await this.#try(file, { stack, loaded, env: variables.env }, target, call.prune, signal);
+      const found = await this.#try(file, { stack, loaded, env: variables.env }, inputs, call.prune, signal);
       return signal.aborted ? undefined : found;
     });
-    if (plan && !call.isProgram)
-      this.#show(file, plan, target.name, usesVariables(loaded) ? variables.title : undefined);
+    if (!plan || call.isProgram) return plan;
+    if (warningTexts(plan).defaulted.length > 0) {
+      const defaulted = defaultedValues(target.cluster, loaded, stack, variables.env).map(({ variable }) => variable);
+      this.#last.set(file.toString(), { swarm: target.swarm, defaulted });
+    }
+    this.#show(file, plan, inputs, usesVariables(loaded) ? variables.title : undefined);
     return plan;
   }
 
   /** Prompts for the variables of a file's last plan, and plans again. */
   async chooseVariables({ file, ...call }: StackCall): Promise<Plan | undefined> {
-    const swarm = file && this.#swarms.get(file.toString());
-    return swarm && (await chooseVariables(this.documents.variables, file, swarm))
+    const last = file && this.#last.get(file.toString());
+    return last && (await chooseVariables(this.documents.variables, file, last.swarm, { defaulted: last.defaulted }))
       ? this.run({ ...call, file })
       : undefined;
   }
@@ -71,7 +80,7 @@ export class StackPlans implements vscode.Disposable {
   async #try(
     file: vscode.Uri,
     { stack, loaded, env }: { stack: string; loaded: LoadedStack; env: Variables['env'] },
-    target: PlanCluster,
+    { target, read }: PlanInputs,
     prune: boolean | undefined,
     signal: AbortSignal,
   ): Promise<Plan> {
@@ -87,11 +96,11 @@ export class StackPlans implements vscode.Disposable {
       ...(target.state && { state: target.state }),
       ...(target.profile && { profile: target.profile }),
       host: timers,
-      read: readerFor(file),
+      read,
       signal,
       ...(prune === undefined ? {} : { prune }),
     });
-    const contents = await readContents(loaded, readerFor(file));
+    const contents = await readContents(loaded, read);
     const surroundings = { cluster: target.cluster, contents, ignore: setting('stackFiles.ignore', file) };
     const found = await inSlices(
       checkStacksInSteps([{ stack: loaded, name: stack }], surroundings),
@@ -100,39 +109,60 @@ export class StackPlans implements vscode.Disposable {
     return withFlaws(plan, loaded, found ?? [], (message) => formatMessage(message, t));
   }
 
-  #show(file: vscode.Uri, plan: Plan, cluster: string | undefined, variables: string | undefined): void {
+  #show(file: vscode.Uri, plan: Plan, inputs: PlanInputs, variables: string | undefined): void {
+    const { app } = this;
     const key = file.toString();
-    let panel = this.#panels.get(key);
-    if (!panel) {
-      const column = { viewColumn: vscode.ViewColumn.Beside, preserveFocus: true };
-      panel = vscode.window.createWebviewPanel(StackPlans.viewType, '', column, {
-        // The page has no scripts, and its content security policy forbids them.
-        enableScripts: true,
-        enableCommandUris: [
-          'deployStack',
-          'planStack',
-          'choosePlanCluster',
-          'choosePlanVariables',
-          'openStackFile',
-        ].map((command) => `swarmscope.${command}`),
-        localResourceRoots: [],
-      });
-      setTabIcon(panel, 'checklist');
-      this.#panels.set(key, panel);
-      panel.onDidDispose(() => this.#panels.delete(key));
-    }
-    panel.title = t('Plan of {0}', plan.stack);
+    const panel = this.#panels.get(key) ?? this.#open(key);
     const argument = encodeURIComponent(JSON.stringify([{ file: key, stack: plan.stack, asks: true }]));
-    panel.webview.html = planPage(plan, {
-      file: baseName(file),
-      cluster:
-        cluster ?? this.app.real ?? (this.app.file ? t('the swarm of {0}', this.app.file) : t('the simulated swarm')),
-      variables,
-      nonce: crypto.randomUUID(),
-      deploys: cluster === undefined && !this.app.readOnly,
-      link: (command) => `command:swarmscope.${command}?${argument}`,
-    });
+    const { name, snapshot } = inputs.target;
+    const cluster = name ?? app.real ?? (app.file ? t('the swarm of {0}', app.file) : t('the simulated swarm'));
+    const time = new Date().toLocaleString(vscode.env.language, { dateStyle: 'medium', timeStyle: 'short' });
+    let shown: string | undefined;
+    const render = (changes: readonly string[]) => {
+      const state = {
+        changes,
+        deploys: name === undefined && inputs.isCurrentSwarm && !app.readOnly,
+        isUnwatched: name !== undefined && !snapshot && !inputs.isCurrentSwarm,
+      };
+      // A new page loses its scroll position.
+      if (shown === JSON.stringify(state)) return;
+      shown = JSON.stringify(state);
+      panel.title = changes.length > 0 ? t('Plan of {0} (outdated)', plan.stack) : t('Plan of {0}', plan.stack);
+      panel.webview.html = planPage(plan, {
+        ...state,
+        file: baseName(file),
+        cluster,
+        time,
+        variables,
+        nonce: crypto.randomUUID(),
+        link: (command) => `command:swarmscope.${command}?${argument}`,
+      });
+    };
+    this.#inputs.get(key)?.dispose();
+    this.#inputs.set(key, inputs);
+    render([]);
+    inputs.follow(render);
     panel.reveal(panel.viewColumn, true);
+  }
+
+  #open(key: string): vscode.WebviewPanel {
+    const column = { viewColumn: vscode.ViewColumn.Beside, preserveFocus: true };
+    const panel = vscode.window.createWebviewPanel(StackPlans.viewType, '', column, {
+      // The page has no scripts, and its content security policy forbids them.
+      enableScripts: true,
+      enableCommandUris: ['deployStack', 'planStack', 'choosePlanCluster', 'choosePlanVariables', 'openStackFile'].map(
+        (command) => `swarmscope.${command}`,
+      ),
+      localResourceRoots: [],
+    });
+    setTabIcon(panel, 'checklist');
+    this.#panels.set(key, panel);
+    panel.onDidDispose(() => {
+      this.#panels.delete(key);
+      this.#inputs.get(key)?.dispose();
+      this.#inputs.delete(key);
+    });
+    return panel;
   }
 
   dispose(): void {

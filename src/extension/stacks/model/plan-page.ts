@@ -27,13 +27,20 @@ export interface PageOptions {
   readonly nonce: string;
   /** True if the plan's cluster is the active one, to which Deploy would go. */
   readonly deploys?: boolean;
+  /** A sentence for each input that has changed since the plan was made. With any, the plan is outdated. */
+  readonly changes?: readonly string[];
+  /** The time at which the plan was made, as text. */
+  readonly time?: string;
+  /** True if the editor can't notice changes of the plan's swarm. */
+  readonly isUnwatched?: boolean;
   readonly link: (
     command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'choosePlanVariables' | 'openStackFile',
   ) => string;
 }
 
 /** Renders a plan as an HTML page without scripts. All text from files and clusters is escaped. */
-export function planPage(plan: Plan, { file, cluster, nonce, link, variables, deploys = true }: PageOptions): string {
+export function planPage(plan: Plan, options: PageOptions): string {
+  const { file, cluster, nonce, changes = [], time, isUnwatched } = options;
   const { stack, refusal, rollouts, lostNames, doubts } = plan;
   const { assumedImages = [], failures = [], refusalNotes = [], leftData = [] } = plan;
   const pending = unexplainedTasks(plan);
@@ -63,13 +70,21 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
   ];
   // Extend the axis past the last event, so that bars starting then are visible.
   const end = Math.max(plan.settledAt ?? 0, ...rollouts.map(lastEvent), 1_000) * 1.25;
-  const isSafe = isSound(plan) && warnings.emptied.length === 0;
+  const isOutdated = changes.length > 0;
+  const verdict = verdictOf(plan);
+  const origin = [
+    t('Tested with {0} on a copy of {1}. The swarm itself stays as it is.', file, cluster),
+    time && t('The copy is from {0}.', time),
+    isUnwatched && t('The editor isn’t connected to that swarm, so this tab won’t notice its changes.'),
+  ];
   const parts = [
     `<h1>${htmlText(t('Plan of {0}', stack))}</h1>`,
-    `<p class="quiet">${htmlText(t('Tested with {0} on a copy of {1}. The swarm itself stays as it is.', file, cluster))}</p>`,
-    `<p class="verdict ${verdictOf(plan).mood}">${htmlText(verdictOf(plan).text)}</p>`,
-    ...warnings.emptied.map((text) => `<p class="bad">${htmlText(text)}</p>`),
-    `<nav>${deploys ? button(link('deployStack'), t('Deploy'), isSafe ? 'primary' : '') : ''}${button(link('planStack'), t('Plan Again'))}${variables ? button(link('choosePlanVariables'), variables) : ''}${button(link('choosePlanCluster'), t('Another Swarm…'))}${button(link('openStackFile'), t('Open {0}', file), isSafe ? '' : 'primary')}</nav>`,
+    `<p class="quiet">${htmlText(origin.filter(Boolean).join(' '))}</p>`,
+    isOutdated
+      ? `<p class="verdict warn" role="status">${htmlText([t('This plan is outdated.'), ...changes].join(' '))}</p><p class="quiet">${htmlText(t('Its result was: {0}', verdict.text))}</p>`
+      : `<p class="verdict ${verdict.mood}">${htmlText(verdict.text)}</p>`,
+    ...[...warnings.emptied, ...warnings.defaulted].map((text) => `<p class="bad">${htmlText(text)}</p>`),
+    navigation(plan, options),
     refusal === undefined ? '' : `<pre class="bad">${htmlText(refusal.trim())}</pre>`,
     ...refusalNotes.map((note) => `<p>${htmlText(note)}</p>`),
     ...failures.map(
@@ -113,8 +128,24 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
 <title>${htmlText(t('Plan of {0}', stack))}</title>
 <style nonce="${nonce}">${planStyle}</style>
 </head>
-<body><main>${parts.join('\n')}</main></body>
+<body><main${isOutdated ? ' class="outdated"' : ''}>${parts.join('\n')}</main></body>
 </html>`;
+}
+
+/** Renders the buttons. The primary one is the likely next step. */
+function navigation(plan: Plan, { file, link, variables, deploys = true, changes = [] }: PageOptions): string {
+  const { emptied, defaulted } = warningTexts(plan);
+  const isSafe = isSound(plan) && emptied.length + defaulted.length === 0;
+  const next = changes.length > 0 ? 'planStack' : isSafe ? 'deployStack' : 'openStackFile';
+  const action = (command: Parameters<typeof link>[0], text: string | false | undefined) =>
+    text ? button(link(command), text, command === next ? 'primary' : '') : '';
+  return `<nav>${[
+    action('deployStack', deploys && t('Deploy')),
+    action('planStack', t('Plan Again')),
+    action('choosePlanVariables', variables),
+    action('choosePlanCluster', t('Another Swarm…')),
+    action('openStackFile', t('Open {0}', file)),
+  ].join('')}</nav>`;
 }
 
 function verdictOf(plan: Plan): { mood: string; text: string } {
@@ -129,6 +160,8 @@ function verdictOf(plan: Plan): { mood: string; text: string } {
   }
   if (warningTexts(plan).emptied.length > 0)
     return { mood: 'bad', text: t('The deployment would empty values that are set now.') };
+  if (warningTexts(plan).defaulted.length > 0)
+    return { mood: 'bad', text: t('The deployment would replace running values with defaults.') };
   if (plan.leftData?.some(({ isCertain }) => isCertain))
     return { mood: 'warn', text: t('The tasks would start, but data stays behind.') };
   if (flawsOf(plan, 'error').length > 0)

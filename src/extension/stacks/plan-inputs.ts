@@ -1,0 +1,94 @@
+import type * as vscode from 'vscode';
+import { textOf } from '../../formats/text';
+import { wordsOf } from '../../views/model/connection';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { FileWatch } from '../stack-files/file-watch';
+import type { StackVariables, Variables } from '../stack-files/variables';
+import { currentSwarm } from '../stack-files/variables';
+import { eachSecond } from '../ui/each-second';
+import { baseName, fileBeside, nameOf, readerFor } from './files';
+import { hasSwarmChanged } from './model/swarm-changes';
+import type { PlanCluster } from './plan-cluster';
+
+/** The files, variables and swarm that a plan was made from. It finds out which of them have changed since. */
+export class PlanInputs implements vscode.Disposable {
+  /** The text of each file as the plan read it, or undefined for a missing file. */
+  readonly #texts = new Map<string, { readonly file: vscode.Uri; readonly text: string | undefined }>();
+  readonly #subscriptions: vscode.Disposable[] = [];
+  #isDisposed = false;
+
+  constructor(
+    private readonly app: App,
+    private readonly store: StackVariables,
+    private readonly file: vscode.Uri,
+    private readonly variables: Variables,
+    readonly target: PlanCluster,
+  ) {
+    if (target.snapshot) this.#texts.set(nameOf(target.snapshot.file), target.snapshot);
+  }
+
+  /** Reads a file for the plan. */
+  readonly read = (name: string): Promise<Uint8Array> => {
+    const bytes = readerFor(this.file)(name);
+    const keep = (text: string | undefined) => {
+      if (!this.#texts.has(name)) this.#texts.set(name, { file: fileBeside(this.file, name), text });
+    };
+    void bytes.then(textOf, () => undefined).then(keep);
+    return bytes;
+  };
+
+  /** True if the plan's swarm is the one that the editor shows. */
+  get isCurrentSwarm(): boolean {
+    return currentSwarm(this.app).key === this.target.swarm.key;
+  }
+
+  /** Calls the listener with a sentence for each changed input, now and after each event that may concern them. */
+  follow(listener: (changes: readonly string[]) => void): void {
+    const { model } = this.app;
+    let turn = 0;
+    let files: Promise<string[]> | undefined;
+    // The model lists secrets and configs only after a first request for them.
+    const listed = this.isCurrentSwarm ? model.data.read() : undefined;
+    const compare = eachSecond(async () => {
+      const own = ++turn;
+      files ??= this.#changedFiles();
+      const [changed] = await Promise.all([files, listed]);
+      if (own === turn && !this.#isDisposed) listener([...changed, ...this.#changedSwarm()]);
+    });
+    const reread = () => {
+      files = undefined;
+      compare();
+    };
+    const watch = new FileWatch(reread);
+    for (const { file } of this.#texts.values()) watch.add(file);
+    this.#subscriptions.push(watch, this.store.onDidChange(reread), { dispose: model.onDidChange(compare) });
+    compare();
+  }
+
+  dispose(): void {
+    this.#isDisposed = true;
+    for (const subscription of this.#subscriptions) subscription.dispose();
+  }
+
+  async #changedFiles(): Promise<string[]> {
+    const changes: string[] = [];
+    for (const { file, text } of this.#texts.values()) {
+      const now = await readerFor(file)(nameOf(file)).then(textOf, () => undefined);
+      if (now !== text) changes.push(t('{0} has changed.', baseName(file)));
+    }
+    const { env } = await this.store.of(this.file, this.target.swarm);
+    const before = this.variables.env;
+    const isSame = Object.keys({ ...before, ...env }).every((name) => before[name] === env[name]);
+    return isSame ? changes : [...changes, t('The variables have changed.')];
+  }
+
+  #changedSwarm(): string[] {
+    const { model } = this.app;
+    if (!this.isCurrentSwarm) return this.target.name === undefined ? [t('The editor shows another swarm now.')] : [];
+    const { outage } = model.connection;
+    if (outage) return [wordsOf(outage)[1]];
+    if (model.state !== 'running') return [t('The editor isn’t connected to the swarm.')];
+    return hasSwarmChanged(this.target.cluster, model) ? [t('The swarm has changed.')] : [];
+  }
+}

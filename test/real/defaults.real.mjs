@@ -1,0 +1,64 @@
+// A stack that was deployed from the command line with its real password, and then from the editor without it.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+import { connect } from '../ui/real-engine.mjs';
+
+export const options = { theme: 'dark' };
+
+const password = 'Zq7xKv9wLm3p';
+const stack = (value) =>
+  `services:\n  api:\n    image: acme/web:1\n    environment:\n      DB_PASSWORD: ${value}\n      LEVEL: \${LEVEL:-info}\n`;
+
+export default async function test(swarm, step, workbench) {
+  const write = (name, text) => fs.writeFileSync(path.join(workbench.folder, name), text);
+  const variables = () =>
+    swarm.docker('service', 'inspect', 'shop_api', '-f', '{{.Spec.TaskTemplate.ContainerSpec.Env}}');
+  const page = (text) =>
+    workbench.until(async () => {
+      const frame = await workbench.webview('.verdict');
+      return text.test(await frame.locator('main').textContent()) && frame;
+    }, `the plan to say ${text}`);
+  write('production.yml', stack(`\${DB_PASSWORD:-changeme}`));
+  write('prod.env', `DB_PASSWORD=${password}\n`);
+  await swarm.deploy('shop', stack(password));
+
+  await step('Deploy on the row of a stack offers its own file first, and stops at the default', async () => {
+    await workbench.openContainer('Swarmscope');
+    await connect(workbench, swarm.nodes[0].socket);
+    await workbench.rowAction('Services', /^shop/, 'Deploy');
+    assert.match((await workbench.choices('Choose the file of the stack shop'))[0], /^production\.yml/);
+    await workbench.shot('own-file');
+    await workbench.press('Enter');
+    const text = await workbench.dialogText('The variable DB_PASSWORD isn’t set');
+    assert.match(text, /default replaces another value that runs now: shop_api environment\.DB_PASSWORD/);
+    assert.doesNotMatch(text, new RegExp(`LEVEL|${password}`));
+    await workbench.shot('default');
+    await workbench.dialog('DB_PASSWORD', 'Cancel');
+    assert.match(await variables(), new RegExp(password));
+  });
+
+  await step('the plan names the default, and is outdated once the variables change', async () => {
+    await workbench.openFile('production.yml');
+    await workbench.until(async () => (await workbench.lenses()).some((lens) => /Plan/.test(lens)), 'the lenses');
+    await workbench.lens('Plan');
+    await workbench.answer('Name of the stack', 'shop');
+    await page(/would replace running values with defaults/);
+    await workbench.shot('plan');
+    await workbench.lens(/^Variables/);
+    await workbench.pick('Variables of production.yml', /prod\.env/);
+    const outdated = await page(/This plan is outdated\. The variables have changed\./);
+    await workbench.shot('outdated');
+    await outdated.locator('a', { hasText: 'Plan Again' }).click();
+    await page(/^(?![\s\S]*(outdated|defaults))/);
+  });
+
+  await step('with the variable set, the password stays, and the deployment outdates the plan', async () => {
+    await (await page(/Deploy/)).locator('a', { hasText: 'Deploy' }).click();
+    await workbench.dialog('Deploy the stack shop?', 'Deploy');
+    await page(/This plan is outdated\. The swarm has changed\./);
+    assert.match(await variables(), new RegExp(password));
+    await workbench.themeOfShots('light');
+    await workbench.shot('deployed-light');
+  });
+}
