@@ -1,0 +1,108 @@
+// An operator's way through the packaged editor. The real `docker` confirms each thing that the editor shows or does.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+import { connect } from '../ui/real-engine.mjs';
+
+export const options = { theme: 'dark', viewport: { width: 1366, height: 768 } };
+
+const shop = `services:
+  web:
+    image: acme/web:1
+    deploy: {replicas: 2}
+  payments:
+    image: acme/web:1
+    command: [sh, -c, 'echo "FATAL: DATABASE_URL is missing"; exit 3']
+`;
+
+const blog = `services:
+  site:
+    image: acme/web:2
+    environment: {GREETING: hello}
+    deploy: {replicas: 2}
+`;
+
+export default async function test(swarm, step, workbench) {
+  const inspect = (service, template) => swarm.docker('service', 'inspect', '--format', template, service);
+
+  await step('the editor connects, and lists the nodes that docker lists', async () => {
+    await swarm.deploy('shop', shop);
+    await workbench.openContainer('Swarmscope');
+    await connect(workbench, swarm.nodes[0].socket);
+    const listed = await swarm.docker('node', 'ls', '--format', '{{.Hostname}} {{.ManagerStatus}}');
+    const leaders = listed.split('\n').filter((line) => line.endsWith('Leader'));
+    assert.deepEqual(leaders, ['swarm-1 Leader']);
+    for (const { name } of swarm.nodes) await workbench.row('Nodes', name);
+    const rows = await workbench.rowTexts('Nodes');
+    assert.deepEqual(
+      rows.filter((row) => /leader/i.test(row)).map((row) => row.split(' ')[0]),
+      ['swarm-1'],
+    );
+  });
+
+  await step('a crashing service shows the exit status that docker reports', async () => {
+    await swarm.replicas('shop_web', '2/2');
+    await workbench.row('Services', /web\s*2\/2/);
+    const errors = () => swarm.docker('service', 'ps', '--no-trunc', '--format', '{{.Error}}', 'shop_payments');
+    await workbench.until(async () => (await errors()).includes('non-zero exit (3)'), 'a crash');
+    await workbench.row('Services', /payments\s*0\/1.*\b3\b/);
+    await workbench.shot('sick');
+  });
+
+  await step('Show Logs has the line that docker service logs prints', async () => {
+    assert.match(await swarm.docker('service', 'logs', 'shop_payments'), /FATAL: DATABASE_URL is missing/);
+    await workbench.rowAction('Services', /payments/, 'Show Logs');
+    await workbench.outputShows(/FATAL:\sDATABASE_URL\sis\smissing/);
+    await workbench.shot('log');
+    await swarm.docker('service', 'rm', 'shop_payments');
+  });
+
+  await step('Scale Service changes nothing until it is confirmed, and then docker counts three tasks', async () => {
+    await workbench.runCommand('Swarmscope: Scale Service…', 'shop_web');
+    await workbench.answer('Number of tasks', '3');
+    assert.match(await workbench.dialogText('Change the service shop_web?'), /2 → 3/);
+    assert.equal(await inspect('shop_web', '{{.Spec.Mode.Replicated.Replicas}}'), '2');
+    await workbench.dialog('Change the service shop_web?', 'Continue');
+    await swarm.replicas('shop_web', '3/3');
+    await workbench.row('Services', /web\s*3\/3/);
+  });
+
+  await step('Roll Back undoes an update that docker made', async () => {
+    const update = ['--update-parallelism', '0', '--rollback-parallelism', '0', '--image', 'acme/web:2'];
+    await swarm.docker('service', 'update', '--quiet', ...update, 'shop_web');
+    await workbench.row('Services', /web\s*3\/3.*acme\/web:2/);
+    await workbench.rowMenu('Services', /web\s*3\/3/, 'Roll Back Service');
+    await workbench.dialog('Roll back the service shop_web?', 'Continue');
+    await workbench.until(
+      async () => (await inspect('shop_web', '{{.UpdateStatus.State}}')) === 'rollback_completed',
+      'the rollback',
+      120_000,
+    );
+    const images = await swarm.docker(
+      'service',
+      'ps',
+      '-f',
+      'desired-state=running',
+      '--format',
+      '{{.Image}}',
+      'shop_web',
+    );
+    assert.deepEqual(images.split('\n'), Array(3).fill('acme/web:1'));
+    await workbench.row('Services', /web\s*3\/3.*acme\/web:1/);
+  });
+
+  await step('Deploy makes the same spec as docker stack deploy', async () => {
+    fs.writeFileSync(path.join(workbench.folder, 'blog-stack.yml'), blog);
+    await workbench.clearNotifications();
+    await workbench.openFile('blog-stack.yml');
+    await workbench.lens('Deploy');
+    await workbench.answer('Name of the stack', 'blog');
+    await workbench.dialog('Deploy the stack blog?', 'Deploy');
+    await swarm.replicas('blog_site', '2/2');
+    await workbench.row('Services', /site\s*2\/2/);
+    await workbench.shot('deployed');
+    const ours = JSON.parse(await inspect('blog_site', '{{json .Spec}}'));
+    await swarm.deploy('blog', blog);
+    assert.deepEqual(ours, JSON.parse(await inspect('blog_site', '{{json .Spec}}')));
+  });
+}
