@@ -41,13 +41,15 @@ export default async function walk(workbench, step) {
     await rowLike(workbench, 'Services', /^web 2\/2/);
   });
 
-  await step('a refusal of the engine returns to the field that it is about, with all answers kept', async () => {
-    await createService(workbench, { name: 'other', settings: { 'Publish ports': '8080:80' } });
-    await workbench.quick.getByText('already in use').waitFor();
+  await step('the form refuses a port that another service publishes, and takes a free one', async () => {
+    await workbench.runCommand('Swarmscope: Create Service…');
+    await workbench.question('Type a name and choose an image');
+    await workbench.quickInput.fill('other nginx');
+    await workbench.question('--name other ');
+    await openMore(workbench);
+    await changeSettings(workbench, { 'Publish ports': '8080:80' });
+    await workbench.question('web already publishes port 8080');
     await workbench.shot('port-refused');
-    await workbench.press('Enter');
-    await workbench.question(': Publish ports');
-    assert.equal(await workbench.quickInput.inputValue(), '8080:80/tcp');
     await workbench.answer(': Publish ports', '8081:80');
     await workbench.question('Press Enter to finish');
     await workbench.press('Enter');
