@@ -61,6 +61,7 @@ export default async function walk(workbench, step) {
   await step('a name that nobody has is answered with NXDOMAIN; asked again from the history', async () => {
     const frame = await panel();
     await frame.locator('#name').fill('nobody');
+    assert.equal(await frame.locator('#summary').isVisible(), false, 'the last answer is hidden under a new name');
     await frame.locator('#name').press('Enter');
     await grows(1);
     assert.match(await frame.locator('#summary').innerText(), /NXDOMAIN/);

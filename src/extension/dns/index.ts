@@ -1,22 +1,21 @@
 import * as vscode from 'vscode';
+import { isRecord } from '../../formats/collections';
+import type { OpenTarget } from '../../views/dns/host';
 import { readQuestion } from '../../views/dns/protocol';
 import type { App } from '../app';
 import { DnsPanel } from './panel';
 
-/** A tree item's argument: its task's container, or its service's name. */
-interface AskTarget {
-  readonly containerID?: string;
-  readonly serviceName?: string;
-}
-
-function readTarget(value: unknown): AskTarget {
-  const { containerID, serviceName } = (typeof value === 'object' && value !== null ? value : {}) as Record<
-    string,
-    unknown
-  >;
+/** Reads a tree item's argument, which has its task's container or its service's name, or a connection's question. */
+function readTarget(value: unknown): OpenTarget {
+  const { containerID, serviceName, connection } = isRecord(value) ? value : {};
+  const { from, name, port } = isRecord(connection) ? connection : {};
   return {
-    containerID: typeof containerID === 'string' ? containerID : undefined,
-    serviceName: typeof serviceName === 'string' ? serviceName : undefined,
+    container: typeof containerID === 'string' ? containerID : undefined,
+    service: typeof serviceName === 'string' ? serviceName : undefined,
+    connection: readQuestion({
+      from,
+      name: typeof name === 'string' && typeof port === 'number' ? `${name}:${port}` : name,
+    }),
   };
 }
 
@@ -27,12 +26,11 @@ export function registerDns(context: vscode.ExtensionContext, app: App): void {
     vscode.window.registerWebviewViewProvider(DnsPanel.viewType, panel, {
       webviewOptions: { retainContextWhenHidden: true },
     }),
-    // Given a DNS question, returns its answer. Otherwise opens the panel for a tree row.
+    // Given a DNS question, returns its answer. Otherwise opens the panel for a tree row or a connection.
     vscode.commands.registerCommand('swarmscope.askDns', async (argument?: unknown) => {
       const question = readQuestion(argument);
       if (question) return panel.host.ask(question);
-      const { containerID, serviceName } = readTarget(argument);
-      await panel.open({ container: containerID, service: serviceName });
+      await panel.open(readTarget(argument));
       return undefined;
     }),
   );

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import type { OpenTarget } from '../../views/dns/host';
 import { DnsHost } from '../../views/dns/host';
 import { dnsHtml } from '../../views/dns/html';
 import type { ToPage } from '../../views/dns/protocol';
@@ -8,6 +9,7 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { hasMachine } from '../cluster/reach';
 import { attachNetwork, attachNewNetwork } from '../topology/attach';
+import { followOutage } from '../ui/outage';
 import { showPage } from '../ui/webview-page';
 import { realSwarm } from './real';
 
@@ -52,7 +54,8 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
         vscode.commands.executeCommand(`swarmscope.${command}`, { webview: DnsPanel.viewType, row }),
     });
     this.#disposables = [
-      { dispose: app.model.onDidChange(() => this.host.changed()) },
+      // A swarm that doesn't answer gets no further requests from a watch.
+      { dispose: app.model.onDidChange(() => app.model.connection.outage || this.host.changed()) },
       app.onDidChangeLab((path) => this.host.changed(path)),
       app.onWillSwitch(() => {
         real = undefined;
@@ -73,15 +76,17 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
       if (message) void this.host.receive(message);
     });
     view.onDidChangeVisibility(() => this.host.changed());
+    const outage = followOutage(this.#app, view.webview);
     view.onDidDispose(() => {
+      outage.dispose();
       this.#view = undefined;
     });
     void showPage(view.webview, this.#app.context.extensionUri, 'dns', dnsHtml);
   }
 
-  /** Opens the panel and runs the query for a tree row. */
-  async open(row: Parameters<DnsHost['open']>[0]): Promise<void> {
+  /** Opens the panel and runs the query for a tree row or a connection. */
+  async open(target: OpenTarget): Promise<void> {
     await vscode.commands.executeCommand(`${DnsPanel.viewType}.focus`);
-    await this.host.open(row);
+    await this.host.open(target);
   }
 }

@@ -32,6 +32,8 @@ export interface Page {
   /** The current step, or the error that ended it. */
   readonly status: string;
   readonly hasFailed: boolean;
+  /** Says why the report no longer describes the swarm; empty while it does. */
+  readonly outdated: string;
   readonly report?: PageReport | undefined;
 }
 

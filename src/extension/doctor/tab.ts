@@ -10,6 +10,7 @@ import type { Report } from '../../stack/doctor/report';
 import { withProbe, withWhatIf } from '../../stack/doctor/report';
 import type { WhatIf } from '../../stack/doctor/what-if';
 import { readCluster } from '../../stack/snapshot/read-swarm';
+import { outageTexts } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import { pageHtml } from '../../views/page-html';
 import type { App } from '../app';
@@ -41,6 +42,8 @@ export class DoctorTab implements Tab {
   #shown: ReturnType<typeof pageOf> | undefined;
   #running: AbortController | undefined;
   #status = { status: '', hasFailed: false };
+  /** True if the model has known of an outage since the report was read. */
+  #hasSeenOutage = false;
   #isClosed = false;
 
   constructor(
@@ -49,7 +52,8 @@ export class DoctorTab implements Tab {
   ) {
     let connection = '';
     const stopWatching = app.model.onDidChange(() => {
-      const now = `${app.real} ${app.readOnly}`;
+      this.#hasSeenOutage ||= app.model.connection.outage !== undefined;
+      const now = `${app.real} ${app.readOnly} ${this.#outdated}`;
       if (now !== connection) this.#draw();
       connection = now;
     });
@@ -78,6 +82,7 @@ export class DoctorTab implements Tab {
   async diagnose(): Promise<Report | undefined> {
     await this.#runExclusive(async (signal) => {
       this.#setResults(undefined);
+      this.#hasSeenOutage = this.app.model.connection.outage !== undefined;
       const swarm = await read(this.app.client, { signal });
       return { swarm, diagnosis: await trials.run('reportOf', swarm) };
     });
@@ -164,6 +169,15 @@ export class DoctorTab implements Tab {
     this.#setStatus(failure || (signal.aborted ? t('Cancelled.') : ''), failure !== '');
   }
 
+  /** Says that an outage has begun or ended since the swarm was read. */
+  get #outdated(): string {
+    if (!this.#results) return '';
+    const outage = outageTexts(this.app.model.connection);
+    if (!this.#results.diagnosis.examined)
+      return this.#hasSeenOutage && !outage ? t('The swarm answers again. This report is from its outage.') : '';
+    return outage ? t('{0} This report is from before that. Diagnose again.', outage.text) : '';
+  }
+
   get #report(): Report | undefined {
     if (!this.#results) return undefined;
     const { diagnosis, whatIf, probe } = this.#results;
@@ -202,6 +216,7 @@ export class DoctorTab implements Tab {
         ...(this.#running ? [{ id: 'cancel', label: t('Cancel') }] : []),
       ],
       ...this.#status,
+      outdated: this.#outdated,
       report: this.#shown?.page,
     };
     void this.panel.webview.postMessage(page);

@@ -36,7 +36,7 @@ it('no unrelated task asks for a service; the answer comes with its first task',
   await panel.settle();
   expect(await onRow({ service: 'late' })).toMatchObject({
     asker: '',
-    result: 'not checked',
+    result: 'no task',
     finding: { causes: [{ fixes: [{ label: 'Scale late…' }] }] },
   });
   await scale('late', 1);

@@ -120,3 +120,15 @@ it('Connect joins the network, and the answer follows from the new task', async 
     finding: { isGood: true, targets: [{ behind: [{ owner: 'shop_db.1' }] }] },
   });
 });
+
+it("asks a connection's question from its service, and fills the form with it", async () => {
+  const question = { from: 'client', name: 'web', port: 81, type: 'A', times: 1, cache: 'none' } as const;
+  await panel.host.open({ connection: question });
+  expect(panel.posted).toContainEqual(expect.objectContaining({ kind: 'fill', name: 'web:81' }));
+  expect(await panel.front()).toMatchObject({ asker: expect.stringMatching(/^client\./), result: 'has a problem' });
+  await panel.host.open({ connection: { ...question, from: 'idle' } });
+  expect(panel.posted.splice(0)).toContainEqual({
+    kind: 'failed',
+    message: 'idle has no running task that could ask.',
+  });
+});

@@ -11,6 +11,7 @@ import { ClientCaches } from './model/client-cache';
 import { digArguments, questionName } from './model/dig';
 import { Directory } from './model/directory';
 import { knownNames, shortName } from './model/names';
+import { formatQueryInput, isAddress } from './model/query-input';
 import { resultText } from './model/result';
 import type { Answer, AnswerTable, Asker, FromPage, OpenResolver, Question, ToPage } from './protocol';
 import type { AnswerWithReplies, AskOptions, Resolver } from './queries';
@@ -42,6 +43,13 @@ export interface DnsEnvironment {
   createNetwork(name: string, services: readonly RowObject[]): Promise<boolean>;
   createService(): unknown;
   run(command: string, service: RowObject): Promise<unknown>;
+}
+
+export interface OpenTarget {
+  /** A question whose `from` is the name of a service. */
+  readonly connection?: Question | undefined;
+  readonly service?: string | undefined;
+  readonly container?: string | undefined;
 }
 
 /** The back end of the DNS panel. It sends queries, keeps their history and watches a name. */
@@ -91,10 +99,11 @@ export class DnsHost {
     this.#lastAsker = undefined;
   }
 
-  /** Runs a query for a service or container. Without either, only focuses the form. */
-  async open({ service, container }: { readonly service?: string; readonly container?: string }): Promise<void> {
+  /** Runs a query for a connection, container or service. Without any, only focuses the form. */
+  async open({ connection, service, container }: OpenTarget): Promise<void> {
     try {
-      if (container !== undefined) await this.#runExclusive((options) => this.#askFrom(container, options));
+      if (connection) await this.#runExclusive((options) => this.#askAs(connection, options));
+      else if (container !== undefined) await this.#runExclusive((options) => this.#askFrom(container, options));
       else if (service !== undefined) await this.#runExclusive((options) => this.#askNear(service, options));
       else this.#pending.push({ kind: 'fill' });
     } catch (error) {
@@ -106,6 +115,7 @@ export class DnsHost {
   /** Runs a query and shows the answer. Throws if the engine refuses it. */
   async ask(question: Question): Promise<AnswerWithReplies> {
     const answer = await this.#ask(question, await this.#options());
+    await this.#fill(answer.question);
     await this.#sendState();
     return answer;
   }
@@ -264,9 +274,20 @@ export class DnsHost {
     await this.#ask(question, options);
   }
 
-  async #fill({ from, name, type }: Question): Promise<void> {
+  /** Runs a query from a task of the service that `question.from` names. */
+  async #askAs(question: Question, options: AskOptions): Promise<void> {
+    const { directory } = options;
+    const asker = directory.askers.find((candidate) => directory.serviceOf(candidate)?.Spec.Name === question.from);
+    await this.#fill({ ...question, from: asker?.id ?? '' });
+    if (!asker) throw new Error(t('{0} has no running task that could ask.', question.from));
+    await this.#ask({ ...question, from: asker.id }, options);
+  }
+
+  async #fill({ from, name: host, port, path, type }: Question): Promise<void> {
     if (from !== '') await this.#remember(from);
-    this.#pending.push({ kind: 'fill', from, name, type });
+    // An address is always a reverse lookup, so it doesn't change the form's type.
+    const name = formatQueryInput({ host, port, path });
+    this.#pending.push({ kind: 'fill', from, name, type: isAddress(host) ? undefined : type });
   }
 
   async #add(answer: Answer): Promise<void> {

@@ -53,6 +53,8 @@ export type Fix = { readonly label: string } & (
 
 export interface Cause {
   readonly text: string;
+  /** The cause in a few words, for the history. */
+  readonly brief?: string;
   readonly advice?: string;
   readonly fixes?: readonly Fix[];
   /** True if the cause is only informative, and nothing fails. */
@@ -190,6 +192,8 @@ export type ToPage =
   /** A status message, shown beside the buttons and announced by screen readers. */
   | { readonly kind: 'told'; readonly message: string }
   | { readonly kind: 'failed'; readonly message: string }
+  /** The banner about a swarm that doesn't answer. An empty text removes it. */
+  | { readonly kind: 'outage'; readonly text: string; readonly title: string }
   | { readonly kind: 'fill'; readonly from?: string; readonly name?: string; readonly type?: string };
 
 const aboutQuestion = ['ask', 'askForReal', 'everyNode', 'everyService', 'watch', 'copyDig', 'openResolver'] as const;

@@ -36,6 +36,15 @@ it('doesn’t pass the simulated outside off as the real one', async () => {
   expect(answer!.finding!.causes[0]?.text).toMatch(/^Not checked/);
 });
 
+it.each([
+  ['db', 'no shared network'],
+  ['idle', 'no task'],
+  ['api', 'another name'],
+  ['docker.com', 'not checked'],
+])('lists %s in the history as "%s"', async (name, result) => {
+  expect((await panel.press('ask', name)).history[0]!.result).toBe(result);
+});
+
 it('asks for every service on one copy', async () => {
   copy.mockClear();
   const { everywhere } = await panel.press('everyService', 'db');

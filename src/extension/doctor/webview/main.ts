@@ -1,4 +1,4 @@
-import { element, make } from '../../../views/webview/dom';
+import { element, make, showOutage } from '../../../views/webview/dom';
 import type { Button, Card, Page, PageReport, PageTable } from '../protocol';
 import '../../../views/webview/page.css';
 import './style.css';
@@ -82,6 +82,7 @@ window.addEventListener('message', ({ data: page }: MessageEvent<Page>) => {
   shownButtons = page.buttons;
   element('status').textContent = page.status;
   element('status').classList.toggle('bad', page.hasFailed);
+  showOutage(page.outdated);
   showReport(page.report);
 });
 api.postMessage('ready');

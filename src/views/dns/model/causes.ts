@@ -58,11 +58,14 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
     const hasName = ({ names, network }: (typeof all)[number]) =>
       names.some((alias) => same(alias, name) || same(`${alias}.${network.Name}`, name));
     if (shared.some(hasName)) return whyNoTask(service, directory) ?? notLearned(service, asker);
-    if (shared.length === 0) return noSharedNetwork(service, asker, directory, all.find(hasName)?.network.Name);
+    if (shared.length === 0) {
+      const cause = noSharedNetwork(service, asker, directory, all.find(hasName)?.network.Name);
+      return { ...cause, brief: t('no shared network') };
+    }
     const text = same(`${stackOf(service)}_${name}`, Name)
       ? t('The stack {0} adds its name as a prefix: from here, the service is called {1}.', stackOf(service), Name)
       : t('On {0}, the network that both share, the service is called {1}.', shared[0]!.network.Name, Name);
-    return { text, fixes: [askFor(tasks + Name)] };
+    return { text, brief: t('another name'), fixes: [askFor(tasks + Name)] };
   }
 
   const container = directory.askers.find(
@@ -86,7 +89,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
       stackOf(prefixed.service),
       Name,
     );
-    return { text, fixes: [askFor(tasks + Name)] };
+    return { text, brief: t('another name'), fixes: [askFor(tasks + Name)] };
   }
 
   const reachable = ranked.flatMap(({ shared }) =>
@@ -103,7 +106,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
     closest(name, [...reachable, ...others]);
   return meant === undefined
     ? undefined
-    : { text: t('Did you mean {0}?', tasks + meant), fixes: [askFor(tasks + meant)] };
+    : { text: t('Did you mean {0}?', tasks + meant), brief: t('misspelt?'), fixes: [askFor(tasks + meant)] };
 }
 
 /** Explains why a service has no running task. Returns undefined if it has one. */
@@ -113,6 +116,7 @@ export function whyNoTask({ ID, Spec }: Service, { state }: Directory): Cause | 
   if (Spec.Mode?.Replicated?.Replicas === 0) {
     return {
       text: t('{0} is scaled to 0, and a service without tasks has no name.', Spec.Name),
+      brief: t('no task'),
       fixes: [{ kind: 'command', label: t('Scale {0}…', Spec.Name), command: 'scaleService', service: ID }],
     };
   }
@@ -129,7 +133,12 @@ export function whyNoTask({ ID, Spec }: Service, { state }: Directory): Cause | 
   const fix: Fix = hasRun
     ? { kind: 'command', label: t('Show the Logs of {0}', Spec.Name), command: 'showLogs', service: ID }
     : { kind: 'command', label: t('Change {0}…', Spec.Name), command: 'updateService', service: ID };
-  return { text: t('{0} has no healthy task, and the DNS lists only healthy tasks.', Spec.Name), advice, fixes: [fix] };
+  return {
+    text: t('{0} has no healthy task, and the DNS lists only healthy tasks.', Spec.Name),
+    brief: t('no task'),
+    advice,
+    fixes: [fix],
+  };
 }
 
 export function notLearned({ Spec }: Service, { node }: Asker): Cause {

@@ -9,7 +9,10 @@ export function resultText({ finding, outcome, stale, real, question }: Answer):
   if (outcome === 'NXDOMAIN') return t('not found');
   if (outcome === 'NODATA') return t('no record');
   if (/^(SERVFAIL|REFUSED|NOTIMP|FORMERR|silence)$/.test(outcome)) return t('no answer');
-  if (outcome !== 'NOERROR') return t('not checked');
+  if (outcome !== 'NOERROR') {
+    const cause = finding?.causes.find(({ isNote }) => !isNote);
+    return cause ? (cause.brief ?? t('not found')) : t('not checked');
+  }
   const ends = endsOf(finding);
   if (finding && !finding.isGood) return ends.length === 0 ? t('no task') : t('has a problem');
   if (ends.length === 0 || question.type === 'PTR') return t('found');

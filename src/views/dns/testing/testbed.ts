@@ -81,6 +81,7 @@ export async function openPanel() {
     client,
     host,
     place,
+    posted,
     create,
     /** Returns the displayed answer, as the webview receives it. */
     front: async (index = 0) => (await send({ kind: 'ready' })).history[index]!,

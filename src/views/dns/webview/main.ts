@@ -1,8 +1,8 @@
 /** The DNS panel's webview: the form, the answer with its diagram and steps, the watched name and the history. */
 
-import { applyStrings, element, make, say } from '../../webview/dom';
+import { applyStrings, element, make, say, showOutage } from '../../webview/dom';
 import { shortName } from '../model/names';
-import { formatQueryInput, isAddress } from '../model/query-input';
+import { formatQueryInput, isAddress, parseQueryInput } from '../model/query-input';
 import type { Answer, Asker, FromPage, Question, ToPage } from '../protocol';
 import { showDetails } from './details';
 import { everywhereView, showResolvers, showWatch } from './extras';
@@ -12,7 +12,7 @@ import '../../webview/page.css';
 import './style.css';
 import './finding.css';
 
-declare function acquireVsCodeApi(): { postMessage(message: FromPage): void };
+declare function acquireVsCodeApi(): { postMessage(message: FromPage | { kind: 'diagnose' }): void };
 
 const vscode = acquireVsCodeApi();
 const send = (message: FromPage): void => vscode.postMessage(message);
@@ -118,6 +118,7 @@ function showResult(): void {
   for (const [index, entry] of [...history.querySelectorAll('.entry')].entries())
     entry.setAttribute('aria-current', String(index === shown));
   const question = (answer ?? everywhere ?? watch)?.question;
+  element('result').classList.toggle('other-name', question !== undefined && !isInForm(question));
   const examples = question || askers.length === 0 ? undefined : examplesOf(names);
   const live = watch && (watch.finding ?? watch.lines[0]?.text);
   showAge();
@@ -156,6 +157,12 @@ function showResult(): void {
     ...(examples || readOnly ? [] : [button(say('createService'), () => send({ kind: 'createService' }), 'primary')]),
     ...(examples ?? []).map((example) => button(example, () => send({ kind: 'askNear', name: example }))),
   );
+}
+
+/** Returns false once the form has another name. The answer is hidden then, so that it isn't taken for that name's. */
+function isInForm({ name: host, port, path }: Question): boolean {
+  const typed = formatQueryInput(parseQueryInput(name.value));
+  return name.value.trim() === '' || typed === formatQueryInput({ host, port, path });
 }
 
 /** Shows the age of an answer that doesn't follow the swarm. */
@@ -250,6 +257,7 @@ function fill(asker: string | undefined, wantedName: string | undefined, wantedT
   }
   if (wantedName !== undefined) name.value = wantedName;
   if (wantedType && [...type.options].some((option) => option.value === wantedType)) type.value = wantedType;
+  showResult();
 }
 
 function choose(): void {
@@ -300,6 +308,9 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       failure.hidden = false;
       element('result').scrollTop = 0;
       break;
+    case 'outage':
+      showOutage(data.text, { title: data.title, run: () => vscode.postMessage({ kind: 'diagnose' }) });
+      break;
     case 'fill':
       fill(data.from, data.name, data.type);
       awaitsFocus = !document.hasFocus();
@@ -337,7 +348,10 @@ document.addEventListener('click', ({ target }) => {
 });
 element('everywhere-ask').addEventListener('click', () => sendQuestion('everyNode'));
 element('every-service').addEventListener('click', () => sendQuestion('everyService'));
-element('watched').addEventListener('click', () => bringToFront('watch'));
+element('watched').addEventListener('click', () => {
+  bringToFront('watch');
+  if (state?.watch) fillWith(state.watch.question);
+});
 element('copy-dig').addEventListener('click', () => sendQuestion('copyDig'));
 element('open-resolver').addEventListener('click', () => sendQuestion('openResolver'));
 watchToggle.addEventListener('click', () => {
@@ -355,4 +369,5 @@ setInterval(showAge, 1_000);
 cancel.addEventListener('click', () => send({ kind: 'cancel' }));
 element('clear').addEventListener('click', () => send({ kind: 'clear' }));
 from.addEventListener('change', choose);
+name.addEventListener('input', showResult);
 send({ kind: 'ready' });
