@@ -23,6 +23,19 @@ it('Traefik shares requests among the services of a weighted one, and logs their
   expect(out).toMatch(/^new old old old\n.* 4 "shop@file" "http:\/\/old" 0ms\n$/);
 });
 
+it.each([
+  ['v3.2.1', '200 0'],
+  ['v3.2.2', '404 1'],
+])('Traefik %s answers a service with both kinds of labels, and logs why it skips one: %s', async (tag, said) => {
+  const labels = ['docker.network=n', 'swarm.network=n', 'http.services.w.loadbalancer.server.port=80'];
+  expect(
+    await printed(`docker network create -d overlay n > /dev/null
+    ${create(`--name w --network n ${labels.map((label) => `-l traefik.${label}`).join(' ')} nginx`)}
+    ${create(`--name t --network n -p 80:80 ${onManager} traefik:${tag} --providers.swarm`)}; sleep 40
+    echo $(curl -s -o /dev/null -w '%{http_code}' -H 'Host: w' 127.0.0.1) $(docker service logs t 2>&1 | grep -c 'Skip container w.*both Docker and Swarm')`),
+  ).toBe(`${said}\n`);
+});
+
 it('Traefik follows the weights of servers', async () => {
   expect(
     await printed(`${colours}
