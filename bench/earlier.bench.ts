@@ -6,7 +6,12 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { largeStack } from './large-stack';
+import { nodeTimers } from '../src/engine/listeners/host-timers';
+import { loadStack } from '../src/stack/compose/load';
+import { deployStack } from '../src/stack/deploy/deploy';
+import { readSnapshot } from '../src/stack/snapshot/read-swarm';
+import { TrialCluster } from '../src/stack/trial/trial-cluster';
+import { connectedStack, largeStack } from './large-stack';
 import type { Result } from './result';
 
 const { EARLIER } = process.env;
@@ -50,6 +55,30 @@ function plan(): Result {
   return row('plan of a small stack', 'times node -e 0', times);
 }
 
+/** Goal: at most 1.3 times a release that tries no connections. */
+function largePlan(): Result {
+  const file = scratch('connected.yml');
+  fs.writeFileSync(file, connectedStack(500));
+  const times = timesOf([process.execPath, '-e', '0'], ['plan', '--stack', 'shop', file], 5);
+  return row('plan of 500 services with 1,000 connections', 'times node -e 0', times);
+}
+
+/** Examines a snapshot of 40 stacks, because a served swarm would add its own time. The goal is that of the plan. */
+async function largeDoctor(): Promise<Result> {
+  const file = scratch('swarm.json');
+  const trial = await TrialCluster.open({ host: nodeTimers, nodes: 20 });
+  const silent = { read: () => Promise.reject(new Error('no file')), out() {}, err() {} };
+  for (let index = 0; index < 40; index++) {
+    const files = [{ name: 'stack.yml', text: connectedStack(50, 10_000 + index * 50) }];
+    await deployStack(trial.client, loadStack({ files, folder: '/', env: {} }).config, { stack: `s${index}` }, silent);
+  }
+  await trial.pass(10 * 60_000);
+  fs.writeFileSync(file, JSON.stringify(await readSnapshot(trial.client, true)));
+  await trial.close();
+  const times = timesOf([process.execPath, '-e', '0'], ['doctor', '--cluster', file], 5);
+  return row('doctor of 2,000 services', 'times node -e 0', times);
+}
+
 function check(): Result {
   const file = scratch('large.yml');
   fs.writeFileSync(file, largeStack(1_000));
@@ -86,4 +115,4 @@ function life(): Result[] {
   );
 }
 
-export const benchmarks = EARLIER ? [size, plan, check, life] : [];
+export const benchmarks = EARLIER ? [size, plan, largePlan, largeDoctor, check, life] : [];

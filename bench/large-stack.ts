@@ -43,3 +43,21 @@ export function largeStack(count: number): string {
   const services = Array.from({ length: count }, (_, index) => service(index, count));
   return `version: "3.8"\nservices:\n${services.join('')}networks:\n  back: {}\n  front: {}\nvolumes:\n  data: {}\n`;
 }
+
+/**
+ * A stack file with two connections for each service. Ten services share a network: a cache, and nine applications that
+ * name the cache and a neighbour. Two of them publish a port, counted from `firstPort`.
+ */
+export function connectedStack(count: number, firstPort = 10_000): string {
+  const services = Array.from({ length: count }, (_, index) => {
+    const [group, place] = [Math.floor(index / 10), index % 10];
+    const networks = [`net-${group}`];
+    if (place === 0) return [`cache-${group}`, { image: 'redis:7', networks }];
+    const environment = { CACHE_URL: `redis://cache-${group}`, API_URL: `http://app-${group}-${(place % 9) + 1}/` };
+    const image = place % 3 === 0 ? 'traefik/whoami' : `example/app-${place}:1`;
+    const ports = place === 1 || place === 3 ? [`${firstPort + index}:80`] : [];
+    return [`app-${group}-${place}`, { image, environment, networks, ports }];
+  });
+  const networks = Array.from({ length: Math.ceil(count / 10) }, (_, group) => [`net-${group}`, {}]);
+  return JSON.stringify({ services: Object.fromEntries(services), networks: Object.fromEntries(networks) }, null, 1);
+}
