@@ -1,13 +1,15 @@
 // Infers why a task ended: on purpose, by its health check, or with its node.
-import type { Service, Task } from '../api';
+import type { Service, Task, TaskSpec } from '../api';
+import { groupBy } from '../formats/collections';
+import { once } from '../sim/once';
 import type { Observation } from './observation';
-import { isJob, tasksByNode } from './observation';
+import { isJob, stateSince, tasksByNode } from './observation';
 
 export const minute = 60_000;
 const defaultRestartDelay = 5_000;
 
 /** Returns the milliseconds from a task's creation to its end, including its restart delay. */
-export const lifeOf = ({ CreatedAt, Status }: Task): number => Date.parse(Status.Timestamp) - Date.parse(CreatedAt);
+export const lifeOf = (task: Task): number => Date.parse(stateSince(task)) - Date.parse(task.CreatedAt);
 export const restartDelayOf = ({ Spec }: Task): number =>
   (Spec.RestartPolicy?.Delay ?? defaultRestartDelay * 1e6) / 1e6;
 
@@ -16,9 +18,21 @@ export const restarts = ({ Spec }: Task): boolean => (Spec.RestartPolicy?.Condit
 
 export const publishesPorts = ({ Spec }: Service): boolean => Boolean(Spec.EndpointSpec?.Ports?.length);
 
+/** The label that says, with `true` or `false`, whether a service runs once. */
+export const oneShotLabel = 'swarmscope.one-shot';
+
+/** Reads `oneShotLabel` from a service or its containers. Returns undefined without a valid value. */
+export function isLabelledOneShot({ Spec }: Service): boolean | undefined {
+  const value = Spec.Labels?.[oneShotLabel] ?? Spec.TaskTemplate.ContainerSpec?.Labels?.[oneShotLabel] ?? '';
+  return /^(true|false)$/i.test(value) ? value.toLowerCase() === 'true' : undefined;
+}
+
+/** True if a service should always run: its label says so, or else it publishes a port. */
+export const isServer = (service: Service): boolean => !(isLabelledOneShot(service) ?? !publishesPorts(service));
+
 /** True if a server's task has exited with 0 and won't be restarted. */
 export const isStoppedServer = (service: Service, task: Task): boolean =>
-  task.Status.State === 'complete' && !isJob(service) && !restarts(task) && publishesPorts(service);
+  task.Status.State === 'complete' && !isJob(service) && !restarts(task) && isServer(service);
 
 function commandOf({ Spec }: Task): string {
   const { Command, Args } = Spec.ContainerSpec ?? {};
@@ -27,6 +41,10 @@ function commandOf({ Spec }: Task): string {
 
 const timeoutCommand = /(^|[\s/;])timeout\s/;
 const limitOption = /--(time-?limit|max-(time|jobs|runtime)|stop-when-empty)\b/;
+
+/** True if a spec has its own health check, which a task passes before it runs. The API doesn't show an image's check. */
+export const hasHealthCheck = ({ ContainerSpec }: TaskSpec): boolean =>
+  (ContainerSpec?.Healthcheck?.Test?.[0] ?? 'NONE') !== 'NONE';
 
 /** Returns the soonest and latest time, in milliseconds, at which a failing health check stops its task. */
 export function healthCheckTimes({ Spec }: Task): { readonly soonest: number; readonly latest: number } | undefined {
@@ -92,28 +110,50 @@ const wasStopped = (task: Task): boolean =>
   lifeOf(task) >= 10_000 + restartDelayOf(task) &&
   (task.Status.State === 'complete' || /exit \((255|137|143)\)/.test(task.Status.Err ?? ''));
 
-const tasksBeside = (task: Task, swarm: Observation) => tasksByNode(swarm).get(task.NodeID) ?? [];
+/** Returns the IDs of the tasks that ended within half a second of another service's task. All are on one node. */
+function endedTogether(tasks: readonly Task[]): Set<string> {
+  const ends = tasks.map((task) => ({ task, at: Date.parse(task.Status.Timestamp) })).sort((a, b) => a.at - b.at);
+  const ids = new Set<string>();
+  for (const order of [ends, ends.toReversed()]) {
+    let otherEnd = Number.POSITIVE_INFINITY;
+    for (const [index, { task, at }] of order.entries()) {
+      const neighbour = order[index - 1];
+      if (neighbour && neighbour.task.ServiceID !== task.ServiceID) otherEnd = neighbour.at;
+      if (Math.abs(at - otherEnd) < 500) ids.add(task.ID);
+    }
+  }
+  return ids;
+}
+
+/** Indexes the stopped tasks among a node's tasks. */
+const indexStops = once((tasks: readonly Task[]) => {
+  const stopped = tasks.filter(wasStopped);
+  return {
+    byService: groupBy(stopped, ({ ServiceID }) => ServiceID),
+    together: endedTogether(stopped),
+    lostTogether: endedTogether(stopped.filter(isLost)),
+  };
+});
+
+const stopsBeside = (task: Task, swarm: Observation) => indexStops(tasksByNode(swarm).get(task.NodeID) ?? []);
 
 /**
  * True if a task is the only stopped task of its service on its node. A program that exits by itself does so
  * repeatedly.
  */
 export const isSingleStop = (task: Task, swarm: Observation): boolean =>
-  wasStopped(task) &&
-  !tasksBeside(task, swarm).some((other) => other !== task && other.ServiceID === task.ServiceID && wasStopped(other));
+  wasStopped(task) && (stopsBeside(task, swarm).byService.get(task.ServiceID) ?? []).every(({ ID }) => ID === task.ID);
 
 /**
  * True if a restart of its node or engine ended a task: tasks of several services then end together. The node's
- * `UpdatedAt` proves nothing, because it also changes when the last task leaves one of the node's networks.
+ * `UpdatedAt` proves nothing, because it also changes when the last task leaves one of the node's networks. All times
+ * that are compared here come from that node's clock.
  */
 export function isInterrupted(task: Task, swarm: Observation): boolean {
   if (task.Status.Err?.includes('No such container')) return true;
   if (!wasStopped(task)) return false;
-  const isNear = (time: string | undefined, most: number) =>
-    Math.abs(Date.parse(time ?? '') - Date.parse(task.Status.Timestamp)) < most;
-  if (task.NodeID === swarm.self?.NodeID && isNear(swarm.started, 3_000)) return true;
-  const others = tasksBeside(task, swarm).filter(
-    (other) => other.ServiceID !== task.ServiceID && wasStopped(other) && isNear(other.Status.Timestamp, 500),
-  );
-  return others.length > 0 && ((isLost(task) && others.some(isLost)) || isSingleStop(task, swarm));
+  const sinceStart = Date.parse(task.Status.Timestamp) - Date.parse(swarm.started ?? '');
+  if (task.NodeID === swarm.self?.NodeID && Math.abs(sinceStart) < 3_000) return true;
+  const { together, lostTogether } = stopsBeside(task, swarm);
+  return lostTogether.has(task.ID) || (together.has(task.ID) && isSingleStop(task, swarm));
 }

@@ -7,10 +7,13 @@ import type { Severity } from './finding';
 import { shortList } from './finding';
 import { knownOf } from './known';
 import type { Observation } from './observation';
-import { byID, isDown, isJob, nodeNameOf, since } from './observation';
+import { byID, isDown, isJob, nodeNameOf, timeInState } from './observation';
 import type { ServiceView } from './slots';
 
-export type End = 'rejected' | 'unhealthy' | 'crashed' | 'completed';
+export type End = 'rejected' | 'unhealthy' | 'crashed' | 'completed' | 'pruned';
+
+/** The error that a wait gives to a task which left the task list before its end was seen. */
+export const prunedError = 'ended, and the swarm no longer lists it';
 
 export interface Failures {
   /** The latest failed task, preferably on a node that can still serve its log. */
@@ -24,9 +27,11 @@ export interface Failures {
   readonly evidence: readonly Message[];
 }
 
-function endOf(task: Task): End {
+/** Classifies a task's end. `waited` is the part of its life, in milliseconds, before its container started. */
+export function endOf(task: Task, waited = restartDelayOf(task)): End {
   const { State, Err = '' } = task.Status;
-  if (State === 'complete') return outlivedHealthCheck(task, restartDelayOf(task)) ? 'unhealthy' : 'completed';
+  if (State === 'complete') return outlivedHealthCheck(task, waited) ? 'unhealthy' : 'completed';
+  if (Err === prunedError) return 'pruned';
   if (Err.includes('unhealthy container')) return 'unhealthy';
   return Err.includes('non-zero exit') ? 'crashed' : 'rejected';
 }
@@ -34,7 +39,7 @@ function endOf(task: Task): End {
 /** Returns the failures of the slots whose last task ended in the given way. */
 export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Failures | undefined {
   const failing = slots.filter(({ failures: [last] }) => last && endOf(last) === end);
-  const age = (task: Task) => since(swarm, task.Status.Timestamp);
+  const age = (task: Task) => timeInState(task, swarm);
   const all = failing.flatMap(({ failures }) =>
     failures.filter((task) => task.Status.State === failures[0]!.Status.State),
   );
@@ -83,7 +88,7 @@ const signs = [
 export const showsError = (log: readonly string[]): boolean =>
   log.some((line) => signs.some((sign) => sign.test(line)));
 
-function errorLine(log: readonly string[]): string | undefined {
+export function errorLine(log: readonly string[]): string | undefined {
   // Frames of a stack trace often have "Error" in a name.
   const lines = log
     .filter((line) => !/^\s+(at|File) /.test(line))

@@ -5,7 +5,7 @@ import { once } from '../sim/once';
 import { isInterrupted, isLost, isSingleStop, restarts } from './ends';
 import { hostnameOf } from './finding';
 import type { Observation } from './observation';
-import { isDown, since, tasksByNode } from './observation';
+import { isDown, since, tasksByNode, timeInState } from './observation';
 
 /** Milliseconds after an engine's start in which it may not have found its gossip peers again. */
 const rejoinTime = 75_000;
@@ -24,7 +24,7 @@ export const restartedNodes = once((swarm: Observation): Node[] =>
       isInterrupted(task, swarm) ||
       ((isLost(task) || (task.Status.State === 'complete' && restarts(task))) && isSingleStop(task, swarm));
     return (tasksByNode(swarm).get(node.ID) ?? []).some(
-      (task) => since(swarm, task.Status.Timestamp) < rejoinTime && isSign(task),
+      (task) => timeInState(task, swarm) < rejoinTime && isSign(task),
     );
   }),
 );

@@ -1,4 +1,4 @@
-import type { NetworkResource, Node, Service, SwarmInfo, Task } from '../api';
+import type { Labels, NetworkResource, Node, Service, SwarmInfo, Task } from '../api';
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { once } from '../sim/once';
@@ -60,6 +60,23 @@ export function runsNow({ Status, NodeID = '' }: Task, { nodes, poweredOff }: Ob
 /** Returns the milliseconds from a timestamp to the engine's current time. */
 export const since = ({ now }: Observation, time: string | undefined): number => now - Date.parse(time ?? '');
 
+/** The milliseconds by which a node's clock may be behind, although its timestamps look possible. */
+const plausibleSkew = 5 * 60_000;
+
+/**
+ * Returns the time at which a task reached its state, on the managers' clock. `Status.Timestamp` comes from the node's
+ * clock, so the managers' last write counts. They also rewrite old tasks when a node reconnects, so a much earlier
+ * timestamp counts instead, unless it precedes the task's creation.
+ */
+export function stateSince({ CreatedAt, UpdatedAt, Status: { Timestamp } }: Task): string {
+  const reported = Date.parse(Timestamp);
+  const isRewritten = Date.parse(UpdatedAt) - reported > plausibleSkew && reported >= Date.parse(CreatedAt);
+  return isRewritten ? Timestamp : UpdatedAt || Timestamp;
+}
+
+/** Returns the milliseconds for which a task has been in its state. */
+export const timeInState = (task: Task, swarm: Observation): number => since(swarm, stateSince(task));
+
 export function nodeNameOf({ nodes }: Observation, { NodeID = '' }: Task): string {
   const node = byID(nodes, NodeID);
   return node ? hostnameOf(node) : NodeID;
@@ -74,10 +91,17 @@ export function addressesOf({ Status, ManagerStatus }: Node): string[] {
 export const isEncrypted = (network: NetworkResource | undefined): boolean => 'encrypted' in (network?.Options ?? {});
 
 export const attachmentsOf = ({ Spec }: Service) => Spec.TaskTemplate.Networks ?? Spec.Networks ?? [];
-export const stackOf = ({ Spec }: Service): string | undefined => Spec.Labels?.['com.docker.stack.namespace'];
+export const stackOf = ({ Spec }: { readonly Spec: { readonly Labels?: Labels } }): string | undefined =>
+  Spec.Labels?.['com.docker.stack.namespace'];
 export const isJob = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode?.ReplicatedJob || Mode?.GlobalJob);
 export const isUpdating = ({ UpdateStatus }: Pick<Service, 'UpdateStatus'>): boolean =>
   UpdateStatus?.State === 'updating' || UpdateStatus?.State === 'rollback_started';
+/**
+ * True if the last update is being rolled back, or has been. An engine may mark an automatic rollback as `completed`,
+ * but only such a rollback drops `PreviousSpec` (ORCH-91).
+ */
+export const isRolledBack = ({ UpdateStatus, PreviousSpec }: Service): boolean =>
+  UpdateStatus?.State === 'completed' ? !PreviousSpec : Boolean(UpdateStatus?.State.startsWith('rollback'));
 /** True if an update runs the old and the new task on the same files at once. */
 export const sharesDataInUpdates = ({ Spec }: Service): boolean =>
   [Spec.UpdateConfig?.Order, Spec.RollbackConfig?.Order].includes('start-first') &&

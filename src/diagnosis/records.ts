@@ -1,13 +1,13 @@
 import type { NetworkResource, Task } from '../api';
 import { once } from '../sim/once';
 import type { Observation } from './observation';
-import { isRunning, since, tasksByNode } from './observation';
+import { isRunning, tasksByNode, timeInState } from './observation';
 
 /** Milliseconds in which the gossip normally brings a change to every node. */
 export const gossipTime = 5_000;
 
 export const isAnnounced = (task: Task, swarm: Observation): boolean =>
-  isRunning(task) && since(swarm, task.Status.Timestamp) > gossipTime;
+  isRunning(task) && timeInState(task, swarm) > gossipTime;
 
 /** Returns the manager's service records on a network, each with its task's ID. */
 export const recordsOf = ({ Services }: NetworkResource) =>

@@ -6,7 +6,7 @@ import { sameSpec } from '../swarm/orchestrator/spec-equality';
 import { isInterrupted, lifeOf, minute, repeatsOnPurpose, restarts } from './ends';
 import type { ServiceFinding } from './finding';
 import type { Observation } from './observation';
-import { byID, isDown, isGlobal, isJob, since, takesTasks } from './observation';
+import { byID, isDown, isGlobal, isJob, takesTasks, timeInState } from './observation';
 
 /** The tasks of one replica, or those of a global service on one node. */
 export interface Slot {
@@ -43,13 +43,21 @@ export function meets(constraints: readonly string[] | undefined, node: Node): b
   }
 }
 
+/** Undoes a later rewrite of a task that has ended by itself: the managers created its successor when it ended. */
+function withEndBefore(successor: Task | undefined, task: Task): Task {
+  if (!successor || (task.Status.State !== 'failed' && task.Status.State !== 'complete')) return task;
+  const { CreatedAt } = successor;
+  return Date.parse(task.UpdatedAt) > Date.parse(CreatedAt) + 1_000 ? { ...task, UpdatedAt: CreatedAt } : task;
+}
+
 /** The slots that a service still wants. */
 export function slotsOf(service: Service, tasks: readonly Task[], swarm: Observation): Slot[] {
   const iteration = service.JobStatus?.JobIteration?.Index ?? 0;
   const own = tasks.filter((task) => task.DesiredState !== 'remove' && (task.JobIteration?.Index ?? 0) === iteration);
   const groups = groupBy(own, (task) => (isGlobal(service) ? task.NodeID : (task.Slot ?? 0)));
-  const slots = [...groups.values()].map((group): Slot => {
-    group.sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt));
+  const slots = [...groups.values()].map((listed): Slot => {
+    listed.sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt));
+    const group = listed.map((task, index) => withEndBefore(listed[index - 1], task));
     const current = group.find(isLive) ?? group[0]!;
     return { current, tasks: group, failures: failuresOf(service, current, group, swarm) };
   });
@@ -122,7 +130,7 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
     if (isInterrupted(task, swarm)) break;
     ends.push(task);
   }
-  const recent = ends.filter((task) => since(swarm, task.Status.Timestamp) < 60 * minute);
+  const recent = ends.filter((task) => timeInState(task, swarm) < 60 * minute);
   if (current.Status.State === 'pending' && current.Status.Err) return [];
   if (current.Status.State !== 'running') return recent.length > 0 ? recent : ends.slice(0, 1);
   // A task in a crash loop runs briefly too, so it has to clearly outlive its predecessors.
@@ -131,5 +139,5 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
     crashes.length > 2 || (crashes.length === 2 && crashes.every((task) => lifeOf(task) < longestLife(crashes)));
   if (!isLoop) return [];
   const proof = Math.max(10_000, 1.5 * lifeOf(crashes[0]!), 1.5 * lifeOf(crashes[1]!));
-  return since(swarm, current.Status.Timestamp) < proof ? crashes : [];
+  return timeInState(current, swarm) < proof ? crashes : [];
 }

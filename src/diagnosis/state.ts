@@ -3,11 +3,20 @@ import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { causeOf } from './causes';
-import { isStoppedServer, lifeOf, mayHavePulled, minute, repeatsOnPurpose, restartDelayOf, restarts } from './ends';
+import {
+  hasHealthCheck,
+  isStoppedServer,
+  lifeOf,
+  mayHavePulled,
+  minute,
+  repeatsOnPurpose,
+  restartDelayOf,
+  restarts,
+} from './ends';
 import type { ServiceFinding } from './finding';
 import { verbatim } from './finding';
 import type { Observation } from './observation';
-import { isJob, isUpdating, runsNow, since } from './observation';
+import { isJob, isUpdating, runsNow, since, stateSince, timeInState } from './observation';
 import { findingOf, findingsOf } from './service-rules';
 import type { ServiceView, Slot, Symptom } from './slots';
 import { hasSpec, isLive, viewOf } from './slots';
@@ -20,6 +29,10 @@ export interface ServiceState {
   readonly kind: 'well' | 'changing' | 'sick' | 'unknown';
   /** The number of slots with a task that runs on a ready node. */
   readonly running: number;
+  /** The number of further tasks that run: old ones beside their replacements, or in slots that are no longer wanted. */
+  readonly surplus?: number;
+  /** The number of running tasks that belong to a crash loop. */
+  readonly looping?: number;
   /** The number of slots whose work is done: of a job, a one-shot service, or periodic work between two runs. */
   readonly completed: number;
   readonly wanted: number;
@@ -29,6 +42,10 @@ export interface ServiceState {
   readonly reason?: Message;
   /** True if all tasks run, but haven't run long enough yet. */
   readonly isVerifying?: boolean;
+  /** True if the tasks lack only the `minUptime` that the caller asked for. */
+  readonly isYoung?: boolean;
+  /** The time of the latest failure, if every slot has a task that is starting or running. That task may still last. */
+  readonly retriesSince?: number | undefined;
   /** True if the swarm has stopped trying: an update is paused, or the restart policy allows no further task. */
   readonly isFinal?: boolean;
 }
@@ -36,13 +53,25 @@ export interface ServiceState {
 /** The milliseconds that a task has to run before it counts. The docker command waits equally long (API-110). */
 export const lastingTime = 5_000;
 
-/** Judges a service. `tasks` includes its ended tasks, and is undefined if they couldn't be read. */
-export function stateOf(service: Service, tasks: readonly Task[] | undefined, swarm: Observation): ServiceState {
+/**
+ * Judges a service. `tasks` includes its ended tasks, and is undefined if they couldn't be read. A task without a health
+ * check has to run for `minUptime` milliseconds.
+ */
+export function stateOf(
+  service: Service,
+  tasks: readonly Task[] | undefined,
+  swarm: Observation,
+  minUptime = 0,
+): ServiceState {
   const view = viewOf(service, tasks ?? [], swarm);
   const { slots, wanted } = view;
+  const open = slots.filter((slot) => !isDone(slot, service));
+  const running = slots.filter((slot) => slot.tasks.some((task) => runsNow(task, swarm))).length;
   const counts = {
-    running: slots.filter((slot) => slot.tasks.some((task) => runsNow(task, swarm))).length,
-    completed: slots.filter((slot) => isDone(slot, service)).length,
+    running,
+    surplus: (tasks ?? []).filter((task) => runsNow(task, swarm)).length - running,
+    looping: slots.filter(({ current, failures }) => failures.length > 0 && runsNow(current, swarm)).length,
+    completed: slots.length - open.length,
     wanted,
   };
   // The engine's task list omits plugin tasks.
@@ -54,14 +83,12 @@ export function stateOf(service: Service, tasks: readonly Task[] | undefined, sw
     kind: 'sick',
     findings: all,
     reason: all[0]!.reason,
-    isFinal:
-      all[0]!.code === 'update-paused' ||
-      slots.some((slot) => !isLive(slot.current) && slot.current.DesiredState === 'shutdown' && !isDone(slot, service)),
+    retriesSince: retriesSince(open),
+    isFinal: all[0]!.code === 'update-paused' || open.some(({ current }) => current.DesiredState === 'shutdown'),
   });
   if (findings[0]?.severity === 'error') return sick(findings);
   if (!swarm.nodes) return { ...counts, kind: 'unknown', findings, reason: say("the nodes couldn't be read") };
 
-  const open = slots.filter((slot) => !isDone(slot, service));
   const waiting = open.filter(({ current }) => isJob(service) || !isLive(current) || !runsNow(current, swarm));
   const missing = Math.max(0, wanted - slots.length + waiting.length);
   const idle = idleTime(view);
@@ -75,8 +102,10 @@ export function stateOf(service: Service, tasks: readonly Task[] | undefined, sw
   if (missing === 0 && !updates) {
     if (slots.length > wanted && idle < minute)
       return { ...counts, kind: 'changing', findings, reason: say('stopping tasks') };
-    if (open.every((slot) => hasLasted(slot, view))) return { ...counts, kind: 'well', findings };
-    return { ...counts, kind: 'changing', findings, reason: say('verifying'), isVerifying: true };
+    const verifying = { ...counts, kind: 'changing', findings, reason: say('verifying'), isVerifying: true } as const;
+    if (!open.every((slot) => hasLasted(slot, view, minUptime))) return verifying;
+    if (minUptime > 0 && open.some((slot) => isYoung(slot, view, minUptime))) return { ...verifying, isYoung: true };
+    return { ...counts, kind: 'well', findings };
   }
   // The rule `slowStart` limits tasks that a node is working on. A job may run for days.
   const isBusy = waiting.some(({ current }) => isLive(current) && !['new', 'pending'].includes(current.Status.State));
@@ -107,26 +136,43 @@ export function isDone({ current, tasks }: Slot, service: Service): boolean {
   return repeatsOnPurpose(service, last, current) && !mayHavePulled(service, last, tasks);
 }
 
+const previousOf = ({ current, tasks }: Slot): Task | undefined => tasks[tasks.indexOf(current) + 1];
+
+/** True if a slot's task repeats periodic work that has succeeded before. */
+function repeatsWork(slot: Slot, service: Service): boolean {
+  const before = previousOf(slot);
+  if (!before || !hasSpec(before, slot.current.Spec)) return false;
+  return repeatsOnPurpose(service, before, slot.current) && !mayHavePulled(service, before, slot.tasks);
+}
+
 /** True if a slot's task has run long enough. After a quick crash, it has to outlive the crashed task. */
-function hasLasted({ current, tasks }: Slot, { service, swarm }: ServiceView): boolean {
-  const before = tasks[tasks.indexOf(current) + 1];
-  const age = since(swarm, current.Status.Timestamp);
+function hasLasted(slot: Slot, { service, swarm }: ServiceView, minUptime: number): boolean {
+  const before = previousOf(slot);
+  const age = timeInState(slot.current, swarm);
   // No update monitors a service's first start, so its monitor period applies here.
   if (!before && !service.PreviousSpec)
     return age >= Math.min(minute, (service.Spec.UpdateConfig?.Monitor || 0) / 1e6 || lastingTime);
-  if (!before || age > 2 * minute || !hasSpec(before, current.Spec)) return age >= lastingTime;
-  if (repeatsOnPurpose(service, before, current) && !mayHavePulled(service, before, tasks)) return true;
-  const hasCrashed =
-    ['failed', 'complete'].includes(before.Status.State) && lifeOf(before) < minute / 2 + restartDelayOf(before);
+  if (!before || age > 2 * minute || !hasSpec(before, slot.current.Spec)) return age >= lastingTime;
+  if (repeatsWork(slot, service)) return true;
+  const quick = Math.max(minute / 2, 2 * minUptime) + restartDelayOf(before);
+  const hasCrashed = ['failed', 'complete'].includes(before.Status.State) && lifeOf(before) < quick;
   return age >= Math.max(lastingTime, hasCrashed ? 1.5 * Math.min(minute, lifeOf(before)) : 0);
+}
+
+/** True if only time can vouch for a slot's task, and the task is younger than `minUptime`. */
+const isYoung = (slot: Slot, { service, swarm }: ServiceView, minUptime: number): boolean =>
+  timeInState(slot.current, swarm) < minUptime && !hasHealthCheck(slot.current.Spec) && !repeatsWork(slot, service);
+
+function retriesSince(open: readonly Slot[]): number | undefined {
+  const isTrying = ({ current }: Slot) =>
+    isLive(current) && ['preparing', 'starting', 'running'].includes(current.Status.State);
+  const ends = open.flatMap(({ failures: [last] }) => (last ? Date.parse(stateSince(last)) : []));
+  return ends.length > 0 && open.every(isTrying) ? ends.reduce((a, b) => Math.max(a, b)) : undefined;
 }
 
 /** Milliseconds since the service or one of its tasks changed. */
 const idleTime = ({ service, slots, swarm }: ServiceView): number =>
-  slots.reduce(
-    (least, { current }) => Math.min(least, since(swarm, current.Status.Timestamp)),
-    since(swarm, service.UpdatedAt),
-  );
+  slots.reduce((least, { current }) => Math.min(least, timeInState(current, swarm)), since(swarm, service.UpdatedAt));
 
 /** Describes what a service lacks when no rule knows the cause. */
 function stalled({ name, wanted }: ServiceView, missing: number, slot: Slot | undefined): Symptom {

@@ -5,17 +5,20 @@ import type { Message } from '../formats/message';
 import { english } from '../formats/message';
 import { oneLine, withoutCommands } from '../formats/one-line';
 import type { Report } from '../stack/doctor/report';
+import type { WaitLimits } from '../stack/doctor/wait';
 import { progressOf, waitForStack } from '../stack/doctor/wait';
 import type { SwarmLocation } from './real-swarm';
 import { withSwarm } from './real-swarm';
 
-/** Runs `swarmscope doctor --wait`, and prints its progress to stderr. `timeout` is in milliseconds. */
-export function waitWithProgress(place: SwarmLocation, stack: string, timeout: number): Promise<Report> {
+/** Runs `swarmscope doctor --wait`, and prints its progress to stderr. */
+export function waitWithProgress(place: SwarmLocation, stack: string, limits: WaitLimits): Promise<Report> {
   const began = performance.now();
   const seconds = () => `${Math.round((performance.now() - began) / 1_000)}s`;
   const progress = process.stderr.isTTY ? statusLine(seconds) : changeLog(seconds);
   const clock = { now: () => performance.now(), sleep };
-  return withSwarm(place, (client) => waitForStack(client, stack, { timeout, clock, progress }));
+  const hint = (text: Message) =>
+    process.stderr.write((process.stderr.isTTY ? '\r\x1b[K' : '') + withoutCommands(`${oneLine(english(text))}\n`));
+  return withSwarm(place, (client) => waitForStack(client, stack, { ...limits, clock, progress, hint }));
 }
 
 type PollResult = readonly WatchedService[] | Message;

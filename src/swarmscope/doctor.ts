@@ -3,6 +3,7 @@ import '../guests/install';
 import { profileFor } from '../api';
 import type { Observation } from '../diagnosis';
 import { read } from '../diagnosis';
+import { oneShotLabel } from '../diagnosis/ends';
 import { announcementOf, planProbe, probe } from '../diagnosis/probe/probe';
 import { LeftBehind, probeImage } from '../diagnosis/probe/temporary';
 import { nodeTimers } from '../engine/listeners/host-timers';
@@ -33,6 +34,8 @@ Options:
       --format FORMAT      text, json or markdown (default text)
       --wait               Follow STACK after a deployment, until it is well or has failed
       --timeout DURATION   End the wait after this time (default 10m)
+      --min-uptime TIME    Time for which a task without a health check has to run (default 30s)
+      --grace-period TIME  Time for which a service may crash while it waits for another (default 2m)
       --what-if            Power off each node in a simulated copy, and show the effects
       --probe              Test names, traffic and virtual IPs with a temporary service
       --network NAME       Probe this overlay network instead of a temporary one
@@ -41,7 +44,8 @@ Options:
   -y, --yes                Start the probe without asking
 
 Only --probe writes to the swarm. The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or
-the snapshot or stack can't be found. With --wait, a rollback and the timeout are errors.
+the snapshot or stack can't be found. With --wait, a paused or rolled back update and the timeout are errors. The label
+${oneShotLabel}=true or =false says whether the wait lasts until a service has completed.
 `;
 
 const options = {
@@ -49,6 +53,8 @@ const options = {
   format: { type: 'string', default: 'text' },
   wait: { type: 'boolean' },
   timeout: { type: 'string' },
+  'min-uptime': { type: 'string' },
+  'grace-period': { type: 'string' },
   'what-if': { type: 'boolean' },
   probe: { type: 'boolean' },
   network: { type: 'string' },
@@ -85,13 +91,20 @@ export async function doctor(args: readonly string[]): Promise<number> {
     throw new UsageError('--probe needs a running swarm, not --cluster');
   if (image !== undefined && !isImageReference(image)) throw new UsageError(`'${image}' isn't a valid image name`);
   const [stack] = positionals;
-  const timeout = milliseconds(values.timeout, '--timeout');
-  if (!values.wait && timeout !== undefined) throw new UsageError('--timeout needs --wait');
+  const [timeout = 10 * 60_000, minUptime, gracePeriod] = (['timeout', 'min-uptime', 'grace-period'] as const).map(
+    (name) => {
+      const time = milliseconds(values[name], `--${name}`);
+      if (!values.wait && time !== undefined) throw new UsageError(`--${name} needs --wait`);
+      return time;
+    },
+  );
   if (values.wait && stack === undefined) throw new UsageError('--wait needs the name of a stack');
   if (values.wait && (values.probe || values['what-if'] || values.cluster !== undefined))
     throw new UsageError("--wait can't be combined with --cluster, --what-if or --probe");
   try {
-    const work = values.wait ? waitWithProgress(values, stack!, timeout ?? 10 * 60_000) : examine(values, stack);
+    const work = values.wait
+      ? waitWithProgress(values, stack!, { timeout, minUptime, gracePeriod })
+      : examine(values, stack);
     const report = await work.finally(() => showProgress());
     if (!report) return 130;
     process.stdout.write(print(report));

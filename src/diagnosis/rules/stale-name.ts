@@ -5,7 +5,7 @@ import type { Finding } from '../finding';
 import { aboutNetwork, hostnameOf, shortList } from '../finding';
 import { restartedNodes } from '../nodes';
 import type { Observation } from '../observation';
-import { addressesOf, byID, isDown, since } from '../observation';
+import { addressesOf, byID, isDown, timeInState } from '../observation';
 import { gossipTime, recordsOf } from '../records';
 
 /** Finds DNS records that point to tasks that have ended. */
@@ -16,7 +16,7 @@ export function staleName(swarm: Observation): Finding[] {
   return (swarm.networks ?? []).flatMap((network): Finding[] => {
     const stale = recordsOf(network).filter(({ taskID }) => {
       const task = byID(swarm.tasks, taskID);
-      return !task || (isTerminal(task.Status.State) && since(swarm, task.Status.Timestamp) > gossipTime);
+      return !task || (isTerminal(task.Status.State) && timeInState(task, swarm) > gossipTime);
     });
     if (stale.length === 0) return [];
     const names = new Set(stale.map(({ service }) => service));

@@ -22,6 +22,22 @@ export const earlyExit: ServiceRule = (view) => {
   };
 };
 
+/** Finds tasks that keep ending while a short task history hides how. Only a wait sees them. */
+export const prunedEnds: ServiceRule = (view) => {
+  const found = failuresBy('pruned', view);
+  return (
+    found && {
+      code: found.count > 1 ? 'crash-loop' : 'task-failed',
+      severity: found.severity,
+      reason: say('restarts'),
+      message: say('The swarm restarts the tasks of {0}, and its task history is too short to show why.', view.name),
+      evidence: [say('Restarts that the wait has seen: at least {0}', found.count), ...found.evidence],
+      fix: say('Let the swarm keep ended tasks and their logs, and ask again.'),
+      command: 'docker swarm update --task-history-limit 5',
+    }
+  );
+};
+
 /** Notes quick repeats. They are probably intended, but a server that daemonizes looks the same. */
 function repeats({ service, name, slots }: ServiceView): Symptom | undefined {
   const quick = slots.some(({ current, tasks: [, last] }) => {

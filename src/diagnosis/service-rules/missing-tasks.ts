@@ -1,17 +1,18 @@
 import type { Service, Task } from '../../api';
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
-import { quoted } from '../../formats/words';
 import { causeOf } from '../causes';
-import { isInterrupted, isStoppedServer, outlivedHealthCheck, publishesPorts } from '../ends';
+import { isInterrupted, isServer, isStoppedServer, outlivedHealthCheck, publishesPorts } from '../ends';
 import { evidenceOf } from '../failures';
 import { verbatim } from '../finding';
-import { byID, isDown, isGlobal, isJob, nodeNameOf, sharesDataInUpdates, since } from '../observation';
+import { changeFix, restartFix, unpinFix } from '../fixes';
+import { byID, isDown, isGlobal, isJob, nodeNameOf, sharesDataInUpdates, since, timeInState } from '../observation';
 import type { ServiceRule } from '../slots';
 import { isLive, meets } from '../slots';
 
 /** Finds replicas whose task was stopped, and whose restart policy allows no new task. */
-export const missingTasks: ServiceRule = ({ service, name, slots, wanted, swarm }) => {
+export const missingTasks: ServiceRule = (view) => {
+  const { service, name, slots, wanted, swarm } = view;
   if (isJob(service) || since(swarm, service.UpdatedAt) < 5_000) return undefined;
   const stopped = slots
     .filter(({ current, failures }) => !isLive(current) && failures.length === 0 && !restartsNow(current))
@@ -19,14 +20,14 @@ export const missingTasks: ServiceRule = ({ service, name, slots, wanted, swarm 
     .filter(
       (task) => task.Status.State !== 'complete' || (isStoppedServer(service, task) && !outlivedHealthCheck(task, 0)),
     )
-    .filter((task) => !isGlobal(service) || since(swarm, task.Status.Timestamp) > 5_000);
+    .filter((task) => !isGlobal(service) || timeInState(task, swarm) > 5_000);
   const missing = (isGlobal(service) ? 0 : wanted - slots.length) + stopped.length;
   if (missing <= 0) return undefined;
   const [task] = stopped;
   const condition = task?.Spec.RestartPolicy?.Condition || 'any';
-  const isServer = condition !== 'any' && publishesPorts(service);
+  const cause = causeOf('tasks-missing', name, missing);
   return {
-    ...causeOf('tasks-missing', name, missing),
+    ...cause,
     severity: 'error',
     reason: say('not restarted'),
     ...(task &&
@@ -46,8 +47,19 @@ export const missingTasks: ServiceRule = ({ service, name, slots, wanted, swarm 
           say('The restart policy (condition {0}) starts no further task.', condition),
         ]
       : [],
-    ...(isServer && { fix: say('It publishes a port, so it should always run. Let the swarm restart it.') }),
-    command: restartCommand(service, isServer ? '--restart-condition any' : '--force'),
+    ...(condition !== 'any' && isServer(service)
+      ? changeFix(
+          view,
+          publishesPorts(service)
+            ? say('It publishes a port, so it should always run. Let the swarm restart it.')
+            : say('Its label says that it should always run. Let the swarm restart it.'),
+          {
+            flags: `${sharesDataInUpdates(service) ? '--update-order stop-first ' : ''}--restart-condition any`,
+            key: 'deploy.restart_policy.condition',
+            value: 'any',
+          },
+        )
+      : restartFix(view, cause.fix)),
     cause: isDown(byID(swarm.nodes, task?.NodeID)) ? task?.NodeID : undefined,
   };
 };
@@ -60,17 +72,21 @@ export const restartCommand = (service: Service, change = '--force'): string =>
 const restartsNow = ({ Status, DesiredState }: Task): boolean => isTerminal(Status.State) && DesiredState === 'running';
 
 /** Finds a global service whose constraints fit no node. Such a service has no pending task. */
-export const runsNowhere: ServiceRule = ({ service, name, slots, swarm: { nodes } }) => {
+export const runsNowhere: ServiceRule = (view) => {
+  const { service, name, slots } = view;
+  const { nodes } = view.swarm;
   const constraints = service.Spec.TaskTemplate.Placement?.Constraints ?? [];
   if (!isGlobal(service) || slots.length > 0 || !nodes?.length || nodes.some((node) => meets(constraints, node)))
     return undefined;
+  const cause = causeOf('runs-nowhere', name);
+  const unmet = constraints.find((constraint) => !nodes.some((node) => meets([constraint], node))) ?? constraints[0]!;
   return {
-    ...causeOf('runs-nowhere', name),
+    ...cause,
     // Stacks often bring one agent for each platform.
     severity:
       isJob(service) || constraints.some((constraint) => constraint.includes('node.platform.')) ? 'note' : 'warning',
     reason: say('no node meets {0}', constraints.join(', ')),
     evidence: constraints.map(verbatim),
-    command: `docker service update --constraint-rm ${quoted(constraints.find((constraint) => !nodes.some((node) => meets([constraint], node))) ?? constraints[0]!)} ${name}`,
+    ...unpinFix(view, cause.fix, unmet),
   };
 };

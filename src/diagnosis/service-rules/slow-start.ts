@@ -4,7 +4,7 @@ import { say } from '../../formats/message';
 import { causeOf } from '../causes';
 import { healthCheckTimes, minute, restartDelayOf } from '../ends';
 import { evidenceOf } from '../failures';
-import { nodeNameOf, since } from '../observation';
+import { nodeNameOf, timeInState } from '../observation';
 import type { ServiceRule } from '../slots';
 import { isLive } from '../slots';
 import { checkOf, healthCommandOf } from './unhealthy';
@@ -20,7 +20,7 @@ function allowanceOf(task: Task): { readonly warning: number; readonly error: nu
 
 /** Finds tasks that have a node and make no progress there. */
 export const slowStart: ServiceRule = ({ name, slots, swarm }) => {
-  const age = (task: Task) => since(swarm, task.Status.Timestamp);
+  const age = (task: Task) => timeInState(task, swarm);
   const [task] = slots
     .map(({ current }) => current)
     .filter((task) => isLive(task) && task.Status.State !== 'running')

@@ -2,7 +2,7 @@ import type { Task } from '../../api';
 import { withoutCredentials } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
-import { outlivedHealthCheck, publishesPorts, restarts } from '../ends';
+import { isLabelledOneShot, isServer, outlivedHealthCheck, restarts } from '../ends';
 import { evidenceOf, failuresBy } from '../failures';
 import { localhostAdvice } from '../localhost';
 import { isJob } from '../observation';
@@ -34,14 +34,14 @@ export const unhealthy: ServiceRule = (view) => {
 
 /** With the restart condition `on-failure`, a server that exits with 0 when it is stopped never comes back. */
 function stoppedForGood({ service, slots, wanted, swarm }: ServiceView) {
-  if (isJob(service)) return undefined;
+  if (isJob(service) || isLabelledOneShot(service)) return undefined;
   const last = slots.find(
     ({ current }) => current.Status.State === 'complete' && !restarts(current) && outlivedHealthCheck(current, 0),
   )?.current;
   return (
     last && {
       last,
-      severity: publishesPorts(service) || wanted > 1 ? ('error' as const) : ('warning' as const),
+      severity: isServer(service) || wanted > 1 ? ('error' as const) : ('warning' as const),
       evidence: [...evidenceOf(last, swarm), say('The restart policy starts no further task.')],
     }
   );

@@ -1,12 +1,17 @@
 import type { Task } from '../../api';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
-import { restarts } from '../ends';
-import { evidenceOf } from '../failures';
+import { healthCheckTimes, restarts } from '../ends';
+import { endOf, evidenceOf, showsError } from '../failures';
 import { verbatim } from '../finding';
-import { isRunning, runsNow, sharesDataInUpdates } from '../observation';
+import { changeFix, stopFirst } from '../fixes';
+import { localhostAdvice } from '../localhost';
+import type { Observation } from '../observation';
+import { isRolledBack, isRunning, runsNow, sharesDataInUpdates, stackOf, stateSince } from '../observation';
 import type { ServiceView, Symptom } from '../slots';
 import { hasSpec } from '../slots';
+import { checkOf } from './unhealthy';
 
 /** Adds the update's state to the symptoms. A stalled update and the symptom that blocks it become one finding. */
 export function withUpdate(view: ServiceView, symptoms: readonly Symptom[]): readonly Symptom[] {
@@ -25,10 +30,8 @@ export function withUpdate(view: ServiceView, symptoms: readonly Symptom[]): rea
       return held();
     case 'rollback_started':
       return [...held(), rolledBack(view)];
-    case 'rollback_completed':
-      return [...symptoms, rolledBack(view)];
     default:
-      return symptoms;
+      return isRolledBack(view.service) ? [...symptoms, rolledBack(view)] : symptoms;
   }
 }
 
@@ -44,11 +47,29 @@ const hasCompleted = ({ service, slots }: ServiceView): boolean =>
 
 const hasFailed = ({ Status }: Task): boolean => Status.State === 'failed' || Status.State === 'rejected';
 
+/** Explains the end of an update's task. Such a task doesn't wait for a restart delay. */
+function whyEnded(task: Task, swarm: Observation): Message[] {
+  const isClean = task.Status.State === 'complete';
+  const evidence = evidenceOf(task, swarm);
+  if (endOf(task, 0) !== 'unhealthy')
+    return isClean && !healthCheckTimes(task)
+      ? [say("The task exited with 0: its command ended, or its image's health check failed."), ...evidence]
+      : evidence;
+  return [
+    isClean
+      ? say('The health check probably failed: the task exited with 0 once the check had had time to fail.')
+      : say('The health check failed, so the engine stopped the task.'),
+    checkOf(task),
+    // The last log line of a program that the engine stopped isn't the cause.
+    ...(showsError(swarm.logs?.get(task.ID) ?? []) ? evidence : evidence.slice(-1)),
+  ];
+}
+
 function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
   const { service, name, slots, swarm } = view;
   const { State, Message = '' } = service.UpdateStatus!;
   const failed = slots.flatMap(({ tasks }) => tasks).find(({ ID }) => Message.includes(ID));
-  const why = symptom ? [symptom.message, ...symptom.evidence] : failed ? evidenceOf(failed, swarm) : [];
+  const why = symptom ? [symptom.message, ...symptom.evidence] : failed ? whyEnded(failed, swarm) : [];
   const isPartial = slots.some(({ current }) => !hasSpec(current, service.Spec.TaskTemplate));
   return {
     ...causeOf('update-paused', name),
@@ -77,11 +98,19 @@ function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Adv
   );
   const hasRun = ({ Status }: Task) => Status.State === 'shutdown' && Boolean(Status.ContainerStatus?.ContainerID);
   const hasLasted = (task: Task) =>
-    runsNow(task, swarm) && Date.parse(task.Status.Timestamp) < Date.parse(service.UpdateStatus?.StartedAt ?? '');
+    runsNow(task, swarm) && Date.parse(stateSince(task)) < Date.parse(service.UpdateStatus?.StartedAt ?? '');
   const isBroken = earlier.some(hasFailed) && !earlier.some(hasLasted);
   if (isBroken)
     return {
       fix: say("Correct the cause and update again. The previous version failed too, so a rollback won't help."),
+    };
+  if (symptom.code === 'task-failed' && symptom.severity === 'warning')
+    return {
+      mayRollBack: true,
+      fix: say(
+        'Only one task has failed so far. If its replacement keeps running, "docker service update {0}" lets the update continue. If not, roll back.',
+        name,
+      ),
     };
   if (earlier.some((task) => hasRun(task) || runsNow(task, swarm)))
     return { command: `docker service rollback ${name}` };
@@ -95,10 +124,10 @@ function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Adv
 
 function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): Advice {
   if (sharesDataInUpdates(view.service))
-    return {
-      fix: say('With start-first, two tasks use the same data at once. Stop the old task first.'),
-      command: `docker service update --update-order stop-first --rollback-order stop-first ${view.name}`,
-    };
+    return changeFix(view, say('With start-first, two tasks use the same data at once. Stop the old task first.'), {
+      ...stopFirst('--rollback-order stop-first'),
+      key: 'deploy.update_config.order, deploy.rollback_config.order',
+    });
   return symptom ? { fix: symptom.fix, command: symptom.command } : resume(view);
 }
 
@@ -108,7 +137,8 @@ const resume = ({ name }: ServiceView): Advice => ({
   command: `docker service update ${name}`,
 });
 
-function stuck({ service, name, slots }: ServiceView, symptom: Symptom): Symptom {
+function stuck(view: ServiceView, symptom: Symptom): Symptom {
+  const { service, name, slots } = view;
   const waitsForOld =
     symptom.needsRoom && slots.some(({ current, tasks }) => !isRunning(current) && tasks.some(isRunning));
   return {
@@ -119,17 +149,18 @@ function stuck({ service, name, slots }: ServiceView, symptom: Symptom): Symptom
     ...(waitsForOld &&
       service.UpdateStatus?.State === 'updating' &&
       // Changing the update order alone leaves the waiting task pending.
-      (sharesDataInUpdates(service)
+      (sharesDataInUpdates(service) || stackOf(service) !== undefined
         ? {
             fix: say(
               'With start-first, the new task needs room while the old one still runs. Roll back, and deploy again with stop-first.',
             ),
             command: `docker service rollback ${name}`,
           }
-        : {
-            fix: say('With start-first, the new task needs room while the old one still runs. Stop the old one first.'),
-            command: `docker service update --update-order stop-first --force ${name}`,
-          })),
+        : changeFix(
+            view,
+            say('With start-first, the new task needs room while the old one still runs. Stop the old one first.'),
+            stopFirst('--force'),
+          ))),
   };
 }
 
@@ -148,7 +179,9 @@ function rolledBack({ service, name, slots, swarm }: ServiceView): Symptom {
     ...(State === 'rollback_started'
       ? { reason: say('rolling back'), message: say('The swarm is rolling back the last update of {0}.', name) }
       : { reason: say('rolled back') }),
-    evidence: [...(failed ? evidenceOf(failed, swarm) : []), verbatim(Message)],
+    evidence: [...(failed ? whyEnded(failed, swarm) : []), ...(State === 'completed' ? [] : [verbatim(Message)])],
     task: failed?.Status.State === 'rejected' ? undefined : failed?.ID,
+    ...(failed &&
+      endOf(failed, 0) === 'unhealthy' && { fix: localhostAdvice(failed) ?? causeOf('unhealthy', name).fix }),
   };
 }

@@ -23,7 +23,7 @@ async function wait(swarm: TestSwarm, client: EngineClient = swarm.client, each?
 
 describe('waiting for a stack', () => {
   it.each<[string, ServiceOptions, boolean, RegExp, number]>([
-    ['a server', { replicas: 2 }, false, /is well/, 20],
+    ['a server', { replicas: 2 }, false, /is well after 3\ds.*rests on 30s without a crash/s, 40],
     ['a job', { script: 'sleep 30', Mode: { ReplicatedJob: {} } }, false, /is well after 3\ds/, 40],
     ['a one-shot service', { script: 'sleep 30', task: none }, false, /is well after 3\ds/, 40],
     [
@@ -95,10 +95,10 @@ describe('waiting for a stack', () => {
       return isLost && Promise.reject(new Error('socket hang up'));
     });
     const { fails, seconds } = await wait(swarm, client, (second) => {
-      isLost = second < 30;
+      isLost = second < 40;
     });
-    expect([fails, seconds]).toEqual([false, 31]);
-    expect(requests).toBeLessThanOrEqual(4 * 32);
+    expect([fails, seconds]).toEqual([false, 41]);
+    expect(requests).toBeLessThanOrEqual(4 * 42);
   });
 
   it("doesn't take a slow pull for periodic work", async () => {
@@ -127,7 +127,9 @@ describe('waiting for a stack', () => {
       await client.lab.setClock({ paused: false, speed: 50 });
     };
     const report = await waitForStack(client, 'shop', { timeout: 600_000, clock: { now: () => polls * 1_000, sleep } });
-    expect(reportText(report)).toMatch(/^The stack shop is well[^\n]*\n$/);
+    expect(reportText(report)).toMatch(
+      /^The stack shop is well[^\n]*\n\nNot checked\n[^\n]*exited with 0 \(app\)\.\n$/,
+    );
     expect(await leaderOf(client)).not.toBe(old);
   });
 

@@ -1,32 +1,45 @@
 // Waits for a stack after a deployment. It only reads, with four requests for each poll.
+import type { Task } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import type { Finding } from '../../diagnosis';
+import type { Observation, ServiceFinding } from '../../diagnosis';
 import { read, stateOf } from '../../diagnosis';
-import { causeOf } from '../../diagnosis/causes';
-import { mergeByCause } from '../../diagnosis/diagnose';
-import { aboutService, shortList, verbatim } from '../../diagnosis/finding';
-import { byID, tasksByService } from '../../diagnosis/observation';
+import { byID } from '../../diagnosis/observation';
 import { withTimeout } from '../../diagnosis/requests';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
-import { DeploymentWatch } from '../../diagnosis/wait';
+import { atTimeout, DeploymentWatch } from '../../diagnosis/wait';
+import { withPrunedTasks } from '../../diagnosis/wait-history';
+import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
-import { formatDuration } from '../../formats/duration';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { stackLabel } from '../convert/namespace';
 import type { Report } from './report';
+import { guessesOf, reportOfWait } from './wait-report';
 
-export interface StackWaitOptions {
+export { progressOf } from './wait-report';
+
+export interface WaitLimits {
   /** The timeout, in milliseconds of `clock`. */
   readonly timeout: number;
+  /** The engine milliseconds for which a task without a health check has to run. The default is 30 seconds. */
+  readonly minUptime?: number | undefined;
+  /** The engine milliseconds for which a service may crash. By default, the limit depends on its possible dependencies. */
+  readonly gracePeriod?: number | undefined;
+}
+
+export interface StackWaitOptions extends WaitLimits {
   readonly clock: { now(): number; sleep(milliseconds: number): Promise<unknown> };
   /** Receives the services after each poll, or the reason why the poll failed. */
   readonly progress?: (look: readonly WatchedService[] | Message) => void;
+  /** Receives a message when the wait first has to guess whether a service runs once. */
+  readonly hint?: (text: Message) => void;
 }
 
-/** The pause between polls, the timeout of a poll, and the timeout of the first contact, in milliseconds. */
-const times = { pause: 1_000, look: 15_000, contact: 5_000 };
+/** The pause between polls, and the timeouts of a poll, of the first contact and of the final read, in milliseconds. */
+const times = { pause: 1_000, look: 15_000, contact: 5_000, explanation: 12_000 };
+/** The number of services whose logs the report reads. */
+const maxExplained = 20;
 
 /**
  * Returns a report that has an error unless all services are well. Throws if the stack doesn't exist or was never read.
@@ -34,11 +47,13 @@ const times = { pause: 1_000, look: 15_000, contact: 5_000 };
 export async function waitForStack(
   client: EngineClient,
   stack: string,
-  { timeout, clock, progress }: StackWaitOptions,
+  { timeout, minUptime = 30_000, gracePeriod, clock, progress, hint }: StackWaitOptions,
 ): Promise<Report> {
   const began = clock.now();
   const elapsed = () => clock.now() - began;
-  const watch = new DeploymentWatch({ awaitsOneShots: true });
+  const watch = new DeploymentWatch({ awaitsOneShots: true, followsPause: true, minUptime, gracePeriod });
+  const hinted = new Set<string>();
+  let swarm: Observation = { now: 0 };
   let verdict: Verdict | undefined;
   let problem: string | undefined;
   for (;;) {
@@ -53,43 +68,22 @@ export async function waitForStack(
     } else {
       if (seen.services.length === 0) throw new Error(`the swarm has no stack ${stack}`);
       problem = undefined;
-      verdict = watch.evaluate(seen.services, seen.tasks, seen);
+      const tasks = withPrunedTasks(swarm.tasks ?? [], seen);
+      swarm = { ...seen, tasks };
+      verdict = watch.evaluate(seen.services, tasks, swarm);
+      const guessed = verdict.services.filter(({ service, lifetime }) => lifetime?.isGuess && !hinted.has(service.ID));
+      for (const { service } of guessed) hinted.add(service.ID);
+      for (const text of guessesOf(guessed)) hint?.(text);
       progress?.(verdict.services);
     }
     if (verdict && (verdict.outcome || elapsed() >= timeout)) break;
     await clock.sleep(Math.max(0, Math.min(times.pause, timeout - elapsed())));
   }
-  const took = formatDuration(Math.round(elapsed() / 1_000) * 1e9);
-  const open = verdict.services.filter(
-    ({ service, state }) => state.kind !== 'well' && !verdict.failures.some((failure) => failure.service === service),
-  );
-  const findings = await explainVerdict(client, verdict, problem === undefined);
-  const headlines = {
-    well: say('The stack {0} is well after {1}.', stack, took),
-    failed: say('The deployment of {0} has failed after {1}.', stack, took),
-    open: say("The stack {0} isn't well after {1}, and the time is up.", stack, took),
-  };
-  return {
-    headline: headlines[verdict.outcome ?? 'open'],
-    findings: mergeByCause([
-      ...findings,
-      ...(verdict.outcome ? [] : open.filter(({ state }) => state.kind !== 'sick').map(unfinished)),
-    ]),
-    unchecked: [
-      ...(problem === undefined ? [] : [say('The present state, because the last request failed: {0}', problem)]),
-      ...(verdict.outcome && open.length > 0
-        ? [
-            say(
-              "The outcome of {0}, which the wait didn't see.",
-              shortList(
-                open.map(({ service }) => service.Spec.Name),
-                20,
-              ),
-            ),
-          ]
-        : []),
-    ],
-  };
+  const took = elapsed();
+  // The tasks may have crashed since the last poll that succeeded.
+  if (!verdict.outcome && problem === undefined) verdict = atTimeout(verdict);
+  const explained = problem === undefined ? await readCauses(client, verdict, swarm.tasks!) : new Map();
+  return reportOfWait({ stack, verdict, swarm, took, problem, explained });
 }
 
 async function pollStack(client: EngineClient, stack: string) {
@@ -105,49 +99,24 @@ async function pollStack(client: EngineClient, stack: string) {
   return { now, nodes, tasks, services: services.sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name)) };
 }
 
-/** Returns the findings of the last poll. One full read adds the logs, and the causes outside the stack. */
-async function explainVerdict(
+/** Reads the whole swarm once, and returns the troubled services' findings with logs and causes outside the stack, by ID. */
+async function readCauses(
   client: EngineClient,
-  { services, failures, outcome }: Verdict,
-  isReadable: boolean,
-): Promise<Finding[]> {
-  const troubled = services.flatMap(({ service, state }) => {
-    const failure = failures.find((other) => other.service === service)?.finding;
-    const finding = failure ?? state.findings.find(({ severity }) => severity !== 'note');
-    const fails = failure !== undefined || (!outcome && state.kind === 'sick');
-    return finding && (fails || state.kind === 'well') ? [{ id: service.ID, finding, fails }] : [];
-  });
-  if (troubled.length === 0) return [];
-  const ids = new Set(troubled.map(({ id }) => id));
-  const swarm = isReadable
-    ? await read(client, { gossip: false, counts: ({ ID }) => ids.has(ID) }).catch(() => undefined)
-    : undefined;
-  return troubled.map(({ id, finding, fails }) => {
-    const service = byID(swarm?.services, id);
-    const fresh = swarm?.tasks && service && stateOf(service, tasksByService(swarm).get(id) ?? [], swarm).findings;
-    return {
-      ...(fresh?.find(({ code }) => code === finding.code) ?? finding),
-      ...(fails && { severity: 'error' as const }),
-    };
-  });
-}
-
-/** Formats a service's progress, such as "2/3, starting". */
-export function progressOf({ kind, running, completed, wanted, reason, findings }: WatchedService['state']): Message {
-  const warning = findings.find(({ code, severity }) => severity !== 'note' || code === 'rolled-back')?.reason;
-  const word = kind === 'well' ? (warning ?? (completed > 0 ? say('completed') : say('well'))) : reason!;
-  return say('{0}/{1}, {2}', running + completed, wanted, [word]);
-}
-
-function unfinished({ service, state }: WatchedService): Finding {
-  return {
-    ...causeOf('wait-timeout', service.Spec.Name, progressOf(state)),
-    severity: 'error',
-    subject: aboutService(service),
-    evidence: [
-      ...state.findings.flatMap(({ message, evidence }) => [message, ...evidence]),
-      ...(service.UpdateStatus?.Message ? [verbatim(service.UpdateStatus.Message)] : []),
-    ],
-    command: `docker service ps --no-trunc ${service.Spec.Name}`,
-  };
+  { services, failures }: Verdict,
+  known: readonly Task[],
+): Promise<Map<string, readonly ServiceFinding[]>> {
+  const troubled = services.filter(({ state }) => state.findings.some(({ severity }) => severity !== 'note'));
+  const ids = new Set([...new Set([...failures, ...troubled].map(({ service }) => service.ID))].slice(0, maxExplained));
+  if (ids.size === 0) return new Map();
+  const swarm = await withTimeout(times.explanation, (signal) =>
+    read(client, { gossip: false, counts: ({ ID }) => ids.has(ID), signal }),
+  ).catch(() => undefined);
+  if (!swarm?.tasks) return new Map();
+  const tasks = groupBy(withPrunedTasks(known, swarm), ({ ServiceID }) => ServiceID);
+  return new Map(
+    [...ids].map((id) => {
+      const service = byID(swarm.services, id);
+      return [id, service ? stateOf(service, tasks.get(id) ?? [], swarm).findings : []];
+    }),
+  );
 }

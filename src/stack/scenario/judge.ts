@@ -88,15 +88,14 @@ type Of<K extends Expectation['check']> = Extract<Expectation, { check: K }>;
 
 async function judgeRunning(trial: JudgeTarget, { service: name, amount }: Of<'running'>) {
   const service = await findService(trial, name);
-  const counted = ({ length }: readonly Task[], how = '') =>
-    compare(length, amount, `${length} ${length === 1 ? `task of ${name} runs` : `tasks of ${name} run`}${how}`);
-  const wrong =
-    counted(await runningTasks(trial, service)) ??
-    (needsTasks(amount) ? counted(await steadyTasks(trial, service), ' for more than a moment') : undefined);
-  if (!wrong) return undefined;
   const swarm = await observe(trial, service);
-  const { kind, reason } = stateOf(service, swarm.tasks, swarm);
-  return kind === 'sick' ? `${wrong} (${english(reason!)})` : wrong;
+  const { kind, reason, running, surplus = 0, looping = 0 } = stateOf(service, swarm.tasks, swarm);
+  const counted = (count: number, how = '') =>
+    compare(count, amount, `${count} ${count === 1 ? `task of ${name} runs` : `tasks of ${name} run`}${how}`);
+  const wrong =
+    counted(running + surplus) ??
+    (needsTasks(amount) ? counted(running + surplus - looping, ' for more than a moment') : undefined);
+  return wrong && kind === 'sick' ? `${wrong} (${english(reason!)})` : wrong;
 }
 
 async function judgeNodes(trial: JudgeTarget, { service, amount }: Of<'nodes'>) {

@@ -5,7 +5,10 @@ import { hostname } from '../../../views/model/node-rows';
 export interface ClusterSnapshot {
   readonly nodes: readonly Node[];
   readonly services: readonly Service[];
+  /** The tasks that are meant to run. */
   readonly tasks: readonly Task[];
+  /** The time of the snapshot, in milliseconds since 1970. */
+  readonly time: number;
 }
 
 /** An experiment's node, service and task, chosen before anything breaks. */
@@ -54,7 +57,7 @@ export async function takeSnapshot(client: EngineClient): Promise<ClusterSnapsho
     client.services.list({ status: true }),
     client.tasks.list({ 'desired-state': ['running'] }),
   ]);
-  return { nodes, services, tasks };
+  return { nodes, services, tasks, time: Date.parse((await client.lab.clock()).now) };
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Service } from '../../../api';
+import { stateOf } from '../../../diagnosis/state';
 import { t } from '../../../views/model/l10n';
 import type { ClusterSnapshot, Expectation, Experiment, ExperimentTarget } from './experiment';
 import { chooseTarget } from './experiment';
@@ -9,18 +10,18 @@ const minute = 60 * second;
 const nodeOf = ({ nodes }: ClusterSnapshot, { nodeID }: ExperimentTarget) => nodes.find(({ ID }) => ID === nodeID);
 const now = ({ services }: ClusterSnapshot, { service }: ExperimentTarget): Service | undefined =>
   services.find(({ ID }) => ID === service.ID);
-/** Counts the service's running tasks on live nodes. The service's own count includes tasks on lost nodes. */
-const runningCount = ({ nodes, tasks }: ClusterSnapshot, { service }: ExperimentTarget): number => {
-  const down = new Set(nodes.filter(({ Status }) => Status.State === 'down').map(({ ID }) => ID));
-  const running = tasks.filter(({ ServiceID, Status }) => ServiceID === service.ID && Status.State === 'running');
-  return running.filter(({ NodeID = '' }) => !down.has(NodeID)).length;
-};
-const desiredCount = (snapshot: ClusterSnapshot, target: ExperimentTarget): number =>
-  now(snapshot, target)?.ServiceStatus?.DesiredTasks ?? 0;
+
+/** Returns the share of the service's wanted tasks that run, as the judge counts them. A removed service has none. */
+function runningShare(snapshot: ClusterSnapshot, target: ExperimentTarget): number {
+  const service = now(snapshot, target);
+  if (!service) return 0;
+  const tasks = snapshot.tasks.filter(({ ServiceID }) => ServiceID === service.ID);
+  const { running, wanted } = stateOf(service, tasks, { now: snapshot.time, nodes: snapshot.nodes });
+  return wanted > 0 ? running / wanted : 1;
+}
 
 const isReplaced = (snapshot: ClusterSnapshot, target: ExperimentTarget): boolean =>
-  runningCount(snapshot, target) === desiredCount(snapshot, target) &&
-  !snapshot.tasks.some(({ ID }) => ID === target.task.ID);
+  runningShare(snapshot, target) === 1 && !snapshot.tasks.some(({ ID }) => ID === target.task.ID);
 
 const stays = (within: number): Expectation => ({
   text: t('The managers notice nothing: the node stays Ready and keeps its tasks'),
@@ -76,7 +77,7 @@ export function experiments(): readonly Experiment[] {
         {
           text: t('The service has all its tasks'),
           within: 3 * minute,
-          holds: (snapshot, target) => runningCount(snapshot, target) >= desiredCount(snapshot, target),
+          holds: (snapshot, target) => runningShare(snapshot, target) >= 1,
         },
       ],
     },
@@ -158,7 +159,7 @@ export function experiments(): readonly Experiment[] {
         {
           text: t('Most tasks still run the old image'),
           within: 5 * minute,
-          holds: (snapshot, target) => runningCount(snapshot, target) * 2 > desiredCount(snapshot, target),
+          holds: (snapshot, target) => runningShare(snapshot, target) > 0.5,
         },
       ],
     },
@@ -177,7 +178,7 @@ export function experiments(): readonly Experiment[] {
         {
           text: t('The service runs too few tasks'),
           within: minute,
-          holds: (snapshot, target) => runningCount(snapshot, target) < desiredCount(snapshot, target),
+          holds: (snapshot, target) => runningShare(snapshot, target) < 1,
         },
         { text: t('A new task replaced the one that crashed'), within: 5 * minute, holds: isReplaced },
       ],

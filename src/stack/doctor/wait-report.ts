@@ -1,0 +1,149 @@
+// Words the outcome of a wait.
+import type { Finding, Observation, ServiceFinding } from '../../diagnosis';
+import { causeOf } from '../../diagnosis/causes';
+import { mergeByCause } from '../../diagnosis/diagnose';
+import { hasHealthCheck, oneShotLabel } from '../../diagnosis/ends';
+import { aboutService, shortList, verbatim } from '../../diagnosis/finding';
+import { isRunning, tasksByService, timeInState } from '../../diagnosis/observation';
+import type { Failure, Verdict, WatchedService } from '../../diagnosis/wait';
+import { formatDuration } from '../../formats/duration';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { Report } from './report';
+
+export interface WaitResult {
+  readonly stack: string;
+  readonly verdict: Verdict;
+  /** The last poll that succeeded. */
+  readonly swarm: Observation;
+  /** The wait's duration, in milliseconds. */
+  readonly took: number;
+  /** The error of the last poll, if it failed. */
+  readonly problem: string | undefined;
+  /** Findings with more evidence than a poll has, by service ID. */
+  readonly explained: ReadonlyMap<string, readonly ServiceFinding[]>;
+}
+
+const durationOf = (milliseconds: number): string => formatDuration(Math.round(milliseconds / 1_000) * 1e9);
+const namesOf = (services: readonly WatchedService[]): string =>
+  shortList(
+    services.map(({ service }) => service.Spec.Name),
+    20,
+  );
+
+export function reportOfWait({ stack, verdict, swarm, took, problem, explained }: WaitResult): Report {
+  const { services, outcome } = verdict;
+  const failures = new Map(verdict.failures.map((failure) => [failure.service, failure]));
+  const findings = services.flatMap((entry): Finding[] => {
+    const { service, state } = entry;
+    const explain = (finding: ServiceFinding) =>
+      explained.get(service.ID)?.find(({ code }) => code === finding.code) ?? finding;
+    const failure = failures.get(service);
+    if (failure) return [failed(explain(failure.finding), failure)];
+    const troubles = state.findings.filter(({ severity }) => severity !== 'note').map(explain);
+    if (state.kind === 'well' || outcome === 'well')
+      return troubles.slice(0, 1).map((finding) => ({ ...finding, severity: 'warning' }));
+    if (outcome) return [];
+    return [
+      state.kind === 'sick' ? { ...explain(state.findings[0]!), severity: 'error' } : unfinished(entry, troubles),
+    ];
+  });
+  const open = services.filter(({ service, state }) => state.kind !== 'well' && !failures.has(service));
+  const headlines = {
+    well: say('The stack {0} is well after {1}.', stack, durationOf(took)),
+    failed: say('The deployment of {0} has failed after {1}.', stack, durationOf(took)),
+    open: say("The stack {0} isn't well after {1}, and the time is up.", stack, durationOf(took)),
+  };
+  return {
+    headline: headlines[outcome ?? 'open'],
+    findings: mergeByCause(findings),
+    unchecked: [
+      ...(problem === undefined ? [] : [say('The present state, because the last request failed: {0}', problem)]),
+      ...(outcome === 'failed' && open.length > 0
+        ? [say("The outcome of {0}, which the wait didn't see.", namesOf(open))]
+        : []),
+      ...(outcome === 'failed' ? [] : guessesOf(services)),
+      ...(outcome === 'well' ? [basisOf(services, swarm)] : []),
+    ],
+  };
+}
+
+function failed(finding: ServiceFinding, { grace }: Failure): Finding {
+  const limit =
+    grace === undefined
+      ? []
+      : [
+          say(
+            'The wait gave it {0} to recover. If a dependency needs longer, raise --grace-period.',
+            durationOf(grace),
+          ),
+        ];
+  return { ...finding, severity: 'error', evidence: [...finding.evidence, ...limit] };
+}
+
+/** Names the label for the services of which the wait guesses whether they run once. */
+export function guessesOf(services: readonly WatchedService[]): Message[] {
+  const [once, permanent] = [true, false].map((runsOnce) =>
+    namesOf(services.filter(({ lifetime }) => lifetime?.isGuess && lifetime.runsOnce === runsOnce)),
+  );
+  return [
+    ...(once
+      ? [
+          say(
+            'The wait guesses that {0} has to complete. Give a service that keeps running the label {1}=false.',
+            once,
+            oneShotLabel,
+          ),
+        ]
+      : []),
+    ...(permanent
+      ? [
+          say(
+            'The wait guesses that {0} keeps running. Give a service that runs once the label {1}=true.',
+            permanent,
+            oneShotLabel,
+          ),
+        ]
+      : []),
+  ];
+}
+
+/** Names the evidence on which the status 0 rests. */
+function basisOf(services: readonly WatchedService[], swarm: Observation): Message {
+  const running = services.filter(({ state }) => state.running > 0);
+  const checked = running.filter(({ service }) => hasHealthCheck(service.Spec.TaskTemplate));
+  const timed = running.filter(({ service }) => !hasHealthCheck(service.Spec.TaskTemplate));
+  const completed = services.filter(({ state }) => state.running === 0 && state.completed > 0);
+  const uptime = timed
+    .flatMap(({ service }) => tasksByService(swarm).get(service.ID) ?? [])
+    .filter(isRunning)
+    .reduce((least, task) => Math.min(least, timeInState(task, swarm)), swarm.now);
+  const facts = [
+    ...(checked.length > 0 ? [say('passed health checks ({0})', namesOf(checked))] : []),
+    ...(completed.length > 0 ? [say('tasks that exited with 0 ({0})', namesOf(completed))] : []),
+    ...(timed.length > 0
+      ? [say('{0} without a crash ({1}: no health check in the spec)', durationOf(Math.max(0, uptime)), namesOf(timed))]
+      : []),
+  ];
+  return say('Later failures. Status 0 rests on {0}.', facts.length > 0 ? facts : [say('a stack that wants no tasks')]);
+}
+
+/** Formats a service's progress, such as "2/3, starting". */
+export function progressOf({ kind, running, completed, wanted, reason, findings }: WatchedService['state']): Message {
+  const warning = findings.find(({ code, severity }) => severity !== 'note' || code === 'rolled-back')?.reason;
+  const word = kind === 'well' ? (warning ?? (completed > 0 ? say('completed') : say('well'))) : reason!;
+  return say('{0}/{1}, {2}', running + completed, wanted, [word]);
+}
+
+function unfinished({ service, state }: WatchedService, troubles: readonly Finding[]): Finding {
+  return {
+    ...causeOf('wait-timeout', service.Spec.Name, progressOf(state)),
+    severity: 'error',
+    subject: aboutService(service),
+    evidence: [
+      ...troubles.flatMap(({ message, evidence }) => [message, ...evidence]),
+      ...(service.UpdateStatus?.Message ? [verbatim(service.UpdateStatus.Message)] : []),
+    ],
+    command: `docker service ps --no-trunc ${service.Spec.Name}`,
+  };
+}
