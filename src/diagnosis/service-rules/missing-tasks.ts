@@ -1,4 +1,4 @@
-import type { Service, Task } from '../../api';
+import type { Task } from '../../api';
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
@@ -63,10 +63,6 @@ export const missingTasks: ServiceRule = (view) => {
     cause: isDown(byID(swarm.nodes, task?.NodeID)) ? task?.NodeID : undefined,
   };
 };
-
-/** Returns a command that replaces all tasks, and never lets two tasks use the same data at once. */
-export const restartCommand = (service: Service, change = '--force'): string =>
-  `docker service update ${sharesDataInUpdates(service) ? '--update-order stop-first ' : ''}${change} ${service.Spec.Name}`;
 
 /** True if the orchestrator hasn't yet noticed that the task has ended. */
 const restartsNow = ({ Status, DesiredState }: Task): boolean => isTerminal(Status.State) && DesiredState === 'running';
