@@ -18,6 +18,8 @@ export const clusterOptions = { cluster: { type: 'string' }, ...swarmOptions } a
 export interface SwarmLocation {
   readonly context?: string;
   readonly host?: string;
+  /** True if the command will probe. It cleans up after Ctrl-C, so its connections must outlive that. */
+  readonly probe?: boolean;
 }
 
 /**
@@ -34,6 +36,7 @@ export async function withWritableSwarm<T>(
   act: (client: EngineClient) => Promise<T>,
 ): Promise<T> {
   const { host, tls } = await endpointOf(place);
+  if (place.probe) (await import('../client/node/ssh-agent')).keepSshThroughSignals();
   const version = process.env.DOCKER_API_VERSION;
   const client = new EngineClient(await realTransport(host, tls, { version }));
   try {

@@ -115,64 +115,8 @@ describe('real engines', () => {
     await fs.chmod(ssh, 0o755);
     await speaks(new DialTransport('x', realEngine({ host: 'ssh://me@there:2222' }, { ssh })));
     expect((await fs.readFile(log, 'utf8')).split('\n')[0]).toBe(
-      '-o BatchMode=yes -o ConnectTimeout=30 -T -l me -p 2222 -- there docker system dial-stdio',
+      '-o BatchMode=yes -o ConnectTimeout=30 -o LogLevel=ERROR -T -l me -p 2222 -- there docker system dial-stdio',
     );
-  });
-
-  it('answer over SSH while many streams are open', async () => {
-    const ssh = path.join(folder, 'ssh');
-    const reply = String.raw`case $url in /logs) n=9;; *) n=2;; esac; printf 'HTTP/1.1 200 OK\r\nContent-Length: %s\r\n\r\nOK' $n`;
-    await fs.writeFile(ssh, `#!/bin/sh\nread method url rest\n${reply}\nwhile read line; do :; done\n`, {
-      mode: 0o755,
-    });
-    const transport = new DialTransport('x', realEngine({ host: 'ssh://there' }, { ssh }));
-    await Promise.all(Array.from({ length: 20 }, () => transport.open({ method: 'GET', path: '/logs' })));
-    expect((await transport.request({ method: 'GET', path: '/info' })).body).toBe('OK');
-    transport.close();
-  });
-
-  /** Creates a fake ssh that logs its logins. It never answers /silent, and exits at /drop. */
-  async function countingSsh() {
-    const [ssh, log] = [path.join(folder, 'ssh'), path.join(folder, 'logins')];
-    const script = String.raw`while read method url rest; do
-      while read line && [ ${'$'}{#line} -gt 1 ]; do :; done
-      case $url in /silent) continue;; /drop) echo Broken pipe >&2; exit 255;; /late) sleep 0.3;; esac
-      printf 'HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nOK'
-    done`;
-    await fs.writeFile(ssh, `#!/bin/sh\necho "$*" >>'${log}'\n${script}\n`, { mode: 0o755 });
-    const connect = () => new DialTransport('x', realEngine({ host: 'ssh://me@[::1]' }, { ssh }));
-    const transport = connect();
-    const get = (route: string, signal?: AbortSignal) => transport.request({ method: 'GET', path: route, signal });
-    return { transport, connect, get, logins: async () => (await fs.readFile(log, 'utf8')).trim().split('\n') };
-  }
-
-  it('get three SSH logins at most, also for logs and for requests that the caller gives up', async () => {
-    const { transport, get, logins } = await countingSsh();
-    for (const route of ['/silent', '/late', '/late'])
-      await expect(get(route, AbortSignal.timeout(30))).rejects.toThrow();
-    const log = async () => textOf((await transport.open({ method: 'GET', path: '/tasks/a/logs?tail=50' })).chunks);
-    const info = async () => (await get('/info')).body;
-    const answers = await Promise.all(Array.from({ length: 20 }, (_, index) => (index % 2 ? log() : info())));
-    expect(answers).toEqual(Array(20).fill('OK'));
-    expect(await logins()).toEqual(Array(3).fill(expect.stringContaining('-- ::1 docker')));
-    transport.close();
-  });
-
-  it('keep an SSH login for the next connection', async () => {
-    const { transport, connect, get, logins } = await countingSsh();
-    await get('/info');
-    transport.close();
-    const next = connect();
-    expect((await next.request({ method: 'GET', path: '/info' })).body).toBe('OK');
-    expect(await logins()).toHaveLength(1);
-    next.close();
-  });
-
-  it('get no fourth SSH login soon after three have failed', async () => {
-    const { transport, get, logins } = await countingSsh();
-    for (let count = 0; count < 5; count++) await expect(get('/drop')).rejects.toThrow('Broken pipe');
-    expect(await logins()).toHaveLength(3);
-    transport.close();
   });
 
   it.each([

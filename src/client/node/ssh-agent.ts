@@ -1,14 +1,38 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { spawn } from 'node:child_process';
+import fs from 'node:fs';
 import http from 'node:http';
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
+import { attempt } from '../../api/errors';
 import type { ParsedHost } from './endpoint';
 
 export type SshHost = Extract<ParsedHost, { kind: 'ssh' }>;
 
 /** The number of characters of ssh's stderr that are kept for the error message. */
 const maxStderrLength = 2_000;
+
+let outlivesSignals = false;
+
+/** Lets later connections outlive Ctrl-C, for a command that must clean up on the swarm after it. */
+export function keepSshThroughSignals(): void {
+  outlivesSignals = true;
+}
+
+function hasTerminal(): boolean {
+  const terminal = attempt(() => fs.openSync('/dev/tty', 'r'));
+  if (terminal !== undefined) fs.closeSync(terminal);
+  return terminal !== undefined;
+}
+
+/** Starts ssh. A terminal signals its whole process group, which ssh leaves unless it may need that terminal. */
+function startSsh(program: string, args: readonly string[]): ChildProcessWithoutNullStreams {
+  // On Windows, the hidden console keeps Ctrl-C away.
+  if (!outlivesSignals || process.platform === 'win32') return spawn(program, args, { windowsHide: true });
+  if (!hasTerminal()) return spawn(program, args, { detached: true });
+  // A jump host or a security key may prompt despite batch mode. OpenSSH leaves ignored signals ignored.
+  return spawn('/bin/sh', ['-c', `trap '' INT HUP; exec "$0" "$@"`, program, ...args]);
+}
 
 /**
  * An HTTP agent that connects through the user's `ssh` program, as the docker command does, so that the user's keys,
@@ -22,8 +46,8 @@ export class SshAgent extends http.Agent {
     super({ keepAlive: true, maxFreeSockets: 8 });
     this.#program = program;
     this.#args = [
-      // Batch mode, because there is no terminal for prompts.
-      ...['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', '-T'],
+      // Batch mode, because there may be no terminal for prompts. The log level hides the server's banner.
+      ...['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', '-o', 'LogLevel=ERROR', '-T'],
       ...(host.user === undefined ? [] : ['-l', host.user]),
       ...(host.port === undefined ? [] : ['-p', String(host.port)]),
       ...['--', host.host, 'docker'],
@@ -33,8 +57,12 @@ export class SshAgent extends http.Agent {
     ];
   }
 
+  get hasIdleConnection(): boolean {
+    return Object.values(this.freeSockets).some((sockets) => sockets?.some(({ destroyed }) => !destroyed));
+  }
+
   override createConnection(): Duplex {
-    return new ProcessStream(spawn(this.#program, this.#args, { stdio: 'pipe', windowsHide: true }), this.#program);
+    return new ProcessStream(startSsh(this.#program, this.#args), this.#program);
   }
 }
 
@@ -49,14 +77,18 @@ class ProcessStream extends Duplex {
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       stderr = (stderr + text).slice(-maxStderrLength);
     });
+    // Messages from before the first answer, such as a jump host's banner, don't explain a later failure.
+    child.stdout.once('data', () => {
+      stderr = '';
+    });
     child.stdout.on('data', (chunk: Buffer) => {
       if (!this.push(chunk)) child.stdout.pause();
     });
     child.stdin.on('error', () => {}); // reported when the process exits
     child.on('error', (error) => this.destroy(new Error(`${program} cannot be run: ${error.message}`)));
-    child.on('close', (code) => {
+    child.on('close', (code, signal) => {
       if (code === 0 || this.destroyed) this.push(null);
-      else this.destroy(new Error(stderr.trim() || `${program} ended with status ${code}`));
+      else this.destroy(new Error(stderr.trim() || `${program} ended with ${signal ?? `status ${code}`}`));
     });
   }
 

@@ -3,11 +3,11 @@ import { dial } from './dial';
 import type { SshHost } from './ssh-agent';
 import { SshAgent } from './ssh-agent';
 
-/** Short requests share this many connections. `ufw limit ssh` blocks an address at its sixth login in 30 seconds. */
+/** The most connections that short requests share. `ufw limit ssh` refuses the sixth login in 30 seconds. */
 const connections = 3;
-/**
- * The milliseconds until a new login replaces a connection that failed, or that still waits for a cancelled request.
- */
+/** The milliseconds that a request waits for a busy connection before the pool opens another. */
+const patience = 500;
+/** The milliseconds for which a failure counts, and that a login or a cancelled request may take. */
 const loginPause = 30_000;
 /** Unused connections close after this many milliseconds. */
 const idleTimeout = 60_000;
@@ -18,19 +18,27 @@ type Connections = Pick<Dialler, 'dial' | 'close'>;
 const isShort = ({ lasting, path }: DialRequest): boolean =>
   !lasting || (/\/tasks\/[^/]+\/logs\?.*\btail=\d/.test(path) && !/\bfollow=(?:1|true)/.test(path));
 
+/** A login sends this request, so that no caller's request is lost or delayed with it. */
+const ping: DialRequest = { method: 'GET', path: '/_ping', headers: {}, hijack: false, lasting: false };
+
 interface QueuedRequest {
+  readonly since: number;
   start(): void;
   fail(error: unknown): void;
 }
 
 /**
- * Limits the SSH logins to a host. Short requests queue for shared connections; a stream takes an idle connection or
- * opens its own.
+ * Limits the SSH logins to a host. Requests queue for an idle connection, and a stream keeps the one that it gets. The
+ * pool logs in once at a time. After a failure it logs in only if it has no connection, and after three it pauses.
  */
 class SshPool {
   readonly #agent: SshAgent;
   readonly #queue = new Set<QueuedRequest>();
+  /** The number of connections that serve a short request. */
   #busy = 0;
+  #isLoggingIn = false;
+  #lastLogin = 0;
+  #nextLook: NodeJS.Timeout | undefined;
   #shares = 0;
   #idle: NodeJS.Timeout | undefined;
   /** The errors of the connections that failed within the last `loginPause`. */
@@ -58,9 +66,9 @@ class SshPool {
     });
     return {
       dial: (request) => {
-        if (isShort(request)) return this.#enqueue(request);
+        if (isShort(request)) return this.#enqueue(request.signal, () => this.#exchange(request));
         const signal = AbortSignal.any([closed.signal, ...(request.signal ? [request.signal] : [])]);
-        return dial(this.to, this.#agent, { ...request, signal });
+        return this.#enqueue(signal, () => dial(this.to, this.#agent, { ...request, signal }));
       },
       close: () => closed.abort(),
     };
@@ -70,11 +78,10 @@ class SshPool {
     this.#agent.destroy();
   }
 
-  #enqueue(request: DialRequest): Promise<DialResponse> {
-    const { signal } = request;
+  #enqueue(signal: AbortSignal | undefined, send: () => Promise<DialResponse>): Promise<DialResponse> {
     return new Promise((resolve, fail) => {
       signal?.throwIfAborted();
-      const waiting = { start: () => void this.#exchange(request).then(resolve, fail), fail };
+      const waiting = { since: performance.now(), start: () => void send().then(resolve, fail), fail };
       signal?.addEventListener('abort', () => {
         this.#queue.delete(waiting);
         fail(signal.reason);
@@ -84,14 +91,45 @@ class SshPool {
     });
   }
 
-  #advance(): void {
+  /** Hands idle connections to the queue, and logs in if the rest needs it. `isOpen` counts as one such connection. */
+  #advance(isOpen = false): void {
+    clearTimeout(this.#nextLook);
     for (const waiting of this.#queue) {
-      const isPaused = this.#failures.length === connections;
-      if (!isPaused && this.#busy + this.#failures.length >= connections) return;
+      if (!isOpen && !this.#agent.hasIdleConnection) break;
+      isOpen = false;
       this.#queue.delete(waiting);
-      if (isPaused) waiting.fail(new Error(`${this.#failures.at(-1)!.message} (SSH logins pause for up to 30 s)`));
-      else waiting.start();
+      waiting.start();
     }
+    const [first] = this.#queue;
+    if (!first || this.#isLoggingIn) return;
+    if (this.#busy === 0) {
+      if (this.#failures.length < connections) void this.#logIn();
+      else this.#failQueue(new Error(`${this.#failures.at(-1)!.message} (SSH logins pause for up to 30 s)`));
+    } else if (this.#busy < connections && this.#failures.length === 0) {
+      const rest = Math.max(first.since, this.#lastLogin) + patience - performance.now();
+      if (rest <= 0) void this.#logIn();
+      else this.#nextLook = setTimeout(() => this.#advance(), rest).unref();
+    }
+  }
+
+  #failQueue(error: Error): void {
+    for (const waiting of this.#queue) waiting.fail(error);
+    this.#queue.clear();
+  }
+
+  async #logIn(): Promise<void> {
+    const signal = AbortSignal.timeout(loginPause);
+    this.#isLoggingIn = true;
+    const { failure } = await this.#readWhole({ ...ping, signal });
+    this.#isLoggingIn = false;
+    this.#lastLogin = performance.now();
+    if (failure) {
+      const error = signal.aborted ? new Error('the SSH login got no answer within 30 s') : failure;
+      this.#noteFailure(error);
+      if (this.#busy === 0 && !this.#agent.hasIdleConnection) this.#failQueue(error);
+    }
+    // A proxy may close each connection after its answer. The next request then opens its own.
+    this.#advance(!failure);
   }
 
   /** Reads the whole response even if the caller cancels, because aborting a request would drop its connection. */
@@ -102,22 +140,13 @@ class SshPool {
       timer = setTimeout(() => drop.abort(), loginPause).unref();
     };
     request.signal?.addEventListener('abort', dropLater);
-    const parts: Uint8Array[] = [];
-    let answer: DialResponse | undefined;
-    let failure: Error | undefined;
     this.#busy++;
-    try {
-      answer = await dial(this.to, this.#agent, { ...request, signal: drop.signal });
-      for await (const chunk of answer.chunks) parts.push(chunk);
-    } catch (error) {
-      failure = error as Error;
-    }
+    const { answer, parts, failure } = await this.#readWhole({ ...request, signal: drop.signal });
+    this.#busy--;
     request.signal?.removeEventListener('abort', dropLater);
     clearTimeout(timer);
-    // The agent takes the connection back in a later tick.
-    await new Promise(setImmediate);
-    this.#busy--;
-    if (failure && !drop.signal.aborted) this.#pause(failure);
+    // Connections that break together count once, so that a new login can follow.
+    if (failure && !drop.signal.aborted && this.#busy === 0) this.#noteFailure(failure);
     this.#advance();
     if (!answer) throw failure;
     async function* chunks(): AsyncGenerator<Uint8Array> {
@@ -127,7 +156,22 @@ class SshPool {
     return { ...answer, chunks: chunks(), close: () => {} };
   }
 
-  #pause(failure: Error): void {
+  async #readWhole(request: DialRequest) {
+    const parts: Uint8Array[] = [];
+    let answer: DialResponse | undefined;
+    let failure: Error | undefined;
+    try {
+      answer = await dial(this.to, this.#agent, request);
+      for await (const chunk of answer.chunks) parts.push(chunk);
+    } catch (error) {
+      failure = error as Error;
+    }
+    // The agent takes the connection back in a later tick.
+    await new Promise(setImmediate);
+    return { answer, parts, failure };
+  }
+
+  #noteFailure(failure: Error): void {
     this.#failures.push(failure);
     setTimeout(() => {
       this.#failures.shift();
