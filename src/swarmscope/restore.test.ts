@@ -40,6 +40,21 @@ it('names the changes of a run, lists it and undoes it', async () => {
   await expect(restored()).rejects.toThrow('nothing to restore');
 });
 
+it('rolls back at Ctrl-C, and ends with 130', async () => {
+  await runVerbatim(cwd, ['-c', 'rm old/*']);
+  const changed = tree();
+  vi.spyOn(process, 'cwd').mockReturnValue(cwd);
+  vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const copy = fs.copyFileSync;
+  vi.spyOn(fs, 'copyFileSync').mockImplementation((...args) => {
+    copy(...args);
+    process.listeners('SIGINT').at(-1)!('SIGINT');
+  });
+  expect([await restore([]), tree()]).toEqual([130, changed]);
+  vi.restoreAllMocks();
+  expect(await restored()).toBe('Restored old/a\nRestored old/b\n');
+});
+
 it('finds the folder as it was after random commands: behind ssh at once, and else after restore', async () => {
   const name = fc.constantFrom('.env', 'old', 'old/a', 'site', 'site/c', 'new', 'new/a');
   const forms =

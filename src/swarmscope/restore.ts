@@ -1,5 +1,6 @@
 import type { Run } from '../client/node/backup/journal';
 import { listRuns, maxBackupBytes, retentionDays, summaryOf } from '../client/node/backup/journal';
+import type { RestoreResult } from '../client/node/backup/restore';
 import { restoreRun } from '../client/node/backup/restore';
 import { disk, shownPath } from '../client/node/disk';
 import { oneLine } from '../formats/one-line';
@@ -34,6 +35,23 @@ function tableOf(runs: readonly Run[]): string[] {
 const print = (lines: readonly string[], stream: NodeJS.WriteStream = process.stdout): void =>
   void stream.write(lines.map((line) => `${oneLine(line)}\n`).join(''));
 
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** Restores a run. Returns undefined if a signal made it roll back. */
+async function restoreUntilSignal(run: Run): Promise<RestoreResult | undefined> {
+  const controller = new AbortController();
+  const stop = () => controller.abort();
+  for (const name of signals) process.on(name, stop);
+  try {
+    return await restoreRun(run, controller.signal);
+  } catch (error) {
+    if (controller.signal.aborted) return undefined;
+    throw error;
+  } finally {
+    for (const name of signals) process.off(name, stop);
+  }
+}
+
 export async function restore(args: readonly string[]): Promise<number> {
   const options = { list: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;
   const { values, positionals } = readArguments(args, options, true);
@@ -53,7 +71,12 @@ export async function restore(args: readonly string[]): Promise<number> {
   if (!run && wanted !== undefined)
     throw new Error(`no such run: ${wanted}. 'swarmscope restore --list' shows the runs`);
   if (!run) throw new Error(`nothing to restore in ${process.cwd()}. Run this in the folder that the script began in`);
-  const { restored, removed, left } = await restoreRun(run);
+  const result = await restoreUntilSignal(run);
+  if (!result) {
+    print(['The restore was interrupted, and no file was changed'], process.stderr);
+    return 130;
+  }
+  const { restored, removed, left } = result;
   print(restored.map((path) => `Restored ${pathFrom(here, path)}`));
   print(removed.map((path) => `Removed ${pathFrom(here, path)}`));
   if (restored.length + removed.length + left.length === 0) print(['The files are as they were before the run']);

@@ -6,6 +6,7 @@ import type { ShellMachine } from '../../cli/shell/machine';
 import { hostPrograms } from '../../cli/shell/programs';
 import { startShell } from '../../cli/shell/shell';
 import { Backup } from '../../client/node/backup/backup';
+import { recoverKilledRestores } from '../../client/node/backup/transaction';
 import { shownPath } from '../../client/node/disk';
 import { userName } from '../../client/node/home';
 import { terminalFiles } from '../../client/node/terminal-files';
@@ -93,6 +94,7 @@ export async function sh(args: readonly string[], place: ShellIo = here): Promis
   const script = rehearsal ? undefined : new FittedScript(given, place.cwd, piped, say);
   const wanted = { ...given, ...script?.expected, ...(prompts && { speed: given.speed ?? 1 }) };
   const own = prompts && !rehearsal ? simulatedInThread : simulated;
+  if (!rehearsal) recoverKilledRestores();
   const backup = new Backup(shownPath(place.cwd), wanted.argv[1] ?? 'prompt');
   const guarded = (rehearsal ?? backup).files;
   const world =

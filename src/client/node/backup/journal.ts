@@ -105,7 +105,7 @@ function runIds(): string[] {
 }
 
 /** Parses a journal line, tolerating the partial line that a killed run may leave. */
-function parseLine(line = ''): Partial<RunHeader & Change> {
+export function parseLine<Line = RunHeader & Change>(line = ''): Partial<Line> {
   try {
     return Object(JSON.parse(line));
   } catch {

@@ -10,6 +10,7 @@ import { disk } from '../disk';
 import { Backup } from './backup';
 import { fileOfRun, listRuns, maxBackupBytes, retentionDays, runsFolder } from './journal';
 import { restoreRun } from './restore';
+import { recoverKilledRestores } from './transaction';
 
 let top = '';
 const at = (name = '') => path.join(top, 'work', name);
@@ -128,6 +129,81 @@ it('changes nothing when any step fails, and can be repeated', async () => {
   }
   expect(failures).toBeGreaterThan(10);
   expect([treeOf(disk), disk.read(at('../linked'))]).toEqual([first, 'first d/d/a']);
+});
+
+/** Makes a run with each kind of change, and returns the trees before and after it. */
+function mixedRun() {
+  const first = treeOf(disk);
+  const backup = new Backup(at(), 'test');
+  backup.files.write(at('a'), 'ours');
+  backup.files.rename!(at('d'), at('n'));
+  backup.files.remove(at('n/a'));
+  backup.files.remove(at('l'));
+  backup.files.write(at('l'), 'a file');
+  backup.end();
+  return { first, changed: treeOf(disk) };
+}
+
+it('changes nothing when it is cancelled at any step', async () => {
+  const { first, changed } = mixedRun();
+  let turns = 0;
+  for (; runs().length > 0; turns++) {
+    expect(treeOf(disk)).toEqual(changed);
+    const controller = new AbortController();
+    const ended = restoreRun(runs()[0]!, controller.signal).catch(String);
+    for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate);
+    controller.abort();
+    await ended;
+  }
+  expect([turns > 20, treeOf(disk), fs.readdirSync(runsFolder())]).toEqual([true, first, []]);
+});
+
+/** Restores until it has made `count` changes on the disk. Later changes fail, as if the process had been killed. */
+async function killedAfter(count: number): Promise<boolean> {
+  let rest = count;
+  const names = ['appendFileSync', 'copyFileSync', 'renameSync', 'symlinkSync', 'rmSync', 'rmdirSync', 'unlinkSync'];
+  for (const name of names as 'rmSync'[]) {
+    const real = fs[name];
+    vi.spyOn(fs, name).mockImplementation((...args) => {
+      if (rest-- <= 0) throw new Error('killed');
+      real(...args);
+    });
+  }
+  await restoreRun(runs()[0]!).catch(String);
+  vi.restoreAllMocks();
+  return rest < 0;
+}
+
+it('restores all files and leaves no others after a kill at any step', async () => {
+  let count = 0;
+  for (let wasKilled = true; wasKilled; count++) {
+    fill();
+    const { first } = mixedRun();
+    wasKilled = await killedAfter(count);
+    for (const run of runs()) expect((await restoreRun(run)).left).toEqual([]);
+    expect(treeOf(disk), `after ${count} steps`).toEqual(first);
+  }
+  expect(count).toBeGreaterThan(30);
+});
+
+it('keeps a file that the user saved after a killed restore', async () => {
+  for (let count = 0, wasKilled = true; wasKilled; count++) {
+    fill();
+    fs.rmSync(runsFolder(), { recursive: true, force: true });
+    mixedRun();
+    wasKilled = await killedAfter(count);
+    fs.writeFileSync(at('a'), 'my own');
+    recoverKilledRestores();
+    expect([disk.read(at('a')), disk.list(at()).filter((entry) => entry.length > 1)]).toEqual(['my own', []]);
+  }
+});
+
+it('refuses to restore a run twice at once', async () => {
+  const { first } = mixedRun();
+  const running = restoreRun(runs()[0]!);
+  await expect(restoreRun(runs()[0]!)).rejects.toThrow('in progress');
+  await running;
+  expect(treeOf(disk)).toEqual(first);
 });
 
 it('writes through a hard link only where the run did', async () => {

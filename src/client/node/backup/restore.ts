@@ -5,7 +5,7 @@ import { normalizePath, withoutLinks } from '../../../unix/files/paths';
 import { disk, fsPath } from '../disk';
 import type { Change, FileState, Run } from './journal';
 import { absent, fileOfRun, hasEffect, removeRun, stateOf, summaryOf } from './journal';
-import { Transaction } from './transaction';
+import { recoverKilledRestores, Transaction } from './transaction';
 
 /** A file that wasn't restored. */
 export interface SkippedFile {
@@ -49,7 +49,7 @@ function isIrreplaceable(path: string, { uid }: FileState): boolean {
  * One attempt to undo a run. It first copies the originals near their destinations, and then renames them into place.
  */
 class Restoration {
-  readonly #files = new Transaction();
+  readonly #files: Transaction;
   /** The changes to undo, by path, with each folder before its content. */
   readonly #pending = new Map<string, Change>();
   readonly #present = new Map<string, FileState>();
@@ -61,7 +61,12 @@ class Restoration {
   readonly #left: SkippedFile[] = [];
   #current: Change | undefined;
 
-  constructor(private readonly run: Run) {}
+  constructor(
+    private readonly run: Run,
+    private readonly signal?: AbortSignal,
+  ) {
+    this.#files = new Transaction(run.id);
+  }
 
   async attempt(): Promise<RestoreResult> {
     const fromTop = this.run.changes.toSorted((a, b) => (a.path < b.path ? -1 : 1));
@@ -74,6 +79,7 @@ class Restoration {
       await this.#each([...this.#pending.values()], (change) => this.#bringBack(change));
     } catch (error) {
       this.#files.rollBack();
+      this.signal?.throwIfAborted();
       // Strips the temporary file names from Node's error message.
       const why = messageOf(error).replace(/^E[A-Z]+: |, \w+(?: '.*)?$/gs, '');
       return { restored: [], removed: [], left: [{ ...this.#leftFile(this.#current!), error: why }] };
@@ -93,6 +99,7 @@ class Restoration {
       act(change);
       // Yields to the event loop, so that the editor stays responsive.
       await new Promise(setImmediate);
+      this.signal?.throwIfAborted();
     }
   }
 
@@ -203,10 +210,11 @@ class Restoration {
 
 /**
  * Undoes a run: restores the originals and removes the files that it created. Files changed since the run are skipped.
- * After an error nothing has changed, and the restore can be retried.
+ * After an error nothing has changed, and the restore can be retried. The same holds when `signal` makes it reject.
  */
-export async function restoreRun(run: Run): Promise<RestoreResult> {
-  const result = await new Restoration(run).attempt();
+export async function restoreRun(run: Run, signal?: AbortSignal): Promise<RestoreResult> {
+  if (recoverKilledRestores().includes(run.id)) throw new Error('another restore of this run is in progress');
+  const result = await new Restoration(run, signal).attempt();
   const { left } = result;
   if (left.some(({ error }) => error)) return result;
   if (left.some(({ original }) => original)) fs.writeFileSync(fileOfRun(run.id, 'restored'), '', { mode: 0o600 });

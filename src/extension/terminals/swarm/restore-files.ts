@@ -4,6 +4,7 @@ import type { Run } from '../../../client/node/backup/journal';
 import { listRuns, summaryOf } from '../../../client/node/backup/journal';
 import type { RestoreResult, SkippedFile } from '../../../client/node/backup/restore';
 import { restoreRun } from '../../../client/node/backup/restore';
+import { recoverKilledRestores } from '../../../client/node/backup/transaction';
 import { disk, nativePath, shownPath } from '../../../client/node/disk';
 import { homeFolder } from '../../../client/node/home';
 import { isAtOrBelow, pathFrom } from '../../../formats/paths';
@@ -14,8 +15,10 @@ import { notify } from '../../ui/notify';
 import { confirm } from '../../ui/undo';
 
 /** Wraps a terminal's access to real files, so that their originals are backed up. */
-export const backupIn = (folder: string, name: string): Pick<Backup, 'files' | 'end'> =>
-  new Backup(shownPath(folder), name);
+export function backupIn(folder: string, name: string): Pick<Backup, 'files' | 'end'> {
+  recoverKilledRestores();
+  return new Backup(shownPath(folder), name);
+}
 
 const maxNames = 8;
 
