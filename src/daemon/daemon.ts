@@ -86,6 +86,7 @@ export interface StoredDaemon extends Counters {
   readonly events: readonly LocalEvent[];
   readonly agent?: StoredAgent;
   readonly installed?: readonly ManagedPlugin[];
+  readonly cachedSteps?: readonly string[];
 }
 
 /** One simulated dockerd: images, containers, volumes, events, and the agent of its node. */
@@ -300,6 +301,7 @@ export class Daemon implements WireNode {
       events: this.events.kept,
       ...(agent && { agent }),
       ...(this.plugins.state.length > 0 && { installed: this.plugins.state }),
+      ...(this.images.cachedSteps.size > 0 && { cachedSteps: [...this.images.cachedSteps] }),
     };
   }
 
@@ -315,6 +317,7 @@ export class Daemon implements WireNode {
     for (const [id, attachments] of Object.entries(stored.attached)) this.attachments.attached.set(id, attachments);
     this.containers.restoreCounters(stored);
     this.events.restore(stored.events);
+    for (const id of stored.cachedSteps ?? []) this.images.cachedSteps.add(id);
     if (stored.installed) {
       this.plugins.restore(stored.installed);
       this.#updateDrivers();

@@ -13,7 +13,6 @@ import { validMode } from '../../unix/programs/chmod';
 import type { Container } from '../containers/container';
 import { hasUnlistedFiles } from '../containers/unknown-files';
 import type { Daemon } from '../daemon';
-import { cachedSteps } from '../images/build-cache';
 import { withChanges } from '../images/changes';
 import type { LocalImage } from '../images/image-store';
 import { asBase, assumedServer, withMain, withWritten } from '../images/made-image';
@@ -388,14 +387,14 @@ export class Build {
   }
 
   #isCached(id: string): boolean {
-    return this.request.neededOnly && !this.request.noCache && cachedSteps(this.daemon.images).has(id);
+    return this.request.neededOnly && !this.request.noCache && this.daemon.images.cachedSteps.has(id);
   }
 
   /** Ends a step and adds it to the image's history. */
   #commitStep(stage: Stage, createdBy: string, content = '', sizeBefore = stage.image.size): void {
     stage.id = idAfter(stage, createdBy, content);
     if (this.#isCached(stage.id)) this.say({ stream: ' ---> Using cache\n' });
-    else if (this.request.neededOnly) cachedSteps(this.daemon.images).add(stage.id);
+    else if (this.request.neededOnly) this.daemon.images.cachedSteps.add(stage.id);
     const size = stage.image.size - sizeBefore;
     const created = timestamp(this.daemon.sim.now);
     const step = { id: stage.id, createdBy, size, created };

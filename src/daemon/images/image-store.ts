@@ -6,7 +6,6 @@ import { familiarName, parseReference } from '../../formats/reference';
 import type { Micros, Random } from '../../sim';
 import { millisecond, second } from '../../sim';
 import type { EventLog } from '../events/event-log';
-import { cachedSteps } from './build-cache';
 import { containerdPullError } from './containerd-errors';
 import type { ImageDefinition } from './definition';
 import type { ClusterRegistries } from './own-registry';
@@ -80,6 +79,8 @@ const namesPort = /^[^/]+:\d+\//;
 export class ImageStore {
   /** Images whose last pull failed because it had no login. */
   readonly refusedLogins = new Set<string>();
+  /** The IDs of the steps in BuildKit's cache. They decide whether a removal also takes an image's parent. */
+  readonly cachedSteps = new Set<string>();
   readonly #images = new Map<string, LocalImage>();
   readonly #names = new Map<string, LocalImage>();
   /** The listeners of pulls in progress, by image name. A repeated request waits for the same pull. */
@@ -404,7 +405,7 @@ export class ImageStore {
     result.push({ Deleted: image.id });
     this.#events.emit('image', 'delete', image.id, { name: image.id });
     // BuildKit's cache retains the layers of the images that it built.
-    if (this.#containerd || user || cachedSteps(this).has(image.definition.steps?.[0]?.id ?? '')) return result;
+    if (this.#containerd || user || this.cachedSteps.has(image.definition.steps?.[0]?.id ?? '')) return result;
     for (const { id, isImage } of partsOf(image, this.list())) {
       result.push({ Deleted: id });
       if (isImage) this.#events.emit('image', 'delete', id, { name: id });

@@ -3,7 +3,6 @@ import { listFilters } from '../../api';
 import type { BuildLine } from '../../daemon';
 import { Build, messageOf, parseReference, readTar, unpackError } from '../../daemon';
 import { isSecretEntry } from '../../daemon/build/secrets';
-import { cachedSteps } from '../../daemon/images/build-cache';
 import { durationOf } from '../../formats/duration';
 import { unreadable } from '../../template/literals';
 import type { EngineResponse, RouteContext } from '../http';
@@ -15,7 +14,7 @@ import { acceptOnly, isTrue, parseFilters } from '../router/filters';
 import { momentOf } from '../router/times';
 import { atLeast } from '../router/version';
 import type { NodeRoute } from './answers';
-import { ok, reads } from './answers';
+import { ok, reads, writes } from './answers';
 import { readPlatform } from './platform';
 import { Progress } from './progress';
 
@@ -70,7 +69,7 @@ function prune({ engine, query, apiVersion }: Context) {
     throw new EngineError(400, `failed to prune build cache: ${messageOf(error)}`);
   }
   checkAge(filters, engine.cluster, profile);
-  cachedSteps(engine.daemon.images).clear();
+  engine.daemon.images.cachedSteps.clear();
   return ok({ CachesDeleted: null, SpaceReclaimed: 0 });
 }
 
@@ -169,7 +168,7 @@ function build({ engine: { daemon }, query, request }: Context): EngineResponse 
 
 export const buildRoutes: readonly NodeRoute[] = [
   { method: 'POST', path: '/build', writes: true, handle: build },
-  reads('POST', '/build/prune', prune),
+  writes('POST', '/build/prune', prune),
   reads('POST', '/build/cancel', cancel),
   reads('POST', '/grpc', upgrade(500)),
   reads('POST', '/session', upgrade(400)),

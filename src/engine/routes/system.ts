@@ -11,7 +11,7 @@ import { timeOf } from '../router/times';
 import { systemInfo } from '../system/info';
 import { systemVersion } from '../system/version';
 import type { NodeRoute } from './answers';
-import { ok, reads } from './answers';
+import { ok, reads, writes } from './answers';
 import { buildRoutes } from './build';
 import { atLeast } from './containers-context';
 import { acceptedStreamType, encodeStreamValue } from './json-stream';
@@ -35,7 +35,8 @@ export const systemRoutes: readonly NodeRoute[] = [
   ),
   reads('GET', '/info', ({ engine, apiVersion }) => engine.afterWaiting(() => ok(systemInfo(engine, apiVersion)))),
   reads('GET', '/events', events),
-  reads('POST', '/auth', logIn),
+  // A login at a registry in the swarm advances its balancer, and appears in its log.
+  writes('POST', '/auth', logIn),
   ...pluginRoutes,
   ...buildRoutes,
   reads('GET', '/containers/{id}/checkpoints', experimental),

@@ -64,7 +64,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'daemon/containers/node-ports.ts NodePorts': ['next nextUdp', '#owners #lastOf random context'],
   'daemon/containers/execs.ts Execs': ['#execs', 'containers random events after profile'],
   'daemon/images/image-store.ts ImageStore': [
-    '#images #names',
+    '#images #names cachedSteps',
     'refusedLogins #pulls architecture #clock #random #events #containerd #own registry',
   ],
   // The registry's other fields follow from the configuration and the faults.
