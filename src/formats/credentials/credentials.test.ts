@@ -105,6 +105,68 @@ web.1.k3j5h2g8d9k3j5h2g8d9k3j5h on 3f2a9c1b77de, veth1a2b3c4, gateway_3f2a9c1b77
 nginx@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08`),
 )('shows %s', (text) => expect(shownText(text)).toBe(text));
 
+const unescaped = [
+  'sun@shine/rain',
+  '2024/sunshine',
+  'sun shine7',
+  'a@b c',
+  '2024 sun',
+  'x#y?z',
+  'a:b@c@d',
+  'sun,shine',
+];
+
+it.each(unescaped)('hides the whole password %s of a URL, and in a log its user too', (password) => {
+  const text = 'no way to mysql://app:§@db/app, amqp://bob@corp:§@mq:5672/x?to=a@b or {"u":"redis://:§@c","m":"a@b"}';
+  expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
+  expect(shownOutput(filled(text, password))).toBe(text.replace(/(?:app|bob@corp|):§/g, '(hidden)'));
+});
+
+it('hides a user without a password in a log', () => {
+  expect(shownOutput('clone https://sesame@git/a')).toBe('clone https://(hidden)@git/a');
+});
+
+it.each(
+  lines(`
+error: Server=db;User Id=sa;Password=§;Database=shop
+Password=§; User Id=sa
+can't open "Server=db; Pwd=§" now
+Server=db;UID=sa;PWD=§
+jdbc:postgresql://db/shop?password=§&ssl=true
+cache:6379,password=§,ssl=True`),
+)('hides a value up to its separator in %s', (text) => {
+  for (const password of ['sun shine7', "it's a|b", 'a+ b c'])
+    expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
+});
+
+it.each([
+  ['Server=db;PWD=§;UID=sa', '{a;b=c}'],
+  ['10:11:12 error: app:§@tcp(db)/shop', 'sun shine'],
+  ['influx ping -t § --host db', 'sesame'],
+  ['influx setup -u me -p § -t=§', 'sesame'],
+  ['smbclient -U me%§ //files/a', 'sesame'],
+  ["create user me identified by '§'", '3f9a2c1b7d4e'],
+  ['PGPASSWORD=§ psql shop; A=1', 'sesame'],
+])('hides only the credential of %s', (text, password) =>
+  expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)')),
+);
+
+it('hides the token of influx in a command without a shell', () => {
+  expect(shownWords(['influx', 'ping', '-t', 'sesame'])).toEqual(['influx', 'ping', '-t', '(hidden)']);
+});
+
+it.each(
+  lines(`
+error: no revision identified by '3f9a2c1b7d4e'
+Can't locate revision identified by '9f86d081884c7d659a2feaa0c55ad015'
+migration 9f86d081884c7d659a2feaa0c55ad015 failed after 20310405101112_AddUsersTable
+GET http://npm:4873/@acme/ui and http://hub:5000/v2/a@sha256:1 and http://api:80/find?mail=a@b.org
+http://api.example.com:8080/users/bob@example.com
+http://db:5432 refused the user bob@example.com
+http://db: no route for bob@example.com
+influx write -p ns`),
+)('shows the log line %s', (text) => expect(shownOutput(text)).toBe(text));
+
 it('drops colours before it looks for names', () => {
   expect(shownOutput('\x1b[31mpassword\x1b[0m=word \\u001b[1;32mok')).toBe('password=(hidden) ok');
 });

@@ -9,7 +9,7 @@ const technical =
 
 /** Matches text that marks the following hexadecimal word as a hash or an ID. */
 const beforeHash =
-  /(?:sha\d*|md5|hash|digest|checksum|commit|revision|containers?|sandbox|endpoint|overlay2|moby|layer|id)\W{1,3}$/i;
+  /(?:sha\d*|md5|hash|digest|checksum|commit|revision|migration|changeset|identified by|containers?|sandbox|endpoint|overlay2|moby|layer|id)\W{1,3}$/i;
 
 /** Splits an identifier: `Log4j2Impl` into `Log`, `4`, `j`, `2` and `Impl`. */
 const parts = /IPv|[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g;

@@ -1,23 +1,24 @@
 // Finds credentials in commands, labels, options and log lines. NUL separates the words of a command that has no shell.
 
 import { generatedWords } from './generated';
-import { isHarmless, isWordy } from './harmless';
+import { isHarmless } from './harmless';
 import type { CredentialContext } from './known';
 import { isInName, knownValues } from './known';
 import { isCredentialOption } from './names';
 import type { Span } from './span';
 import { mergeSpans } from './span';
+import { urlPasswords, urlTokens } from './urls';
 
 /** Patterns whose first capture group is a credential. */
 const shapes = [
   /(-----BEGIN [A-Z ]*PRIVATE KEY-----[^\0]*?(?:-----END [A-Z ]*-----|(?=\0)|$))/dg,
-  /:\/\/[^\s\0/:]{0,200}:(?!\d+[/,])([^\s\0/]{1,500}|[^\s\0@]{1,500})@/dg,
   /\w:(?!\/\/)([^\s\0]{1,200})@(?:tcp|unix)\(/dg,
+  /(?<![\w:])[a-z]\w{0,60}:(?!\/\/)([^\s\0]{1,100}(?: [^\s\0:]{1,100}){1,3})@(?:tcp|unix)\(/dgi,
   /:thin:\w+\/([^\s\0@]{1,200})@/dg,
   /(\$\$?(?:apr1|2[abxy]?|[156y]|argon2id?)\$[\w$./+=]{6,}|\{SHA\}[\w+/=]+|\bJDJ[hi5]J[\w+/=]{40,})/dg,
   /(?<![\w-])((?:gh[opsur]_|github_pat_|glpat-|xox[a-z]-|[sr]k_(?:live|test)_|sk-|dckr_pat_|hvs\.|AKIA|AIza|SWMTKN-|SWMKEY-|eyJ)[\w.+/-]{12,}=*)/dg,
   /\bBearer +(?![a-z]+(?![\w.-]))([\w.~+/=-]+)/dg,
-  /\b(?:identified(?: with \w+)? by|password) +'([^'\0]+)'/dgi,
+  /\b(?:(?<!\b(?:revision|migration|version|changeset|commit|object|resource|record) )identified(?: with \w+)? by|password) +'([^'\0]+)'/dgi,
 ];
 
 const optionOf = (programs: string, option: string): RegExp =>
@@ -28,7 +29,10 @@ const cues = [
   optionOf('mysql\\w*|mariadb', '-p(?![\\s\\0])'),
   optionOf('(?:redis|valkey|keydb)-(?:cli|benchmark)', '(?:-a|AUTH|auth)[ \\0]+'),
   optionOf('mongo(?:sh|dump|restore|export|import)?|sshpass|login|cqlsh|cypher-shell|rabbitmqadmin', '-p[ \\0]*'),
-  optionOf('sqlcmd|mosquitto_[ps]ub', '-P[ \\0]*'),
+  optionOf('sqlcmd|bcp|mosquitto_[ps]ub|ipmitool|(?:un)?zip', '-P[ \\0]*'),
+  optionOf('influx|doctl', '-t[ \\0=]+'),
+  optionOf('influx[ \\0]+(?:setup|user)|couchbase-cli', '-p[ \\0=]+'),
+  optionOf('smbclient', '-U[ \\0]*[^\\s\\0%]{1,100}%'),
   optionOf('ldap[a-z]+', '-w[ \\0]+'),
   optionOf('curl|etcdctl', `(?:-[a-zA-Z]*u|--(?:proxy-)?user)[ \\0=]*["']?[^\\s\\0:]{0,100}:`),
   optionOf('rabbitmqctl', '(?:add_user|change_password)[ \\0]+[^\\s\\0]+[ \\0]+'),
@@ -55,6 +59,24 @@ const inElement = /[^<\0]*(?=<\/)|/y;
 const wholeWord = /[^\0]*/y;
 const listMember = /[^\s\0"',]*/y;
 const bare = /(?:(?![,;&|](?:[\s\0&|"']|$|[\w .-]{1,40}=))[^\s\0"'`])*/y;
+
+/** Match a value with blanks in a connection string, up to the next setting. `{}` quotes a value in ODBC. */
+const separated = {
+  ';': /(?:\{[^}\n\0]{0,200}\}|[^;\n\0]{1,200})(?=; ?[a-z][\w ]{0,40}=)/iy,
+  '&': /[^&\n\0"]{1,200}(?=&\w{1,40}=)/y,
+  ',': /[^,\n\0"]{1,200}(?=,\w{1,40}=)/y,
+};
+const lastSetting = /(?:\{[^}\n\0]{0,200}\}|(?:(?!["'`](?!\w))[^;\n\0])*)/y;
+
+/** Returns the form of the value at `start`, if the name at `index` is a setting of a connection string. */
+function settingForm(text: string, index: number, start: number): RegExp | undefined {
+  // The variables of a shell end at a blank, although a semicolon may follow.
+  if (/^(?!PWD=|PASSWORD=)[A-Z\d_]+=$|^-/.test(text.slice(index, start))) return undefined;
+  const form = text[index - 1] === ',' ? separated[','] : separated[/[?&]/.test(text[index - 1] ?? '') ? '&' : ';'];
+  form.lastIndex = start;
+  if (form.test(text)) return form;
+  return /=[^;\n\0]*; ?(?:\w+ )?$/.test(text.slice(Math.max(0, index - 200), index)) ? lastSetting : undefined;
+}
 
 /** Returns the span of the value at `start`, without its quotes. */
 function valueAt(text: string, start: number, form: RegExp): Span {
@@ -113,7 +135,9 @@ function* namedValues(text: string, known: CredentialContext): Generator<Span> {
     // Check the name alone first, so that a long text with many pairs is scanned only once.
     if (index < end || !isCredentialOption(name, '?')) continue;
     const isWhole = all.endsWith('\0') || (text[index - 1] === '\0' && key?.startsWith('-'));
-    const form = sign === '>' ? inElement : isWhole ? wholeWord : text[index - 1] === ',' ? listMember : bare;
+    const setting = sign.trim() === '=' ? settingForm(text, index, index + all.length) : undefined;
+    const plain = setting ?? (text[index - 1] === ',' ? listMember : bare);
+    const form = sign === '>' ? inElement : isWhole ? wholeWord : plain;
     const span = valueAt(text, index + all.length, form);
     const value = text.slice(...span);
     if (!isCredentialOption(name, value) || /^[{[]$/.test(value)) continue;
@@ -139,16 +163,9 @@ function* spacedValues(text: string, known: CredentialContext): Generator<Span> 
   }
 }
 
-/** Yields generated tokens in the user, path and query of URLs, as in webhooks. */
-function* urlTokens(text: string): Generator<Span> {
-  for (const url of text.matchAll(/:\/\/[^\s\0"'`]+/g))
-    for (const { 0: token, index } of url[0].matchAll(/(?<=:\/\/)[\w-]{8,}(?=@)|(?<=[^/][/=:])(?<!sha256:)[\w-]{16,}/g))
-      if (!isWordy(token)) yield [url.index + index, url.index + index + token.length];
-}
-
 /** Returns the spans of all credentials in a text, sorted and not overlapping. */
 export function credentialsIn(text: string, known: CredentialContext, findsGenerated = true): Span[] {
-  const found = [...namedValues(text, known), ...spacedValues(text, known), ...urlTokens(text)];
+  const found = [...namedValues(text, known), ...spacedValues(text, known), ...urlPasswords(text), ...urlTokens(text)];
   for (const shape of shapes) for (const { indices } of text.matchAll(shape)) found.push(indices![1]!);
   for (const cue of cues)
     for (const { 0: all, index } of text.matchAll(cue))

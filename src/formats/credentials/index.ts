@@ -78,12 +78,15 @@ export const shownText = (text: string, hide = hidden, known = nothingKnown): st
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern removes control sequences
 const colours = /(?:\x1b|\\u001[bB]|\\x1[bB]|\\033)(?:\[[\d;:?]*[A-Za-z]|\(B)/g;
 
+/** Matches a URL's user part after its password was hidden. */
+const userPart = /(?<=:\/\/)(?:[^\s/:]{0,200}:\(hidden\)|[^\s/:?#"',@]{1,200})(?=@)/g;
+
 /**
  * Returns a program's or engine's output without credentials. Drops colours first, as they may separate a name from its
- * value.
+ * value. Hides a URL's whole user part, as the name may be a token.
  */
 export const shownOutput = (text: string, known = nothingKnown): string =>
-  shownText(text.replace(colours, ''), hidden, known);
+  shownText(text.replace(colours, ''), hidden, known).replace(userPart, hiddenValue);
 
 /** Returns a command's words with credentials hidden. `program` holds the preceding words, such as an entrypoint. */
 export function shownWords(

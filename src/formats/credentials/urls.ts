@@ -1,0 +1,39 @@
+// Finds credentials in URLs. People paste passwords into them unescaped, so these may contain `@`, `/` and blanks.
+
+import { isWordy } from './harmless';
+import type { Span } from './span';
+
+/** Matches a URL's user name, and captures the line after its colon up to the next URL. */
+const afterUser = /:\/\/([^\s\0/:[]{0,200}):(?=((?:(?!:\/\/)[^\n\0]){1,500}))/g;
+
+/** Matches a port and a path in which `@` belongs to a package's scope, an image's digest or a query. */
+const portAndPath = /^\d{1,5}(?:,|\/(?:[^\s@]*\/)?@|\/[^\s@]*(?:@sha256:|\?[\w-]+=))/;
+
+/** Matches the place behind a host at which no later `@` can end a password. */
+const afterAddress = /["'`](?![\w@])|[?&][\w-]+=|\/@|@sha256:|\.git@|:\d{1,5}\//;
+
+/** Returns the length of the password at the start of `rest`, or -1 if `user` is a host. */
+function passwordLength(user: string, rest: string): number {
+  const mayBePort = /^(?:\d{1,5}\b|[${%])/.test(rest);
+  if (portAndPath.test(rest) || (/^\d{1,5}\//.test(rest) && /^[^@]*\.[^@]*$|^localhost$/.test(user))) return -1;
+  const first = (mayBePort ? /^(?:\d+ )?[^\s@]*@/ : /^(?! )[^\s@]*(?: +[^\s@]+){0,5} ?@/).exec(rest)?.[0].length;
+  if (first === undefined) return -1;
+  // A bare word after the first `@` may be more of the password, and so may the next word.
+  const [tail] = /^(?:[\w-]* (?=[^\s@]+@))?\S*/.exec(rest.slice(first))!;
+  return first + tail.split(afterAddress, 1)[0]!.lastIndexOf('@');
+}
+
+/** Yields the password of each URL, up to the last `@` before its host. */
+export function* urlPasswords(text: string): Generator<Span> {
+  for (const { 0: all, 1: user, 2: rest, index } of text.matchAll(afterUser)) {
+    const length = passwordLength(user!, rest!);
+    if (length > 0) yield [index + all.length, index + all.length + length];
+  }
+}
+
+/** Yields generated tokens in the user, path and query of URLs, as in webhooks. */
+export function* urlTokens(text: string): Generator<Span> {
+  for (const url of text.matchAll(/:\/\/[^\s\0"'`]+/g))
+    for (const { 0: token, index } of url[0].matchAll(/(?<=:\/\/)[\w-]{8,}(?=@)|(?<=[^/][/=:])(?<!sha256:)[\w-]{16,}/g))
+      if (!isWordy(token)) yield [url.index + index, url.index + index + token.length];
+}
