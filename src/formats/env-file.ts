@@ -1,9 +1,18 @@
-import { bytesOf } from './octets';
 import { isUtf16, strayOctet } from './text';
+
+/** Returns true for words in one case, such as `DB_PASSWORD`. Other text before `=` may be a line of an encoded key. */
+export const isSureName = (name: string): boolean =>
+  name.split('_').every((word) => /^(?:[A-Z]*|[a-z]*)\d{0,2}$/.test(word)) && name !== '';
+
+/** Returns a hint for a line such as `DB_PASSWORD secret`, or nothing if its first word may be a part of a value. */
+export function missingEquals(line: string): string {
+  const [name = ''] = /^[A-Z\d]+_[A-Z\d_]+(?=[ \t]+\S)/.exec(line) ?? [];
+  return isSureName(name) ? `; is "=" missing after ${name}?` : '';
+}
 
 /**
  * Parses an `env_file` or `--env-file` as the docker command does: `NAME=value` lines are literal, including quotes. A
- * bare name's value comes from the environment. Throws the docker command's error messages.
+ * bare name's value comes from the environment. Throws the docker command's errors, without the values that they quote.
  */
 export function parseEnvFile(
   text: string,
@@ -12,16 +21,18 @@ export function parseEnvFile(
   const wrong = (why: string) => new Error(`invalid env file (${file}): ${why}`);
   return text.split('\n').flatMap((ended, index) => {
     const raw = ended.replace(/\r$/, '');
-    if (strayOctet(raw) !== undefined)
-      throw wrong(`invalid utf8 bytes at line ${index + 1}: [${bytesOf(raw).join(' ')}]`);
+    if (strayOctet(raw) !== undefined) throw wrong(`invalid utf8 bytes at line ${index + 1}`);
     // The docker command accepts variable names in UTF-16, but no container starts with them.
     if (isUtf16(raw)) throw wrong(`line ${index + 1} is UTF-16 text; save the file as UTF-8`);
     const line = raw.trimStart();
     if (line === '' || line.startsWith('#')) return [];
     const equals = line.indexOf('=');
     const name = equals < 0 ? line : line.slice(0, equals);
-    if (name === '') throw wrong(`no variable name on line '${line}'`);
-    if (/[ \t]/.test(name)) throw wrong(`variable '${name}' contains whitespaces`);
+    if (name === '') throw wrong(`no variable name on line ${index + 1}`);
+    if (/[ \t]/.test(name)) {
+      const shown = equals > 0 && isSureName(name.trimEnd()) ? ` '${name}'` : '';
+      throw wrong(`variable${shown} contains whitespaces on line ${index + 1}${missingEquals(name)}`);
+    }
     return [[name, equals < 0 ? undefined : line.slice(equals + 1)] as const];
   });
 }

@@ -15,10 +15,15 @@ export async function environment(cli: VariableSource, flags: FlagValues): Promi
   const variables: string[] = [];
   for (const file of flags.all('env-file')) variables.push(...(await variablesOf(cli, file, cli.process.env)));
   variables.push(...flags.all('env'));
-  return variables.reduce<string[]>((kept, variable) => {
-    const name = `${cut(variable, '=')[0]}=`;
-    return [...kept.filter((one) => one === variable || !one.startsWith(name)), variable];
-  }, []);
+  /** For each name, the text that all its later variables share, or null if they differ. */
+  const later = new Map<string, string | null>();
+  const kept = variables.reverse().filter((variable) => {
+    const [name] = cut(variable, '=');
+    const agrees = !later.has(name) || later.get(name) === variable;
+    later.set(name, agrees ? variable : null);
+    return agrees || name === variable;
+  });
+  return kept.reverse();
 }
 
 /** The lines `NAME=value` of a file; a name alone takes its value from `env`, or is left out. Throws with Docker's text. */

@@ -1,3 +1,4 @@
+import { isSureName, missingEquals } from '../../formats/env-file';
 import { isUtf16 } from '../../formats/text';
 import { BadTemplate, MissingVariable, substitute } from './substitute';
 import type { Lookup } from './template';
@@ -31,78 +32,104 @@ export interface DotEnv {
   readonly refusal?: { readonly line: number; readonly why: string };
 }
 
-/** A parse error in a `.env` file. The message is Compose's, which doesn't always include the line number. */
+/** A parse error in a `.env` file. Unlike Compose's errors, it never quotes a value or a part of one. */
 class Refusal extends Error {
   constructor(
     readonly line: number,
     readonly why: string,
-    message = `line ${line}: ${why}`,
   ) {
-    super(message);
+    super(`line ${line}: ${why}`);
   }
 }
 
-/** A callback for each unset variable that a value refers to. */
-export type OnUnset = (name: string) => void;
+/**
+ * A callback for each unset variable that a value refers to. If the name may be a part of a password, `message` is set,
+ * and must be shown instead of the name.
+ */
+export type OnUnset = (name: string, message?: string) => void;
 
-function expanded(value: string, lookup: Lookup, line: number, unset: OnUnset): string {
+const quoteAdvice = 'if its dollar sign is meant literally, put the value in single quotes';
+
+/** Expands the variables in a value. `subject` names the value in messages. */
+function expanded(value: string, lookup: Lookup, line: number, subject: string, unset: OnUnset): string {
+  let bare: Set<string> | undefined;
+  const bareNames = () => (bare ??= new Set(value.match(/(?<=\$)\w+/g)));
+  // Only `${UPPER_CASE}` is surely meant as a variable.
+  const isReference = (name: string) => isSureName(name) && name === name.toUpperCase() && !bareNames().has(name);
+  const usesUnset = `${subject} uses a variable that isn't set; ${quoteAdvice}`;
   try {
-    return substitute(value, lookup, unset);
+    return substitute(value, lookup, (name) =>
+      unset(name, isReference(name) ? undefined : `line ${line}: ${usesUnset}`),
+    );
   } catch (error) {
-    let why = (error as Error).message;
-    if (error instanceof BadTemplate) why = `Invalid template: ${JSON.stringify(why)}`;
-    else if (error instanceof MissingVariable)
-      why = `required variable ${error.variable} is missing a value${why === '' ? '' : `: ${why}`}`;
-    throw new Refusal(line, why, why);
+    if (error instanceof BadTemplate) throw new Refusal(line, `${subject} has an invalid template; ${quoteAdvice}`);
+    if (error instanceof RangeError) throw new Refusal(line, `${subject} is too long or too deeply nested`);
+    if (!(error instanceof MissingVariable)) throw error;
+    const { variable } = error;
+    throw new Refusal(line, isReference(variable) ? `required variable ${variable} is missing a value` : usesUnset);
   }
 }
+
+const whyInvalid = (name: string): string =>
+  /\s/.test(name)
+    ? `key cannot contain a space${missingEquals(name)}`
+    : 'unexpected character in variable name; a value of several lines needs quotes';
+
+const blankOrComment = /\s+|#.*/y;
+const head = /(?:export[ \t]+)?([^=:\n]*)([=:]?)[ \t]*/y;
 
 /** Parses the lines into `result`. Throws a Refusal at the first invalid line. */
 function read(text: string, lookup: Lookup, result: Record<string, string>, unset: OnUnset = () => {}): void {
   const own = lookupIn(result);
   const known: Lookup = (name) => lookup(name) ?? own(name);
   const source = text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
-  const line = (at: number) => source.slice(0, at).split('\n').length;
-  let at = 0;
-  for (;;) {
-    at += /^(?:\s+|#.*)*/.exec(source.slice(at))![0].length;
-    if (at >= source.length) return;
-    const rest = source.slice(at);
-    const [whole = '', key = '', sign] = /^(?:export[ \t]+)?([^=:\n]*)([=:]?)/.exec(rest)!;
-    const wrong = /[^\p{L}\p{N}_.\-[\]\s]/u.exec(key)?.[0];
-    if (isUtf16(key)) throw new Refusal(line(at), 'this is UTF-16 text; save the file as UTF-8');
-    if (wrong !== undefined) {
-      const shown = JSON.stringify(rest.split('\n')[0]);
-      throw new Refusal(line(at), `unexpected character ${JSON.stringify(wrong)} in variable name ${shown}`);
-    }
+  let [at, line] = [0, 1];
+  const skipTo = (end: number) => {
+    for (; at < end; at++) if (source[at] === '\n') line++;
+  };
+  const take = (pattern: RegExp) => {
+    pattern.lastIndex = at;
+    const found = pattern.exec(source);
+    if (found) skipTo(pattern.lastIndex);
+    return found;
+  };
+  /** The line on which the last quoted value ended. If it lacks its own quote, the rest of that line is a value. */
+  let quotedUntil = 0;
+  while (at < source.length) {
+    if (take(blankOrComment)) continue;
+    const [, key = '', sign] = take(head)!;
     const name = key.trimEnd();
-    if (/\s/.test(name)) throw new Refusal(line(at), 'key cannot contain a space');
-    at += whole.length;
+    const isOwnLine = line > quotedUntil;
+    if (isUtf16(key)) throw new Refusal(line, 'this is UTF-16 text; save the file as UTF-8');
+    if (/[^\p{L}\p{N}_.\-[\]]/u.test(name))
+      throw new Refusal(
+        line,
+        isOwnLine ? whyInvalid(name) : 'text follows a closing quote; is an earlier one missing?',
+      );
     if (sign === '') {
       const value = lookup(name);
       if (value !== undefined) result[name] = value;
       continue;
     }
-    at += /^[ \t]*/.exec(source.slice(at))![0].length;
+    const subject = isOwnLine && sign === '=' && isSureName(name) ? `the value of ${name}` : 'the value';
     const quote = source[at];
     if (quote !== '"' && quote !== "'") {
-      const end = source.indexOf('\n', at);
-      const value = source.slice(at, end < 0 ? source.length : end);
-      result[name] = expanded(value.split(' #')[0]!.trimEnd(), known, line(at), unset);
-      at += value.length;
+      const [value] = take(/[^\n]*/y)!;
+      result[name] = expanded(value.split(' #')[0]!.trimEnd(), known, line, subject, unset);
       continue;
     }
     const end = endOfQuote(source, at);
-    if (end < 0) throw new Refusal(line(at), `unterminated quoted value ${source.slice(at).split('\n')[0]}`);
+    if (end < 0) throw new Refusal(line, `${subject} has no closing quote`);
     const inner = source.slice(at + 1, end - 1).replaceAll(`\\${quote}`, quote);
-    result[name] = quote === '"' ? expanded(unescaped(inner), known, line(at), unset) : inner;
-    at = end;
+    result[name] = quote === '"' ? expanded(unescaped(inner), known, line, subject, unset) : inner;
+    skipTo(end);
+    quotedUntil = line;
   }
 }
 
 /**
  * Parses `KEY=value` lines like Compose: quoted values may span lines, `$NAME` is expanded except in single quotes, and
- * a bare key takes its value from `lookup`. Throws Compose's errors.
+ * a bare key takes its value from `lookup`. Throws at the first invalid line.
  */
 export function parseDotEnv(text: string, lookup: Lookup, unset?: OnUnset): Readonly<Record<string, string>> {
   const result: Record<string, string> = {};

@@ -115,8 +115,8 @@ describe('variables', () => {
       G: 'two\nlines',
       H: 'a#b',
     });
-    expect(() => parseDotEnv('A="x', () => undefined)).toThrow('line 1: unterminated quoted value "x');
-    expect(() => parseDotEnv('\nA!=x', () => undefined)).toThrow('unexpected character "!" in variable name "A!=x"');
+    expect(() => parseDotEnv('A="x', () => undefined)).toThrow('line 1: the value of A has no closing quote');
+    expect(() => parseDotEnv('\nA!=x', () => undefined)).toThrow('line 2: unexpected character in variable name');
   });
 });
 
@@ -207,7 +207,7 @@ describe('as Compose 2.33 and 2.38 read them', () => {
 
   it('a dollar in .env gets a warning', async () => {
     const { warnings } = await open({ 'compose.yaml': 'services: {}', '.env': 'PASSWORD=pa$word' });
-    expect(warnings).toEqual(['The "word" variable is not set. Defaulting to a blank string.']);
+    expect(warnings).toEqual([expect.stringContaining("line 1: the value of PASSWORD uses a variable that isn't set")]);
   });
 });
 

@@ -1,4 +1,5 @@
 import { textOf } from '../../../formats/text';
+import type { OnUnset } from '../../../stack/compose/dotenv';
 import { parseDotEnv } from '../../../stack/compose/dotenv';
 import { absolute, folderOf } from '../../../stack/compose/paths';
 import type { Lookup } from '../../../stack/compose/template';
@@ -101,7 +102,7 @@ export class ComposeReader {
   async variables(paths: readonly string[], lookup: Lookup): Promise<Readonly<Record<string, string>>> {
     const result: Record<string, string> = {};
     const { dialect, warn } = this.around;
-    const unset = dialect.warnsInEnvFiles ? (name: string) => warn(dialect.tellUnset(name)) : undefined;
+    const unset: OnUnset = (name, message) => dialect.warnsInEnvFiles && warn(message ?? dialect.tellUnset(name));
     for (const path of paths) {
       const kind = await this.around.files.kind(path);
       if (kind === undefined) throw new Error(`couldn't find env file: ${path}`);

@@ -120,7 +120,7 @@ configs: {c: {content: text}}`,
     "echo 'A=pa$word' > a.env; c up -d; c exec a stat -c %u /own; docker ps --format {{.Ports}}",
   );
   expect(out).toBe('7\n0/tcp, 80/tcp\n');
-  expect(err).toContain('variable is not set');
+  expect(err).toContain("the value of A uses a variable that isn't set");
 });
 
 it('a container publishes its ports only while one of its networks is not internal', async () => {

@@ -90,7 +90,7 @@ export class Session {
   }
 
   withEnvFiles(project: Project): Promise<Project> {
-    const unset = (name: string) => this.cli.warn(specification.tellUnset(name));
+    const unset = (name: string, message?: string) => this.cli.warn(message ?? specification.tellUnset(name));
     return told(() => withEnvFiles(this.cli.process.files, project, unset));
   }
 
