@@ -51,6 +51,17 @@ describe('the extension', function () {
     await run('setSpeed', { speed: 50 });
   });
 
+  it('every declared command has a handler', async () => {
+    const { contributes } = vscode.extensions.getExtension('swarmscope.swarmscope')!.packageJSON;
+    const declared = (contributes.commands as { command: string }[]).map(({ command }) => command);
+    const registered = new Set(await vscode.commands.getCommands());
+    assert.ok(declared.includes('swarmscope.scaleService'));
+    assert.deepEqual(
+      declared.filter((command) => !registered.has(command)),
+      [],
+    );
+  });
+
   it('TALK-13: begins with swarm-1, a manager, and swarm-2 and swarm-3', async () => {
     await until('three nodes', () => rows('nodes').length === 3);
     assert.deepEqual(

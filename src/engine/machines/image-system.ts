@@ -1,5 +1,5 @@
 import { namesDebian } from '../../daemon/images/assumed-image';
-import { officialImages } from '../../daemon/images/catalogue/official';
+import { officialImages } from '../../formats/image-names';
 
 /** Returns false if an image's name rules out Alpine. Official images on Alpine have "alpine" in their tags. */
 export const mayBeAlpine = (image: string): boolean =>

@@ -12,9 +12,10 @@ import { converge, showProgress } from '../ui/convergence';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { CommandInput } from './command';
-import { confirmOnReal, confirmRemoval, forEach, formTitle, namesOf, target, targets } from './command';
-import { removalEffects, updateEffects } from './effects';
-import { replacesTasks, sendService } from './send-service';
+import { forEach, formTitle, namesOf, target, targets } from './command';
+import type { Write } from './confirm-write';
+import { confirmWrite } from './confirm-write';
+import { sendService } from './send-service';
 import { settingQuestion, settingsMenu, withFields } from './service-questions';
 
 /** Sends a changed spec and tracks the update: with a progress notification, or by waiting if a program asked to. */
@@ -27,20 +28,10 @@ async function send(
   { undo, ...how }: { readonly undo?: Undo | undefined; readonly resolvesImage?: boolean } = {},
 ): Promise<void> {
   const client = app.session.clientForCommand();
-  const fewer = (replicas(spec) ?? 0) < (replicas(service.Spec) ?? 0);
-  const question = t('Change the service {0}?', service.Spec.Name);
-  const effects = () => [updateEffects(app.model.objects, service, spec, { restarts: how.resolvesImage })];
-  if (
-    (fewer || how.resolvesImage || replacesTasks(service.Spec, spec)) &&
-    !(await confirmOnReal(app, input, question, effects))
-  )
-    return;
-  if (await sendService(app, client, spec, { ...input.sender, ...how, service }))
+  const confirmation = input.asking(t('Change the service {0}?', service.Spec.Name));
+  if (await sendService(app, client, spec, { ...input.sender, ...how, service, confirmation }))
     await trackChange(app, input, [service.ID], title, { undo });
 }
-
-const servicesOf = ({ model }: App, objects: readonly { readonly id: string }[]): Service[] =>
-  objects.flatMap(({ id }) => model.objects.services.get(id) ?? []);
 
 /** Tracks changed services: with a progress notification, or by waiting if a program asked to. */
 export async function trackChange(
@@ -207,9 +198,13 @@ export async function restartService(app: App, input: CommandInput): Promise<{ s
   const client = app.session.clientForCommand();
   const objects = await targets(app, 'service', input);
   if (!objects) return undefined;
-  const state = app.model.objects;
-  const effects = () => servicesOf(app, objects).map((service) => updateEffects(state, service, forced(service.Spec)));
-  if (!(await confirmOnReal(app, input, t('Restart all tasks of {0}?', namesOf(objects)), effects))) return undefined;
+  const restart: Write = ({ services }) =>
+    forEach(objects, async ({ id }) => {
+      const { Version, Spec } = await services.inspect(id);
+      await services.update(id, Version.Index, forced(Spec));
+    });
+  const confirmation = input.asking(t('Restart all tasks of {0}?', namesOf(objects)));
+  if (!(await confirmWrite(app, client, confirmation, restart))) return undefined;
   let isCancelled = false;
   await forEach(objects, async ({ id }) => {
     const service = await client.services.inspect(id);
@@ -227,15 +222,16 @@ export async function restartService(app: App, input: CommandInput): Promise<{ s
 
 /** Runs `docker service rollback`, which restores the spec from before the last update. */
 export async function rollbackService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
+  const client = app.session.clientForCommand();
   const object = await target(app, 'service', input);
   if (!object) return undefined;
-  const effects = () =>
-    servicesOf(app, [object]).map((service) =>
-      updateEffects(app.model.objects, service, service.PreviousSpec ?? service.Spec, { isRollback: true }),
-    );
-  if (!(await confirmOnReal(app, input, t('Roll back the service {0}?', object.name), effects))) return undefined;
-  const service = await app.client.services.inspect(object.id);
-  await app.client.services.update(service.ID, service.Version.Index, service.Spec, { rollback: 'previous' });
+  const write: Write = async ({ services }) => {
+    const { ID, Version, Spec } = await services.inspect(object.id);
+    await services.update(ID, Version.Index, Spec, { rollback: 'previous' });
+  };
+  if (!(await confirmWrite(app, client, input.asking(t('Roll back the service {0}?', object.name)), write)))
+    return undefined;
+  await write(client);
   app.model.touch(object.id);
   await trackChange(app, input, [object.id], t('Rolling back {0}', object.name), { isRollback: true });
   return { service: object.id };
@@ -243,6 +239,7 @@ export async function rollbackService(app: App, input: CommandInput): Promise<{ 
 
 /** Runs `docker service rm`, after a confirmation unless a program is the caller. */
 export async function removeService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
+  const client = app.session.clientForCommand();
   const objects = await targets(app, 'service', input);
   if (!objects) return undefined;
   const detail = t('The swarm stops the tasks, and other services no longer find them by name. You can’t undo this.');
@@ -250,11 +247,10 @@ export async function removeService(app: App, input: CommandInput): Promise<{ se
     objects.length > 1
       ? t('Remove the services {0}?', namesOf(objects))
       : t('Remove the service {0}?', namesOf(objects));
-  const effects = () => servicesOf(app, objects).map((service) => removalEffects(app.model.objects, service));
-  if (!(await confirmRemoval(app, input, question, detail, effects))) return undefined;
-  await forEach(objects, async ({ id }) => {
-    await app.client.services.remove(id);
-    app.model.touch(id);
+  const write: Write = ({ services }) => forEach(objects, ({ id }) => services.remove(id));
+  if (!(await confirmWrite(app, client, input.askingToRemove(question, detail), write))) return undefined;
+  await write(client).finally(() => {
+    for (const { id } of objects) app.model.touch(id);
   });
   return { service: objects[0].id };
 }

@@ -4,7 +4,10 @@ import { setting } from '../cluster/settings';
 import { notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import type { CommandInput } from './command';
-import { confirmOnReal, confirmRemoval, forEach, namesOf, targets } from './command';
+import { forEach, namesOf, targets } from './command';
+import type { Write } from './confirm-write';
+import { confirmWrite } from './confirm-write';
+import { forecastText } from './forecast-text';
 
 /** After a confirmation, replaces the simulation with a new one from the current settings. */
 export async function startOver(app: App, input: CommandInput): Promise<boolean> {
@@ -29,23 +32,29 @@ export async function takeOver(app: App): Promise<void> {
 }
 
 export async function initSwarm(app: App, input: CommandInput): Promise<string | undefined> {
-  const effects = () => [{ changes: [t('The engine becomes the manager of a new swarm.')] }];
-  if (!(await confirmOnReal(app, input, t('Create a swarm on {0}?', app.real ?? ''), effects))) return undefined;
-  const id = await app.client.swarm.init({ ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '', Availability: 'active' });
+  const client = app.session.clientForCommand();
+  if (app.real !== undefined && !input.form) {
+    const findings = { changes: [], forecast: t('there is no swarm to copy yet.') };
+    const detail = forecastText(app.real, findings, [t('The engine becomes the manager of a new swarm.')]);
+    if (!(await confirm(t('Create a swarm on {0}?', app.real), t('Continue'), detail))) return undefined;
+  }
+  const id = await client.swarm.init({ ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '', Availability: 'active' });
   await app.model.refresh();
   return id;
 }
 
 /** Runs `docker network rm`, after a confirmation unless a program is the caller. */
 export async function removeNetwork(app: App, input: CommandInput): Promise<{ network: string } | undefined> {
+  const client = app.session.clientForCommand();
   const objects = await targets(app, 'network', input);
   if (!objects) return undefined;
   const question =
     objects.length > 1
       ? t('Remove the networks {0}?', namesOf(objects))
       : t('Remove the network {0}?', namesOf(objects));
-  if (!(await confirmRemoval(app, input, question, t('The engine refuses to remove a network that is in use.'))))
-    return undefined;
-  await forEach(objects, ({ id }) => app.client.networks.remove(id));
+  const write: Write = ({ networks }) => forEach(objects, ({ id }) => networks.remove(id));
+  const confirmation = input.askingToRemove(question, t('The engine refuses to remove a network that is in use.'));
+  if (!(await confirmWrite(app, client, confirmation, write))) return undefined;
+  await write(client);
   return { network: objects[0].id };
 }

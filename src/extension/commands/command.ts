@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
+import { isRecord } from '../../formats/collections';
 import { capitalized } from '../../formats/words';
 import { isData } from '../../views/model/data-listing';
 import { usersByName, usersText } from '../../views/model/data-rows';
@@ -14,11 +15,11 @@ import { isHistory } from '../../views/model/task-group';
 import { nodeName, sortTasks, taskName } from '../../views/model/task-rows';
 import type { App } from '../app';
 import type { Sender } from '../cluster/logins';
+import { changesSwarm } from '../manifest/commands';
+import { trials } from '../thread/trials';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
-import { confirm } from '../ui/undo';
-import type { Effects } from './effects';
-import { effectsText } from './effects';
+import type { Confirmation } from './confirm-write';
 
 /** A command's argument: a tree row, the fields of a program's call, or nothing (from the palette). */
 export class CommandInput {
@@ -29,6 +30,9 @@ export class CommandInput {
   /** The selected rows, if the command's row is among them. */
   readonly selected: readonly RowObject[];
 
+  /** The entries that a finding's button proposes for the command's list. */
+  readonly proposed: readonly string[] = [];
+
   constructor(argument: unknown, selection?: unknown) {
     // A history row carries its owner's object, but doesn't select it.
     this.selected = selectedRows(argument, selection).flatMap(({ kind, object }) =>
@@ -36,7 +40,10 @@ export class CommandInput {
     );
     const menuRow = readMenuRow(argument);
     if (argument instanceof TreeElement) this.row = argument.row.object;
-    else if (menuRow) this.row = menuRow;
+    else if (isRecord(argument) && argument.webview === 'remedy') {
+      this.row = menuRow;
+      if (Array.isArray(argument.entries)) this.proposed = argument.entries.map(String);
+    } else if (menuRow) this.row = menuRow;
     else if (typeof argument === 'string') this.form = { id: argument };
     else if (typeof argument === 'object' && argument !== null) this.form = argument as Record<string, unknown>;
   }
@@ -54,6 +61,16 @@ export class CommandInput {
   get sender(): Sender {
     const given = this.form?.withRegistryAuth;
     return { isProgram: this.form !== undefined, withRegistryAuth: typeof given === 'boolean' ? given : undefined };
+  }
+
+  /** Returns the confirmation of this command's change. */
+  asking(question: string, button?: string): Confirmation {
+    return { question, button, isProgram: this.form !== undefined };
+  }
+
+  /** Returns the confirmation of a removal, which the simulation asks for too. */
+  askingToRemove(question: string, warning: string): Confirmation {
+    return { ...this.asking(question, t('Remove')), warning };
   }
 
   flag(name: string): boolean {
@@ -77,6 +94,7 @@ export function registerAll(app: App, commands: readonly Command[]): void {
         const input = new CommandInput(argument, selection);
         try {
           if (opens) await app.start(true);
+          if (app.real !== undefined && !input.form && changesSwarm(id)) trials.prepare();
           return await run(app, input);
         } catch (error) {
           if (input.form) throw error;
@@ -86,28 +104,6 @@ export function registerAll(app: App, commands: readonly Command[]): void {
       }),
     );
   }
-}
-
-/** Confirms a change that may stop tasks on a real swarm, and shows its effects. A program isn't prompted. */
-export async function confirmOnReal(
-  app: App,
-  input: CommandInput,
-  question: string,
-  effects: () => readonly Effects[],
-): Promise<boolean> {
-  return !app.real || input.form !== undefined || confirm(question, t('Continue'), effectsText(app.real, effects()));
-}
-
-/** Confirms a removal. On a real swarm, the dialog names the swarm and shows the effects. A program isn't prompted. */
-export async function confirmRemoval(
-  app: App,
-  input: CommandInput,
-  question: string,
-  detail: string,
-  effects: () => readonly Effects[] = () => [],
-): Promise<boolean> {
-  if (input.form) return true;
-  return confirm(question, t('Remove'), app.real ? effectsText(app.real, effects(), [detail]) : detail);
 }
 
 /** Returns a form's title, marked if the form changes a real swarm. */

@@ -13,6 +13,7 @@ import type { WizardQuestion } from '../wizard/wizard';
 import { runWizard } from '../wizard/wizard';
 import type { CommandInput } from './command';
 import { formTitle } from './command';
+import { sendWrite } from './confirm-write';
 
 type Created = { readonly Id: string; readonly Warning: string };
 
@@ -21,16 +22,18 @@ type Created = { readonly Id: string; readonly Warning: string };
  * internal }`.
  */
 export async function createNetwork(app: App, input: CommandInput): Promise<Created | undefined> {
-  if (input.form) {
-    const form = { ...input.form, name: input.text('name') ?? '' } as NetworkForm;
-    return create(app, form);
-  }
+  const client = app.session.clientForCommand();
+  const create = (form: NetworkForm) =>
+    sendWrite(app, client, input.asking(t('Create {0}?', form.name), t('Create')), ({ networks }) =>
+      networks.create(networkRequest(form)),
+    );
+  if (input.form) return create({ ...input.form, name: input.text('name') ?? '' } as NetworkForm);
   const made = await runWizard(quickInput, {
     title: formTitle(app, t('Create Network')),
     command,
     questions: questions(app),
     state: { name: '', driver: 'overlay' } as NetworkForm,
-    finish: (form) => create(app, form).then((created) => ({ form, created })),
+    finish: (form) => create(form).then((created) => created && { form, created }),
   });
   if (made) void notify('information', t('Network {0} created.', made.form.name));
   return made?.created;
@@ -43,10 +46,6 @@ function command({ name, driver, subnet, gateway, encrypted, attachable, interna
     flags.flatMap(([flag, value]): Flag[] => (value ? [[flag, value]] : [])),
     name || 'NAME',
   );
-}
-
-function create(app: App, form: NetworkForm): Promise<Created> {
-  return app.client.networks.create(networkRequest(form));
 }
 
 function questions(app: App): WizardQuestion<NetworkForm>[] {

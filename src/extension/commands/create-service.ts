@@ -1,6 +1,6 @@
 import type { ServiceSpec } from '../../api';
 import { t } from '../../views/model/l10n';
-import { emptyService, networkRequest, withMode } from '../../views/model/spec';
+import { emptyService, withMode } from '../../views/model/spec';
 import type { App } from '../app';
 import { converge, showConvergence } from '../ui/convergence';
 import { quickInput } from '../wizard/quick-input';
@@ -28,8 +28,12 @@ export async function createService(app: App, input: CommandInput): Promise<Serv
     title: formTitle(app, t('Create Service')),
     ...form,
     async finish(spec) {
-      for (const name of newNetworks(spec)) await client.networks.create(networkRequest({ name }));
-      const created = await sendService(app, client, spec, { ...input.sender, resolvesImage: resolvesImage() });
+      const created = await sendService(app, client, spec, {
+        ...input.sender,
+        resolvesImage: resolvesImage(),
+        networks: newNetworks(spec),
+        confirmation: input.asking(t('Create {0}?', spec.Name || t('the service')), t('Create')),
+      });
       if (created) showConvergence(app, created.ID, t('Creating {0}', spec.Name || created.ID));
       return created;
     },

@@ -17,8 +17,9 @@ import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import { trackChange } from './change-service';
 import type { Command, CommandInput } from './command';
-import { confirmOnReal, confirmRemoval, forEach, formTitle, namesOf, target, targets } from './command';
-import { updateEffects } from './effects';
+import { forEach, formTitle, namesOf, target, targets } from './command';
+import type { Write } from './confirm-write';
+import { confirmWrite, sendWrite, undoWrite } from './confirm-write';
 
 interface Version {
   readonly id: string;
@@ -42,8 +43,11 @@ async function thenRevealData<T>(form: Promise<T | undefined>): Promise<T | unde
  */
 const create = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const client = app.session.clientForCommand();
-  const finish = async (form: ContentForm) =>
-    client[`${kind}s`].create({ Name: form.name, Data: await contentOf(kind, form) });
+  const finish = async (form: ContentForm) => {
+    const spec = { Name: form.name, Data: await contentOf(kind, form) };
+    const confirmation = input.asking(t('Create {0}?', form.name), t('Create'));
+    return sendWrite(app, client, confirmation, (to) => to[`${kind}s`].create(spec));
+  };
   if (input.form) return finish(contentFormOf(input.form, ''));
   return thenRevealData(
     runWizard(quickInput, {
@@ -61,8 +65,10 @@ const create = (kind: ContentKind) => async (app: App, input: CommandInput) => {
 
 /** Runs `docker volume create` on the connected node. Shows a form, or takes `{ name }`. */
 async function createVolume(app: App, input: CommandInput) {
-  const { volumes } = app.session.clientForCommand();
-  if (input.form) return volumes.create(input.text('name') ?? '');
+  const client = app.session.clientForCommand();
+  const finish = ({ name }: { name: string }) =>
+    sendWrite(app, client, input.asking(t('Create {0}?', name), t('Create')), ({ volumes }) => volumes.create(name));
+  if (input.form) return finish({ name: input.text('name') ?? '' });
   const prompt = t('Name of the volume on {0}. Other nodes create their own when a task needs it.', app.model.nodeName);
   return thenRevealData(
     runWizard(quickInput, {
@@ -70,7 +76,7 @@ async function createVolume(app: App, input: CommandInput) {
       state: { name: '' },
       questions: [nameQuestion(await takenNames(app, 'volume'), prompt)],
       command: ({ name }) => dockerCommand('volume create', [], name || 'NAME'),
-      finish: ({ name }) => volumes.create(name),
+      finish,
     }),
   );
 }
@@ -82,9 +88,10 @@ const remove = (type: DataType) => async (app: App, input: CommandInput) => {
   const names = namesOf(objects);
   const question =
     type === 'volume' ? t('Remove {0} from the node {1}?', names, app.model.nodeName) : t('Remove {0}?', names);
-  if (!(await confirmRemoval(app, input, question, t('The content is deleted. You can’t undo this.'))))
-    return undefined;
-  await forEach(objects, ({ id }) => client[`${type}s`].remove(id));
+  const write: Write = (to) => forEach(objects, ({ id }) => to[`${type}s`].remove(id));
+  const confirmation = input.askingToRemove(question, t('The content is deleted. You can’t undo this.'));
+  if (!(await confirmWrite(app, client, confirmation, write))) return undefined;
+  await write(client);
   return { [type]: objects[0].id };
 };
 
@@ -139,23 +146,22 @@ async function moveUsers(client: EngineClient, kind: ContentKind, from: Version,
  */
 const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const client = app.session.clientForCommand();
-  const store = client[`${kind}s`];
   const old = await target(app, kind, input);
   if (!old) return undefined;
-  const spec: SecretSpec = (await store.inspect(old.id)).Spec;
+  const spec: SecretSpec = (await client[`${kind}s`].inspect(old.id)).Spec;
   if (spec.Driver) throw new Error(t('The driver {0} supplies this secret. Rotate it there.', spec.Driver.Name ?? ''));
   const taken = await takenNames(app, kind);
   const users = await usersOf(client, kind, old);
   const specs = [...(users?.keys() ?? [])].map(({ Spec }) => Spec);
   const finish = async (form: ContentForm): Promise<Version | undefined> => {
     const Data = await contentOf(kind, form);
-    const effects = () =>
-      [...(users?.keys() ?? [])].map((service) =>
-        updateEffects(app.model.objects, service, withVersion(service.Spec, old.id, { id: '', name: form.name })),
-      );
-    if (users && !(await confirmOnReal(app, input, t('Rotate {0}, {1}?', old.name, usersText(users)), effects)))
-      return undefined;
-    return { id: (await store.create({ ...spec, Name: form.name, Data })).ID, name: form.name };
+    const create = async (to: EngineClient) => ({
+      id: (await to[`${kind}s`].create({ ...spec, Name: form.name, Data })).ID,
+      name: form.name,
+    });
+    const confirmation = input.asking(t('Rotate {0}, {1}?', old.name, usersText(users)));
+    const write: Write = async (to) => moveUsers(to, kind, old, await create(to));
+    return (await confirmWrite(app, client, confirmation, write)) ? create(client) : undefined;
   };
   const state = contentFormOf({ ...input.form, name: input.text('newName') }, nextName(old.name, taken));
   const made = input.form
@@ -183,7 +189,10 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
     : '';
   const undo = {
     text: `${t('{0} replaces {1}, which stays for a rollback.', made.name, old.name)} ${inStack}`.trim(),
-    run: async () => trackChange(app, input, await moveUsers(client, kind, made, old), t('Rolling back {0}', old.name)),
+    async run() {
+      const moved = await undoWrite(app, client, (to) => moveUsers(to, kind, made, old));
+      if (moved) await trackChange(app, input, moved, t('Rolling back {0}', old.name));
+    },
   };
   await trackChange(app, input, services, t('Rotating {0}', old.name), { undo });
   return { [kind]: made.id, name: made.name, services };

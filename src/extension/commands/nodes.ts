@@ -1,5 +1,5 @@
-import type { NodeAvailability, NodeRole } from '../../api';
-import { shownOption } from '../../formats/credentials';
+import type { NodeAvailability, NodeRole, NodeSpec } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
 import { t } from '../../views/model/l10n';
 import { parsePairs } from '../../views/model/units';
 import type { App } from '../app';
@@ -10,50 +10,46 @@ import { notifyWithUndo } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { CommandInput } from './command';
-import { confirmOnReal, confirmRemoval, forEach, formTitle, namesOf, target, targets } from './command';
-import { nodeEffects } from './effects';
+import { forEach, formTitle, namesOf, target, targets } from './command';
+import type { Write } from './confirm-write';
+import { confirmWrite, sendWrite, undoWrite } from './confirm-write';
 
-type Labels = Readonly<Record<string, string>>;
 type Done = { readonly node: string };
 type Added = { readonly ID: string; readonly Hostname: string };
 
-const idsOf = (objects: readonly { readonly id: string }[]): string[] => objects.map(({ id }) => id);
+/** Changes the current spec of a node, and returns the former one. */
+async function updateNode({ nodes }: EngineClient, id: string, change: (spec: NodeSpec) => Partial<NodeSpec>) {
+  const { Version, Spec } = await nodes.inspect(id);
+  await nodes.update(id, Version.Index, { ...Spec, ...change(Spec) });
+  return Spec;
+}
 
 /** Runs `docker node update --availability`, with undo. */
 export function setAvailability(availability: NodeAvailability) {
   return async (app: App, input: CommandInput): Promise<Done | undefined> => {
-    const { nodes } = app.session.clientForCommand();
+    const client = app.session.clientForCommand();
     const objects = await targets(app, 'node', input);
     if (!objects) return undefined;
-    const question =
-      objects.length > 1 ? t('Drain the nodes {0}?', namesOf(objects)) : t('Drain the node {0}?', namesOf(objects));
-    const state = app.model.objects;
-    const effects = () => [
-      {
-        changes: objects.map(
-          ({ id, name }) => `${name} availability: ${state.nodes.get(id)?.Spec.Availability} → drain`,
-        ),
-      },
-      ...nodeEffects(state, idsOf(objects), { Availability: 'drain' }),
-    ];
-    if (availability === 'drain' && !(await confirmOnReal(app, input, question, effects))) return undefined;
-    const set = async (id: string, to: NodeAvailability) => {
-      const { Version, Spec } = await nodes.inspect(id);
-      await nodes.update(id, Version.Index, { ...Spec, Availability: to });
-      return Spec.Availability;
-    };
-    const changed: { id: string; name: string; before: NodeAvailability }[] = [];
-    await forEach(objects, async ({ id, name }) => {
-      const before = await set(id, availability);
-      if (before !== availability) changed.push({ id, name, before });
+    const set = (to: EngineClient, id: string, Availability: NodeAvailability) =>
+      updateNode(to, id, () => ({ Availability }));
+    const confirmation = input.asking(availabilityQuestion(availability, objects));
+    const changed = await sendWrite(app, client, confirmation, async (to) => {
+      const nodes: { id: string; name: string; before: NodeAvailability }[] = [];
+      await forEach(objects, async ({ id, name }) => {
+        const { Availability: before } = await set(to, id, availability);
+        if (before !== availability) nodes.push({ id, name, before });
+      });
+      return nodes;
     });
+    if (!changed) return undefined;
     if (!input.form && changed.length > 0) {
       const names = namesOf(changed);
       const text =
         changed.length > 1
           ? t('The nodes {0} are set to "{1}".', names, availability)
           : availabilityText(availability, names);
-      notifyWithUndo(app.log, text, () => forEach(changed, ({ id, before }) => set(id, before)));
+      const undo: Write = (to) => forEach(changed, ({ id, before }) => set(to, id, before));
+      notifyWithUndo(app.log, text, () => undoWrite(app, client, undo));
     }
     return { node: objects[0].id };
   };
@@ -64,22 +60,24 @@ export function setAvailability(availability: NodeAvailability) {
  * labels: ['disk=ssd'] }`.
  */
 export async function editNodeLabels(app: App, input: CommandInput): Promise<Done | undefined> {
-  const { nodes } = app.session.clientForCommand();
+  const client = app.session.clientForCommand();
   const object = await target(app, 'node', input);
   if (!object) return undefined;
-  const before = pairsOf((await nodes.inspect(object.id)).Spec.Labels);
+  const before = pairsOf((await client.nodes.inspect(object.id)).Spec.Labels);
   /** Keeps the labels that other clients changed in the meantime. */
-  const change = async (from: readonly string[], to: readonly string[]): Promise<Done> => {
-    const { Version, Spec } = await nodes.inspect(object.id);
-    const kept = pairsOf(Spec.Labels).filter((label) => to.includes(label) || !from.includes(label));
-    const Labels = parsePairs([...kept, ...to.filter((label) => !from.includes(label))]);
-    await nodes.update(object.id, Version.Index, { ...Spec, Labels });
-    return { node: object.id };
-  };
+  const change =
+    (from: readonly string[], to: readonly string[]): Write<Done> =>
+    async (engine) => {
+      await updateNode(engine, object.id, ({ Labels }) => {
+        const kept = pairsOf(Labels).filter((label) => to.includes(label) || !from.includes(label));
+        return { Labels: parsePairs([...kept, ...to.filter((label) => !from.includes(label))]) };
+      });
+      return { node: object.id };
+    };
   const checked = (labels: readonly string[]) => pairsOf(parsePairs(checkedPairs(labels)));
   if (input.form) {
     if (!Array.isArray(input.form.labels)) throw new Error('"labels" is missing: a list such as ["disk=ssd"]');
-    return change(before, checked(input.form.labels.map(String)));
+    return change(before, checked(input.form.labels.map(String)))(client);
   }
   const list = {
     flag: 'label',
@@ -89,28 +87,24 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
   } as const;
   return runWizard(quickInput, {
     title: formTitle(app, object.name),
-    state: before,
+    state: checked([...before, ...input.proposed]),
     questions: [listQuestion<string[]>({ ...list, read: (labels) => labels }, t('Apply the changes'))],
     command: (labels) => dockerCommand('node update', changedEntries('label', before, labels), object.name),
     async finish(labels) {
       if (changedEntries('label', before, labels).length === 0) return undefined;
-      const effects = () => [
-        { changes: labelChanges(object.name, parsePairs(before), parsePairs(labels)) },
-        ...nodeEffects(app.model.objects, [object.id], { Labels: parsePairs(labels) }),
-      ];
-      if (!(await confirmOnReal(app, input, t('Change the labels of {0}?', object.name), effects))) return undefined;
-      const done = await change(before, labels);
-      notifyWithUndo(app.log, t('The labels of {0} are changed.', object.name), () => change(labels, before));
+      const confirmation = input.asking(t('Change the labels of {0}?', object.name));
+      const done = await sendWrite(app, client, confirmation, change(before, labels));
+      const undo = () => undoWrite(app, client, change(labels, before));
+      if (done) notifyWithUndo(app.log, t('The labels of {0} are changed.', object.name), undo);
       return done;
     },
   });
 }
 
-function labelChanges(node: string, before: Labels, after: Labels): string[] {
-  const shown = (name: string, value?: string) => (value === undefined ? '–' : shownOption(name, value));
-  return Object.keys({ ...before, ...after })
-    .filter((name) => before[name] !== after[name])
-    .map((name) => `${node} labels.${name}: ${shown(name, before[name])} → ${shown(name, after[name])}`);
+function availabilityQuestion(availability: NodeAvailability, nodes: readonly { readonly name: string }[]): string {
+  const names = namesOf(nodes);
+  if (availability !== 'drain') return availability === 'pause' ? t('Pause {0}?', names) : t('Activate {0}?', names);
+  return nodes.length > 1 ? t('Drain the nodes {0}?', names) : t('Drain the node {0}?', names);
 }
 
 function availabilityText(availability: NodeAvailability, name: string): string {
@@ -127,23 +121,22 @@ function availabilityText(availability: NodeAvailability, name: string): string 
 /** Runs `docker node promote` or `demote`, with the CLI's messages. */
 export function setRole(role: NodeRole) {
   return async (app: App, input: CommandInput): Promise<Done | undefined> => {
+    const client = app.session.clientForCommand();
     const object = await target(app, 'node', input);
     if (!object) return undefined;
-    const node = await app.client.nodes.inspect(object.id);
+    const node = await client.nodes.inspect(object.id);
     if (node.Spec.Role === role) {
       const text =
         role === 'manager' ? `Node ${object.name} is already a manager.` : `Node ${object.name} is already a worker.`;
       if (!input.form) void notify('information', text);
       return { node: object.id };
     }
-    const demoting = t('Demote the node {0} to a worker?', object.name);
-    const effects = () => {
-      const managers = app.model.objects.nodes.values().filter(({ Spec }) => Spec.Role === 'manager').length;
-      const changes = [`${object.name} role: manager → worker`, t('managers: {0} → {1}', managers, managers - 1)];
-      return [{ changes }, ...nodeEffects(app.model.objects, [object.id], { Role: role })];
-    };
-    if (role === 'worker' && !(await confirmOnReal(app, input, demoting, effects))) return undefined;
-    await app.client.nodes.update(node.ID, node.Version.Index, { ...node.Spec, Role: role });
+    const question =
+      role === 'manager'
+        ? t('Promote the node {0} to a manager?', object.name)
+        : t('Demote the node {0} to a worker?', object.name);
+    const write: Write = (to) => updateNode(to, node.ID, () => ({ Role: role }));
+    if (!(await sendWrite(app, client, input.asking(question), write))) return undefined;
     const text =
       role === 'manager'
         ? `Node ${object.name} promoted to a manager in the swarm.`
@@ -206,6 +199,7 @@ export async function addNode(app: App, input: CommandInput): Promise<Added | un
 
 /** Runs `docker node rm`. In a simulation, it also deletes the machine. */
 export async function removeNode(app: App, input: CommandInput): Promise<Done | undefined> {
+  const client = app.session.clientForCommand();
   const objects = await targets(app, 'node', input);
   if (!objects) return undefined;
   const names = namesOf(objects);
@@ -214,12 +208,13 @@ export async function removeNode(app: App, input: CommandInput): Promise<Done | 
       ? t('Remove the nodes {0} from the swarm?', names)
       : t('Remove the node {0} from the swarm?', names);
   const detail = t('The tasks there stop. The swarm starts replicated tasks again on other nodes.');
-  const effects = () => nodeEffects(app.model.objects, idsOf(objects), { Availability: 'drain' });
-  if (!(await confirmRemoval(app, input, question, detail, effects))) return undefined;
-  await forEach(objects, async ({ id, name }) => {
-    await app.client.nodes.remove(id, !input.form || input.flag('force'));
-    if (app.model.simulated) await app.client.lab.power(name, 'remove');
-  });
+  const write: Write = ({ nodes, lab }) =>
+    forEach(objects, async ({ id, name }) => {
+      await nodes.remove(id, !input.form || input.flag('force'));
+      if (app.model.simulated) await lab.power(name, 'remove');
+    });
+  if (!(await confirmWrite(app, client, input.askingToRemove(question, detail), write))) return undefined;
+  await write(client);
   await app.model.refresh();
   return { node: objects[0].id };
 }

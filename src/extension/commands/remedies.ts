@@ -3,6 +3,8 @@ import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
 import { oneLine } from '../../formats/one-line';
 import { t } from '../../views/model/l10n';
+import { hostname } from '../../views/model/node-rows';
+import type { Remedy } from '../../views/model/remedies';
 import { remediesOf } from '../../views/model/remedies';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
@@ -13,7 +15,9 @@ export const remedyCommand = 'swarmscope.applyRemedy';
 
 export interface RemedyButton {
   readonly label: string;
-  readonly argument: { readonly remedy: string; readonly service?: string | undefined } | { readonly copy: string };
+  readonly argument:
+    | ({ readonly remedy: string; readonly service?: string | undefined } & Pick<Remedy, 'entries' | 'node'>)
+    | { readonly copy: string };
 }
 
 /**
@@ -25,7 +29,7 @@ export function remedyButtons(app: App, finding: Finding, service: Service | und
   return [
     ...remediesOf(finding, service)
       .filter(({ command }) => !(isFixed && changesSwarm(command)))
-      .map(({ command, label }) => ({ label, argument: { remedy: command, service: service?.ID } })),
+      .map(({ command, label, ...more }) => ({ label, argument: { remedy: command, service: service?.ID, ...more } })),
     ...(finding.command ? [{ label: t('Copy Command'), argument: { copy: oneLine(finding.command) } }] : []),
   ];
 }
@@ -48,7 +52,10 @@ export const applyRemedy: Command = {
     const isRefused = () => changesSwarm(remedy) && app.readOnly;
     if (isRefused() && app.real !== undefined) await vscode.commands.executeCommand('swarmscope.allowChanges');
     if (isRefused()) return;
-    const argument = id && { webview: 'remedy', row: { type: 'service', id, name } };
+    const node = app.model.objects.nodes.get(input.text('node') ?? '');
+    const row = node ? { type: 'node', id: node.ID, name: hostname(node) } : id && { type: 'service', id, name };
+    const entries = input.form?.entries;
+    const argument = row || entries ? { webview: 'remedy', row, entries } : undefined;
     await vscode.commands.executeCommand(`swarmscope.${remedy}`, argument);
   },
 };

@@ -1,10 +1,13 @@
 import type { Service, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { pinImage } from '../../stack/deploy/image';
+import { networkRequest } from '../../views/model/spec';
 import type { App } from '../app';
 import type { Sender } from '../cluster/logins';
 import { loginsFor } from '../cluster/logins';
 import { notify } from '../ui/notify';
+import type { Confirmation } from './confirm-write';
+import { confirmWrite } from './confirm-write';
 
 export interface ServiceResponse {
   readonly ID: string;
@@ -15,9 +18,13 @@ interface SendOptions extends Sender {
   /** The service to update. If absent, a service is created. */
   readonly service?: Service;
   readonly resolvesImage?: boolean;
+  /** The names of networks to create first. */
+  readonly networks?: readonly string[];
+  /** Absent if the user has confirmed the change already. */
+  readonly confirmation?: Confirmation;
 }
 
-export const replacesTasks = (before: ServiceSpec, after: ServiceSpec): boolean =>
+const replacesTasks = (before: ServiceSpec, after: ServiceSpec): boolean =>
   JSON.stringify([before.TaskTemplate, before.EndpointSpec]) !==
   JSON.stringify([after.TaskTemplate, after.EndpointSpec]);
 
@@ -31,7 +38,7 @@ export async function sendService(
   wanted: ServiceSpec,
   options: SendOptions,
 ): Promise<ServiceResponse | undefined> {
-  const { service, isProgram } = options;
+  const { service, isProgram, networks = [], confirmation } = options;
   const [image = '', before = ''] = [wanted, service?.Spec].map((spec) => spec?.TaskTemplate?.ContainerSpec?.Image);
   const pulls = image !== '' && (!service || options.resolvesImage || replacesTasks(service.Spec, wanted));
   const logins = await loginsFor(app, client, pulls ? [image] : [], options);
@@ -39,12 +46,13 @@ export async function sendService(
   const auth = logins(image);
   const pins = (options.resolvesImage ?? image !== before) && (app.real !== undefined || before.includes('@'));
   const { spec, warning } = pins ? await pinImage(client, wanted, auth) : { spec: wanted, warning: undefined };
-  const sent = service
-    ? {
-        ID: service.ID,
-        ...(await client.services.update(service.ID, await versionOf(client, service), spec, {}, auth)),
-      }
-    : await client.services.create(spec, auth);
+  const write = async (to: EngineClient): Promise<ServiceResponse> => {
+    for (const name of networks) await to.networks.create(networkRequest({ name }));
+    if (!service) return to.services.create(spec, auth);
+    return { ID: service.ID, ...(await to.services.update(service.ID, await versionOf(to, service), spec, {}, auth)) };
+  };
+  if (confirmation && !(await confirmWrite(app, client, confirmation, write))) return undefined;
+  const sent = await write(client);
   const warnings = [...(sent.Warnings ?? []), warning ?? ''].join(' ').replace(/\s+/g, ' ').trim();
   if (warnings) app.log.warn(warnings);
   if (warnings && app.real && !isProgram) void notify('warning', warnings);

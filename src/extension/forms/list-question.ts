@@ -49,8 +49,10 @@ export function listQuestion<S>(list: List<S>, done = t('Done')): MenuQuestion<S
     },
   });
   const several = { kind: 'pick', many: true, value: () => [] } as const;
+  const typed = (name: string, entries: readonly string[]) =>
+    input(name, '', (text) => [...new Set(entries).add(text.replace(/^([^=]*=)(["'])(.*)\2$/, '$1$3'))]);
   const add = (entries: readonly string[]): WizardQuestion<S> => {
-    if (!choices) return input(t('Add'), '', (text) => [...entries, text.replace(/^([^=]*=)(["'])(.*)\2$/, '$1$3')]);
+    if (!choices) return typed(t('Add'), entries);
     return {
       ...several,
       title: t('Add'),
@@ -91,6 +93,7 @@ export function listQuestion<S>(list: List<S>, done = t('Done')): MenuQuestion<S
       ...(list.read(state).length > 0 ? [{ label: t('Remove…'), value: 'remove', icon: 'trash' }] : []),
       ...rows(state).map((row) => ({ ...row, icon: 'edit', group: title })),
     ],
+    typed: (state) => typed(t('Add the typed entry'), list.read(state)),
     choose(value, state) {
       const entries = list.read(state);
       if (value === 'done') return [];

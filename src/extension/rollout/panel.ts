@@ -4,10 +4,10 @@ import { nodeTimers } from '../../engine/listeners/host-timers';
 import { parseTimestamp } from '../../sim';
 import { t } from '../../views/model/l10n';
 import { shortImage } from '../../views/model/node-rows';
+import { plainWords } from '../../views/model/plain-words';
 import { forced } from '../../views/model/spec';
 import { clockTime } from '../../views/model/status';
 import type { App } from '../app';
-import { effectsText, updateEffects } from '../commands/effects';
 import { sendService } from '../commands/send-service';
 import { updateCommand } from '../forms/service-command';
 import { trials } from '../thread/trials';
@@ -15,7 +15,6 @@ import { showConvergence } from '../ui/convergence';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
 import { setTabIcon } from '../ui/older-editors';
-import { confirm } from '../ui/undo';
 import { showPage } from '../ui/webview-page';
 import { copyCommand } from '../wizard/quick-input';
 import { rolloutHtml } from './html';
@@ -223,8 +222,9 @@ export class RolloutPanel implements vscode.Disposable {
     this.#trials[side]?.abort();
     const abort = new AbortController();
     this.#trials[side] = abort;
-    const fields = checkKnobs(knobs, service.Spec);
-    if (Object.keys(fields).length > 0) {
+    const errors = Object.entries(checkKnobs(knobs, service.Spec));
+    if (errors.length > 0) {
+      const fields = Object.fromEntries(errors.map(([name, error]) => [name, plainWords(error)]));
       this.#post({ kind: 'wrong', side, asked, message: '', fields });
       return;
     }
@@ -261,20 +261,16 @@ export class RolloutPanel implements vscode.Disposable {
 
   /** Sends the planned change. Without `update`, it saves only the update settings, which replaces no task. */
   async #apply(knobs: Knobs, update: boolean): Promise<void> {
-    const { real, session } = this.#app;
-    const client = session.clientForCommand();
+    const client = this.#app.session.clientForCommand();
     const service = await client.services.inspect(this.#service);
     const wrong = Object.values(checkKnobs(knobs, service.Spec))[0];
-    if (wrong !== undefined) throw new Error(wrong);
+    if (wrong !== undefined) throw new Error(plainWords(wrong));
     const { Name } = service.Spec;
     const spec = update
       ? planned(knobs, service.Spec)
       : applyKnobs({ ...knobs, image: readKnobs(service.Spec).image }, service.Spec);
-    if (real !== undefined && update) {
-      const detail = effectsText(real, [updateEffects(this.#app.model.objects, service, spec)]);
-      if (!(await confirm(t('Change the service {0}?', Name), t('Continue'), detail))) return;
-    }
-    if (!(await sendService(this.#app, client, spec, { isProgram: false, service }))) return;
+    const confirmation = { question: t('Change the service {0}?', Name) };
+    if (!(await sendService(this.#app, client, spec, { isProgram: false, service, confirmation }))) return;
     if (!update) {
       void notify('information', t('{0} uses these settings from now on.', Name));
       return;

@@ -3,10 +3,10 @@ import type { EngineClient } from '../../client/engine-client';
 import { removeStack } from '../../stack';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import { effectsText, removalEffects } from '../commands/effects';
+import type { Write } from '../commands/confirm-write';
+import { confirmWrite } from '../commands/confirm-write';
 import type { StackDocuments } from '../stack-files/documents';
 import { notify } from '../ui/notify';
-import { confirm } from '../ui/undo';
 import type { StackCall } from './call';
 import { chooseFile } from './files';
 import { snapshot } from './restore';
@@ -29,19 +29,17 @@ export async function remove(
   const { services, networks, secrets, configs } = await snapshot(client, stack);
   const all = services.length + networks.length + secrets.length + configs.length;
   if (all === 0) throw new Error(`Nothing found in stack: ${stack}`);
-  if (!call.isProgram) {
-    const detail = t(
-      'This removes its services ({0}), networks ({1}), secrets ({2}) and configs ({3}). Volumes stay.',
-      services.length,
-      networks.length,
-      secrets.length,
-      configs.length,
-    );
-    const question = t('Remove the stack {0}?', stack);
-    const effects = app.real && services.map((service) => removalEffects(app.model.objects, service));
-    if (!(await confirm(question, t('Remove'), effects ? effectsText(app.real, effects, [detail]) : detail)))
-      return undefined;
-  }
+  const warning = t(
+    'This removes its services ({0}), networks ({1}), secrets ({2}) and configs ({3}). Volumes stay.',
+    services.length,
+    networks.length,
+    secrets.length,
+    configs.length,
+  );
+  const question = t('Remove the stack {0}?', stack);
+  const write: Write = (to) => removeStack(to, stack, { out() {}, err() {} });
+  if (!(await confirmWrite(app, client, { question, button: t('Remove'), warning, isProgram: call.isProgram }, write)))
+    return undefined;
   const title = t('Removing the stack {0}', stack);
   const where = {
     location: vscode.ProgressLocation.Window,

@@ -3,6 +3,8 @@ import { expectedAnswers } from '../../stack/doctor/expected';
 import { probeCopy } from '../../stack/doctor/probe-copy';
 import { reportOf } from '../../stack/doctor/report';
 import { whatIf } from '../../stack/doctor/what-if';
+import { forecastDeployment } from '../../stack/forecast/deployment';
+import { forecast } from '../../stack/forecast/forecast';
 import { planStack } from '../../stack/plan/plan';
 import { runTest } from '../../stack/scenario/run-scenario';
 import { copySwarm } from '../../stack/trial/copy-swarm';
@@ -12,6 +14,8 @@ import { tryUpdate } from '../../stack/trial/try-update';
 export const trialFunctions = {
   copySwarm,
   expectedAnswers,
+  forecast,
+  forecastDeployment,
   planStack,
   probeCopy,
   reportOf,

@@ -55,6 +55,12 @@ export class TrialThread {
     }
   }
 
+  /** Starts the thread ahead of a trial that has a time limit. */
+  prepare(): void {
+    this.#worker ??= this.#startWorker();
+    if (this.#runs.size === 0) this.#endLater();
+  }
+
   /** Terminates the thread, which fails the running trials. */
   async close(): Promise<void> {
     clearTimeout(this.#idleTimer);

@@ -3,10 +3,11 @@ import { trialFunctions } from './trial-functions';
 import type { TrialThread } from './trials';
 
 /** In a browser, trials run in the extension host's thread, in time slices. */
-export const trials: Pick<TrialThread, 'run' | 'close'> = {
+export const trials: Pick<TrialThread, 'run' | 'prepare' | 'close'> = {
   run<N extends keyof Trials>(trial: N, ...given: Parameters<Trials[N]>) {
     const act = trialFunctions[trial] as (...args: readonly unknown[]) => Promise<Awaited<ReturnType<Trials[N]>>>;
     return act(...given);
   },
+  prepare() {},
   async close() {},
 };

@@ -16,6 +16,7 @@ import type {
   UiRequest,
   WizardUi,
 } from './wizard';
+import { typedValue } from './wizard';
 
 type Item = vscode.QuickPickItem & Partial<Pick<PickItem, 'value' | 'hint' | 'isFix'>>;
 
@@ -78,6 +79,7 @@ export const quickInput: WizardUi = {
     if (request.many) list.selectedItems = picked;
     // Empty `activeItems` would take the focus from the first row, and Enter would do nothing.
     else if (picked.length > 0) list.activeItems = picked;
+    if (request.typed) offerTyped(list, request.typed);
     if (request.refusal) showPickError(list, request.title, plainWords(request.refusal));
     else if (request.command) {
       const explain = () => showPickPrompt(list, request.title, commandLine(command()));
@@ -90,7 +92,10 @@ export const quickInput: WizardUi = {
         list.dispose();
       };
       list.onDidAccept(() => {
-        const values = list.selectedItems.flatMap(({ value }) => value ?? []);
+        let values = list.selectedItems.flatMap(({ value }) => value ?? []);
+        // Enter may come before the list shows the row for the typed text.
+        const text = request.typed ? list.value.trim() : '';
+        if (text && (values[0] ?? typedValue) === typedValue) values = [typedValue, text];
         if (!request.many && values.length === 0) return;
         const error = request.check(values);
         if (error) showPickError(list, request.title, plainWords(error));
@@ -186,6 +191,16 @@ function addButton(input: Box, icon: string, tooltip: string, press: () => unkno
   const button = { iconPath: new vscode.ThemeIcon(icon), tooltip };
   input.buttons = [...input.buttons, button];
   input.onDidTriggerButton((pressed) => pressed === button && press());
+}
+
+/** Adds a last row while the box has a text. The editor sorts the rows that match the text above it. */
+function offerTyped(list: vscode.QuickPick<Item>, label: string): void {
+  const { items } = list;
+  const row = { ...quickItem({ label, value: typedValue, icon: 'add' }), alwaysShow: true };
+  list.onDidChangeValue((text) => {
+    const hasText = text.trim() !== '';
+    if (hasText !== list.items.includes(row)) list.items = hasText ? [...items, row] : items;
+  });
 }
 
 function maskInput(box: vscode.InputBox): void {

@@ -71,6 +71,8 @@ export interface MenuQuestion<S> extends Question<S> {
   readonly blamed?: (refusal: string) => string | undefined;
   /** Returns the questions that an item opens. An empty list finishes the menu. */
   readonly choose: (value: string, state: S) => readonly WizardQuestion<S>[];
+  /** Returns the question that a typed text answers if it selects no item. Its title labels the row for that text. */
+  readonly typed?: (state: S) => Pick<InputQuestion<S>, 'title' | 'check' | 'write'>;
 }
 
 export type WizardQuestion<S> = InputQuestion<S> | PickQuestion<S> | TypeQuestion<S> | MenuQuestion<S>;
@@ -103,8 +105,12 @@ export interface PickRequest extends UiRequest, WithCommand<readonly string[]> {
   readonly items: readonly PickItem[];
   readonly picked: readonly string[];
   readonly many: boolean;
+  /** The label of a row that takes the typed text. The answer is then `[typedValue, text]`. */
+  readonly typed?: string | undefined;
   readonly check: (values: readonly string[]) => string | undefined;
 }
+
+export const typedValue = 'typed';
 
 export interface TypeRequest extends UiRequest, WithCommand<TypedChoice> {
   readonly placeholder: string;
@@ -232,16 +238,20 @@ async function ask<S>(
     return { go: 'on', state: question.write(text, picked, state), done: true };
   }
   const blamed = request.refusal === undefined ? undefined : question.blamed?.(request.refusal);
+  const typed = question.typed?.(state);
   const answer = await ui.pick({
     ...request,
+    typed: typed?.title,
     items: question.items(state),
     picked: blamed === undefined ? [] : [blamed],
     many: false,
     command: commandAfter(() => state),
-    check: () => undefined,
+    check: ([value, text = '']) => (value === typedValue ? typed?.check(text, state) : undefined),
   });
   if (answer.go !== 'on') return answer;
-  const below = question.choose(answer.value[0] ?? '', state);
+  const [value = '', text = ''] = answer.value;
+  if (typed && value === typedValue) return { go: 'on', state: typed.write(text, state), done: false };
+  const below = question.choose(value, state);
   if (below.length === 0) return { go: 'on', state, done: true };
   return { go: 'on', state: await askSubmenu(ui, below, request, state, command), done: false };
 }

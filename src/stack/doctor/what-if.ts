@@ -1,4 +1,4 @@
-import type { Mount, Node, Task } from '../../api';
+import type { Node, Task } from '../../api';
 import { read, stateOf } from '../../diagnosis';
 import { minute } from '../../diagnosis/ends';
 import { hostnameOf, shortList } from '../../diagnosis/finding';
@@ -10,7 +10,8 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import type { ClusterView } from '../checks';
-import { perNodePaths } from '../checks/rules/local-data';
+import { localMounts } from '../forecast/local-data';
+import { quorumOf } from '../forecast/quorum';
 import type { SwarmCopyOptions } from '../trial/copy-swarm';
 import { copySwarm } from '../trial/copy-swarm';
 import { TrialCluster } from '../trial/trial-cluster';
@@ -66,7 +67,8 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
       const isCopied = (name: string) =>
         lost.get(name)!.every(({ ID }) => trial.swarm.store.get('task', ID)?.Status.State === 'running');
       uncopied.push(...names.filter((name) => !isCopied(name)));
-      const quorumHolds = keepsQuorum(cluster, node);
+      // Count in the original swarm, where a ready manager may be unreachable.
+      const quorumHolds = quorumOf(cluster.nodes ?? [], (other) => other === node).spare >= 0;
       const dataLeft = names
         .map((service) => ({ service, sources: dataOf(lost.get(service)![0]!, cluster) }))
         .filter(({ sources }) => sources.length > 0);
@@ -104,17 +106,6 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
       say('Mounted folders on the other nodes, and shared storage behind them. Run "findmnt -T PATH" there.'),
     );
   return { losses, unchecked };
-}
-
-/**
- * True if the quorum survives a node's loss. It counts in the original swarm, where a ready manager may be unreachable.
- */
-function keepsQuorum({ nodes = [] }: ClusterView, lost: Node): boolean {
-  const managers = nodes.filter(({ ManagerStatus }) => ManagerStatus);
-  return (
-    2 * managers.filter((node) => node !== lost && node.ManagerStatus?.Reachability !== 'unreachable').length >
-    managers.length
-  );
 }
 
 /** The scheduler avoids a node after five failures, so a slot gets more tries than that. */
@@ -208,14 +199,7 @@ function localImageOf({ Spec, NodeID }: Task, { tasks = [] }: ClusterView): stri
   return image.includes('@') || tasks.some(hasRun) ? undefined : image;
 }
 
-function dataOf({ Spec, ServiceID }: Task, { services, volumes }: ClusterView): string[] {
-  if (isGlobal(byID(services, ServiceID)!)) return [];
-  const isLocal = ({ Type = 'bind', Source = '', ReadOnly, VolumeOptions }: Mount): boolean => {
-    if (Type === 'bind') return !ReadOnly && !perNodePaths.test(Source);
-    const known = volumes?.find(({ Name }) => Name === Source);
-    const driver = VolumeOptions?.DriverConfig?.Name || known?.Driver || 'local';
-    const { type = 'none' } = VolumeOptions?.DriverConfig?.Options ?? known?.Options ?? {};
-    return Type === 'volume' && driver === 'local' && /^(|none|bind|ext\d|xfs|btrfs|zfs)$/.test(type);
-  };
-  return (Spec.ContainerSpec?.Mounts ?? []).filter(isLocal).map(({ Source, Target }) => Source || Target || '');
+function dataOf({ Spec, ServiceID }: Task, cluster: ClusterView): string[] {
+  if (isGlobal(byID(cluster.services, ServiceID)!)) return [];
+  return localMounts(Spec, cluster).map(({ Source, Target }) => Source || Target || '');
 }

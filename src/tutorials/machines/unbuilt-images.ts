@@ -2,8 +2,8 @@ import type { ImageSummary } from '../../api';
 import { descriptionLabel } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { hasServiceSpec, routeOf } from '../../client/user-files';
-import { officialImages } from '../../daemon/images/catalogue/official';
 import { loginImage } from '../../daemon/images/own-registry';
+import { officialImages } from '../../formats/image-names';
 import type { Expected } from './expected';
 
 const repositoryOf = (image: string): string => image.replace(/[:@].*/, '');

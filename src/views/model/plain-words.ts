@@ -12,9 +12,18 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
   ],
   [/duplicate published ports/, () => t('The same port is published twice. Remove one of them.')],
   [
-    /invalid (?:hostPort|containerPort): (.*)/,
+    /invalid (?:hostPort: |containerPort: |(?:target|published) port \()([^)]*)/,
     (port) => t('"{0}" isn’t a port. Use numbers up to 65535, such as 8080:80.', port),
   ],
+  [/invalid (?:mode specified|value for tmpfs-mode)/, () => t('Enter the permissions in octal, such as 0440.')],
+  [/parsing (".*"): value out of range/, (number) => t('{0} is too large. Enter a smaller number.', number)],
+  [/strconv\.ParseUint|must be non-negative/, () => t('Enter a whole number from 0 up, such as 3.')],
+  [/strconv\.(?:ParseInt|Atoi)/, () => t('Enter a whole number, such as 3.')],
+  [/strconv\.ParseFloat|as a rational number/, () => t('Enter a number, such as 2 or 0.5.')],
+  [/value is too precise/, () => t('Use fewer digits after the point.')],
+  [/invalid (?:size|suffix|value for tmpfs-size):/, () => t('Enter a size, such as 100m or 1g.')],
+  [/time: .*duration "/, () => t('Enter a duration with its unit, such as 10s, 5m or 1m30s.')],
+  [/cannot be negative/, () => t('The value can’t be negative.')],
   [
     /name must be valid as a DNS name component/,
     () => t('Use letters, digits, "-" and "_" in the name. Start and end with a letter or digit.'),
@@ -50,9 +59,11 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
 /** Rewords an engine error for a form. Programs get Docker's own text. */
 export function plainWords(refusal: string): string {
   const text = refusal.replace(/^(?:Error response from daemon: )?(?:rpc error: code = \w+ desc = )?/, '');
+  // A typed command may have several numbers, so the flag says which one is wrong.
+  const flag = /^invalid argument ".*" for "(?:-\w, )?(--(?!publish|gateway)[\w-]+)" flag/.exec(text)?.[1];
   for (const [pattern, words] of rules) {
     const found = pattern.exec(text);
-    if (found) return words(...found.slice(1));
+    if (found) return [flag, words(...found.slice(1))].filter(Boolean).join(': ');
   }
   return text;
 }

@@ -1,5 +1,6 @@
 import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
+import { splitWords } from '../../formats/words';
 import { t } from './l10n';
 
 /** A button beside a finding. It runs one of the editor's commands. */
@@ -7,6 +8,9 @@ export interface Remedy {
   /** The command's ID, without the prefix `swarmscope.`. */
   readonly command: string;
   readonly label: string;
+  /** The labels that the finding names, and its node unless the user has to choose one. */
+  readonly entries?: readonly string[];
+  readonly node?: string;
 }
 
 /** Returns the editor commands that match a finding's docker command, and the command that shows its log. */
@@ -29,5 +33,13 @@ export function remediesOf(
     [command.startsWith('docker node promote '), 'promoteNode', t('Promote Node…')],
     [service && (task || command.startsWith('docker service logs ')), 'showLogs', t('Show Logs')],
   ];
-  return offers.flatMap(([fits, name, label]) => (fits ? { command: name, label } : []));
+  return offers.flatMap(([fits, name, label]) =>
+    fits ? { command: name, label, ...(name === 'editNodeLabels' && labelsIn(command)) } : [],
+  );
+}
+
+function labelsIn(command: string): Pick<Remedy, 'entries' | 'node'> {
+  const words = splitWords(command);
+  const entries = words.filter((_, index) => words[index - 1] === '--label-add');
+  return words.at(-1) === 'NODE' ? { entries } : { entries, node: words.at(-1) };
 }

@@ -1,0 +1,117 @@
+// Confirms each write to a real swarm with what the write did to a copy of that swarm.
+import * as vscode from 'vscode';
+import type { ProfileName } from '../../api';
+import { profileFor } from '../../api';
+import { messageOf } from '../../api/errors';
+import type { EngineClient } from '../../client/engine-client';
+import type { ClusterView } from '../../stack/checks';
+import type { Change } from '../../stack/forecast/changes';
+import { changesOf, deploymentChanges } from '../../stack/forecast/changes';
+import type { Forecast } from '../../stack/forecast/forecast';
+import { requestsOf } from '../../stack/forecast/requests';
+import type { PlanOptions } from '../../stack/plan/plan';
+import { queryRegistries } from '../../stack/plan/registry';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import { outageTexts } from '../../views/model/connection';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { timers } from '../cluster/simulation';
+import { trials } from '../thread/trials';
+import { confirm } from '../ui/undo';
+import type { Findings } from './forecast-text';
+import { forecastText } from './forecast-text';
+
+/** A change to a swarm. It runs once more for its forecast, so it must have no other effect than its requests. */
+export type Write<T = unknown> = (client: EngineClient) => Promise<T>;
+
+export interface Confirmation {
+  readonly question: string;
+  readonly button?: string;
+  /** An explanation above the forecast. A change that has one is confirmed in the simulation too. */
+  readonly warning?: string;
+  /** True for a program's call, which is never prompted. */
+  readonly isProgram?: boolean;
+}
+
+/** Returns true if `write` may run: the user accepts its forecast, or the change needs no confirmation. */
+export async function confirmWrite(
+  app: App,
+  client: EngineClient,
+  { question, button = t('Continue'), warning, isProgram }: Confirmation,
+  write: Write,
+): Promise<boolean> {
+  if (isProgram) return true;
+  if (app.real === undefined) return warning === undefined || confirm(question, button, warning);
+  const findings = await tryOnCopy(app, client, async (options, show) => {
+    const requests = await requestsOf(client, write);
+    show(changesOf(options.cluster, requests));
+    return trials.run('forecast', { ...options, requests });
+  });
+  return confirm(question, button, forecastText(app.real, findings, warning === undefined ? [] : [warning]));
+}
+
+/** Runs `write` if `confirmWrite` allows it, and otherwise returns undefined. */
+export async function sendWrite<T>(app: App, client: EngineClient, confirmation: Confirmation, write: Write<T>) {
+  return (await confirmWrite(app, client, confirmation, write)) ? write(client) : undefined;
+}
+
+export const undoing = (): Confirmation => ({ question: t('Undo the change?'), button: t('Undo') });
+
+/** Sends the requests that revert a change. On a real swarm, they need a confirmation like any others. */
+export const undoWrite = <T>(app: App, client: EngineClient, write: Write<T>) =>
+  sendWrite(app, client, undoing(), write);
+
+/** Confirms `docker stack deploy` on a real swarm with its plan. `notes` come first. */
+export async function confirmDeployment(
+  app: App,
+  client: EngineClient,
+  deployment: Pick<PlanOptions, 'stack' | 'loaded' | 'prune' | 'read'>,
+  notes: readonly string[],
+): Promise<boolean> {
+  const { stack, loaded, prune } = deployment;
+  const findings = await tryOnCopy(app, client, async (options, show) => {
+    show(deploymentChanges(options.cluster, loaded.config, stack, prune));
+    const registry = await queryRegistries(client, loaded.config, options.cluster);
+    // A deployment from the editor offers to send the login.
+    const more = { registry, withRegistryAuth: true, translations: vscode.l10n.bundle };
+    return trials.run('forecastDeployment', { ...options, ...deployment, ...more });
+  });
+  return confirm(t('Deploy the stack {0}?', stack), t('Deploy'), forecastText(app.real ?? '', findings, notes));
+}
+
+/** The milliseconds for which a dialog waits for its forecast. */
+const timeLimit = 5_000;
+
+interface CopyOptions {
+  readonly cluster: ClusterView;
+  readonly profile: ProfileName;
+  readonly host: typeof timers;
+  readonly signal: AbortSignal;
+}
+
+/** Reads the swarm and runs a trial. If that fails or takes too long, the findings have the reason instead. */
+async function tryOnCopy(
+  { model }: App,
+  client: EngineClient,
+  trial: (options: CopyOptions, show: (changes: readonly Change[]) => void) => Promise<Forecast>,
+): Promise<Findings> {
+  const outage = outageTexts(model.connection);
+  if (outage) return { changes: [], forecast: outage.text };
+  const abort = new AbortController();
+  const { signal } = abort;
+  const timer = setTimeout(() => abort.abort(), timeLimit);
+  const late = new Promise<string>((resolve) => {
+    signal.onabort = () => resolve(t('the copy of the swarm took more than five seconds.'));
+  });
+  let changes: readonly Change[] = [];
+  const run = async () => {
+    trials.prepare();
+    const cluster = await readCluster(client);
+    signal.throwIfAborted();
+    return trial({ cluster, profile: profileFor(cluster.engine), host: timers, signal }, (found) => (changes = found));
+  };
+  const where = { location: vscode.ProgressLocation.Window, title: t('Trying the change on a copy of the swarm') };
+  const forecast = await vscode.window.withProgress(where, () => Promise.race([late, run().catch(messageOf)]));
+  clearTimeout(timer);
+  return { changes, forecast };
+}

@@ -1,0 +1,205 @@
+// Forecasts changes to a simulated swarm as if it were real, and then makes them there.
+import { afterEach, expect, it } from 'vitest';
+import type { NodeSpec, ServiceSpec } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import { nodeTimers } from '../../engine/listeners/host-timers';
+import { removeStack } from '../../stack';
+import { changesOf } from '../../stack/forecast/changes';
+import { forecast } from '../../stack/forecast/forecast';
+import { requestsOf } from '../../stack/forecast/requests';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import { lowestCapacity, RolloutRecorder } from '../../stack/trial/rollout';
+import type { TrialOptions } from '../../stack/trial/trial-cluster';
+import { TrialCluster } from '../../stack/trial/trial-cluster';
+import { forced, scaled } from '../../views/model/spec';
+import type { Write } from './confirm-write';
+import { forecastText } from './forecast-text';
+
+// Only the original gets this catalogue, so the copy learns the outcomes from the tasks.
+const images = 'images: [{name: acme/broken, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
+let swarm: TrialCluster;
+afterEach(() => swarm.close());
+
+async function open(specs: readonly ServiceSpec[], options: Partial<TrialOptions> = {}) {
+  swarm = await TrialCluster.open({ host: nodeTimers, images, ...options });
+  await make(specs.map((spec) => (client) => client.services.create(spec)));
+}
+
+/** Makes changes to the original, and returns each service's lowest number of running tasks meanwhile. */
+async function make(writes: readonly Write[]): Promise<Record<string, number>> {
+  const recorder = new RolloutRecorder(swarm);
+  recorder.begin();
+  for (const write of writes) await write(swarm.client);
+  await swarm.pass(90_000);
+  return Object.fromEntries(recorder.rollouts.map((rollout) => [rollout.service, lowestCapacity(rollout)]));
+}
+
+async function dialog(write: Write): Promise<string> {
+  const cluster = await readCluster(swarm.client);
+  const requests = await requestsOf(swarm.client, write);
+  const found = await forecast({ cluster, requests, host: nodeTimers });
+  return forecastText('prod', { changes: changesOf(cluster, requests), forecast: found });
+}
+
+const service = (Name: string, Replicas: number, container: object = {}, ...Constraints: string[]): ServiceSpec => ({
+  Name,
+  Mode: { Replicated: { Replicas } },
+  TaskTemplate: { ContainerSpec: { Image: 'nginx', ...container }, Placement: { Constraints } },
+});
+const volume = { Mounts: [{ Type: 'volume', Source: 'pgdata', Target: '/data' }] };
+const update =
+  (name: string, change: (spec: ServiceSpec) => ServiceSpec, options = {}): Write =>
+  async ({ services }) => {
+    const { ID, Version, Spec } = await services.inspect(name);
+    await services.update(ID, Version.Index, change(Spec), options);
+  };
+const contain = (fields: object) => (spec: ServiceSpec) => ({
+  ...spec,
+  TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { ...spec.TaskTemplate.ContainerSpec!, ...fields } },
+});
+const node =
+  (name: string, change: Partial<NodeSpec>): Write =>
+  async ({ nodes }) => {
+    const { ID, Version, Spec } = await nodes.inspect(name);
+    await nodes.update(ID, Version.Index, { ...Spec, ...change });
+  };
+async function nodeOf(name: string): Promise<string> {
+  const [task] = await swarm.client.tasks.list({ service: [name], 'desired-state': ['running'] });
+  return (await swarm.client.nodes.inspect(task!.NodeID!)).Description.Hostname!;
+}
+const idOf = async ({ services }: EngineClient, name: string) => (await services.inspect(name)).ID;
+
+it('a promotion moves a database that needs a worker away from its data, and promoting another node doesn’t', async () => {
+  await open([service('db', 1, volume, 'node.role == worker')]);
+  const home = await nodeOf('db');
+  const other = await dialog(node(home === 'swarm-2' ? 'swarm-3' : 'swarm-2', { Role: 'manager' }));
+  expect(other).toMatch(/No service goes down\..*No data stays behind/s);
+  const text = await dialog(node(home, { Role: 'manager' }));
+  expect(text).toContain(`${home} role: worker → manager`);
+  expect(text).toContain('db is down until a new task runs');
+  expect(text).toContain(`Data that stays behind:\nvolume pgdata on ${home}\n`);
+  expect(text).toContain('managers: 1 → 2\nThe swarm loses its quorum if one manager fails.');
+  expect(await nodeOf('db')).toBe(home);
+  expect(await make([node(home, { Role: 'manager' })])).toEqual({ db: 0 });
+  expect(await nodeOf('db')).not.toBe(home);
+});
+
+it('the rollback of an update that paused at 1/2 has no outage, and that of a completed update has one', async () => {
+  await open([
+    { ...service('web', 2), UpdateConfig: { Parallelism: 1, Delay: 10e9 }, RollbackConfig: { Parallelism: 0 } },
+  ]);
+  const rollback = update('web', (spec) => spec, { rollback: 'previous' });
+  await make([update('web', contain({ Image: 'acme/broken' }))]);
+  expect((await swarm.client.services.inspect('web')).UpdateStatus?.State).toBe('paused');
+  expect(await dialog(rollback)).toMatch(
+    /web image: acme\/broken:latest → nginx:latest\n\nNo service goes down\.\nweb: running tasks 1 → 2\./,
+  );
+  expect(await make([rollback])).toEqual({ web: 1 });
+  await make([update('web', contain({ Env: ['MODE=fast'] }))]);
+  expect(await dialog(rollback)).toContain('web is down until a new task runs');
+  expect(await make([rollback])).toEqual({ web: 0 });
+});
+
+it('scaling to 0, scaling down and a new password have different forecasts, and the password stays hidden', async () => {
+  await open([service('web', 3, { ...volume, Env: ['DB_PASSWORD=hunter22'] })]);
+  expect(await dialog(update('web', (spec) => scaled(spec, 0)))).toMatch(
+    /web replicas: 3 → 0.*web goes down: its 3 tasks stop\..*volume pgdata on swarm-1, swarm-2, swarm-3/s,
+  );
+  expect(await dialog(update('web', (spec) => scaled(spec, 2)))).toMatch(
+    /No service goes down\.\nweb: running tasks 3 → 2\..*volume pgdata on swarm-\d$/s,
+  );
+  const text = await dialog(update('web', contain({ Env: ['DB_PASSWORD=hunter33'] })));
+  expect(text).toMatch(
+    /DB_PASSWORD: \(hidden\) → \(hidden\).*at least 2 of 3 running.*No data stays.*whether the new tasks of web work/s,
+  );
+  expect(text).not.toContain('hunter');
+});
+
+it('a restart may leave a volume behind unless the service is pinned, and start-first avoids the outage', async () => {
+  const first = { ...service('first', 1), UpdateConfig: { Parallelism: 1, Order: 'start-first' } } as const;
+  await open([service('free', 1, volume), service('pinned', 1, volume, 'node.hostname == swarm-2'), first]);
+  expect(await dialog(update('free', forced))).toMatch(
+    /free is down.*volume pgdata on swarm-\d, if free starts on another/s,
+  );
+  expect(await dialog(update('pinned', forced))).toMatch(/pinned is down.*No data stays behind/s);
+  expect(await dialog(update('first', forced))).toContain('No service goes down.');
+});
+
+it('a drain, a lost label and a removal take down the service that fits no other node, and a pause doesn’t', async () => {
+  await open([
+    service('web', 3),
+    service('db', 1, volume, 'node.labels.disk == ssd'),
+    service('bad', 1, { Image: 'acme/broken' }, 'node.role == manager'),
+  ]);
+  expect(await dialog(node('swarm-2', { Labels: { disk: 'ssd' } }))).toContain('db: running tasks 0 → 1.');
+  await make([node('swarm-2', { Labels: { disk: 'ssd' } })]);
+  const remove: Write = async ({ nodes }) => nodes.remove((await nodes.inspect('swarm-2')).ID, true);
+  for (const write of [node('swarm-2', { Labels: {} }), node('swarm-2', { Availability: 'drain' }), remove]) {
+    const text = await dialog(write);
+    expect(text).toMatch(/db goes down, and doesn’t come back\..*volume pgdata on swarm-2/s);
+    expect(text).not.toMatch(/web (is|goes) down|bad/);
+  }
+  expect(await dialog(node('swarm-2', { Availability: 'pause' }))).toContain('No service goes down.');
+});
+
+it('a demotion counts the managers that are left, and the last manager’s is refused', async () => {
+  await open([service('web', 1)], { nodes: 4, managers: 4 });
+  expect(await dialog(node('swarm-2', { Role: 'worker' }))).toMatch(
+    /managers: 4 → 3\nThe swarm keeps its quorum[^\n]*\n\n/,
+  );
+  expect(await dialog(node('swarm-1', { Role: 'worker' }))).toContain('The editor is connected to this node');
+  await swarm.client.lab.power('swarm-4', 'off');
+  await make([]);
+  expect(await dialog(node('swarm-2', { Role: 'worker' }))).toContain('loses its quorum if one manager fails');
+  await swarm.close();
+  await open([]);
+  expect(await dialog(node('swarm-1', { Role: 'worker' }))).toMatch(/refused this:\n.*last manager/);
+});
+
+it('requests may use the objects that earlier ones create, and a stack’s removal waits for its network', async () => {
+  await open([]);
+  const Labels = { 'com.docker.stack.namespace': 'shop' };
+  const create: Write = async ({ networks, secrets, services }) => {
+    const { Id } = await networks.create({ Name: 'shop_back', Driver: 'overlay', Labels });
+    const { ID } = await secrets.create({ Name: 'shop_key', Data: btoa('k'), Labels });
+    const Secrets = [{ SecretID: ID, SecretName: 'shop_key', File: { Name: 'key', UID: '0', GID: '0', Mode: 0o444 } }];
+    const { TaskTemplate, ...spec } = service('shop_web', 2, { Secrets });
+    await services.create({ ...spec, Labels, TaskTemplate: { ...TaskTemplate, Networks: [{ Target: Id }] } });
+  };
+  expect(await dialog(create)).toMatch(/shop_back is created.*shop_web: running tasks 0 → 2\./s);
+  expect(await swarm.client.services.list()).toEqual([]);
+  await make([create]);
+  expect(await dialog(async ({ networks }) => networks.remove((await networks.inspect('shop_back')).Id))).toMatch(
+    /refused this:\n.*network shop_back is in use by service shop_web/,
+  );
+  const text = await dialog((client) => removeStack(client, 'shop', { out() {}, err() {} }));
+  expect(text).toMatch(/shop_key is removed.*shop_web goes down: its 2 tasks stop\./s);
+  expect(text).not.toContain('refused');
+});
+
+it('a program that fails only in the copy isn’t checked, and one that fails in the swarm is a failure', async () => {
+  await open([service('web', 1), service('bad', 1, { Image: 'acme/broken' })]);
+  const text = await dialog(update('web', contain({ Image: 'postgres' })));
+  expect(text).toContain('Not checked:\nwhether web keeps running');
+  expect(text).not.toMatch(/goes down|is down/);
+  expect(await dialog(update('bad', (spec) => scaled(spec, 2)))).toMatch(/bad .*exit/);
+  expect(await dialog(async (client) => client.services.remove(await idOf(client, 'web')))).toContain('its task stops');
+});
+
+it('a move to a node that may lack a folder says that this isn’t checked', async () => {
+  const Mounts = [{ Type: 'bind', Source: '/srv/site', Target: '/site' }];
+  await open([service('web', 1, { Mounts })], { nodes: [{ folders: ['/srv/site'] }] });
+  await swarm.client.lab.addNode({});
+  await make([]);
+  expect(await dialog(node('swarm-1', { Availability: 'drain' }))).toMatch(
+    /web is down until.*folder \/srv\/site on swarm-1.*whether web can start on swarm-2 with the path \/srv\/site/s,
+  );
+});
+
+it('a large swarm’s copy keeps the services that a change reaches, and long lists are cut', async () => {
+  const many = Array.from({ length: 110 }, (_, index) =>
+    service(`s${index}`, index < 10 ? 1 : 0, {}, 'node.hostname == swarm-2'),
+  );
+  await open(many);
+  expect(await dialog(node('swarm-2', { Availability: 'drain' }))).toContain('doesn’t come back.\n… and 6 more');
+});

@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest';
+import { plainWords } from '../../views/model/plain-words';
+import { remediesOf } from '../../views/model/remedies';
+import { allSettings } from '../../views/model/service-settings';
+import { emptyService } from '../../views/model/spec';
+import type { PickRequest, WizardUi } from '../wizard/wizard';
+import { runWizard, typedValue } from '../wizard/wizard';
+import { checkedPairs, listQuestion } from './list-question';
+import { typedServices } from './typed-service';
+
+it('a typed text adds an entry or replaces the one of its name, and an invalid text is refused', async () => {
+  const answers = [[typedValue, 'disk=ssd'], [typedValue, 'zone="a b"'], ['done']];
+  const pick = async ({ check, typed }: PickRequest) => {
+    expect([typed, check([typedValue, '=x']), check([typedValue, 'a=b'])]).toEqual([
+      'Add the typed entry',
+      'Enter NAME=value.',
+      undefined,
+    ]);
+    return { go: 'on', value: answers.shift() };
+  };
+  const list = listQuestion<string[]>({
+    flag: 'label',
+    title: '',
+    prompt: '',
+    read: (labels) => labels,
+    write: checkedPairs,
+  });
+  const options = { title: '', state: ['disk=hdd'], questions: [list], finish: async (labels: string[]) => labels };
+  expect(
+    await runWizard({ pick, busy: (_: string, work: () => unknown) => work() } as unknown as WizardUi, options),
+  ).toEqual(['disk=ssd', 'zone=a b']);
+});
+
+it('a finding’s button has the labels of its command, and the node if the command names one', () => {
+  expect(remediesOf({ command: "docker node update --label-add 'zone=a b' NODE" })).toEqual([
+    { command: 'editNodeLabels', label: 'Edit Node Labels…', entries: ['zone=a b'] },
+  ]);
+  expect(remediesOf({ command: 'docker node update --label-add a=1 --label-add b=2 x7' })).toMatchObject([
+    { entries: ['a=1', 'b=2'], node: 'x7' },
+  ]);
+});
+
+const refusalOf = (flag: string) =>
+  typedServices(`web nginx ${flag}`, { folder: '/' } as never, []).then(
+    () => '',
+    (error: Error) => plainWords(error.message),
+  );
+
+it('a typed command names the flag that has a bad number', async () => {
+  expect(await refusalOf('--replicas three')).toBe('--replicas: Enter a whole number from 0 up, such as 3.');
+  expect(await refusalOf('--limit-memory lots')).toBe('--limit-memory: Enter a size, such as 100m or 1g.');
+});
+
+it.each(['three', '-1', '1.5', '3x', '1.2.3m', '99999999999999999999'])(
+  'no form answers %s in the words of Go',
+  async (bad) => {
+    const flags =
+      `replicas= limit-cpu= limit-memory= limit-pids= health-interval= update-max-failure-ratio= publish=target=
+    ulimit=nofile= mount=type=tmpfs,target=/t,tmpfs-size= mount=type=tmpfs,target=/t,tmpfs-mode=`.split(/\s+/);
+    const texts = [
+      ...allSettings.map(({ check }) => plainWords(check(bad, emptyService('web')) ?? '')),
+      ...(await Promise.all(flags.map((flag) => refusalOf(`--${flag}${bad}`)))),
+    ];
+    expect(texts.filter((text) => /strconv|invalid|time:|rational|negative/.test(text))).toEqual([]);
+  },
+);
