@@ -177,6 +177,23 @@ it('requests may use the objects that earlier ones create, and a stack’s remov
   expect(text).not.toContain('refused');
 });
 
+it('leaving a network or removing a server breaks its client’s connection, and a restart doesn’t', async () => {
+  await open([]);
+  const { Id } = await swarm.client.networks.create({ Name: 'back', Driver: 'overlay' });
+  const on =
+    (...ids: string[]) =>
+    (spec: ServiceSpec) => ({
+      ...spec,
+      TaskTemplate: { ...spec.TaskTemplate, Networks: ids.map((Target) => ({ Target })) },
+    });
+  const specs = [service('api', 1), service('web', 1, { Env: ['API_URL=http://api:80'] })];
+  await make(specs.map((spec) => (client) => client.services.create(on(Id)(spec))));
+  const broken = /Connections that break:\nweb → api:80 \(API_URL\)/;
+  expect(await dialog(update('api', on()))).toMatch(broken);
+  expect(await dialog(async (client) => client.services.remove(await idOf(client, 'api')))).toMatch(broken);
+  expect(await dialog(update('api', forced))).not.toContain('Connections');
+});
+
 it('a program that fails only in the copy isn’t checked, and one that fails in the swarm is a failure', async () => {
   await open([service('web', 1), service('bad', 1, { Image: 'acme/broken' })]);
   const text = await dialog(update('web', contain({ Image: 'postgres' })));

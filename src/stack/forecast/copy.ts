@@ -13,8 +13,8 @@ export interface Scope {
   /** The swarm, without the services of a large one that the requests can't affect. */
   readonly cluster: ClusterView;
   readonly machines: ReturnType<typeof machinesOf>;
-  /** The services that the requests name, or that use a named node, secret or config. */
-  readonly reached: readonly Service[];
+  /** The services that the requests name or create, or that use a named node, secret or config. */
+  readonly names: ReadonlySet<string>;
 }
 
 export function scopeOf(whole: ClusterView, requests: readonly WriteRequest[]): Scope {
@@ -42,18 +42,18 @@ export function scopeOf(whole: ClusterView, requests: readonly WriteRequest[]): 
   const folders = mounts.flatMap(({ Type = 'bind', Source }) => (Type === 'bind' && Source) || []);
   // The trial reads the copy through its first manager, which therefore has to stay one.
   const sorted = nodes.toSorted((a, b) => Number(subjects.has(a.ID)) - Number(subjects.has(b.ID)));
-  return { cluster, reached, machines: machinesOf({ ...cluster, nodes: sorted }, { folders }) };
+  return { cluster, names, machines: machinesOf({ ...cluster, nodes: sorted }, { folders }) };
 }
 
 /** Names the reached services whose running tasks don't run in the copy, although they aren't known to fail. */
-export function uncopiedServices({ swarm: { store } }: TrialCluster, { cluster, reached }: Scope): string[] {
+export function uncopiedServices({ swarm: { store } }: TrialCluster, { cluster, names }: Scope): string[] {
   const stranded = new Set(
     cluster.tasks
       ?.filter((task) => isRunning(task) && !isDown(byID(cluster.nodes, task.NodeID)))
       .flatMap(({ ID, ServiceID }) => (store.get('task', ID)?.Status.State === 'running' ? [] : ServiceID)),
   );
-  return reached
-    .filter((service) => stranded.has(service.ID) && !isJob(service))
+  return (cluster.services ?? [])
+    .filter((service) => names.has(service.Spec.Name) && stranded.has(service.ID) && !isJob(service))
     .map(({ Spec }) => Spec.Name)
     .filter((name) => !store.named('service', name)?.Precedents?.some(isFailure));
 }

@@ -5,6 +5,8 @@ import type { HostTimers } from '../../engine/lifecycle/pacer';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ClusterView } from '../checks';
+import { tryBeforeChange } from '../connections/try-all';
+import { brokenOf, isNewlyBroken, lineOf } from '../connections/words';
 import { outcomeOf, waitFor } from '../plan/outcome';
 import type { PlannedRollout } from '../plan/plan';
 import type { Outage } from '../plan/verdict';
@@ -90,6 +92,7 @@ export async function forecast({
     const recorder = new RolloutRecorder(trial);
     const old = new Map(trial.all('task').map((task) => [task.ID, task]));
     const versions = new Map(trial.all('service').map(({ Spec, SpecVersion }) => [Spec.Name, SpecVersion?.Index]));
+    const connectionsAfter = await tryBeforeChange(trial, ({ Spec }) => scope.names.has(Spec.Name));
     recorder.begin();
     const refusals = await sendToCopy(trial, cluster, requests);
     const affected = new Set(
@@ -100,7 +103,7 @@ export async function forecast({
     await trial.pass(reactionTime);
     for (const name of movedServices(trial, old)) affected.add(name);
     const isAffected = (name: string) => affected.has(name);
-    await waitFor(trial, recorder, isAffected, whenDecided(trial, affected, signal) as AbortSignal);
+    await waitFor(trial, recorder, isAffected, whenDecided(trial, affected, signal));
     signal?.throwIfAborted();
 
     const pending = await waitingTasks(trial, isAffected);
@@ -127,16 +130,19 @@ export async function forecast({
       dataLeft,
       ...(before.managers !== after.managers && { quorum: { before, after } }),
       losesManager: cluster.manager && !byID(nodes, cluster.manager.nodeID)?.ManagerStatus,
-      brokenConnections: [],
       notChecked: [
         ...unsure.map(({ service, end }) =>
-          say('whether {0} keeps running: its imitation in the copy fails ({1})', service, end!.error),
+          say('whether {0} keeps running: its imitation in the copy fails ({1})', service, end!.message),
         ),
         ...(lost.length > 0 ? [say('what happens to {0}, whose tasks don’t run in the copy', shortList(lost))] : []),
         ...doubts,
         ...uncopied.map(verbatim),
       ],
       isPartial: unsure.length + lost.length > 0,
+      // This comes last, because it advances the clock.
+      brokenConnections: brokenOf(await connectionsAfter())
+        .filter(isNewlyBroken)
+        .map(lineOf),
     };
   } finally {
     await trial.close();

@@ -9,7 +9,7 @@ import { say } from '../../formats/message';
 import type { StoredTask } from '../../swarm/objects';
 import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../checks';
-import { portDoubts, settingDoubts } from '../plan/doubts';
+import { portDoubts, settingDoubts, writerDoubts } from '../plan/doubts';
 import { evidenceOf, nodesFor } from '../plan/evidence';
 import { slotOf } from '../trial/failures';
 import type { TrialCluster } from '../trial/trial-cluster';
@@ -75,6 +75,7 @@ export function compareTasks(
     const image = ContainerSpec?.Image ?? '';
     const tried = { name, image: image.replace(/@.*/, ''), before, running, wanted };
     for (const { message } of [
+      ...writerDoubts(tried, { cluster: after }, stopped.length > 0),
       ...settingDoubts(tried, { cluster: after }, evidence, false),
       ...portDoubts(tried, { cluster: after }),
     ])
