@@ -1,6 +1,7 @@
-// Collects the connections that specs declare. The running proxies of a copy add their upstreams (`try.ts`).
+// Collects the connections that a service declares: in its spec, and in the configuration that its proxy has read.
 import type { Service } from '../../api';
-import { stackOf } from '../../diagnosis/observation';
+import type { Backend } from '../../daemon/guest';
+import { groupBy } from '../../formats/collections';
 import type { Reference } from '../checks/discovery/references';
 import { referencesIn } from '../checks/discovery/references';
 import type { ServiceText } from '../checks/discovery/texts';
@@ -12,19 +13,34 @@ export interface Declared extends Connection {
   /** True if the service may not connect to this name at all, so that a failure would be a guess. */
   readonly isDoubtful?: boolean;
   readonly isUdp?: boolean;
+  readonly backend?: Backend;
 }
 
-export const isOwnHost = (host: string): boolean => /^(?:localhost$|127\.|0\.0\.0\.0$)|\.localhost$/i.test(host);
+const isOwnHost = (host: string): boolean => /^(?:localhost$|127\.|0\.0\.0\.0$)|\.localhost$/i.test(host);
 
-/** Keeps the first of equal connections. */
-export function distinct<T extends Connection>(connections: readonly T[]): T[] {
-  const seen = new Set<string>();
-  return connections.filter((connection) => !seen.has(keyOf(connection)) && seen.add(keyOf(connection)));
+/** Returns a service's connections, each once. `earlier` holds the names from before a change. */
+export function connectionsOf(
+  service: Service,
+  names: SwarmNames,
+  earlier?: SwarmNames,
+  backends: readonly Backend[] = [],
+): Declared[] {
+  const all = [
+    ...portsOf(service),
+    ...routesOf(service),
+    ...upstreamsOf(service, backends),
+    ...referencesOf(service, names, earlier),
+  ];
+  return [...groupBy(all, keyOf).values()].map((same) => same.find(({ backend }) => backend?.error) ?? same[0]!);
 }
 
-/** Returns a service's published ports, routes and references. `earlier` holds the names from before a change. */
-export function connectionsOf(service: Service, names: SwarmNames, earlier?: SwarmNames): Declared[] {
-  return distinct([...portsOf(service), ...routesOf(service), ...referencesOf(service, names, earlier)]);
+function upstreamsOf({ Spec }: Service, backends: readonly Backend[]): Declared[] {
+  return backends
+    .filter(({ host }) => /^[\w.-]+$/.test(host) && !isOwnHost(host))
+    .map((backend) => {
+      const { host, port, declaredAt = 'command' } = backend;
+      return { kind: 'upstream', service: Spec.Name, declaredAt, host, port, backend };
+    });
 }
 
 function portsOf({ Spec, Endpoint }: Service): Declared[] {
@@ -61,11 +77,12 @@ const schemePorts: Readonly<Record<string, number>> = {
 
 /** Matches variables that a build puts into pages, or that name a server's own address. */
 const passiveKey = /^(?:REACT_APP|VUE_APP|VITE|GATSBY)_|listen|bind/i;
+const databases = /^(?:docker\.io\/)?(?:library\/)?(?:mariadb|memcached|mongo|mysql|postgres|redis)(?:[:@]|$)/;
 /** Matches the start of a shell command that only prints or edits its arguments. */
 const printing = /(?:^|[;&|\n]|\s(?:do|then|else|-c)\s)\s*['"]?(?:echo|printf|sed|yq|storeconfig)\b[^;&|\n]*$|<</;
 
 function referencesOf(service: Service, names: SwarmNames, earlier: SwarmNames | undefined): Declared[] {
-  const { Env, Command, Args } = service.Spec.TaskTemplate.ContainerSpec ?? {};
+  const { Image = '', Env, Command, Args } = service.Spec.TaskTemplate.ContainerSpec ?? {};
   const variables = new Map((Env ?? []).map((pair) => pair.split(/=(.*)/s) as [string, string | undefined]));
   const texts = [...variables].map(([key, text = '']) => textOf('environment', key, text));
   let before = '';
@@ -73,11 +90,11 @@ function referencesOf(service: Service, names: SwarmNames, earlier: SwarmNames |
     texts.push(textOf('command', '', word, before));
     before += `${word} `;
   }
+  // A file of variables often goes to all services, but a database reads none that name other servers.
+  const isDatabase =
+    databases.test(Image) && !Command?.length && /^(?:-|$|postgres$|\w+d$|redis-server$)/.test(Args?.[0] ?? '');
   const known = {
-    isKnown: (host: string) =>
-      names.meant(service, host).length > 0 ||
-      (earlier?.meant(service, host).length ?? 0) > 0 ||
-      hasStackPrefix(service, host),
+    isKnown: (host: string) => [names, earlier].some((index) => index?.meant(service, host).length),
     suggestName: () => undefined,
   };
   return texts
@@ -91,6 +108,7 @@ function referencesOf(service: Service, names: SwarmNames, earlier: SwarmNames |
       const isDoubtful =
         certainty === 'likely' ||
         passiveKey.test(text.key) ||
+        (isDatabase && text.place === 'environment') ||
         (text.place === 'command' && printing.test(text.before + text.text.slice(0, start)));
       const port = scheme === 'udp' ? undefined : portOf(reference, variables);
       const declaredAt = text.key || 'command';
@@ -103,10 +121,6 @@ const textOf = (place: ServiceText['place'], key: string, text: string, before =
   ...{ place, key, text, before },
   ...{ path: [], offset: 0 },
 });
-
-/** Returns true for a name such as `shop_db` or `tasks.shop_db` in a service of the stack `shop`. */
-export const hasStackPrefix = (service: Service, host: string): boolean =>
-  stackOf(service) !== undefined && host.replace(/^tasks\./, '').startsWith(`${stackOf(service)}_`);
 
 /** Returns the port beside a name, else in the matching variable (`DB_PORT` for `DB_HOST`), else of the scheme. */
 function portOf(

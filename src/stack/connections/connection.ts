@@ -29,15 +29,15 @@ export interface ConnectionQuestion {
 
 export interface Outcome {
   readonly result: Result;
-  /** The kind of a failure: a cause of `lab trace`, a code of `check`, `no-task`, `no-way-out` or `proxy-error`. */
-  readonly code?: string;
+  /** The kind of cause: one of `lab trace`, a code of `check`, `no-task`, `no-way-out`, `stale-alias` or `proxy-error`. */
+  readonly code?: string | undefined;
   /** The cause of a failure, the reason for "not checked", or a remark on a connection that works. */
   readonly cause?: Message;
-  readonly fix?: Message;
+  readonly fix?: Message | undefined;
   /** True if only the name and the network were tried, because the server's ports are unknown. */
-  readonly isPartial?: boolean;
+  readonly isPartial?: boolean | undefined;
   /** The services that the connection leads to, or is meant to. */
-  readonly leadsTo?: readonly string[];
+  readonly leadsTo?: readonly string[] | undefined;
   /** Absent if a request from a container can't show the outcome. */
   readonly question?: ConnectionQuestion | undefined;
 }
@@ -46,8 +46,6 @@ export interface TriedConnection extends Connection, Outcome {
   /** The result before a change. Absent if the connection is new, or if there was no change. */
   readonly before?: Result | undefined;
 }
-
-export const notChecked = (cause: Message): Outcome => ({ result: 'not checked', cause });
 
 /** Identifies a connection before and after a change. Lines of a file move, so the place doesn't count. */
 export const keyOf = ({ kind, service, host, port, targetPort, router }: Connection): string =>

@@ -5,10 +5,11 @@ import { useShellLibrary } from '../../engine/listeners/shell-library';
 import { english } from '../../formats/message';
 import { readCluster, readSnapshot } from '../snapshot/read-swarm';
 import type { TriedConnection } from './connection';
+import { maxCopiedServices } from './original';
 import type { Services } from './testing/stacks';
 import { client, nginx, openSwarm, postgres, routed, traefik, whoami } from './testing/stacks';
 import { inStack, tryBeforeChange } from './try-all';
-import { maxCopiedServices, tryOnCopy } from './try-on-copy';
+import { tryOnCopy } from './try-on-copy';
 import { brokenOf, connectionData, countsOf, isNewlyBroken, lineOf, sharedOf } from './words';
 
 useShellLibrary();
@@ -207,6 +208,13 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
     },
     ['partly'],
   ],
+  'a variable that a database gets from a shared file': [
+    {
+      db: postgres({ environment: { POSTGRES_PASSWORD: 'x', REDIS_HOST: 'cache' } }),
+      cache: { image: 'redis:7', networks: ['back'] },
+    },
+    ['not checked'],
+  ],
   'a port that a plugin opens': [{ mq: { image: 'rabbitmq:4', ports: ['1883:1883'] } }, ['not checked']],
   'a container that serves no port yet': [
     { box: { image: 'alpine', command: 'sleep 1d', ports: ['80:80'] } },
@@ -216,7 +224,13 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
   'a route without a Traefik': [{ app: whoami(routed(undefined)) }, ['not checked']],
   'a middleware from a folder of the node': [
     {
-      proxy: traefik({ volumes: ['/var/run/docker.sock:/var/run/docker.sock', '/tmp:/routes'] }),
+      proxy: traefik(
+        {
+          command: ['--providers.swarm', '--providers.file.directory=/routes'],
+          volumes: ['/var/run/docker.sock:/var/run/docker.sock', '/tmp:/routes'],
+        },
+        { 'traefik.enable': 'false' },
+      ),
       app: whoami(routed(80, { 'traefik.http.routers.app.middlewares': 'auth@file' })),
     },
     ['not checked'],
@@ -261,6 +275,31 @@ describe('a copy of a running swarm', () => {
         question: { from: 's_app', name: 'db', port: 5432 },
       },
     ]);
+  });
+
+  it('copies the services of other stacks that define parts of a route', async () => {
+    const { trial, deploy } = await openSwarm();
+    const shared = { 'traefik.http.middlewares.zip.compress': 'true', 'traefik.http.routers.app.rule': undefined };
+    await deploy({ proxy: traefik(), parts: whoami(routed(80, shared)) });
+    const labels = {
+      'traefik.enable': 'true',
+      'traefik.http.services.own.loadbalancer.server.port': '80',
+      'traefik.http.routers.own.middlewares': 'zip',
+      'traefik.http.routers.own.service': 'app',
+    };
+    await deploy({ web: whoami({ deploy: { labels } }) }, 'other');
+    const tried = await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers, stack: 'other' });
+    expect(resultsOf(tried)).toEqual(['works']);
+  });
+
+  it("doesn't report a moved alias once the client's node has left the network", async () => {
+    const { trial, deploy } = await openSwarm();
+    const [sound, change] = faults['an alias that moves to another service']!;
+    await deploy(sound);
+    await deploy({ ...sound, ...change });
+    const cluster = await readCluster(trial.client);
+    const tasks = cluster.tasks.map((task) => ({ ...task, CreatedAt: trial.timestamp }));
+    expect(resultsOf(await tryOnCopy({ cluster: { ...cluster, tasks }, host: nodeTimers }))).toEqual(['not checked']);
   });
 
   it('names the services that share an alias, and counts the connection as working', async () => {

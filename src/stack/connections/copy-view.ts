@@ -1,10 +1,14 @@
 import type { Service } from '../../api';
 import type { Container } from '../../daemon';
+import type { Server } from '../../daemon/guest';
+import { attachmentsOf, isRunning } from '../../diagnosis/observation';
+import { traceConnection } from '../../engine/lab/http';
 import type { NodeEngine } from '../../engine/machines/node-engine';
 import { groupBy } from '../../formats/collections';
 import { hostOf } from '../../network/address';
 import type { TrialCluster } from '../trial/trial-cluster';
 import { SwarmNames } from './names';
+import { hasUnknownSetup } from './ports';
 
 export interface RunningTask {
   readonly service: string;
@@ -12,26 +16,37 @@ export interface RunningTask {
   readonly container: Container;
 }
 
+interface Router {
+  readonly task: RunningTask;
+  readonly lookUp: ReturnType<NonNullable<Server['labelRoutes']>>;
+}
+
 /** An index of a copy's services, running tasks and addresses at one moment. */
 export class CopyView {
   readonly names: SwarmNames;
-  readonly #services: ReadonlyMap<string, Service>;
+  readonly services: ReadonlyMap<string, Service>;
   readonly #running: ReadonlyMap<string, readonly RunningTask[]>;
   readonly #owners = new Map<string, string>();
   readonly running: readonly RunningTask[];
 
-  constructor(readonly trial: TrialCluster) {
+  #routers: readonly Router[] | undefined;
+
+  /** `earlier` is the view from before a change. */
+  constructor(
+    readonly trial: TrialCluster,
+    readonly earlier?: CopyView,
+  ) {
     const services: readonly Service[] = trial.all('service');
     this.names = new SwarmNames(services);
-    this.#services = new Map(services.map((service) => [service.Spec.Name, service]));
+    this.services = new Map(services.map((service) => [service.Spec.Name, service]));
     const { store } = trial.swarm;
     this.running = trial.engines
       .filter(({ power }) => power === 'on')
       .flatMap((engine) =>
         [...engine.daemon.containers.list()].flatMap((container) => {
           const task = container.status === 'running' ? store.get('task', container.task?.taskID ?? '') : undefined;
-          const serves = task?.Status.State === 'running' && task.DesiredState === 'running';
-          return serves ? [{ service: task.ServiceAnnotations.Name, engine, container }] : [];
+          const service = task && isRunning(task) && store.get('service', task.ServiceID ?? '');
+          return service ? [{ service: service.Spec.Name, engine, container }] : [];
         }),
       );
     this.#running = groupBy(this.running, ({ service }) => service);
@@ -42,8 +57,30 @@ export class CopyView {
         if (store.get('network', networkID)) this.#owners.set(hostOf(address), service);
   }
 
-  service(name: string): Service | undefined {
-    return this.#services.get(name);
+  /** Returns a service that the copy has. */
+  service(name: string): Service {
+    return this.services.get(name)!;
+  }
+
+  networksOf(service: Service) {
+    return attachmentsOf(service).flatMap(({ Target = '' }) => this.trial.swarm.store.get('network', Target) ?? []);
+  }
+
+  /** Returns a proxy's imitation, which otherwise starts with its first request. */
+  proxyOf(service: string): Server | undefined {
+    const [task] = this.tasksOf(service);
+    if (!/^(?:nginx|haproxy|caddy|traefik)/.test(task?.container.definition.behaviour.site ?? '')) return undefined;
+    if (!task!.container.site) traceConnection(task!.engine, task!.container, '127.0.0.1', 0);
+    return task!.container.site;
+  }
+
+  /** The proxies that route by labels, and whose settings are known. */
+  get routers(): readonly Router[] {
+    this.#routers ??= [...this.#running].flatMap(([service, [task]]) => {
+      const lookUp = this.proxyOf(service)?.labelRoutes?.();
+      return lookUp && !hasUnknownSetup(task!.container) ? [{ task: task!, lookUp }] : [];
+    });
+    return this.#routers;
   }
 
   tasksOf(service: string): readonly RunningTask[] {

@@ -6,6 +6,7 @@ import { bareName } from '../checks/discovery/names';
 export class SwarmNames {
   /** Services by `SCOPE NAME`. The scope is a network's ID, a stack's name after a slash, or empty for a full name. */
   readonly #owners = new Map<string, Service[]>();
+  #routed: ReadonlySet<string> | undefined;
 
   constructor(readonly services: readonly Service[]) {
     for (const service of services) {
@@ -32,6 +33,16 @@ export class SwarmNames {
   near(client: Service, host: string): Service[] {
     const name = bareName(host);
     return [...new Set(attachmentsOf(client).flatMap(({ Target }) => this.#owners.get(`${Target} ${name}`) ?? []))];
+  }
+
+  /** Returns true if a label of any service has a rule for this host, as in ``Host(`shop.example.com`)``. */
+  isRouted(host: string): boolean {
+    this.#routed ??= new Set(
+      JSON.stringify(this.services.map(({ Spec }) => Spec.Labels))
+        .toLowerCase()
+        .match(/`[\w.-]+`/g),
+    );
+    return this.#routed.has(`\`${host.toLowerCase()}\``);
   }
 
   /** Returns the services that a client means: those on its networks, else of its stack, else with that full name. */

@@ -11,7 +11,8 @@ import { httpRequest } from '../../unix';
 const settingsPlace =
   /^\/etc\/|\/(?:etc|conf(?:ig)?s?|[\w-]+\.d)(?:\/|$)|\.(?:conf|cnf|ini|ya?ml|toml|properties|json|cfg|hcl|xml|sh)$/;
 /** Matches the places that hold no ports or routes, although they may lie beside the settings. */
-const inertPlace = /cert|ssl|tls|acme|letsencrypt|passwd|localtime|timezone|\.(?:pem|crt|key|sock)$/;
+const inertPlace =
+  /(?:cert|ssl|tls|acme|letsencrypt|passwd|localtime|timezone)[^.]*$|(?:\.pem|\.crt|\.key|\.sock|acme\.json)$/;
 /** Traefik reads its ports and providers from one file. Its other files hold only routes. */
 const traefikPlace = /^\/etc\/traefik$|traefik\.(?:toml|ya?ml)$/;
 
@@ -28,7 +29,7 @@ function givenTexts(container: Container): string[] {
 }
 
 /** Returns the paths in a container whose real contents the copy doesn't have. */
-export function unknownPaths({ mounts, task }: Container): string[] {
+function unknownPaths({ mounts, task }: Container): string[] {
   const files = [...(task?.files ?? [])].filter(([, { content }]) => content.trim() === assumedText);
   const folders = mounts.filter(
     ({ assumed, isMade, volume, anonymous }) => assumed || isMade || (volume && !anonymous),

@@ -1,17 +1,17 @@
 // Tries all connections of a copy: once for the doctor, or before and after a change.
 import type { Service } from '../../api';
 import { isStarting } from '../../daemon/containers/unknown-work';
-import type { Backend } from '../../daemon/guest';
 import { stackOf } from '../../diagnosis/observation';
 import { say } from '../../formats/message';
+import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import type { TrialCluster } from '../trial/trial-cluster';
 import type { Declared } from './collect';
-import { connectionsOf, isOwnHost } from './collect';
+import { connectionsOf } from './collect';
 import type { Connection, Outcome, TriedConnection } from './connection';
-import { keyOf, notChecked } from './connection';
+import { keyOf } from './connection';
 import { CopyView } from './copy-view';
-import type { SwarmNames } from './names';
-import { ConnectionTrial, proxyIn } from './try';
+import { notChecked, unknownSetup } from './outcomes';
+import { tryConnection } from './try';
 
 /** Further connections are "not checked", to bound the time of a trial. */
 export const maxConnections = 2_000;
@@ -24,62 +24,49 @@ export const inStack =
   (service) =>
     stack === undefined || stackOf(service) === stack;
 
-export function withOutcome({ isDoubtful: _, isUdp: __, ...connection }: Declared, outcome: Outcome): TriedConnection {
+export function withOutcome(declared: Declared, outcome: Outcome): TriedConnection {
+  const { isDoubtful: _, isUdp: __, backend: ___, ...connection } = declared;
   return { ...connection, ...outcome };
 }
 
-/** Returns the upstreams that a running proxy has read from its configuration. */
-function upstreamsOf(copy: CopyView, service: string): (readonly [Connection, Backend])[] {
-  const [task] = copy.tasksOf(service);
-  const backends = (task && proxyIn(task)?.backends?.()) ?? [];
-  return backends
-    .filter(({ host }) => /^[\w.-]+$/.test(host) && !isOwnHost(host))
-    .map((backend) => {
-      const { host, port, declaredAt = 'command' } = backend;
-      return [{ kind: 'upstream', service, declaredAt, host, port }, backend];
-    });
-}
-
-export async function tryAll(copy: CopyView, scope: ServiceScope, earlier?: SwarmNames): Promise<TriedConnection[]> {
+export async function tryAll(copy: CopyView, scope: ServiceScope): Promise<TriedConnection[]> {
   const { names } = copy;
-  const trial = new ConnectionTrial(copy, earlier);
+  const earlier = copy.earlier?.names;
   // A change of a Traefik concerns all routes.
-  const hasRouter = names.services.some((service) => scope(service) && isTraefik(service));
-  const tried = new Map<string, TriedConnection>();
+  const hasRouter = copy.routers.some(({ task }) => scope(copy.service(task.service)));
+  const tooMany = notChecked(say('Only the first {0} connections are tried.', maxConnections));
+  const tried: TriedConnection[] = [];
   for (const service of names.services) {
-    const isOwn = scope(service);
     const counts = ({ kind, host }: Connection) =>
-      kind === 'route'
-        ? hasRouter
-        : kind !== 'port' && [names, earlier].some((known) => known?.meant(service, host).some(scope));
-    const declared = connectionsOf(service, names, earlier).map((connection) => [connection, undefined] as const);
-    for (const [connection, backend] of [...upstreamsOf(copy, service.Spec.Name), ...declared]) {
-      const key = keyOf(connection);
-      if (tried.get(key)?.result === 'fails' || !(isOwn || counts(connection))) continue;
-      const isOver = tried.size >= maxConnections;
-      const outcome = isOver
-        ? notChecked(say('Only the first {0} connections are tried.', maxConnections))
-        : trial.try(connection, backend);
-      tried.set(key, withOutcome(connection, outcome));
-    }
+      scope(service) ||
+      (kind === 'route' ? hasRouter : [names, earlier].some((index) => index?.meant(service, host).some(scope)));
+    const backends = copy.proxyOf(service.Spec.Name)?.backends?.();
+    for (const connection of connectionsOf(service, names, earlier, backends).filter(counts))
+      tried.push(withOutcome(connection, tried.length < maxConnections ? attempt(copy, connection) : tooMany));
     await copy.trial.yieldToHost();
   }
-  return [...tried.values()];
+  return tried;
 }
 
-export const isTraefik = ({ Spec }: Service): boolean =>
-  /(?:^|\/)traefik(?:[:@]|$)/.test(Spec.TaskTemplate.ContainerSpec?.Image ?? '');
+function attempt(copy: CopyView, connection: Declared): Outcome {
+  try {
+    return tryConnection(copy, connection);
+  } catch {
+    // An imitation that can't handle a user's settings must not end the whole trial.
+    return unknownSetup(connection.service);
+  }
+}
 
 /** The longest wait for servers that run but don't listen yet, in virtual milliseconds. */
 const startTimeout = 2 * 60_000;
 
 /** Advances the clock until all running servers listen, and returns the copy's view at that time. */
-export async function whenListening(trial: TrialCluster): Promise<CopyView> {
-  const copy = new CopyView(trial);
+export async function whenListening(trial: TrialCluster, earlier?: CopyView): Promise<CopyView> {
+  const copy = new CopyView(trial, earlier);
   const starts = () => copy.running.some(({ container }) => isStarting(container, trial.clock * 1_000));
   if (!starts()) return copy;
   for (const end = trial.now + startTimeout; starts() && trial.now < end; ) await trial.pass(2_000);
-  return new CopyView(trial);
+  return new CopyView(trial, earlier);
 }
 
 /**
@@ -95,9 +82,14 @@ export async function tryBeforeChange(
   const old = new CopyView(trial);
   const results = new Map((await tryAll(old, scope)).map((tried) => [keyOf(tried), tried.result]));
   return async () => {
-    const after = await tryAll(await whenListening(trial), scope, old.names);
-    return after.map((tried) => {
-      const before = isAssumed(tried) ? 'not checked' : results.get(keyOf(tried));
+    const now = await whenListening(trial, old);
+    const isUnchanged = (name: string) => sameSpec(old.services.get(name)?.Spec, now.services.get(name)?.Spec);
+    return (await tryAll(now, scope)).map((tried) => {
+      const { service, code, leadsTo = [] } = tried;
+      let before = isAssumed(tried) ? 'not checked' : results.get(keyOf(tried));
+      // A server that was still starting couldn't show that it refuses the port.
+      const wasSame = before === 'not checked' && code === 'port-not-served' && !isAssumed(tried);
+      if (wasSame && [service, ...leadsTo].every(isUnchanged)) before = 'fails';
       return before ? { ...tried, before } : tried;
     });
   };

@@ -1,6 +1,7 @@
 // Shows the outcome of a router's label as data, for the trials of connections.
 import type { Neighbours } from '../../../daemon/containers/neighbours';
 import type { Backend, LabelRoute } from '../../../daemon/guest';
+import { hiddenValue } from '../../../formats/credentials';
 import type { Process } from '../../../unix';
 import { parseUrl } from '../../../unix/programs/http-client';
 import type { Protocol, Router, Routes } from './routes';
@@ -37,7 +38,11 @@ export function labelRoutes(process: Process, neighbours: Neighbours, setup: Set
       const error = isServed
         ? faultOf(router, routes, process, setup)
         : `entry point "${router.entryPoints[0]}" doesn't exist`;
-      return error ? { error } : backendsOf(router, routes);
+      if (!error) return backendsOf(router, routes);
+      // Other providers, mounted files and hidden passwords may have what the imitation misses.
+      const owner = /@(\w+)" does not exist$/.exec(error)?.[1];
+      const mayBeElsewhere = owner !== undefined && owner !== provider && has(options, `providers.${owner}`);
+      return mayBeElsewhere || /^open |BasicUser/.test(error) || error.includes(hiddenValue) ? undefined : { error };
     }
     const complaint = routes.complaints.find(
       ({ container, routerName, message }) =>
