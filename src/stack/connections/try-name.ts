@@ -3,7 +3,7 @@ import type { LabHttpResponse, Service, ServiceSpec } from '../../api';
 import { isAddress } from '../../daemon';
 import { isStarting } from '../../daemon/containers/unknown-work';
 import { shortList } from '../../diagnosis/finding';
-import { attachmentsOf, stackOf } from '../../diagnosis/observation';
+import { stackOf } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
 import { traceConnection } from '../../engine/lab/http';
 import { groupBy } from '../../formats/collections';
