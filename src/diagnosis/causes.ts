@@ -365,6 +365,10 @@ const observed = {
         node,
       ),
   ),
+  'broken-connection': entry(
+    (connection: Message, cause: Message) => say('{0} fails. {1}', [connection], [cause]),
+    say('Correct the name, the port or the networks.'),
+  ),
   'runs-nowhere': entry(
     (service: string) => say('The global service {0} runs nowhere: no node meets its constraints.', service),
     say('Change the constraint, or add a node that meets it.'),

@@ -1,11 +1,15 @@
-// Each command that a finding prints runs here against its fault.
+// Each command that a finding prints runs here against its fault, on a swarm with a volume, digests and a proxy to lose.
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { parse } from 'yaml';
 import { engineAt } from '../cli/shell/engines';
 import { hostPrograms } from '../cli/shell/programs';
 import { runScript, testMachine } from '../cli/shell/testing/testbed';
 import { EngineClient } from '../client/engine-client';
 import { openSimulation } from '../client/simulation';
 import { nodeTimers } from '../engine/listeners/host-timers';
+import { english } from '../formats/message';
+import '../guests/install';
+import { reportOf } from '../stack/doctor/report';
 import { waitForStack } from '../stack/doctor/wait';
 import { expiryOf } from '../swarm/ca/authority';
 import { certificateOne, keyOne } from '../swarm/ca/testing/certificates';
@@ -65,19 +69,72 @@ async function take(swarm: Swarm, steps: readonly Step[]): Promise<void> {
   }
 }
 
-async function commandOf({ steps, code, words = {}, managers }: Case) {
+const onManager = { placement: { constraints: ['node.hostname==swarm-1'] } };
+const deploy = (stack: string, file: object) =>
+  `docker stack deploy -d -c - ${stack} <<'END'\n${JSON.stringify(file)}\nEND`;
+/** A site behind a proxy, with a file in its volume. */
+const site: readonly Step[] = [
+  'docker network create -d overlay --subnet 10.9.0.0/24 edge',
+  deploy('site', {
+    services: {
+      proxy: {
+        image: 'traefik:v3.6',
+        command: ['--providers.swarm', '--providers.swarm.exposedbydefault=false', '--entrypoints.web.address=:80'],
+        ports: [{ target: 80, published: 8000, mode: 'host' }],
+        volumes: ['/var/run/docker.sock:/var/run/docker.sock:ro'],
+        networks: ['edge'],
+        deploy: onManager,
+      },
+      web: {
+        image: 'nginx',
+        volumes: ['pages:/usr/share/nginx/html'],
+        networks: ['edge'],
+        deploy: {
+          ...onManager,
+          labels: [
+            'traefik.enable=true',
+            'traefik.http.services.web.loadbalancer.server.port=80',
+            'traefik.http.routers.web.rule=PathPrefix(`/`)',
+          ],
+        },
+      },
+    },
+    networks: { edge: { external: true } },
+    volumes: { pages: {} },
+  }),
+  20,
+  'docker exec $(docker ps -qf name=site_web) sh -c "echo precious > /usr/share/nginx/html/index.html"',
+];
+
+/** Returns each service's digest, mounts and membership in the proxy's network. */
+async function belongings({ client }: Swarm) {
+  const { Id } = await client.networks.inspect('edge');
+  return Object.fromEntries(
+    (await client.services.list()).map(({ Spec: { Name, TaskTemplate } }) => {
+      const { Image = '', Mounts } = TaskTemplate.ContainerSpec!;
+      const isProxied = TaskTemplate.Networks?.some(({ Target }) => Target === Id);
+      return [Name, { ...(Image.includes('@') && { Image }), Mounts, isProxied }];
+    }),
+  );
+}
+
+async function commandOf({ steps, code, words = {}, managers }: Case, before: readonly Step[] = []) {
   const swarm = await swarmWithShell(managers);
-  await take(swarm, [...steps, 40]);
-  const { findings } = diagnose(await read(swarm.client));
-  const command = findings.find((finding) => finding.code === code)?.command;
+  await take(swarm, [...before, ...steps, 40]);
+  const { findings } = reportOf(await read(swarm.client));
+  const { command, fix } = findings.find((finding) => finding.code === code) ?? {};
   expect(command, troubles(findings).join('\n')).toBeDefined();
-  return { swarm, command: command!.replace(/\b[A-Z]{4,}\b/g, (word) => words[word] ?? word) };
+  return { swarm, fix: english(fix!), command: command!.replace(/\b[A-Z]{4,}\b/g, (word) => words[word] ?? word) };
+}
+
+async function expectSite(swarm: Swarm): Promise<void> {
+  expect(await swarm.run('curl -s 192.168.99.101:8000', 'swarm-1')).toMatchObject({ out: 'precious\n' });
 }
 
 async function expectWell(swarm: Swarm, code: string): Promise<void> {
   await swarm.pass(120);
   const seen = await read(swarm.client);
-  const { findings } = diagnose(seen);
+  const { findings } = reportOf(seen);
   expect(troubles(findings)).toEqual([]);
   expect(findings.map((finding) => finding.code)).not.toContain(code);
   for (const service of seen.services!)
@@ -97,6 +154,10 @@ const power =
 const rejoin =
   'ssh root@swarm-2 "docker swarm leave; docker swarm join --token $(docker swarm join-token -q worker) 192.168.99.101:2377"';
 const stopEngine = (node: string) => `ssh root@${node} systemctl stop docker`;
+const containerOf = async (client: EngineClient, service: string, node?: string) =>
+  (await client.lab.containers()).find(
+    (found) => found.name.includes(`${service}.`) && (node ?? found.node) === found.node,
+  )!;
 const killNewest: Step = async ({ client, pass }) => {
   const known = new Set((await client.lab.containers()).map(({ id }) => id));
   const tasks = async () => (await client.tasks.list()).filter(({ Status }) => Status.State === 'running');
@@ -108,6 +169,15 @@ const killNewest: Step = async ({ client, pass }) => {
     if (container) return client.lab.addFault({ kind: 'crash', container });
   }
   throw new Error('no new task runs');
+};
+const volume = '--mount source=data,target=/data';
+const drainApp: Step = async (swarm) => {
+  const { node } = await containerOf(swarm.client, 'app');
+  await take(swarm, [
+    `docker node update --availability drain ${node}`,
+    20,
+    `docker node update --availability active ${node}`,
+  ]);
 };
 const slowly = '--replicas 3 --update-monitor 20s --update-delay 30s --rollback-monitor 20s --rollback-delay 30s';
 
@@ -136,7 +206,7 @@ describe('a command that changes something makes the swarm well', () => {
           create('--limit-memory 64m --restart-condition none'),
           20,
           async ({ client }) =>
-            client.lab.addFault({ kind: 'crash', container: (await client.lab.containers())[0]!.id, exitCode: 137 }),
+            client.lab.addFault({ kind: 'crash', container: (await containerOf(client, 'app')).id, exitCode: 137 }),
         ],
         code: 'task-failed',
       },
@@ -157,7 +227,7 @@ describe('a command that changes something makes the swarm well', () => {
         steps: [
           create('--constraint node.role==manager -p 80:80 --restart-condition on-failure'),
           20,
-          'docker stop $(docker ps -q)',
+          'docker stop $(docker ps -qf name=app)',
         ],
         code: 'tasks-missing',
       },
@@ -228,16 +298,30 @@ describe('a command that changes something makes the swarm well', () => {
         code: 'swarm-locked',
       },
       'no ingress network': { steps: ['echo y | docker network rm ingress'], code: 'no-ingress' },
-      'an ambiguous name': {
+      'a single manager': { steps: [], code: 'single-manager', words: { NODE: 'swarm-2', OTHER: 'swarm-3' } },
+      'a label that the node with the data has lost': {
         steps: [
-          'docker network create -d overlay shared',
-          ...['shop', 'blog'].map(
-            (stack) =>
-              `docker service create -d --name ${stack}_db -l com.docker.stack.namespace=${stack} --network name=shared,alias=db nginx`,
-          ),
+          'docker node update --label-add db=true swarm-3',
+          create(`--constraint node.labels.db==true ${volume}`),
+          20,
+          'docker node update --label-rm db swarm-3',
         ],
-        code: 'ambiguous-name',
-        words: { SERVICE: 'blog_db' },
+        code: 'no-suitable-node',
+      },
+      'a move away from a volume': {
+        steps: [create(`${volume} --network edge`), 30, drainApp],
+        code: 'data-left-behind',
+      },
+      'attempts that an outage has used up': {
+        steps: [
+          create(
+            `--network edge --restart-max-attempts 2 --restart-delay 1s`,
+            `alpine sh -c 'nslookup db && sleep 1d'`,
+          ),
+          40,
+          'docker service create -d --name db --network edge redis',
+        ],
+        code: 'crash-loop',
       },
       'the leftovers of a probe': {
         steps: [
@@ -254,7 +338,7 @@ describe('a command that changes something makes the swarm well', () => {
           async ({ client }) =>
             client.lab.addFault({
               kind: 'stale record',
-              container: (await client.lab.containers()).find(({ node }) => node === 'swarm-2')!.id,
+              container: (await containerOf(client, 'app', 'swarm-2')).id,
             }),
         ],
         code: 'stale-name',
@@ -262,10 +346,18 @@ describe('a command that changes something makes the swarm well', () => {
       },
     }),
   )('%s', async (_, fault) => {
-    const { swarm, command } = await commandOf(fault);
-    const outcome = await swarm.run(fault.code === 'swarm-locked' ? `${command} < key` : command, fault.on);
-    expect(outcome, command).toMatchObject({ code: 0 });
+    const { swarm, command, fix } = await commandOf(fault, site);
+    const isLocked = fault.code === 'swarm-locked';
+    const { app, ...others } = isLocked ? { app: undefined } : await belongings(swarm);
+    expect(await swarm.run(isLocked ? `${command} < key` : command, fault.on), command).toMatchObject({ code: 0 });
     await expectWell(swarm, fault.code);
+    await expectSite(swarm);
+    expect(await belongings(swarm)).toMatchObject({
+      ...others,
+      ...(app && fault.code !== 'probe-leftovers' && { app }),
+    });
+    if (/^docker service update (?!(--force )?app$)/.test(command))
+      expect(fix).toContain('can replace all tasks of app');
   });
 
   it('a root certificate that expires', async () => {
@@ -281,17 +373,21 @@ describe('a command that changes something makes the swarm well', () => {
   });
 
   it('a lost quorum', async () => {
-    const { swarm, command } = await commandOf({
-      steps: [power('swarm-2', 'off'), power('swarm-3', 'off'), 30],
-      managers: 3,
-      code: 'quorum-lost',
-    });
+    const { swarm, command } = await commandOf(
+      {
+        steps: [power('swarm-2', 'off'), power('swarm-3', 'off'), 30],
+        managers: 3,
+        code: 'quorum-lost',
+      },
+      site,
+    );
     await take(swarm, [
       command,
       60,
       'for node in swarm-2 swarm-3; do docker node demote $node || true; docker node rm $node; done',
     ]);
     await expectWell(swarm, 'quorum-lost');
+    await expectSite(swarm);
   });
 
   it.each([
@@ -332,6 +428,92 @@ describe('a command that changes something makes the swarm well', () => {
       update('--publish-add 80:80'),
     ]);
     await expectWell(swarm, code);
+  });
+});
+
+describe("a stack's service gets an edit of its file", () => {
+  const limits = { resources: { limits: { memory: '64M' } }, restart_policy: { condition: 'none' } };
+  const kill: Step = async ({ client }) =>
+    client.lab.addFault({ kind: 'crash', container: (await containerOf(client, 'app')).id, exitCode: 137 });
+  const onFailure = { restart_policy: { condition: 'on-failure' }, ...onManager };
+
+  it.each<[string, string, object, Step[], unknown?]>([
+    ['replicas per node', 'no-suitable-node', { deploy: { replicas: 5, placement: { max_replicas_per_node: 1 } } }, []],
+    ['a reservation', 'no-suitable-node', { deploy: { resources: { reservations: { memory: '900G' } } } }, [], '64M'],
+    ['a constraint', 'no-suitable-node', { deploy: { placement: { constraints: ['node.hostname==gone'] } } }, [], []],
+    ['a memory limit', 'task-failed', { deploy: limits }, [20, kill]],
+    [
+      'a stopped server',
+      'tasks-missing',
+      { ports: ['80:80'], deploy: onFailure },
+      [20, 'docker stop $(docker ps -qf name=app)'],
+    ],
+    ['a move away from a volume', 'data-left-behind', { volumes: ['data:/data'] }, [30, drainApp]],
+  ])('and the edit makes the swarm well: %s', async (_, code, settings, steps, chosen) => {
+    const app = structuredClone({ image: 'nginx', networks: ['edge'], ...settings });
+    const file = { services: { app }, networks: { edge: { external: true } }, volumes: { data: {} } };
+    const { swarm, command, fix } = await commandOf({ steps: [deploy('shop', file), ...steps], code }, site);
+    expect(command).toBe('swarmscope plan --stack shop FILE');
+    const [, key, value] = /In the stack file, \w+ (\S+) of app(?: to (.+))?, and run plan/.exec(fix)!;
+    const path = key!.split('.');
+    let parent: Record<string, unknown> = app;
+    for (const name of path.slice(0, -1)) {
+      parent[name] ??= {};
+      parent = parent[name] as typeof parent;
+    }
+    parent[path.at(-1)!] = value === undefined ? chosen : parse(value);
+    const before = await belongings(swarm);
+    await take(swarm, [deploy('shop', file)]);
+    await expectWell(swarm, code);
+    await expectSite(swarm);
+    expect(await belongings(swarm)).toEqual(before);
+  });
+});
+
+describe('no command is printed that would do harm', () => {
+  it.each<[string, Step[], RegExp]>([
+    [
+      'an ambiguous name keeps the site on the network of its proxy',
+      [
+        deploy('blog', {
+          services: { web: { image: 'nginx', networks: ['edge'] } },
+          networks: { edge: { external: true } },
+        }),
+      ],
+      /^warning ambiguous-name.*loses its proxy.*\$ swarmscope plan --stack STACK FILE$/,
+    ],
+    [
+      'a service with data keeps its constraint',
+      [create(`--constraint node.hostname==gone ${volume}`)],
+      /^error no-suitable-node.*copy the data in data.*\$ undefined$/,
+    ],
+    [
+      'an image keeps its digest while the registry is down',
+      [
+        create('', 'redis:7'),
+        30,
+        ({ client }) => client.lab.addFault({ kind: 'registry down' }),
+        async (swarm) =>
+          take(swarm, [`docker node update --availability drain ${(await containerOf(swarm.client, 'app')).node}`]),
+        60,
+      ],
+      /^error image-missing.*The name is right.*registry answers.*\$ docker pull redis:7@sha256:\w+$/,
+    ],
+    [
+      'a folder with data on another node is copied, not created empty',
+      [
+        'ssh root@swarm-2 mkdir -p /srv/data',
+        create(`${on2} --restart-delay 30s --mount type=bind,source=/srv/data,target=/data`),
+        30,
+        'docker node update --availability drain swarm-2',
+        update('--constraint-rm node.hostname==swarm-2 --update-failure-action continue'),
+      ],
+      /^error bind-path-missing.*used that folder on swarm-2.*\$ undefined$/,
+    ],
+  ])('%s', async (_, steps, pattern) => {
+    const swarm = await swarmWithShell();
+    await take(swarm, [...site, ...steps, 40]);
+    expect(troubles(reportOf(await read(swarm.client)).findings)).toEqual([expect.stringMatching(pattern)]);
   });
 });
 
@@ -427,13 +609,15 @@ describe('a command that only looks shows the cause', () => {
   // The simulation has no full disk and no mount that hangs, so the test gives the task that status.
   it.each([
     ['disk-full', { State: 'rejected', Err: 'write /var/lib/docker/tmp: no space left on device' }, /^Images +1 /m],
-    ['start-stalled', { State: 'preparing', Timestamp: '2001-01-01T00:00:00Z' }, /dockerd/],
+    ['start-stalled', { State: 'preparing' }, /dockerd/],
   ] as const)('the node shows its storage or its journal: %s', async (code, status, shows) => {
     const swarm = await swarmWithShell();
     await take(swarm, [create(on2), 20]);
     const seen = await read(swarm.client);
     const tasks = seen.tasks!.map((task) => ({ ...task, Status: { ...task.Status, ...status } }));
-    const { command } = diagnose({ ...seen, tasks }).findings.find((finding) => finding.code === code)!;
+    const { command } = diagnose({ ...seen, tasks, now: seen.now + 1_800_000 }).findings.find(
+      (finding) => finding.code === code,
+    )!;
     expect(await swarm.run(command!, 'swarm-2')).toMatchObject({ code: 0, out: expect.stringMatching(shows) });
   });
 });

@@ -30,6 +30,12 @@ export const sentences = (first: Message, ...others: readonly (Message | false |
 
 export const planCommand = (stack: string): string => `swarmscope plan --stack ${quoted(stack)} FILE`;
 
+/** Sends the user to the stack's file with a fix. Without a stack, the fix stays as it is. */
+export const editFix = (fix: Message, stack: string | undefined): Advice =>
+  stack === undefined
+    ? { fix }
+    : { fix: sentences(fix, say('Edit the stack file, and run plan before you deploy.')), command: planCommand(stack) };
+
 /** Returns the volumes and folders that a service writes to. Sockets and devices hold no data. */
 export const writtenSources = ({ Spec }: Service): string[] =>
   (Spec.TaskTemplate.ContainerSpec?.Mounts ?? []).flatMap(({ Type, Source, ReadOnly }) =>

@@ -2,7 +2,7 @@ import { say } from '../../formats/message';
 import { describeTrouble } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNetwork } from '../finding';
-import { planCommand, sentences } from '../fixes';
+import { editFix, sentences } from '../fixes';
 import type { Observation } from '../observation';
 import { isJob, stackOf } from '../observation';
 import { nameOwners } from '../peers';
@@ -33,12 +33,10 @@ export function ambiguousName(swarm: Observation): Finding[] {
         subject: aboutNetwork(network),
         message,
         evidence: [say('Each of them has the name or alias {0} on that network.', name)],
-        fix: sentences(
-          fix,
-          say('A service that leaves the network loses its proxy and its other connections there.'),
-          say('Edit the stack file, and run plan before you deploy.'),
+        ...editFix(
+          sentences(fix, say('A service that leaves the network loses its proxy and its other connections there.')),
+          'STACK',
         ),
-        command: planCommand('STACK'),
         services: group.map(({ service }) => service.ID),
       },
     ];

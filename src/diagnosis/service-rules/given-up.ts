@@ -2,7 +2,7 @@ import type { Service, Task } from '../../api';
 import { say } from '../../formats/message';
 import { shortList } from '../finding';
 import { restartFix, sentences } from '../fixes';
-import { isJob, runsNow, tasksByService } from '../observation';
+import { isJob, runsNow, stateSince, tasksByService } from '../observation';
 import { peersNamedIn } from '../peers';
 import type { ServiceView, Symptom } from '../slots';
 
@@ -38,6 +38,6 @@ function returnedPeers(last: Task, { service, swarm }: ServiceView): Service[] {
   const text = [values, Command, Args, swarm.logs?.get(last.ID)?.slice(-5)].flat().join(' ');
   return peersNamedIn(text, service, swarm).filter(({ ID }) => {
     const running = (tasksByService(swarm).get(ID) ?? []).filter((task) => runsNow(task, swarm));
-    return running.length > 0 && running.every(({ UpdatedAt }) => Date.parse(UpdatedAt) > Date.parse(last.CreatedAt));
+    return running.length > 0 && running.every((task) => Date.parse(stateSince(task)) > Date.parse(last.CreatedAt));
   });
 }

@@ -3,7 +3,7 @@ import type { ServiceFinding } from '../finding';
 import { aboutService, bySeverity } from '../finding';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
 import { crash } from './crash';
-import { earlyExit } from './early-exit';
+import { earlyExit, prunedEnds } from './early-exit';
 import { withRestart } from './given-up';
 import { missingTasks, runsNowhere } from './missing-tasks';
 import { noAddress } from './no-address';
@@ -14,7 +14,15 @@ import { unhealthy } from './unhealthy';
 import { withUpdate } from './update';
 
 const failureRules: readonly ServiceRule[] = [rejected, crash, unhealthy];
-const otherRules: readonly ServiceRule[] = [earlyExit, pending, noAddress, slowStart, missingTasks, runsNowhere];
+const otherRules: readonly ServiceRule[] = [
+  earlyExit,
+  prunedEnds,
+  pending,
+  noAddress,
+  slowStart,
+  missingTasks,
+  runsNowhere,
+];
 
 /**
  * Returns a service's findings, the worst first. Other services' tasks are examined only if a task waits or has ended,

@@ -1,5 +1,6 @@
 import type { Task } from '../../api';
 import { groupBy } from '../../formats/collections';
+import { meantImage } from '../../formats/image-names';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoted } from '../../formats/words';
@@ -91,8 +92,7 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
   const [tagged = '', digest] = image.split('@');
   const usual = { ...causeOf('image-missing', tagged, name, nodes), reason: say('no such image') };
   const started = startedByImage(swarm).get(image) ?? [];
-  if (!digest && started.length === 0)
-    return { ...usual, ...changeFix(view, usual.fix, { flags: '--with-registry-auth --image IMAGE', key: 'image' }) };
+  if (!digest && started.length === 0) return { ...usual, ...nameFix(tagged, usual.fix, view) };
   const pull = (fix: Message) => ({
     fix: sentences(fix, say('A pull on {0} shows the real error.', nodes)),
     command: `docker pull ${quoted(image)}`,
@@ -126,6 +126,22 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
         : say("{0} can't pull the image {1} of {2}, although it has run on {3}.", nodes, tagged, name, holders),
     }),
   };
+}
+
+/** Offers the image that a mistyped name is close to, or else lets the user choose one. */
+function nameFix(image: string, fix: Message, view: ServiceView): Advice {
+  const earlier = view.slots.flatMap(({ tasks }) => tasks.filter(hadContainer));
+  const meant = meantImage(
+    image,
+    earlier.map(({ Spec }) => Spec.ContainerSpec?.Image?.split('@')[0] ?? ''),
+  );
+  return meant
+    ? changeFix(view, say('The name is probably a typo for {0}.', meant), {
+        flags: `--image ${quoted(meant)}`,
+        key: 'image',
+        value: meant,
+      })
+    : changeFix(view, fix, { flags: '--with-registry-auth --image IMAGE', key: 'image' });
 }
 
 /** Names the interface that a crashed engine has left. It is called after the VXLAN ID and the network that had it. */

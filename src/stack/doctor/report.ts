@@ -2,7 +2,7 @@ import type { Service } from '../../api';
 import type { Diagnosis, Observation } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
 import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
-import { shortList, theSwarm, verbatim } from '../../diagnosis/finding';
+import { bySeverity, shortList, theSwarm, verbatim } from '../../diagnosis/finding';
 import { stackOf } from '../../diagnosis/observation';
 import type { Matrix, ProbeResult } from '../../diagnosis/probe/probe';
 import { latestChange } from '../../diagnosis/read';
@@ -11,7 +11,12 @@ import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ClusterView } from '../checks';
-import { risksOf } from './risks';
+import type { TriedConnection } from '../connections/connection';
+import { uncheckedConnections, withBroken, withoutShown } from './broken';
+import { movedFromData } from './moved';
+import { withMutualWaits } from './mutual-wait';
+import type { Risk } from './risks';
+import { risksOf, runningStacks, withRisks } from './risks';
 import type { PowerLoss, WhatIf } from './what-if';
 
 export interface Report extends Diagnosis {
@@ -23,6 +28,15 @@ export interface Report extends Diagnosis {
   readonly probe?: Matrix;
 }
 
+/** An observation with the objects that only the report needs. */
+export type ExaminedSwarm = Observation & Pick<ClusterView, 'configs' | 'volumes'>;
+
+/** The results of a swarm's connections on a copy, or the reason why there are none. */
+export interface Connections {
+  readonly tried: readonly TriedConnection[];
+  readonly failure?: Message;
+}
+
 export const ofStack = (stack: string | undefined) =>
   stack === undefined ? undefined : (service: Service) => stackOf(service) === stack;
 
@@ -30,7 +44,11 @@ const traffic = say('Traffic between nodes: a blocked VXLAN port and a small MTU
 const powerLoss = say('The loss of a node. Try it on a copy (--what-if).');
 
 /** Builds the doctor's report. Throws if the swarm has no such stack. */
-export function reportOf(swarm: Observation, stack?: string): Report {
+export function reportOf(
+  swarm: ExaminedSwarm,
+  stack?: string,
+  { tried, failure }: Connections = { tried: [] },
+): Report {
   const { nodes, networks, tasks } = swarm;
   const services = swarm.services?.filter(ofStack(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
   if (stack !== undefined && services?.length === 0) {
@@ -38,10 +56,13 @@ export function reportOf(swarm: Observation, stack?: string): Report {
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
   }
   const diagnosis = diagnose(swarm, ofStack(stack));
-  const findings = [...diagnosis.findings];
-  const unchecked = [...diagnosis.unchecked];
+  let findings = [...diagnosis.findings, ...movedFromData(swarm, services ?? [])];
+  const unchecked = [...diagnosis.unchecked, ...(failure ? [failure] : uncheckedConnections(tried))];
+  let risks: Risk[] = [];
   try {
-    if (services && networks) findings.push(...risksOf(swarm, services));
+    const stacks = services && networks ? runningStacks(swarm, services) : [];
+    findings = withMutualWaits(findings, swarm, stacks);
+    risks = withoutShown(risksOf(swarm, stacks), tried);
   } catch (error) {
     // A spec that no stack file can express must not abort the diagnosis.
     unchecked.push(
@@ -57,21 +78,23 @@ export function reportOf(swarm: Observation, stack?: string): Report {
     services &&
     networks &&
     tasks && { nodes: nodes.length, services: services.length, networks: networks.length };
-  return { findings, unchecked, examined };
+  return { findings: withRisks(withBroken(findings, tried, swarm), risks).sort(bySeverity), unchecked, examined };
 }
 
 /** Builds the doctor's report for a file from `swarmscope snapshot`. */
 export function reportOfSnapshot(
-  { nodes, services, networks, tasks, time, lacksHistory }: ClusterView,
+  { nodes, services, networks, tasks, volumes, time, lacksHistory }: ClusterView,
   stack?: string,
+  connections?: Connections,
 ): Report {
   if (!tasks || !nodes)
     throw new Error('the file has no tasks to examine. Save one with "swarmscope snapshot -o FILE"');
   const now = Date.parse(time ?? '') || latestChange([...nodes, ...tasks]);
   const trustRoot = nodes.find(({ ManagerStatus }) => ManagerStatus?.Leader)?.Description?.TLSInfo?.TrustRoot;
   const report = reportOf(
-    { now, trustRoot, nodes, services, tasks, networks: networks?.filter(({ Scope }) => Scope === 'swarm') },
+    { now, trustRoot, nodes, services, tasks, volumes, networks: networks?.filter(({ Scope }) => Scope === 'swarm') },
     stack,
+    connections,
   );
   // Without their history, a one-shot service and one that crashes look alike.
   const unknown = report.findings.filter(({ code }) => lacksHistory && code === 'tasks-missing');

@@ -1,0 +1,90 @@
+// Turns the results of connections on a copy into findings.
+import type { Finding, Observation } from '../../diagnosis';
+import { causeOf } from '../../diagnosis/causes';
+import { aboutService } from '../../diagnosis/finding';
+import { editFix, sentences } from '../../diagnosis/fixes';
+import { stackOf } from '../../diagnosis/observation';
+import { replicasOf } from '../../diagnosis/slots';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { english, say } from '../../formats/message';
+import type { TriedConnection } from '../connections/connection';
+import { brokenOf, codesOf, lineOf, titleOf } from '../connections/words';
+import type { Risk } from './risks';
+import { failuresByService } from './risks';
+
+/** Adds a warning for each broken connection. The connection of a failing client goes into that client's finding. */
+export function withBroken(
+  findings: readonly Finding[],
+  connections: readonly TriedConnection[],
+  { services = [] }: Observation,
+): Finding[] {
+  const byName = new Map(services.map((service) => [service.Spec.Name, service]));
+  const failures = failuresByService(findings);
+  const reported = new Set(findings.flatMap(({ code, services = [] }) => services.map((id) => `${code} ${id}`)));
+  const isReported = (connection: TriedConnection) => {
+    const servers = (connection.leadsTo ?? []).flatMap((name) => byName.get(name) ?? []);
+    // The judge speaks for a server that should run and doesn't.
+    if (connection.code === 'no-task') return servers.some((server) => replicasOf(server) > 0);
+    return codesOf(connection).some((code) => servers.some(({ ID }) => reported.has(`${code} ${ID}`)));
+  };
+  const failureOf = ({ kind, service }: TriedConnection) =>
+    kind === 'reference' || kind === 'upstream' ? failures.get(byName.get(service)?.ID ?? '') : undefined;
+  const broken = brokenOf(connections).filter(
+    (connection) => byName.has(connection.service) && !isReported(connection),
+  );
+  const byClient = groupBy(broken, failureOf);
+  const unserved = groupBy(
+    connections.filter((connection) => connection.code === 'no-task' && isReported(connection)),
+    failureOf,
+  );
+  const explained = findings.map((finding): Finding => {
+    const own = byClient.get(finding) ?? [];
+    const down = finding.code === 'mutual-wait' ? [] : (unserved.get(finding) ?? []);
+    if (own.length + down.length === 0) return finding;
+    const evidence = [
+      ...finding.evidence,
+      ...own.map((connection) => say('A connection fails on a simulated copy: {0}', [lineOf(connection)])),
+      ...down.map((connection) => say('A server that it needs is down: {0}', [titleOf(connection)])),
+    ];
+    return { ...finding, evidence, fix: sentences(finding.fix, own[0]?.fix), question: own[0]?.question };
+  });
+  const warnings = (byClient.get(undefined) ?? []).map((connection): Finding => {
+    const service = byName.get(connection.service)!;
+    const cause = causeOf('broken-connection', titleOf(connection), connection.cause!);
+    return {
+      ...cause,
+      ...editFix(connection.fix ?? cause.fix, stackOf(service)),
+      severity: 'warning',
+      subject: aboutService(service),
+      evidence: [say('This result comes from a simulated copy. No request was sent on the swarm.')],
+      services: [connection.service, ...(connection.leadsTo ?? [])].flatMap((name) => byName.get(name)?.ID ?? []),
+      question: connection.question,
+    };
+  });
+  return [...explained, ...warnings];
+}
+
+/** Drops the risks that a broken connection has shown. */
+export function withoutShown(risks: readonly Risk[], connections: readonly TriedConnection[]): Risk[] {
+  const broken = groupBy(
+    connections.filter(({ result }) => result === 'fails'),
+    ({ service }) => service,
+  );
+  // The copy sees all stacks, so it may know a name that `check` calls unknown.
+  const shows = (connection: TriedConnection, { code, message }: Risk) =>
+    connection.kind === 'reference'
+      ? [...codesOf(connection), 'unknown-name'].includes(code) && english(message).includes(connection.host)
+      : codesOf(connection).includes(code);
+  return risks.filter((risk) => !broken.get(risk.name)?.some((connection) => shows(connection, risk)));
+}
+
+/** Returns one line for each reason why connections weren't checked. */
+export function uncheckedConnections(connections: readonly TriedConnection[]): Message[] {
+  const open = connections.filter(({ result, code }) => result === 'not checked' && code !== 'no-task');
+  return [...groupBy(open, ({ cause }) => cause?.text).values()].map((group) =>
+    group.length > 1
+      ? say('{0} connections, such as {1}', group.length, [lineOf(group[0]!)])
+      : say('A connection: {0}', [lineOf(group[0]!)]),
+  );
+}

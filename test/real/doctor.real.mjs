@@ -1,0 +1,104 @@
+// The doctor's findings on a real swarm, each beside what the real `docker` says.
+import assert from 'node:assert/strict';
+import { until } from '../ui/until.mjs';
+
+const shop = (networks) => `
+services:
+  db: { image: acme/db:1, networks: [back], deploy: { endpoint_mode: dnsrr } }
+  api: { image: acme/web:1, networks: [${networks}], environment: { DB_URL: "http://db" }, deploy: { endpoint_mode: dnsrr } }
+networks: { front: {}, back: {} }
+`;
+
+const pair = `
+services:
+  a: { image: acme/web:1, deploy: { endpoint_mode: dnsrr }, healthcheck: { test: "wget -qO- http://b", interval: 1s, retries: 2 } }
+  b: { image: acme/web:1, deploy: { endpoint_mode: dnsrr }, healthcheck: { test: "wget -qO- http://a", interval: 1s, retries: 2 } }
+`;
+
+export default async function test(swarm, step) {
+  const troubles = async (...args) =>
+    JSON.parse((await swarm.swarmscope('doctor', '--format', 'json', ...args)).out).findings.filter(
+      ({ severity }) => severity !== 'note',
+    );
+  const findingOf = (code, subject) =>
+    until(async () => (await troubles()).find((found) => found.code === code && found.subject === subject), code);
+  const runFix = ({ fix }, node = swarm.nodes[0]) => {
+    const [program, ...args] = fix.split('\n')[1].split(' ');
+    return program === 'docker' ? node.docker(...args, '--detach') : node.shell(args.join(' '));
+  };
+  const create = (name, ...args) =>
+    swarm.docker('service', 'create', '--detach', '--endpoint-mode', 'dnsrr', '--name', name, ...args);
+  const tasksOf = (service, format, ...args) =>
+    swarm.docker('service', 'ps', '--no-trunc', '--format', format, ...args, service);
+  const nodeOf = async (service) =>
+    /^(\S+) Running/m.exec(await tasksOf(service, '{{.Node}} {{.CurrentState}}', '-f', 'desired-state=running'))?.[1];
+  async function exec(service, script) {
+    const node = swarm.node(await until(() => nodeOf(service), `a task of ${service}`));
+    const container = await node.docker('ps', '--quiet', '--filter', `name=^${service}\\.`);
+    return node.tryDocker('exec', container.trim(), 'sh', '-c', script);
+  }
+
+  await step('finds a task that has moved away from its volume, and the fix brings the data back', async () => {
+    await create('store', '--mount', 'source=data,target=/data', 'acme/db:1');
+    await exec('store', 'echo precious > /data/file');
+    const home = await nodeOf('store');
+    assert.deepEqual(await troubles(), []);
+    await swarm.docker('node', 'update', '--availability', 'drain', home);
+    await until(async () => ![undefined, home].includes(await nodeOf('store')), 'the move');
+    await swarm.docker('node', 'update', '--availability', 'active', home);
+    assert.match((await exec('store', 'cat /data/file')).err, /No such file/);
+    const finding = await findingOf('data-left-behind', 'store');
+    assert.match(finding.message, new RegExp(`from ${home} to ${await nodeOf('store')}`));
+    await runFix(finding);
+    await until(async () => (await nodeOf('store')) === home, 'the way back');
+    assert.match((await exec('store', 'cat /data/file')).out, /precious/);
+    assert.deepEqual(await troubles(), []);
+  });
+
+  await step('finds a broken connection on a copy, and wget in the real task agrees', async () => {
+    await swarm.deploy('shop', shop('front'));
+    await swarm.replicas('shop_db', '1/1');
+    assert.match((await exec('shop_api', 'wget -qO- $DB_URL')).err, /bad address 'db'/);
+    const [finding, ...others] = await troubles('shop');
+    assert.deepEqual([finding.code, others], ['broken-connection', []]);
+    assert.match(`${finding.message} ${finding.evidence}`, /shop_api → db:80.*share no network.*copy/);
+    await swarm.deploy('shop', shop('front, back'));
+    await until(async () => (await exec('shop_api', 'wget -qO- $DB_URL')).status === 0, 'an answer of db');
+    assert.deepEqual(await troubles('shop'), []);
+  });
+
+  await step('finds attempts that an outage has used up, and the fix starts the service', async () => {
+    const attempts = ['--restart-max-attempts', '1', '--restart-delay', '1s', '--env', 'QUEUE_HOST=queue'];
+    const script = 'wget -qO- http://$QUEUE_HOST && exec serve';
+    await create('orders', '--network', 'shop_back', ...attempts, 'acme/web:1', 'sh', '-c', script);
+    await until(async () => (await tasksOf('orders', '{{.Error}}')).match(/non-zero/g)?.length === 2, 'two failures');
+    await create('queue', '--network', 'shop_back', 'acme/db:1');
+    await swarm.replicas('queue', '1/1');
+    const finding = await findingOf('crash-loop', 'orders');
+    assert.match(finding.fix, /while queue was down/);
+    assert.equal(await tasksOf('orders', '{{.ID}}', '-f', 'desired-state=running'), '');
+    await runFix(finding);
+    assert.equal((await exec('orders', 'wget -qO- http://queue')).status, 0);
+  });
+
+  await step('names a leftover VXLAN interface, and the fix lets the task start', async () => {
+    const id = (await swarm.docker('network', 'create', '--driver', 'overlay', 'stale')).trim();
+    const format = '{{index .Options "com.docker.network.driver.overlay.vxlanid_list"}}';
+    const number = await until(async () => Number(await swarm.docker('network', 'inspect', '-f', format, 'stale')));
+    const node = swarm.node('swarm-2');
+    const link = `vx-${number.toString(16).padStart(6, '0')}-${id.slice(0, 5)}`;
+    await node.shell(`ip link add ${link} type vxlan id ${number} dstport 4789`);
+    await create('blocked', '--network', 'stale', '--constraint', 'node.hostname==swarm-2', 'acme/web:1');
+    await until(async () => (await tasksOf('blocked', '{{.Error}}')).includes('file exists'), 'the error');
+    await runFix(await findingOf('start-failed', 'blocked'), node);
+    await swarm.replicas('blocked', '1/1');
+  });
+
+  await step("reports two services that wait for each other's names as one finding", async () => {
+    await swarm.deploy('pair', pair);
+    const finding = await findingOf('mutual-wait', 'pair_a');
+    assert.match(finding.message, /pair_a, pair_b/);
+    assert.equal((await troubles('pair')).length, 1);
+    for (const service of ['pair_a', 'pair_b']) await swarm.replicas(service, '0/1');
+  });
+}
