@@ -154,7 +154,8 @@ describe('swarmscope check', () => {
     write('.env', Buffer.from('NAME=a\n', 'utf16le'));
     expect(await check([write('open.yml', 'services: {web: {image: "nginx:$NAME"}}\n')])).toBe(0);
     expect(out).toContain('line 1: this is UTF-16 text');
-    expect(out).toContain('invalid env file (a.env): invalid utf8 bytes at line 1: [65 61 103 114 252 110]');
+    expect(out).toContain('invalid env file (a.env): invalid utf8 bytes at line 1');
+    expect(out).not.toContain('252');
   });
 
   it('reads - from the standard input, and names the removal of "profiles" as the second choice', async () => {

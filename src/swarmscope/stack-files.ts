@@ -64,8 +64,10 @@ export const stackFiles = {
 function readEnvFile(file: string): Readonly<Record<string, string>> {
   const text = readTextFile(file);
   try {
-    return parseDotEnv(text, lookupIn(environment()), (name) =>
-      printError(`${file} uses the variable ${name}, which isn't set and so is empty`),
+    return parseDotEnv(text, lookupIn(environment()), (name, message) =>
+      printError(
+        message ? `${file}: ${message}` : `${file} uses the variable ${name}, which isn't set and so is empty`,
+      ),
     );
   } catch (error) {
     throw new Error(`${file}: ${(error as Error).message}`);

@@ -71,8 +71,8 @@ export class StackVariables implements vscode.Disposable {
       const own = parseDotEnv(
         text,
         (variable) => given[variable],
-        (variable) => {
-          if (!isSimulated) throw new Error(t('It uses the variable {0}, which isn’t set.', variable));
+        (variable, message) => {
+          if (!isSimulated) throw new Error(message ?? t('It uses the variable {0}, which isn’t set.', variable));
         },
       );
       return { source, env: { ...given, ...own }, title: titleOf(name) };

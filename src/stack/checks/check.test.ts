@@ -62,7 +62,7 @@ describe('checks of stack files', () => {
     expect(told('B="two\nlines"\nexport A = $B')).toEqual([expect.stringContaining('doesn’t read .env')]);
     expect(told('B="two\nA=1"')).toEqual([expect.stringContaining('"A" has no default')]);
     expect(told('A=1\n\nB=${C')).toEqual([
-      'Can’t read the .env file next to this one: line 3: Invalid template: "${C".',
+      expect.stringContaining('next to this one: line 3: the value of B has an invalid template;'),
       expect.stringContaining('doesn’t read .env'),
     ]);
   });
