@@ -150,7 +150,7 @@ beforeAll(async () => {
   objects.services.values = () => running;
   const nodes = await client.nodes.list();
   objects.nodes.values = () => nodes;
-  const model = { simulated: true, objects, touchAll() {}, onDidChange: () => () => {} };
+  const model = { simulated: true, connection: {}, objects, touchAll() {}, onDidChange: () => () => {} };
   const session = { client: () => client, clientForCommand: () => client, simulation: async () => simulation };
   app = { client, session, log, model, context: { secrets, globalState: { get: () => ({}) } } } as unknown as App;
   Object.assign(documents, { variables: new StackVariables(app) });

@@ -7,13 +7,14 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
 import { userFilesFor } from '../cluster/user-files';
-import { deploymentEffects, effectsText } from '../commands/effects';
+import type { Write } from '../commands/confirm-write';
+import { confirmDeployment, confirmWrite, undoing } from '../commands/confirm-write';
 import type { StackDocuments } from '../stack-files/documents';
 import type { Variables } from '../stack-files/variables';
 import { currentSwarm } from '../stack-files/variables';
 import { converge, showProgress } from '../ui/convergence';
 import { notifyProgress } from '../ui/notify';
-import { confirm, notifyWithUndo } from '../ui/undo';
+import { notifyWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
 import { settleVariables } from './choose-variables';
 import { baseName, chooseFile, loadFile, nameStack, readerFor, throwRefusal, usesVariables } from './files';
@@ -85,9 +86,8 @@ export async function deploy(
       formatMessage(message, t),
     );
     const source = usesVariables(loaded) ? [variables.title] : [];
-    const effects = deploymentEffects(app.model.objects, cluster, loaded.config, stack, prune);
-    const detail = effectsText(app.real, effects, [...source, ...emptied]);
-    if (!(await confirm(t('Deploy the stack {0}?', stack), t('Deploy'), detail))) return undefined;
+    const deployment = { stack, loaded, prune, read: readerFor(file) };
+    if (!(await confirmDeployment(app, client, deployment, [...source, ...emptied]))) return undefined;
   }
   const images = Object.values(loaded.config.services).flatMap(({ image }) => image ?? []);
   const registryAuth = await loginsFor(app, client, images, call);
@@ -111,7 +111,9 @@ export async function deploy(
     return { stack, services: services.map(({ name }) => name) };
   }
   const undo = async () => {
-    await restore(client, stack, before, undefined, registryAuth);
+    const write: Write = (to) => restore(to, stack, before, undefined, registryAuth);
+    if (!(await confirmWrite(app, client, undoing(), write))) return;
+    await write(client);
     await prepared?.undo();
   };
   return showDeployment(app, stack, before.services.length === 0, run, undo, ready);

@@ -1,4 +1,4 @@
-import { officialImages } from '../../../daemon/images/catalogue/official';
+import { officialImages } from '../../../formats/image-names';
 import { isImageReference, parseReference } from '../../../formats/reference';
 import { constraintText } from '../../../swarm/constraint';
 import { unsetText } from '../../compose/interpolate';
