@@ -1,6 +1,6 @@
 import { formatCpus, formatSize } from '../../formats/size';
 import { failedConstraint } from '../constraint';
-import { filters, missingPlugin } from './filters';
+import { architecture, filters, missingPlugin } from './filters';
 import type { NodeView } from './node-info';
 import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from './node-info';
 import type { Requirements } from './requirements';
@@ -45,11 +45,14 @@ export function remediesFor(task: Requirements, nodes: readonly PastNode[]): str
           if (remedy) remedies.add(remedy);
         }
         break;
-      case 'Platform':
-        remedies.add(
-          `add a node of platform ${task.platforms.map(({ OS, Architecture }) => `${OS || 'any'}/${Architecture || 'any'}`).join(' or ')}`,
-        );
+      case 'Platform': {
+        const built = task.platforms.map(({ OS, Architecture }) => `${OS || 'any'}/${Architecture || 'any'}`);
+        const { OS, Architecture } = here[0]!.node.Description?.Platform ?? {};
+        const needed = task.platforms.some((platform) => platform.OS === OS) ? architecture(Architecture) : OS;
+        if (needed) remedies.add(`the image is for ${built.join(' and ')}: build it for ${needed}`);
+        remedies.add(`add a node of platform ${built.join(' or ')}`);
         break;
+      }
       case 'HostPort': {
         const ports = task.footprint.hostPorts.join(', ');
         for (const node of here.slice(0, most)) remedies.add(`free the host port ${ports} on ${nameOf(node)}`);
@@ -116,6 +119,11 @@ function isLargeEnough({ footprint }: Requirements, { node }: PastNode): boolean
  */
 function freeResources(task: Requirements, nodes: readonly PastNode[]): string[] {
   const { footprint } = task;
+  const absent = footprint.generic.filter(({ kind, value }) =>
+    nodes.every(({ node }) => describedGeneric(node, kind) < value),
+  );
+  if (absent.length > 0)
+    return absent.map(({ kind, value }) => `add a node that offers ${value} ${kind}, or remove that reservation`);
   const lacking = nodes
     .filter((node) => isLargeEnough(task, node))
     .map((node) => {
