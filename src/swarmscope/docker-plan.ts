@@ -34,7 +34,7 @@ const flags: readonly Flag[] = [
   },
   { name: 'show-values', text: 'Show values that may be credentials' },
   { name: 'variables', value: 'string', text: 'File with variables for the Compose files' },
-  { name: 'strict', text: 'Exit with 1 for a specific doubt, or if data stays behind' },
+  { name: 'strict', text: 'Exit with 1 for a specific doubt, a connection that breaks, or data left behind' },
   { name: 'with-registry-auth', text: 'Plan a deployment that sends your registry login to the nodes' },
 ];
 

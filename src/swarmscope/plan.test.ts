@@ -77,7 +77,7 @@ it('tells where the files are wrong, and what would run and not work', async () 
     'services:\n  web: {image: x, networks: [a], environment: {DB_HOST: db}}\n  db: {image: redis}\nnetworks: {a: {}}\n';
   expect(await plan([stack(apart)])).toBe(0);
   expect(out).toMatch(
-    /the tasks would start, .*have an error\n[\s\S]*Wrong in the files:\n.*shop-stack\.yml:2 {2}"db" doesn’t resolve from "web"/,
+    /the tasks would start, .*a connection would fail\n[\s\S]*shop-stack\.yml:2 {2}shop_web → db .*share no network/,
   );
 });
 

@@ -35,12 +35,13 @@ ${trialUsage}
       --format FORMAT       text, json or markdown (default text)
       --detailed-exitcode   Exit with 2 if the deployment would work and change something, and with 1
                             if a file can't be read
-      --strict              Exit with 1 for a specific doubt, or if data stays behind
+      --strict              Exit with 1 for a specific doubt, a connection that breaks, a new error in
+                            the files, data that stays behind, or an unset variable that changes a value
 
-The plan begins with its verdict, data that stays behind, outages, and the things that it couldn't check. With --context or
---host, the swarm's engine asks the registries about each image, with your login. Several files make one stack, and later
-files override earlier ones. The exit status is 1 if the engine would refuse the deployment, an update would get stuck,
-pause or roll back, or tasks wouldn't run. It is 2 if a file can't be read.
+The plan begins with its verdict, broken connections, data that stays behind, outages, and the things that it couldn't
+check. With --context or --host, the swarm's engine asks the registries about each image, with your login. Several files
+make one stack, and later files override earlier ones. The exit status is 1 if the engine would refuse the deployment, an
+update would get stuck, pause or roll back, or tasks wouldn't run. It is 2 if a file can't be read.
 `;
 
 const options = {

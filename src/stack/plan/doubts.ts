@@ -12,6 +12,7 @@ import { isFailure } from '../../swarm/precedent';
 import { sharedFolder } from '../checks/rules/local-data';
 import { scopedName } from '../convert/namespace';
 import { taggedImage } from '../deploy/image';
+import { mayComplete } from '../trial/failures';
 import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
 import type { ChangedService, Evidence, TrialService } from './evidence';
 import { distinctSpecs, nodesFor, openRisks } from './evidence';
@@ -115,17 +116,13 @@ export function* settingDoubts(
   evidence: Evidence,
   isUnknown: boolean,
 ): Generator<Doubt> {
-  const mount = healthCheckMount(wanted.TaskTemplate.ContainerSpec);
-  if (mount)
-    yield specific(
-      'health-check',
-      name,
-      say('whether the health check of {0} passes: it reads {1} in {2}', name, mount.Target!, mount.Source!),
-    );
-  const shown = settingsOf((showValues ? wanted : withoutCredentials(wanted)).TaskTemplate);
-  const current = distinctSpecs(running).flatMap(settingsOf);
-  const present = new Set(current.map(({ text }) => text));
   const nodes = nodesFor(wanted, cluster);
+  yield* healthMountDoubts({ name, running, wanted }, nodes);
+  const shown = settingsOf((showValues ? wanted : withoutCredentials(wanted)).TaskTemplate);
+  // A job has no running task to prove its settings. If its last run failed, the copy knows that.
+  const hasEnded = before !== undefined && running.length === 0 && mayComplete(before);
+  const current = (hasEnded ? [before.Spec.TaskTemplate] : distinctSpecs(running)).flatMap(settingsOf);
+  const present = new Set(current.map(({ text }) => text));
   const oldNodes = before ? nodesFor(before.Spec, cluster) : [];
   const risks = openRisks({ before, running, wanted });
   const ofProgram = risks.flatMap((risk) => risk.with ?? []);
@@ -141,7 +138,8 @@ export function* settingDoubts(
       if (!proven && !present.has(text) && (cluster || isUnknown)) ofProgram.push(short);
       continue;
     }
-    const isUnchanged = on === 'node' && running.some(({ NodeID }) => proven?.has(NodeID)) && present.has(text);
+    const isUnchanged =
+      on === 'node' && (hasEnded || running.some(({ NodeID }) => proven?.has(NodeID))) && present.has(text);
     const open = nodes.filter((node) => !proven?.has(node.ID) && !(isUnchanged && oldNodes.includes(node)));
     // Without a swarm, the assumed commands already cover folders and volumes.
     if (cluster?.nodes ? open.length === 0 : on === 'place' && !cluster) continue;
@@ -168,6 +166,27 @@ export function* settingDoubts(
     unproven.size > 0
       ? say('whether {0} can start on {1} with {2}', name, hostnamesOf([...unproven]), ofNodes.join('; '))
       : say('whether the nodes can start {0} with {1}', name, ofNodes.join('; ')),
+  );
+}
+
+/** Yields a doubt about a health check that reads a mount, unless it passes with that mount on each of the `nodes`. */
+function* healthMountDoubts(
+  { name, running, wanted }: Pick<ChangedService, 'name' | 'running' | 'wanted'>,
+  nodes: readonly Node[],
+): Generator<Doubt> {
+  const container = wanted.TaskTemplate.ContainerSpec;
+  const mount = healthCheckMount(container);
+  if (!mount) return;
+  const passing = running.filter(
+    ({ Spec: { ContainerSpec: old } }) =>
+      sameSpec(old?.Healthcheck?.Test, container?.Healthcheck?.Test) && healthCheckMount(old)?.Source === mount.Source,
+  );
+  const proven = new Set(passing.map(({ NodeID }) => NodeID));
+  if (nodes.length > 0 && nodes.every(({ ID }) => proven.has(ID))) return;
+  yield specific(
+    'health-check',
+    name,
+    say('whether the health check of {0} passes: it reads {1} in {2}', name, mount.Target!, mount.Source!),
   );
 }
 

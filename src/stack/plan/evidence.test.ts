@@ -154,7 +154,10 @@ describe('the verdict has one voice', () => {
       services: { ...web({ environment: { DB_HOST: 'db' } }).services, db: { image: 'redis', networks: ['b'] } },
       networks: { b: {} },
     };
-    expect(verdictText(await plan(apart, cluster))).toMatch(/^the tasks would start, .*the files have an error$/);
+    const unlinked = await plan(apart, cluster);
+    expect(verdictText(unlinked)).toMatch(/^the tasks would start, .*but a connection would fail$/);
+    const flaws = unlinked.flaws!.map((flaw) => ({ ...flaw, isRepeated: false }));
+    expect(verdictText({ ...unlinked, brokenConnections: [], flaws })).toMatch(/but the files have an error$/);
     const guess = await plan(web({ environment: { DB_URL: 'postgres://legacy:5432/x' } }), cluster);
     expect(planText(guess)).toMatch(/would work.*Warnings:\n.*"legacy".*This is a guess/s);
     const deploy = { mode: 'global', update_config: { order: 'start-first' } };

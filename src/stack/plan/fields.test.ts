@@ -145,6 +145,21 @@ describe('a change of a field gets a doubt only in a direction that can break', 
     expect(doubts(`image: "api:1", ${settings}`, `image: "api:2", ${settings}`)).toBe('');
   });
 
+  it('trusts the unchanged settings of a job, but not those of a server without tasks', () => {
+    const settings = 'command: migrate, cap_add: [KILL]';
+    const job = `${settings}, deploy: {mode: replicated-job}`;
+    expect(doubts(job, job, { on: [] })).toBe('');
+    expect(doubts(job, job.replace('migrate', 'seed'), { on: [] })).toBe('with command: seed');
+    expect(doubts(settings, settings, { on: [] })).toMatch(/migrate.*KILL/);
+  });
+
+  it('doubts a health check that reads a volume, unless it passes on every node', () => {
+    const reads = (file: string) => `volumes: ["data:/data"], healthcheck: {test: "test -f /data/${file}"}`;
+    expect(doubts(reads('a'), reads('a'), { on: ['a', 'b'] })).toBe('');
+    expect(doubts(reads('a'), reads('a'))).toMatch(/reads \/data in s_data/);
+    expect(doubts(reads('a'), reads('b'), { on: ['a', 'b'] })).toMatch(/reads \/data in s_data/);
+  });
+
   it('doubts an unchanged folder on the nodes where no task has it', () => {
     const bind = 'volumes: ["/srv/a:/a"]';
     expect([doubts(bind, bind), doubts(bind, bind, { on: ['a', 'b'] })]).toEqual([

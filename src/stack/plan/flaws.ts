@@ -7,6 +7,7 @@ import type { LoadedStack } from '../compose/load';
 import { loadStack } from '../compose/load';
 import { scopedName } from '../convert/namespace';
 import { exportStack, stackText } from '../export/export-stack';
+import type { BrokenConnection } from './connections';
 import { withFileValues } from './credentials';
 import type { Plan, PlanFailure, PlanFlaw, PlanOptions } from './plan';
 import { hasChanges, isSound } from './verdict';
@@ -95,6 +96,15 @@ export function withFlaws(
     failures.set(service, { ...failure, evidence, fix: failure.fix || (fixes[0] ? words(fixes[0].title) : '') });
     causes.add(flaw);
   }
+  const byService = groupBy(found, serviceOf);
+  const brokenConnections = tried.brokenConnections?.map((broken) => {
+    const same = [broken.service, ...(broken.leadsTo ?? [])]
+      .flatMap((service) => byService.get(service) ?? [])
+      // A server's own finding counts only if it is about the name that the server has.
+      .filter((flaw) => reports(flaw, broken) && (serviceOf(flaw) === broken.service || flaw.code === 'shared-name'));
+    for (const flaw of same) causes.add(flaw);
+    return same[0] ? { ...broken, place: `${same[0].file}:${lineOf(same[0])}` } : broken;
+  });
   const plan = failures.size > 0 ? { ...tried, failures: [...failures.values()], settledAt: undefined } : tried;
   const isRepeated = (flaw: Diagnostic) =>
     causes.has(flaw) ||
@@ -118,8 +128,13 @@ export function withFlaws(
         };
       },
     );
-  return { ...plan, flaws: [...flawsOf(false), ...flawsOf(true)] };
+  return { ...plan, ...(brokenConnections && { brokenConnections }), flaws: [...flawsOf(false), ...flawsOf(true)] };
 }
+
+/** True if a finding of `check` has the same trouble as a broken connection. */
+const reports = ({ code, message }: Diagnostic, { codes, kind, host }: BrokenConnection): boolean =>
+  codes.includes(code) &&
+  (kind === 'port' || kind === 'route' || english(message).toLowerCase().includes(host.toLowerCase()));
 
 function stopsTask({ code }: Diagnostic, name: string, { services = [], rollouts }: Plan): boolean {
   const keys = taskStoppingErrors[code];

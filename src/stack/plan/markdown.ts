@@ -1,6 +1,6 @@
 import type { Plan } from './plan';
 import { changeText, fieldText, groupWaitingTasks, outageText, planText, verdictText } from './text';
-import { flawsOf, outagesOf, unexplainedTasks, warningTexts } from './verdict';
+import { brokenConnectionsOf, flawsOf, outagesOf, unexplainedNames, unexplainedTasks, warningTexts } from './verdict';
 
 /** GitHub rejects comments over 65,536 characters. This limit leaves room for a few lines around the plan. */
 const maxCharacters = 62_000;
@@ -27,7 +27,7 @@ export function planMarkdown(plan: Plan): string {
 }
 
 function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
-  const { stack, refusal, services = [], objects, lostNames, doubts } = plan;
+  const { stack, refusal, services = [], objects, doubts, connectionNotes = [] } = plan;
   const { failures = [], assumed = [], refusalNotes = [], leftData = [] } = plan;
   const warnings = warningTexts(plan);
   const cut = (text: string) => (values || text.length <= 400 ? text : `${text.slice(0, 400)}…`);
@@ -56,6 +56,10 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
     });
   const flaws = (severity: 'error' | 'warning') =>
     flawsOf(plan, severity).map(({ file, line, message }) => `${code(`${file}:${line}`)} ${prose(message)}`);
+  const connections = (areNew: boolean) =>
+    brokenConnectionsOf(plan, areNew).map(({ message, place, fix }) =>
+      [...(place ? [code(place)] : []), prose(message), prose(fix)].join(' ').trimEnd(),
+    );
   const same = services.length - rows.length;
   const waiting = groupWaitingTasks(unexplainedTasks(plan)).map(({ tasks: [task, ...others], more }) => {
     const rest = others.length + more;
@@ -72,6 +76,13 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
       failures.map(({ message, evidence, fix }) =>
         [prose(message), ...evidence.slice(0, 2).map(code), prose(fix)].join(' ').trimEnd(),
       ),
+      first,
+    ),
+    ...list('Connections that would fail', connections(true), first),
+    ...list('Connections that fail already', connections(false), first),
+    ...some(
+      [],
+      connectionNotes.map((note) => `${prose(note)}  `),
       first,
     ),
     ...list(
@@ -91,7 +102,7 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
       [
         ...warnings.others.map(prose),
         ...flaws('warning'),
-        ...lostNames.map(({ name, from }) => `${code(name)} would no longer resolve from ${code(from)}`),
+        ...unexplainedNames(plan).map(({ name, from }) => `${code(name)} would no longer resolve from ${code(from)}`),
       ],
       later,
     ),

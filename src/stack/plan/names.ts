@@ -1,6 +1,9 @@
+import { shortList } from '../../diagnosis/finding';
+import { say } from '../../formats/message';
 import type { StoredTask } from '../../swarm/objects';
 import { shortName, stackLabel } from '../convert/namespace';
 import type { TrialCluster } from '../trial/trial-cluster';
+import type { Doubt } from './doubts';
 
 /** A name that containers of a service can no longer resolve. */
 export interface LostName {
@@ -65,6 +68,24 @@ export async function lostNames(trial: TrialCluster, before: KnownNames, stack: 
     }
   }
   return lost;
+}
+
+/** Returns a doubt about the lost names of services that stay, because a program may use a name that no spec shows. */
+export function lostNameDoubts(trial: TrialCluster, before: KnownNames, lost: readonly LostName[]): Doubt[] {
+  const removed = new Set(
+    [...before.from].flatMap(([service, { own }]) => (trial.swarm.store.named('service', service) ? [] : [...own])),
+  );
+  const open = lost.filter(({ name }) => !removed.has(name));
+  if (open.length === 0) return [];
+  const [services = [], names = []] = (['from', 'name'] as const).map((key) => [
+    ...new Set(open.map((each) => each[key])),
+  ]);
+  const message = say(
+    'whether {0} can do without the names that no longer resolve: {1}',
+    shortList(services),
+    shortList(names),
+  );
+  return [{ kind: 'specific', code: 'lost-names', services, message }];
 }
 
 function runningTasks(trial: TrialCluster): Map<string, StoredTask> {

@@ -27,12 +27,15 @@ import { machinesOf } from '../trial/machines';
 import { copyMountedFiles, mountedFiles } from '../trial/mounted-files';
 import type { Rollout } from '../trial/rollout';
 import { lowestCapacity, RolloutRecorder, timeWithoutTasks } from '../trial/rollout';
+import type { ServiceNameFilter } from '../trial/settled';
 import { copySettleTimeout, settle } from '../trial/settled';
 import { TrialCluster } from '../trial/trial-cluster';
 import type { WaitingTask } from '../trial/waiting-tasks';
 import { waitingTasks } from '../trial/waiting-tasks';
 import type { ObjectChange } from './changes';
 import { changesBetween, objectsOf } from './changes';
+import type { PlannedConnections } from './connections';
+import { watchConnections } from './connections';
 import { shownRefusal, withFileValues, withoutQuotedValues } from './credentials';
 import { deploy } from './deployment';
 import type { Doubt } from './doubts';
@@ -44,7 +47,7 @@ import type { LeftData } from './left-data';
 import { leftData } from './left-data';
 import { explainPortRace } from './moved-ports';
 import type { LostName } from './names';
-import { knownNames, lostNames } from './names';
+import { knownNames, lostNameDoubts, lostNames } from './names';
 import { neighbourhood } from './neighbourhood';
 import { giveUpLimits, outcomeOf, waitFor } from './outcome';
 import type { RegistryAnswers } from './registry';
@@ -58,7 +61,7 @@ import { warningsOf } from './warnings';
  * The predicted effects of `docker stack deploy` on a cluster, as plain data. Times are milliseconds since the
  * deployment began.
  */
-export interface Plan {
+export interface Plan extends PlannedConnections {
   readonly stack: string;
   /**
    * The error with which the docker command or the engine would reject the deployment. Earlier steps would still take
@@ -120,7 +123,7 @@ export interface PlanFlaw {
   readonly code: string;
   readonly message: string;
   readonly fix?: string;
-  /** True if a failure or a left-behind volume already reports this problem. */
+  /** True if a failure, a broken connection or a left-behind volume already reports this problem. */
   readonly isRepeated?: boolean;
   /** True for an error of `check` that the running stack doesn't have. */
   readonly isNew?: boolean;
@@ -280,23 +283,13 @@ async function tryOnce(
     const old = await objectsOf(trial.client);
     const oldTasks = new Set(trial.all('task').map(({ ID }) => ID));
     const names = knownNames(trial, stack);
+    const words = wordsFor(options);
+    const connectionsAfter = await watchConnections(trial, options, words);
     recorder.begin();
     const { refusal, reasons, sent } = await deploy(trial, options, staying, guesses);
     const restedAt = await waitFor(trial, recorder, isOwn, options.signal);
     const pending = await waitingTasks(trial, isOwn);
-    const jobs = new Set(trial.all('service').flatMap((service) => (isJob(service) ? service.Spec.Name : [])));
-    const rollouts = recorder.rollouts
-      .filter(({ service }) => isOwn(service))
-      .filter(({ tasks, updates }) => updates.length > 0 || tasks.some((task) => task.states.length > 1))
-      .map(
-        (rollout): PlannedRollout => ({
-          ...rollout,
-          before: rollout.capacity[0]!.running,
-          lowest: lowestCapacity(rollout),
-          down: timeWithoutTasks(rollout),
-          ...(jobs.has(rollout.service) && { isJob: true }),
-        }),
-      );
+    const rollouts = rolloutsOf(trial, recorder, isOwn);
     const { failures, warnings } = await outcomeOf(trial, isOwn, rollouts, pending);
     const works = failures.length === 0 && !options.signal?.aborted;
     let settledAt = works ? restedAt : undefined;
@@ -311,7 +304,6 @@ async function tryOnce(
     const unseen = [...unknown, ...missingImages(loaded.config, images)].filter(
       (image) => options.registry?.get(taggedImage(image))?.kind !== 'found',
     );
-    const words = wordsFor(options);
     const specs = trial.all('service').map(({ Spec }) => Spec);
     const objects = changesBetween(old, await objectsOf(trial.client));
     const done = new Set(objects.flatMap(({ kind, name }) => (kind === 'service' ? [name] : [])));
@@ -322,12 +314,15 @@ async function tryOnce(
     );
     const meant = suggestImages(unseen);
     const chance = refusal === undefined ? undefined : explainPortRace(refusal, options);
+    const lost = await lostNames(trial, names, stack);
+    const connections = refusal === undefined && !options.signal?.aborted ? await connectionsAfter() : {};
     const doubts: Doubt[] = [
       ...(chance ? [chance.doubt] : []),
       ...guesses.flatMap(({ doubt }) => doubt ?? []),
       ...uncopiedDoubts(uncopied),
       ...spellingDoubts(tried, meant),
       ...doubtsOf(known, tried, evidence, unknown),
+      ...(connections.brokenConnections?.some(({ isNew }) => isNew) ? [] : lostNameDoubts(trial, names, lost)),
       ...hiddenValueDoubts(given?.hidden ?? new Map()),
     ];
     const notChecked = (['specific', 'standing'] as const)
@@ -356,7 +351,8 @@ async function tryOnce(
       services: refusal === undefined ? services : services.filter(({ service }) => done.has(service)),
       rollouts,
       pending,
-      lostNames: await lostNames(trial, names, stack),
+      lostNames: lost,
+      ...connections,
       ...(settledAt === undefined ? {} : { settledAt: settledAt - recorder.began }),
       doubts: notChecked.map(({ message }) => message),
       notChecked,
@@ -376,6 +372,23 @@ async function tryOnce(
   } finally {
     await trial.close();
   }
+}
+
+/** Returns the rollouts of the selected services in which something happened. */
+function rolloutsOf(trial: TrialCluster, recorder: RolloutRecorder, isOwn: ServiceNameFilter): PlannedRollout[] {
+  const jobs = new Set(trial.all('service').flatMap((service) => (isJob(service) ? service.Spec.Name : [])));
+  return recorder.rollouts
+    .filter(({ service }) => isOwn(service))
+    .filter(({ tasks, updates }) => updates.length > 0 || tasks.some((task) => task.states.length > 1))
+    .map(
+      (rollout): PlannedRollout => ({
+        ...rollout,
+        before: rollout.capacity[0]!.running,
+        lowest: lowestCapacity(rollout),
+        down: timeWithoutTasks(rollout),
+        ...(jobs.has(rollout.service) && { isJob: true }),
+      }),
+    );
 }
 
 function refused(stack: string, refusal: string): Plan {

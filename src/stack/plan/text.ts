@@ -6,7 +6,17 @@ import type { ObjectChange } from './changes';
 import type { Plan, PlanFlaw, PlannedRollout } from './plan';
 import type { ServicePlan } from './services';
 import type { Outage } from './verdict';
-import { flawsOf, hasChanges, isRefusedByChance, isSound, outagesOf, unexplainedTasks, warningTexts } from './verdict';
+import {
+  brokenConnectionsOf,
+  flawsOf,
+  hasChanges,
+  isRefusedByChance,
+  isSound,
+  outagesOf,
+  unexplainedNames,
+  unexplainedTasks,
+  warningTexts,
+} from './verdict';
 
 const marks: Readonly<Record<ObjectChange['change'], string>> = { create: '+', update: '~', remove: '-' };
 
@@ -14,10 +24,10 @@ const section = (title: string, lines: readonly string[]): string[] =>
   lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`), ''] : [];
 
 /**
- * Formats a plan: the verdict, left-behind data, outages and assumptions, followed by warnings, changes and rollouts.
+ * Formats a plan: the verdict, connections, left-behind data, outages and assumptions, followed by warnings, changes and rollouts.
  */
 export function planText(plan: Plan): string {
-  const { stack, refusal, rollouts, lostNames, settledAt, doubts } = plan;
+  const { stack, refusal, rollouts, settledAt, doubts, connectionNotes = [] } = plan;
   const { failures = [], assumed = [], refusalNotes = [], leftData = [] } = plan;
   const pending = unexplainedTasks(plan);
   const warnings = warningTexts(plan);
@@ -25,6 +35,11 @@ export function planText(plan: Plan): string {
     flawsOf(plan, severity).flatMap(({ file, line, message, fix }) => [
       `${file}:${line}  ${message}`,
       ...(fix === undefined ? [] : [`  fix: ${fix}`]),
+    ]);
+  const connectionLines = (areNew: boolean) =>
+    brokenConnectionsOf(plan, areNew).flatMap(({ message, place, fix }) => [
+      place ? `${place}  ${message}` : message,
+      ...(fix ? [`  fix: ${fix}`] : []),
     ]);
   return [
     `Plan for stack ${stack}: ${verdictText(plan)}`,
@@ -36,6 +51,9 @@ export function planText(plan: Plan): string {
     ]),
     ...(isSound(plan) && rollouts.length > 0 ? [`  All services would be ready after ${seconds(settledAt!)}.`] : []),
     '',
+    ...section('Connections that would fail:', connectionLines(true)),
+    ...section('Connections that fail already:', connectionLines(false)),
+    ...(connectionNotes.length > 0 ? [...connectionNotes, ''] : []),
     ...section(
       'Data stays behind:',
       leftData.map(({ message }) => message),
@@ -56,7 +74,7 @@ export function planText(plan: Plan): string {
     ...(pending.length > 0 ? ['These tasks would not run:', ...pendingLines(pending), ''] : []),
     ...section(
       'These names would no longer resolve:',
-      lostNames.map(({ from, name }) => `${name}  from ${from}`),
+      unexplainedNames(plan).map(({ from, name }) => `${name}  from ${from}`),
     ),
   ].join('\n');
 }
@@ -66,16 +84,23 @@ export function verdictText(plan: Plan): string {
   if (plan.refusal !== undefined) return 'the deployment would be refused';
   if (!isSound(plan)) return 'the deployment would fail';
   const errors = flawsOf(plan, 'error').length;
+  const broken = (areNew: boolean, one: string, several: string) => {
+    const { length } = brokenConnectionsOf(plan, areNew);
+    return length === 0 ? [] : [length === 1 ? `a connection ${one}` : `${length} connections ${several}`];
+  };
   const drawbacks = [
+    ...broken(true, 'would fail', 'would fail'),
+    ...broken(false, 'fails already', 'fail already'),
     ...(errors > 0 ? [`the files have ${errors === 1 ? 'an error' : `${errors} errors`}`] : []),
     ...(plan.leftData?.some(({ isCertain }) => isCertain) ? ['data stays behind'] : []),
   ];
   const works = drawbacks.length > 0 ? 'the tasks would start' : 'the deployment would work';
   const { emptied, defaulted } = warningTexts(plan);
   if (emptied.length + defaulted.length > 0) drawbacks.push('an unset variable changes a running value');
+  const isPartial = plan.connections?.some(({ result }) => result === 'not checked');
   return [
     hasChanges(plan) ? works : 'the deployment would change nothing',
-    ...(plan.doubts.length > 0 || plan.assumed?.length ? ['as far as it was checked'] : []),
+    ...(plan.doubts.length > 0 || plan.assumed?.length || isPartial ? ['as far as it was checked'] : []),
     ...(drawbacks.length > 0 ? [`but ${drawbacks.join(' and ')}`] : []),
   ].join(', ');
 }

@@ -1,4 +1,5 @@
 import type { RolloutTask } from '../trial/rollout';
+import type { BrokenConnection } from './connections';
 import type { Plan, PlanFlaw } from './plan';
 
 /** True if the engine accepts the deployment, its updates complete and all its tasks run. */
@@ -10,7 +11,8 @@ export function objectionsTo(plan: Plan): string[] {
   const { emptied, defaulted } = warningTexts(plan);
   const objections = {
     'an unset variable changes a running value': emptied.length + defaulted.length > 0,
-    'the change brings in an error of check': flaws.some(({ isNew }) => isNew),
+    'a connection would fail': brokenConnectionsOf(plan, true).length > 0,
+    'the change brings in an error of check': flaws.some(({ isNew, isRepeated }) => isNew && !isRepeated),
     'data stays behind': leftData.length > 0,
     'the plan has a specific doubt': notChecked.some(({ kind }) => kind === 'specific'),
   };
@@ -30,6 +32,16 @@ export const flawsOf = ({ flaws = [] }: Plan, severity: PlanFlaw['severity']): P
 /** Returns the waiting tasks of services that have no reported failure. */
 export const unexplainedTasks = ({ pending, failures = [] }: Plan): Plan['pending'] =>
   pending.filter((task) => !failures.some(({ service }) => service === task.service));
+
+/** Returns the connections that the deployment breaks or brings in broken, or else those that fail already. */
+export const brokenConnectionsOf = ({ brokenConnections = [] }: Plan, areNew: boolean): BrokenConnection[] =>
+  brokenConnections.filter(({ isNew }) => isNew === areNew);
+
+/** Returns the lost names that no broken connection reports. */
+export function unexplainedNames({ lostNames, brokenConnections = [] }: Plan): Plan['lostNames'] {
+  const reported = new Set(brokenConnections.map(({ service, host }) => `${service} ${host}`));
+  return lostNames.filter(({ from, name }) => !reported.has(`${from} ${name}`));
+}
 
 export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
   objects.length > 0 || services.some(({ change }) => change !== 'none' && change !== 'leave');
@@ -96,7 +108,21 @@ function downtime(tasks: readonly RolloutTask[], lasts: number): number {
 /** Returns a plan's JSON form, with the verdict, outages and assumptions first. */
 export function planReport(plan: Plan): object {
   const { stack, refusal, failures, leftData = [], doubts, notChecked = [], assumed, assumedImages, ...rest } = plan;
+  const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
   const verdict = isSound(plan) ? 'works' : 'fails';
   const outages = outagesOf(plan);
-  return { stack, verdict, refusal, failures, leftData, outages, doubts, notChecked, assumed, assumedImages, ...rest };
+  return {
+    stack,
+    verdict,
+    refusal,
+    failures,
+    leftData,
+    outages,
+    doubts,
+    notChecked,
+    assumed,
+    assumedImages,
+    connections,
+    ...details,
+  };
 }

@@ -2,7 +2,7 @@
 
 import type { Endpoint, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { compareTaskStates, isTerminal } from '../../api';
-import { isJob } from '../../diagnosis/observation';
+import { isJob, stateSince } from '../../diagnosis/observation';
 import { attachmentsOf } from '../../swarm/allocator/attachments';
 import type { StoredService, StoredTask } from '../../swarm/objects';
 import { isInvalidNode, meetsConstraints } from '../../swarm/orchestrator/node-validity';
@@ -34,7 +34,7 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
   const { services = [], tasks = [] } = view;
   const now = view.time
     ? Date.parse(view.time)
-    : tasks.reduce((latest, { Status }) => Math.max(latest, Date.parse(Status.Timestamp)), 0);
+    : tasks.reduce((latest, task) => Math.max(latest, Date.parse(stateSince(task))), 0);
   const byService = new Map(services.map(({ ID }) => [ID, [] as Task[]]));
   for (const task of tasks) byService.get(task.ServiceID ?? '')?.push(task);
   const drafts: Draft[] = [];
@@ -49,9 +49,9 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
         .get(original.ID)!
         .sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt))
         .map((task) => translateTask(task, original, service, translation));
-      for (const { ID, CreatedAt, Status } of seen) {
-        const isRestart = Date.parse(CreatedAt) - Date.parse(original.UpdatedAt) > 1_000;
-        if (isRestart && now - Date.parse(Status.Timestamp) < start.watched) unproven.add(ID);
+      for (const task of seen) {
+        const isRestart = Date.parse(task.CreatedAt) - Date.parse(original.UpdatedAt) > 1_000;
+        if (isRestart && now - Date.parse(stateSince(task)) < start.watched) unproven.add(task.ID);
       }
       const judged = { ...service, UpdatedAt: original.UpdatedAt };
       const Precedents = view.lacksHistory

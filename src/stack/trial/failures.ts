@@ -2,7 +2,7 @@
 
 import type { Endpoint, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
-import { isJob } from '../../diagnosis/observation';
+import { isJob, isRolledBack, stateSince } from '../../diagnosis/observation';
 import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import type { Outcome, Precedent, Trait } from '../../swarm/precedent';
 import { precedentFor, precedentOf } from '../../swarm/precedent';
@@ -32,11 +32,11 @@ const nodeStateErrors = /no longer meets|missing network attachments|No such con
 const life = { proven: 10_000, longest: 10 * 60_000 };
 
 export const slotOf = ({ Slot, NodeID }: Task): number | string | undefined => Slot || NodeID;
-const changedAt = ({ Status }: Task): number => Date.parse(Status.Timestamp);
+const changedAt = (task: Task): number => Date.parse(stateSince(task));
 const lifeOf = (task: Task): number => changedAt(task) - Date.parse(task.CreatedAt);
 
 /** True if a service's tasks may complete without being restarted. */
-const mayComplete = (service: Service): boolean =>
+export const mayComplete = (service: Service): boolean =>
   isJob(service) || (service.Spec.TaskTemplate.RestartPolicy?.Condition ?? 'any') !== 'any';
 
 /**
@@ -49,7 +49,7 @@ export function failuresOf(service: Service, tasks: readonly ObservedTask[], now
   const failed = tasks.filter(
     (task) => hasFailed(task) && lifeOf(task) < life.longest && !nodeStateErrors.test(task.Status.Err ?? ''),
   );
-  const hasStopped = /paused|rollback/.test(service.UpdateStatus?.State ?? '');
+  const hasStopped = isRolledBack(service) || service.UpdateStatus?.State === 'paused';
   const found: Precedent[] = [];
   const judged: Precedent[] = [];
   for (const task of failed) {
