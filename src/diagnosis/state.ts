@@ -30,9 +30,9 @@ export interface ServiceState {
   /** The number of slots with a task that runs on a ready node. */
   readonly running: number;
   /** The number of further tasks that run: old ones beside their replacements, or in slots that are no longer wanted. */
-  readonly surplus?: number;
+  readonly surplus: number;
   /** The number of running tasks that belong to a crash loop. */
-  readonly looping?: number;
+  readonly looping: number;
   /** The number of slots whose work is done: of a job, a one-shot service, or periodic work between two runs. */
   readonly completed: number;
   readonly wanted: number;

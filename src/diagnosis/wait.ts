@@ -58,7 +58,8 @@ export interface Verdict {
  * ready, and a pending task may get another task's room. Other causes only have to outlast a retry.
  */
 const gracePeriods = { dependency: 2 * minute, room: 45_000, other: 10_000 };
-const dependentCodes: readonly string[] = ['crash-loop', 'task-failed', 'exit-loop', 'unhealthy'];
+const isCrash = ({ code }: ServiceFinding): boolean =>
+  ['crash-loop', 'task-failed', 'exit-loop', 'unhealthy'].includes(code);
 
 const isPaused = ({ UpdateStatus }: Service): boolean => Boolean(UpdateStatus?.State.endsWith('paused'));
 const keyOf = (service: Service): string => `${service.ID} ${service.UpdateStatus?.StartedAt} ${isPaused(service)}`;
@@ -84,8 +85,10 @@ export class DeploymentWatch {
     const byService = groupBy(tasks, ({ ServiceID }) => ServiceID);
     const followed = services.map((service) => this.#follow(service, byService.get(service.ID) ?? [], swarm));
     for (const { service, state } of followed) {
-      if (state.kind === 'well' || state.isYoung) this.#sickSince.delete(service.ID);
-      else if (this.#sickSince.has(service.ID)) continue;
+      if (state.kind === 'well' || state.isYoung) {
+        // A service that has recovered may be the dependency of another.
+        if (this.#sickSince.delete(service.ID)) this.#lastProgress = now;
+      } else if (this.#sickSince.has(service.ID)) continue;
       else if (state.kind === 'sick') this.#sickSince.set(service.ID, now);
       else this.#lastProgress = now;
     }
@@ -93,8 +96,10 @@ export class DeploymentWatch {
     const failures = followed.flatMap((entry) => {
       // The status is 1 after a pause anyway, so only a dependency that has restarted is worth the wait.
       const hasOthers = entry.pause ? restarted > Number(entry.hasNewTask) : services.length > 1;
-      const isLinked = () => byService.get(entry.service.ID)?.some((task) => joinsForeignNetwork(entry.service, task));
-      return this.#failureOf(entry, now, () => hasOthers || isLinked() === true) ?? [];
+      const own = entry.state.kind === 'sick' ? (byService.get(entry.service.ID) ?? []) : [];
+      return (
+        this.#failureOf(entry, now, hasOthers || own.some((task) => joinsForeignNetwork(entry.service, task))) ?? []
+      );
     });
     const outcome =
       failures.length > 0 ? 'failed' : followed.every(({ state }) => state.kind === 'well') ? 'well' : undefined;
@@ -130,9 +135,9 @@ export class DeploymentWatch {
     return { service, state, pause, lifetime, hasNewTask: task !== undefined };
   }
 
-  #failureOf(entry: WatchedService, now: number, mayDepend: () => boolean): Failure | undefined {
+  #failureOf(entry: WatchedService, now: number, mayDepend: boolean): Failure | undefined {
     const { service, state, pause } = entry;
-    const { followsPause, followsRollback, sickTimeout, gracePeriod } = this.options;
+    const { followsPause, followsRollback } = this.options;
     if (pause && (!followsPause || state.kind === 'well' || isRolledBack(service))) return { ...entry, finding: pause };
     const rollback = state.findings.find(({ code }) => code === 'rolled-back');
     if (rollback && !followsRollback && this.#counts(service)) return { ...entry, finding: rollback };
@@ -140,20 +145,21 @@ export class DeploymentWatch {
     if (state.kind !== 'sick' || !cause) return undefined;
     const finding = pause ?? cause;
     if (state.isFinal) return { ...entry, finding };
-    const crashes = dependentCodes.includes(cause.code);
-    const shared =
-      sickTimeout ??
-      (crashes
-        ? (gracePeriod ?? (mayDepend() ? gracePeriods.dependency : undefined))
-        : cause.needsRoom && mayDepend()
-          ? gracePeriods.room
-          : undefined);
+    const shared = this.#sharedGrace(cause, mayDepend);
     const sickSince = this.#sickSince.get(service.ID)!;
     const deadline =
       shared === undefined ? sickSince + gracePeriods.other : Math.max(sickSince, this.#lastProgress) + shared;
     // A task that is starting or running may still last, unless another one has failed since the deadline.
     if ((state.retriesSince ?? now) < deadline) return undefined;
-    return { ...entry, finding, grace: crashes ? (shared ?? gracePeriods.other) : undefined };
+    return { ...entry, finding, grace: isCrash(cause) ? (shared ?? gracePeriods.other) : undefined };
+  }
+
+  /** Returns the time that a sick service gets once the others have started, or undefined if they can't help it. */
+  #sharedGrace(cause: ServiceFinding, mayDepend: boolean): number | undefined {
+    const { sickTimeout, gracePeriod } = this.options;
+    if (sickTimeout !== undefined) return sickTimeout;
+    if (isCrash(cause)) return gracePeriod ?? (mayDepend ? gracePeriods.dependency : undefined);
+    return cause.needsRoom && mayDepend ? gracePeriods.room : undefined;
   }
 }
 

@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { EngineClient } from '../../client/engine-client';
 import type { ServiceOptions, TestSwarm } from '../../diagnosis/testing/swarm';
 import { intercepted, testSwarm } from '../../diagnosis/testing/swarm';
+import type { Message } from '../../formats/message';
+import { english } from '../../formats/message';
 import { reportText } from './formats';
 import { waitForStack } from './wait';
 
@@ -12,20 +14,36 @@ const none = { RestartPolicy: { Condition: 'none' } } as const;
 /** The wait's clock is the swarm's. `each` runs before each second. */
 async function wait(swarm: TestSwarm, client: EngineClient = swarm.client, each?: (second: number) => unknown) {
   let seconds = 0;
+  const hints: string[] = [];
+  const hint = (text: Message) => hints.push(`${seconds}s ${english(text)}`);
   const sleep = async () => {
     await each?.(seconds++);
     if (!each) seconds++;
     await swarm.pass(1);
   };
-  const report = await waitForStack(client, 'shop', { timeout: 120_000, clock: { now: () => seconds * 1_000, sleep } });
-  return { text: reportText(report), fails: report.findings.some(({ severity }) => severity === 'error'), seconds };
+  const report = await waitForStack(client, 'shop', {
+    timeout: 120_000,
+    clock: { now: () => seconds * 1_000, sleep },
+    hint,
+  });
+  return {
+    text: [...hints, reportText(report)].join('\n'),
+    fails: report.findings.some(({ severity }) => severity === 'error'),
+    seconds,
+  };
 }
 
 describe('waiting for a stack', () => {
   it.each<[string, ServiceOptions, boolean, RegExp, number]>([
     ['a server', { replicas: 2 }, false, /is well after 3\ds.*rests on 30s without a crash/s, 40],
     ['a job', { script: 'sleep 30', Mode: { ReplicatedJob: {} } }, false, /is well after 3\ds/, 40],
-    ['a one-shot service', { script: 'sleep 30', task: none }, false, /is well after 3\ds/, 40],
+    [
+      'a one-shot service',
+      { script: 'sleep 30', task: none },
+      false,
+      /^\ds The wait guesses that app has to complete.*swarmscope.one-shot=false.\nThe stack shop is well after 3\ds/,
+      40,
+    ],
     [
       'a one-shot service that fails late',
       { script: `sleep 30; ${crash.script}`, task: none },
@@ -33,7 +51,7 @@ describe('waiting for a stack', () => {
       /Log: FATAL: no table/,
       40,
     ],
-    ['a crash loop', crash, true, /has failed.*crash-loop.*Log: FATAL: no table/s, 30],
+    ['a crash loop', crash, true, /has failed.*crash-loop.*Log: FATAL: no table.*raise --grace-period/s, 30],
     ['a task without a node', { on: 'gone' }, true, /no node meets node.hostname==gone/, 15],
     [
       'a job that takes too long',
@@ -62,6 +80,40 @@ describe('waiting for a stack', () => {
     await swarm.pass(30);
     await swarm.update('app', { Labels, replicas: 2, ...crash, UpdateConfig: { Parallelism: 1, FailureAction } });
     expect(await wait(swarm)).toMatchObject({ fails: true, text: expect.stringMatching(pattern) });
+  });
+
+  it('names the health check that caused a rollback, and not the last line of the log', async () => {
+    const swarm = await testSwarm();
+    const checking = (test: string) => ({
+      Labels,
+      container: { Healthcheck: { Test: ['CMD-SHELL', test], Interval: 2e9, Retries: 2 } },
+      UpdateConfig: { Parallelism: 1, FailureAction: 'rollback' } as const,
+    });
+    await swarm.create('app', checking('true'));
+    expect((await wait(swarm)).text).toMatch(/rests on passed health checks \(app\)\.\n$/);
+    await swarm.update('app', checking('test -e /ready'));
+    const { text } = await wait(swarm);
+    expect(text).toMatch(
+      /error: .*\[rolled-back\]\n {2}The health check.*Health check: test -e \/ready.*Fix: Read the check's/s,
+    );
+    expect(text).not.toContain('Log:');
+  });
+
+  it('advises to resume an update that one crash has paused', async () => {
+    const swarm = await testSwarm();
+    const app = { Labels, replicas: 2, network: 'back', UpdateConfig: { Parallelism: 1, Delay: 20e9 } };
+    await swarm.network('back');
+    await swarm.create('app', { ...app, script: 'sleep 9999' });
+    await swarm.pass(30);
+    await swarm.update('app', { ...app, script: 'wget -q -O /dev/null http://db && sleep 9999' });
+    let hasDatabase = false;
+    const { text } = await wait(swarm, swarm.client, async () => {
+      if (hasDatabase || (await swarm.client.services.inspect('app')).UpdateStatus?.State !== 'paused') return;
+      hasDatabase = true;
+      await swarm.create('db', { Labels, network: 'back' });
+    });
+    expect(text).toMatch(/error: The update of app is paused.*Log: .*db.*\n {4}docker service update app\n/s);
+    expect(text).not.toMatch(/roll ?back/i);
   });
 
   it('the second deployment of a one-shot service succeeds, although the swarm pauses its update', async () => {

@@ -89,7 +89,7 @@ type Of<K extends Expectation['check']> = Extract<Expectation, { check: K }>;
 async function judgeRunning(trial: JudgeTarget, { service: name, amount }: Of<'running'>) {
   const service = await findService(trial, name);
   const swarm = await observe(trial, service);
-  const { kind, reason, running, surplus = 0, looping = 0 } = stateOf(service, swarm.tasks, swarm);
+  const { kind, reason, running, surplus, looping } = stateOf(service, swarm.tasks, swarm);
   const counted = (count: number, how = '') =>
     compare(count, amount, `${count} ${count === 1 ? `task of ${name} runs` : `tasks of ${name} run`}${how}`);
   const wrong =
