@@ -2,7 +2,6 @@ import { createInterface } from 'node:readline';
 import '../guests/install';
 import { profileFor } from '../api';
 import type { Observation } from '../diagnosis';
-import { read } from '../diagnosis';
 import { oneShotLabel } from '../diagnosis/ends';
 import { announcementOf, planProbe, probe } from '../diagnosis/probe/probe';
 import { LeftBehind, probeImage } from '../diagnosis/probe/temporary';
@@ -13,9 +12,10 @@ import { english } from '../formats/message';
 import { oneLine } from '../formats/one-line';
 import { isImageReference } from '../formats/reference';
 import type { ClusterView } from '../stack/checks';
+import { connectionsIn, fullReport, readForReport } from '../stack/doctor/examine';
 import { reportData, reportMarkdown, reportText } from '../stack/doctor/formats';
 import type { Report } from '../stack/doctor/report';
-import { ofStack, reportOf, reportOfSnapshot, withFailure, withProbe, withWhatIf } from '../stack/doctor/report';
+import { reportOfSnapshot, withFailure, withProbe, withWhatIf } from '../stack/doctor/report';
 import { whatIf } from '../stack/doctor/what-if';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { milliseconds, oneOf, readArguments } from './arguments';
@@ -119,13 +119,14 @@ export async function doctor(args: readonly string[]): Promise<number> {
 
 /** Builds the doctor's report. Returns undefined if a signal interrupted the probe. */
 async function examine(values: Values, stack: string | undefined): Promise<Report | undefined> {
+  useShellLibrary();
   if (values.cluster !== undefined) {
     const cluster = (await clusterOf(values))!;
-    const report = reportOfSnapshot(cluster, stack);
+    const report = reportOfSnapshot(cluster, stack, await connectionsIn({ cluster, stack, host: nodeTimers }));
     return values['what-if'] ? addWhatIf(report, async () => cluster, stack) : report;
   }
-  const swarm = await withSwarm(values, (client) => read(client, { counts: ofStack(stack) }));
-  let report = reportOf(swarm, stack);
+  const swarm = await withSwarm(values, (client) => readForReport(client, { stack }));
+  let report = await fullReport({ swarm, stack, host: nodeTimers });
   if (values['what-if']) report = await addWhatIf(report, () => withSwarm(values, readCluster), stack);
   return values.probe ? addProbe(report, swarm, values) : report;
 }
@@ -133,7 +134,6 @@ async function examine(values: Values, stack: string | undefined): Promise<Repor
 async function addWhatIf(report: Report, load: () => Promise<ClusterView>, stack: string | undefined): Promise<Report> {
   try {
     const cluster = await load();
-    useShellLibrary();
     const profile = cluster.engine ? profileFor(cluster.engine) : undefined;
     return withWhatIf(report, await whatIf({ cluster, stack, profile, host: nodeTimers, progress: showProgress }));
   } catch (error) {
