@@ -1,5 +1,6 @@
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { isRolledBack } from '../../diagnosis/observation';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
 import { DeploymentWatch } from '../../diagnosis/wait';
 import { formatMessage } from '../../formats/message';
@@ -112,7 +113,7 @@ function success(services: readonly WatchedService[]): FollowResult {
       .map((finding) => ({ ...followed, finding })),
   );
   if (failures.length > 0) return failure({ services, failures });
-  const service = services.find(({ service }) => service.UpdateStatus?.State.startsWith('rollback'))?.service;
+  const service = services.find(({ service }) => isRolledBack(service))?.service;
   if (!service) return { outcome: 'ready' };
   return {
     outcome: 'rolled back',

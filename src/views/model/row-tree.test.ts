@@ -118,6 +118,7 @@ describe('trees', () => {
     const [first] = tree.children(web);
     expect(tree.refresh()).toEqual([]);
     cluster.change(cluster.tasks, first!.row.object!.id, {
+      UpdatedAt: '2025-12-31T23:00:00.000000000Z',
       Status: { State: 'running', Timestamp: '2025-12-31T23:00:00.000000000Z' },
     });
     await model.refresh();

@@ -1,5 +1,6 @@
 import type { Service, Task, UpdateStatus } from '../../../api';
 import { compareTaskStates } from '../../../api';
+import { isRolledBack, stateSince } from '../../../diagnosis/observation';
 import { parseTimestamp } from '../../../sim';
 import type { TaskHistory, UpdateHistory } from './rollout-chart';
 
@@ -60,13 +61,14 @@ export class UpdateRecorder {
   }
 
   #recordTask(service: Service, task: Task, created: number, nodeName: (id: string) => string): void {
-    const { State, Err, Timestamp } = task.Status;
-    const at = Math.max(0, Timestamp ? this.#at(Timestamp) : created);
+    const { State, Err } = task.Status;
+    const since = stateSince(task);
+    const at = Math.max(0, since ? this.#at(since) : created);
     let recorded = this.#tasks.get(task.ID);
     if (!recorded) {
       // Skip tasks that ended before the update began.
       const over = compareTaskStates(State, 'running') > 0;
-      if (created < 0 && over && Timestamp && this.#at(Timestamp) <= 0) return;
+      if (created < 0 && over && since && this.#at(since) <= 0) return;
       recorded = {
         id: task.ID,
         slot: task.Slot || (task.NodeID ? nodeName(task.NodeID) : task.ID),
@@ -79,7 +81,7 @@ export class UpdateRecorder {
       else recorded.states.push({ at: created, state: over ? 'unseen' : 'new' });
     }
     // A rollback restores the old spec, so tasks that match the service's spec count as old.
-    const back = service.UpdateStatus?.State.startsWith('rollback') === true;
+    const back = isRolledBack(service);
     if (back && created >= 0) recorded.fresh = !sameContainer(task, service);
     if (task.NodeID) recorded.node = nodeName(task.NodeID);
     if (Err) recorded.error = Err;
