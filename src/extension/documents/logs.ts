@@ -1,7 +1,9 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
+import { wordsOf } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import { logLines, splitLine, whyNoLog } from '../../views/model/logs';
+import { OrderedLog } from '../../views/model/ordered-log';
 import { nodeName, taskName } from '../../views/model/task-rows';
 import type { App } from '../app';
 
@@ -39,10 +41,20 @@ export class LogChannels implements vscode.Disposable {
 
   async #follow(following: LogStream, type: 'service' | 'task', id: string): Promise<void> {
     following.live = true;
+    following.abort.abort();
     following.abort = new AbortController();
     following.channel.clear();
     const { client, model } = this.#app;
-    const note = (text: string) => following.abort.signal.aborted || following.channel.appendLine(`-- ${text} --`);
+    const { signal } = following.abort;
+    const log = new OrderedLog(following.channel, Date.parse(model.now()));
+    signal.addEventListener('abort', () => log.cancel());
+    const note = (text: string) => signal.aborted || log.add(`-- ${text} --`);
+    let cause: string | undefined;
+    const stopWatching = model.onDidChange(() => {
+      const { outage } = model.connection;
+      if (outage && outage.cause !== cause) note(wordsOf(outage)[1]);
+      cause = outage?.cause;
+    });
     let isBlank = true;
     const explain = () => {
       if (isBlank) note(whyNoLog(model, type, id));
@@ -50,20 +62,13 @@ export class LogChannels implements vscode.Disposable {
     };
     const timer = setTimeout(explain, emptyLogDelay);
     try {
-      const options = {
-        follow: true,
-        timestamps: true,
-        details: type === 'service',
-        tail: '1000',
-        signal: following.abort.signal,
-      };
+      const options = { follow: true, timestamps: true, details: type === 'service', tail: '1000', signal };
       const stream = type === 'service' ? client.services.logs(id, options) : client.tasks.logs(id, options);
       for await (const { stream: from, text } of logLines(stream, this.#isRaw(type, id))) {
         const { time, taskID, text: line } = splitLine(text);
         isBlank = false;
-        following.channel.appendLine(
-          `${time ? `${time} ` : ''}${taskID ? this.#prefix(taskID) : ''}${from === 'stderr' ? '[stderr] ' : ''}${line}`,
-        );
+        const prefix = `${time ? `${time} ` : ''}${taskID ? this.#prefix(taskID) : ''}`;
+        log.add(`${prefix}${from === 'stderr' ? '[stderr] ' : ''}${line}`, time);
       }
       explain();
       note(t('end of the logs'));
@@ -71,6 +76,7 @@ export class LogChannels implements vscode.Disposable {
       note(t('The log can’t be read: {0}', messageOf(error)));
     } finally {
       clearTimeout(timer);
+      stopWatching();
       following.live = false;
     }
   }

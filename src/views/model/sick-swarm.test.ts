@@ -7,6 +7,7 @@ import { commandLink } from './markdown';
 import { remediesOf } from './remedies';
 import { sickFirst } from './service-rows';
 import { ServiceTree } from './service-tree';
+import { sicknessText } from './sickness';
 import { makeSickSwarm, sickServices } from './testing/sick-swarm';
 
 const sick = Object.keys(sickServices);
@@ -127,4 +128,13 @@ it('rows keep their places when a service recovers, and when one falls sick unde
   expect(labels(tree)).toEqual(before.with(before.indexOf('shop_checkout'), 'new'));
   tree.tidy();
   expect(labels(tree)).toEqual([...sick.filter((name) => name !== 'shop_checkout'), 'new'].sort().concat(stacks));
+}, 60_000);
+
+it('a crash’s hover shows the line with the error once, also when advice follows it', async () => {
+  const hoverOf = (name: string) => sicknessText(model, trial.client, service(name).ID);
+  const count = model.health.sick;
+  await trial.client.services.create({ Name: 'pg', TaskTemplate: { ContainerSpec: { Image: 'postgres:16' } } });
+  await settle(count + 1);
+  expect(await hoverOf('pg')).toMatch(/Error in the log\*\* {2}\n`Error: Database is uninitialized.*Last lines/s);
+  expect((await hoverOf('shop_payments')).match(/FATAL: DATABASE_URL/g)).toHaveLength(1);
 }, 60_000);

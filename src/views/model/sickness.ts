@@ -1,5 +1,6 @@
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
+import { errorLine, showsError } from '../../diagnosis/failures';
 import { logOf, withTimeout } from '../../diagnosis/requests';
 import type { Message } from '../../formats/message';
 import { formatMessage } from '../../formats/message';
@@ -7,12 +8,12 @@ import type { ClusterModel } from './cluster-model';
 import { t } from './l10n';
 import { code, escapeMarkdown } from './markdown';
 
-/** The limits for the log in a hover: lines, line width, and timeout in milliseconds. */
-const limits = { lines: 5, width: 200, wait: 2_000 };
+/** The limits for the log in a hover: lines read, lines shown, line width, and timeout in milliseconds. */
+const limits = { read: 50, lines: 5, width: 200, wait: 2_000 };
 
 /**
- * Renders the start of a sick service's hover as Markdown: the cause, the next step with buttons, and the log's last
- * lines.
+ * Renders the start of a sick service's hover as Markdown: the cause, the next step with buttons, and the log's error
+ * and last lines.
  */
 export async function sicknessText(
   model: ClusterModel,
@@ -26,7 +27,7 @@ export async function sicknessText(
   const task = model.connection.outage ? undefined : model.objects.tasks.get(finding.task ?? '');
   const log =
     task &&
-    (await withTimeout(limits.wait, (signal) => logOf(client, task, limits.lines, signal)).then(
+    (await withTimeout(limits.wait, (signal) => logOf(client, task, limits.read, signal)).then(
       logBlock,
       (error: unknown) => escapeMarkdown(t('The log can’t be read: {0}', messageOf(error))),
     ));
@@ -44,5 +45,12 @@ function logBlock(lines: readonly string[]): string {
       .replace(/\p{Cc}\[[\d;]*m/gu, '')
       .replace(/\p{Cc}/gu, ' ')
       .slice(0, limits.width);
-  return [`**${t('Last lines of the log')}**`, ...lines.map((line) => code(plain(line)))].join('  \n');
+  const block = (title: string, some: readonly string[]) =>
+    [`**${title}**`, ...some.map((line) => code(plain(line)))].join('  \n');
+  const written = lines.filter((line) => line.trim());
+  const last = written.slice(-limits.lines);
+  const error = showsError(written) ? errorLine(written) : undefined;
+  const isAbove = error !== undefined && !last.some((line) => line.trim() === error);
+  const blocks = [isAbove && block(t('Error in the log'), [error]), block(t('Last lines of the log'), last)];
+  return blocks.filter(Boolean).join('\n\n');
 }
