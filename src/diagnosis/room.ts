@@ -4,13 +4,12 @@ import { groupBy } from '../formats/collections';
 import { once } from '../sim/once';
 import type { StoredTask } from '../swarm/objects';
 import { filters } from '../swarm/scheduler/filters';
-import { NodeInfo } from '../swarm/scheduler/node-info';
-import type { Requirements } from '../swarm/scheduler/requirements';
+import { freeCPUs, freeGeneric, freeMemory, NodeInfo } from '../swarm/scheduler/node-info';
+import type { Footprint, Requirements } from '../swarm/scheduler/requirements';
 import { footprintOf, requirementsOf } from '../swarm/scheduler/requirements';
 import { VolumeSet } from '../swarm/scheduler/volumes';
 import type { Observation } from './observation';
 import { byID, isDown } from './observation';
-import type { ServiceView } from './slots';
 import { isLive } from './slots';
 
 /** A node as the scheduler sees it for one task. */
@@ -27,6 +26,10 @@ const stored = (task: Task, Endpoint: Service['Endpoint']): StoredTask => ({
   ServiceAnnotations: { Name: '', Labels: {} },
 });
 
+/** Returns true if a task holds its reservations and host ports on its node (SCHED-18). */
+export const holdsRoom = ({ Status: { State } }: Task): boolean =>
+  !isTerminal(State) && State !== 'new' && State !== 'pending';
+
 /** Rebuilds the scheduler's reservations and host ports for each node. A dead node counts as empty. */
 export const nodeInfosOf = once(({ nodes = [], tasks = [] }: Observation) => {
   const volumes = new VolumeSet();
@@ -34,9 +37,8 @@ export const nodeInfosOf = once(({ nodes = [], tasks = [] }: Observation) => {
     nodes.map((node, index) => [node.ID, new NodeInfo(index, { ...node, Role: node.Spec.Role }, volumes)]),
   );
   for (const task of tasks) {
-    const { State, PortStatus } = task.Status;
-    if (isTerminal(State) || State === 'new' || State === 'pending' || isDown(byID(nodes, task.NodeID))) continue;
-    books.get(task.NodeID ?? '')?.apply(footprintOf(stored(task, { Ports: PortStatus?.Ports ?? [] })), 1);
+    if (!holdsRoom(task) || isDown(byID(nodes, task.NodeID))) continue;
+    books.get(task.NodeID ?? '')?.apply(footprintOf(stored(task, { Ports: task.Status.PortStatus?.Ports ?? [] })), 1);
   }
   return books;
 });
@@ -47,10 +49,17 @@ export const needsOf = (task: Task, { Spec }: Service): Requirements => ({
   volumes: [],
 });
 
+/** A service with its tasks, and the swarm that it runs in. */
+interface PlacedService {
+  readonly service: Service;
+  readonly slots: readonly { readonly tasks: readonly Task[] }[];
+  readonly swarm: Observation;
+}
+
 /** Runs the scheduler's own filters for a pending task. The nodes that fail the fewest come first. */
 export function candidatesFor(
   task: Task,
-  { service, slots, swarm }: ServiceView,
+  { service, slots, swarm }: PlacedService,
 ): { needs: Requirements; candidates: Candidate[] } {
   const needs = needsOf(task, service);
   const placed = groupBy(
@@ -77,4 +86,41 @@ export function candidatesFor(
 export function suitsWhenEmpty(needs: Requirements, { index, node, volumes }: NodeInfo): boolean {
   const empty = new NodeInfo(index, node, volumes);
   return filters.every((filter) => !filter.enabled(needs) || filter.check(needs, empty, 0));
+}
+
+/** The amounts that a node lacks for a task. */
+export interface Shortfall extends Omit<Footprint, 'hostPorts'> {
+  readonly node: Node;
+}
+
+/**
+ * Returns the shortfall of a pending task's best node. Of the nodes that lack nothing but resources, that is the one
+ * that lacks the smallest part of the reservation. Returns undefined if a node suits the task, or none comes so near.
+ */
+export function shortfallOf(task: Task, view: PlacedService): Shortfall | undefined {
+  const { needs, candidates } = candidatesFor(task, view);
+  if (candidates.some(({ failed }) => failed.size === 0)) return undefined;
+  const { nanoCPUs, memoryBytes, generic } = needs.footprint;
+  // No node can satisfy a generic resource that is reserved by name.
+  if (generic.some(({ value }) => !Number.isFinite(value))) return undefined;
+  const shortfalls = candidates
+    .filter(({ failed }) => failed.size === 1 && failed.has('Resource'))
+    .map(({ node, info }) => {
+      let part = 0;
+      const lack = (need: number, free: number): number => {
+        const missing = Math.max(0, need - free);
+        part += missing / Math.max(1, need);
+        return missing;
+      };
+      const shortfall: Shortfall = {
+        node,
+        nanoCPUs: lack(nanoCPUs, freeCPUs(info)),
+        memoryBytes: lack(memoryBytes, freeMemory(info)),
+        generic: generic
+          .map(({ kind, value }) => ({ kind, value: lack(Math.max(1, value), freeGeneric(info, kind)) }))
+          .filter(({ value }) => value > 0),
+      };
+      return { shortfall, part };
+    });
+  return shortfalls.sort((a, b) => a.part - b.part)[0]?.shortfall;
 }

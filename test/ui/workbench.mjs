@@ -318,6 +318,14 @@ export class Workbench {
     return texts.map((text) => text.replace(/\s+/g, ' ').trim());
   }
 
+  /** Counts the green icons in the rows of the side bar. */
+  greenIcons() {
+    return this.page.locator('.sidebar .monaco-list-row .codicon').evaluateAll((icons) => {
+      const colours = icons.map((icon) => getComputedStyle(icon).color.match(/\d+/g).map(Number));
+      return colours.filter(([red, green, blue]) => green > Math.max(red, blue) + 20).length;
+    });
+  }
+
   /** Opens a row so that its children show; does nothing if they do. */
   async expand(view, text) {
     const row = await this.row(view, text);

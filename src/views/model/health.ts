@@ -2,10 +2,12 @@ import type { Service, Task } from '../../api';
 import type { Observation, ServiceFinding, ServiceState } from '../../diagnosis';
 import { stateOf } from '../../diagnosis';
 import { runsNow } from '../../diagnosis/observation';
+import { shortfallOf } from '../../diagnosis/room';
 import { isLive } from '../../diagnosis/slots';
 import { say } from '../../formats/message';
 import type { ClusterState } from './cluster-state';
 import type { Connection } from './connection';
+import { shortfallText } from './resources';
 
 /** The interval for rechecking findings that depend on time, and the longest slice of work, in wall milliseconds. */
 const pace = { again: 3_000, slice: 8 };
@@ -55,6 +57,8 @@ export class Health {
   readonly #due = new Set<string>();
   readonly #unsettled = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The shortfalls found since the last change, by service, node and reservation. */
+  #room: { readonly swarm: Observation; readonly texts: Map<string, string | undefined> } | undefined;
 
   constructor(
     private readonly model: { readonly objects: ClusterState; readonly connection: Connection; now(): string },
@@ -77,7 +81,30 @@ export class Health {
     return [...this.#states.keys()].filter((id) => this.of(id)).length;
   }
 
+  /** Says how much is missing on the best node, if a task waits for nothing but room. */
+  shortfallOf(task: Task): string | undefined {
+    const { objects } = this.model;
+    const service = objects.services.get(task.ServiceID ?? '');
+    const reserved = task.Spec.Resources?.Reservations;
+    if (!service || !reserved || task.Status.State !== 'pending' || !task.Status.Err || !isLive(task)) return undefined;
+    this.#room ??= { swarm: this.#observe(), texts: new Map() };
+    const { swarm, texts } = this.#room;
+    const key = JSON.stringify([service.ID, task.NodeID, reserved]);
+    if (!texts.has(key)) {
+      const shortfall = shortfallOf(task, { service, slots: [{ tasks: objects.tasksOfService(service.ID) }], swarm });
+      texts.set(key, shortfall && shortfallText(shortfall));
+    }
+    return texts.get(key);
+  }
+
+  /** Returns the shortfall of a service's first task that waits for room. */
+  shortfallOfService(id: string): string | undefined {
+    const waiting = this.model.objects.tasksOfService(id).find((task) => this.shortfallOf(task));
+    return waiting && this.shortfallOf(waiting);
+  }
+
   touch(services: Iterable<string>): void {
+    this.#room = undefined;
     for (const id of services) this.#due.add(id);
   }
 
@@ -91,6 +118,7 @@ export class Health {
 
   clear(): void {
     clearTimeout(this.#timer);
+    this.#room = undefined;
     for (const kept of [this.#states, this.#due, this.#unsettled]) kept.clear();
   }
 

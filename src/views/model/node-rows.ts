@@ -1,10 +1,10 @@
 import type { ContainerSummary, Node } from '../../api';
-import { formatCpus, formatSize } from '../../formats/size';
 import { capitalized } from '../../formats/words';
 import type { ClusterModel } from './cluster-model';
 import { containerRow, taskContainers } from './container-rows';
 import { t } from './l10n';
 import { facts } from './markdown';
+import { resourceFacts } from './resources';
 import type { Row, RowIcon, RowSource } from './rows';
 import { byName, colors, describe } from './rows';
 import { isHistory } from './task-group';
@@ -62,8 +62,7 @@ export class NodeRows implements RowSource {
       [t('Address'), Status.Addr || ManagerStatus?.Addr],
       [t('Manager status'), ManagerStatus ? managerStatus(node) : undefined],
       [t('Engine'), Description.Engine?.EngineVersion],
-      [t('CPUs'), formatCpus(Description.Resources?.NanoCPUs ?? 0)],
-      [t('Memory'), formatSize(Description.Resources?.MemoryBytes ?? 0)],
+      ...resourceFacts(this.#model.objects, node),
       [
         t('Labels'),
         Object.entries(Spec.Labels ?? {})

@@ -168,6 +168,7 @@ export function serviceTooltip(model: ClusterModel, id: string): string {
     [t('Service'), service.ID],
     [t('Mode'), modeOf(service)],
     [t('Replicas'), replicasOf(model, service)],
+    [t('Best node'), model.health.shortfallOfService(id)],
     [
       t('Max replicas per node'),
       Spec.TaskTemplate.Placement?.MaxReplicas ? String(Spec.TaskTemplate.Placement.MaxReplicas) : undefined,

@@ -8,6 +8,7 @@ const states = ['pending', 'starting', 'running', 'shutdown', 'failed', 'remove'
 it('counts of a group are those of the tasks that are in it', () => {
   const task = fc.record({
     Status: fc.record({ State: fc.constantFrom(...states), Err: fc.constantFrom('', 'no suitable node') }),
+    Spec: fc.constantFrom({}, { Resources: { Reservations: { NanoCPUs: 1, MemoryBytes: 2 } } }),
     DesiredState: fc.constantFrom(...states),
     NodeID: fc.constantFrom(undefined, 'a', 'b'),
   }) as unknown as fc.Arbitrary<Task>;
@@ -23,6 +24,7 @@ it('counts of a group are those of the tasks that are in it', () => {
       expect(group.stuck).toBe(live.filter(({ Status }) => Status.Err).length);
       const alone = new TaskGroup();
       for (const one of left) alone.add(one);
+      expect([group.nanoCPUs, group.memoryBytes]).toEqual([alone.nanoCPUs, alone.memoryBytes]);
       expect(new Set(group.movingOn())).toEqual(new Set(alone.movingOn()));
     }),
   );

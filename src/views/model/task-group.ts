@@ -1,5 +1,6 @@
 import type { Task } from '../../api';
 import { compareTaskStates, isTerminal } from '../../api';
+import { holdsRoom } from '../../diagnosis/room';
 
 /** Returns true if a task has ended, or its desired state is past running. */
 export function isHistory(task: Task): boolean {
@@ -13,6 +14,9 @@ export interface TaskCounts {
   readonly live: number;
   /** The number of live tasks that report an error. */
   readonly stuck: number;
+  /** The sums of the reservations that the tasks hold. */
+  readonly nanoCPUs: number;
+  readonly memoryBytes: number;
   /** Returns the IDs of nodes with unsettled tasks. An empty ID stands for tasks that depend on no node. */
   movingOn(): Iterable<string>;
 }
@@ -22,6 +26,8 @@ export class TaskGroup implements TaskCounts {
   readonly #moving = new Map<string, number>();
   live = 0;
   stuck = 0;
+  nanoCPUs = 0;
+  memoryBytes = 0;
 
   get all(): number {
     return this.#tasks.size;
@@ -49,6 +55,11 @@ export class TaskGroup implements TaskCounts {
     if (!isHistory(task)) {
       this.live += by;
       if (task.Status.Err) this.stuck += by;
+    }
+    const reserved = task.Spec.Resources?.Reservations;
+    if (reserved && holdsRoom(task)) {
+      this.nanoCPUs += by * (reserved.NanoCPUs ?? 0);
+      this.memoryBytes += by * (reserved.MemoryBytes ?? 0);
     }
     const node = unsettledNodeOf(task);
     if (node === undefined) return;

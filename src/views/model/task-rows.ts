@@ -1,5 +1,6 @@
 import type { Service, Task, TaskState } from '../../api';
 import { isTerminal } from '../../api';
+import { stateSince } from '../../diagnosis/observation';
 import { capitalized } from '../../formats/words';
 import { age, moment } from './age';
 import { assumedImageAdvice } from './assumed-images';
@@ -59,7 +60,7 @@ export interface TaskRowOptions {
 }
 
 export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions): Row {
-  const { State, Err, Timestamp } = task.Status;
+  const { State, Err } = task.Status;
   const service = model.objects.services.get(task.ServiceID ?? '')?.Spec.Name ?? '';
   const over = isHistory(task);
   const pendingWhy = over ? undefined : Err || model.waits.of(task);
@@ -79,13 +80,14 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
     label: task.Slot ? `${service}.${task.Slot}` : service || task.ID.slice(0, 12),
     // The reason for waiting comes first, since it is more useful than the state.
     description: describe(
+      model.health.shortfallOf(task),
       pendingWhy,
       isRestarting ? t('waits to start again') : capitalized(State),
       parted,
       over && Err,
       !over && versionText(model, task),
       options.detail,
-      age(Timestamp, model.now()),
+      age(stateSince(task), model.now()),
     ),
     icon:
       pendingWhy && (State === 'pending' || State === 'new')
@@ -122,9 +124,10 @@ export function taskTooltip(model: ClusterModel, id: string): string {
     [t('Task'), task.ID],
     [t('State'), capitalized(Status.State)],
     [t('Desired state'), capitalized(task.DesiredState)],
-    [t('Since'), moment(Status.Timestamp)],
+    [t('Since'), moment(stateSince(task))],
     [t('Message'), Status.Message],
     [t('Error'), Status.Err],
+    [t('Best node'), model.health.shortfallOf(task)],
     [t('Exit code'), isTerminal(Status.State) ? String(Status.ContainerStatus?.ExitCode ?? 0) : undefined],
     [t('Node'), nodeName(model, task.NodeID)],
     [t('Image'), task.Spec.ContainerSpec?.Image],

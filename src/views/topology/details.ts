@@ -1,6 +1,6 @@
 import type { ContainerSummary, Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
-import { formatCpus, formatSize } from '../../formats/size';
+import { stateSince } from '../../diagnosis/observation';
 import { capitalized } from '../../formats/words';
 import { moment } from '../model/age';
 import { assumedImageAdvice } from '../model/assumed-images';
@@ -9,6 +9,7 @@ import { t } from '../model/l10n';
 import { isEncrypted, subnetOf } from '../model/network-rows';
 import { hostname } from '../model/node-rows';
 import { formatPorts } from '../model/ports';
+import { resourceFacts } from '../model/resources';
 import type { Row } from '../model/rows';
 import { modeOf, networkName, replicasOf } from '../model/service-rows';
 import { nodeName, taskName } from '../model/task-rows';
@@ -34,7 +35,7 @@ export function detailsOf(model: ClusterModel, keys: Keys, key: number): Details
   const task = tasks.get(id);
   if (task) return make(t('Task'), taskName(model, task), taskLines(model, keys, task));
   const node = nodes.get(id);
-  if (node) return make(t('Node'), hostname(node), nodeLines(node));
+  if (node) return make(t('Node'), hostname(node), nodeLines(model, node));
   const service = services.get(id);
   if (service) return make(t('Service'), service.Spec.Name, serviceLines(model, keys, service));
   const container = containers.get(id);
@@ -59,8 +60,9 @@ function taskLines(model: ClusterModel, keys: Keys, task: Task): Line[] {
     [t('State'), capitalized(Status.State)],
     [t('Desired state'), DesiredState !== Status.State && capitalized(DesiredState)],
     [t('Error'), Status.Err],
+    [t('Best node'), model.health.shortfallOf(task)],
     [t('Message'), Status.State !== 'running' && Status.Message !== Status.State && Status.Message],
-    [t('Since'), moment(Status.Timestamp)],
+    [t('Since'), moment(stateSince(task))],
     [t('Exit code'), over && String(Status.ContainerStatus?.ExitCode ?? 0)],
     [t('Service'), model.objects.services.get(task.ServiceID ?? '')?.Spec.Name, keys.find(task.ServiceID)],
     [t('Node'), nodeName(model, task.NodeID), keys.find(task.NodeID)],
@@ -97,7 +99,8 @@ function containerLines(model: ClusterModel, keys: Keys, container: ContainerSum
   ];
 }
 
-function nodeLines({ Spec, Status, Description, ManagerStatus }: Node): Line[] {
+function nodeLines(model: ClusterModel, node: Node): Line[] {
+  const { Spec, Status, Description, ManagerStatus } = node;
   const labels = Object.entries(Spec.Labels ?? {}).map(([name, value]) => `${name}=${value}`);
   return [
     [t('Role'), ManagerStatus?.Leader ? t('manager, leader') : Spec.Role === 'manager' ? t('manager') : t('worker')],
@@ -106,8 +109,7 @@ function nodeLines({ Spec, Status, Description, ManagerStatus }: Node): Line[] {
     [t('Availability'), capitalized(Spec.Availability)],
     [t('Address'), Status.Addr || ManagerStatus?.Addr],
     [t('Engine'), Description.Engine?.EngineVersion],
-    [t('CPUs'), formatCpus(Description.Resources?.NanoCPUs ?? 0)],
-    [t('Memory'), formatSize(Description.Resources?.MemoryBytes ?? 0)],
+    ...resourceFacts(model.objects, node),
     [t('Labels'), labels.join(', ')],
   ];
 }
@@ -118,6 +120,7 @@ function serviceLines(model: ClusterModel, keys: Keys, service: Service): Line[]
   const targets = (Spec.TaskTemplate.Networks ?? []).map(({ Target = '' }) => Target);
   return [
     [t('Problem'), conditionOf(model, service.ID).sickness],
+    [t('Best node'), model.health.shortfallOfService(service.ID)],
     [t('Mode'), modeOf(service)],
     [t('Replicas'), replicasOf(model, service)],
     [t('Image'), Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*$/, '')],

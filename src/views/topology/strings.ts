@@ -70,6 +70,8 @@ export function pageStrings(): Record<string, string> {
     network: t('Network'),
     state: t('State'),
     role: t('Role'),
+    reserved: t('Reserved'),
+    reservedAre: t('reserved: {0}', '{0}'),
     name: t('Name'),
     image: t('Image'),
     replicas: t('Replicas'),

@@ -6,6 +6,7 @@ import type { Change, ClusterState } from '../../model/cluster-state';
 import { t } from '../../model/l10n';
 import { isEncrypted, subnetOf } from '../../model/network-rows';
 import { hostname, shortImage } from '../../model/node-rows';
+import { sharesOf } from '../../model/resources';
 import type { ObjectType } from '../../model/rows';
 import { modeOf } from '../../model/service-rows';
 import type { ToPage } from '../protocol';
@@ -36,7 +37,7 @@ export class Feed {
   readonly #objects: ClusterState;
   readonly #keys: Keys;
   readonly #colorSchemes: ColorSchemes;
-  /** The services' conditions as last sent, in JSON. */
+  /** The services' conditions and the nodes' reservations as last sent, in JSON. */
   readonly #sentConditions = new Map<string, string>();
   #slots = new Slots();
   readonly #dirty: Readonly<Record<Kind, Set<string>>> = {
@@ -83,6 +84,11 @@ export class Feed {
     }
     for (const id of change.services)
       if (this.#sentConditions.get(id) !== JSON.stringify(conditionOf(this.#model, id))) this.#dirty.services.add(id);
+    for (const id of change.nodes) {
+      const node = this.#objects.nodes.get(id);
+      if (node && this.#sentConditions.get(id) !== JSON.stringify(sharesOf(this.#objects, node)))
+        this.#dirty.nodes.add(id);
+    }
     for (const id of change.tasks) this.#dirty.tasks.add(id);
   }
 
@@ -124,7 +130,7 @@ export class Feed {
     return {
       kind: 'things',
       networks: take(networks, 'network', this.#objects.networks, networkItem),
-      nodes: take(nodes, 'node', this.#objects.nodes, nodeItem),
+      nodes: take(nodes, 'node', this.#objects.nodes, (node, key) => this.#nodeItem(node, key)),
       services: take(services, 'service', this.#objects.services, (service, key) => this.#serviceItem(service, key)),
       gone,
     };
@@ -195,6 +201,22 @@ export class Feed {
     };
   }
 
+  #nodeItem(node: Node, key: number): NodeItem {
+    const shares = sharesOf(this.#objects, node);
+    this.#sentConditions.set(node.ID, JSON.stringify(shares));
+    return {
+      key,
+      name: hostname(node),
+      role: node.Spec.Role,
+      leader: node.ManagerStatus?.Leader === true,
+      reachable: node.ManagerStatus?.Reachability !== 'unreachable',
+      availability: node.Spec.Availability,
+      state: node.Status.State,
+      address: node.Status.Addr ?? '',
+      ...shares,
+    };
+  }
+
   #serviceItem(service: Service, key: number): ServiceItem {
     const { Spec, Endpoint, UpdateStatus } = service;
     const vips = new Map((Endpoint.VirtualIPs ?? []).map((vip) => [vip.NetworkID, vip.Addr ?? '']));
@@ -224,19 +246,6 @@ export class Feed {
       })),
     };
   }
-}
-
-function nodeItem(node: Node, key: number): NodeItem {
-  return {
-    key,
-    name: hostname(node),
-    role: node.Spec.Role,
-    leader: node.ManagerStatus?.Leader === true,
-    reachable: node.ManagerStatus?.Reachability !== 'unreachable',
-    availability: node.Spec.Availability,
-    state: node.Status.State,
-    address: node.Status.Addr ?? '',
-  };
 }
 
 function networkItem(network: NetworkResource, key: number): NetworkItem {

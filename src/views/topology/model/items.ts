@@ -1,5 +1,6 @@
 import type { NodeAvailability, NodeRole, NodeState, TaskState } from '../../../api';
 import { isTerminal, taskStateOrder } from '../../../api';
+import type { Share } from '../../model/resources';
 
 /**
  * The topology's records of cluster objects, kept small because there may be 100,000. Each has a positive integer key
@@ -16,6 +17,8 @@ export interface NodeItem {
   readonly availability: NodeAvailability;
   readonly state: NodeState;
   readonly address: string;
+  readonly cpu: Share;
+  readonly memory: Share;
 }
 
 export interface PortItem {

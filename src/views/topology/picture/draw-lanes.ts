@@ -1,3 +1,4 @@
+import { formatCpus } from '../../../formats/size';
 import { capitalized } from '../../../formats/words';
 import type { NodeItem } from '../model/items';
 import type { Lane, Rect } from './arrangement';
@@ -91,6 +92,29 @@ function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
     if (width > 150) pen.text(counted, x + width - 10, below, 60, { color: theme.quiet, size: 11, align: 'right' });
   } else {
     pen.text(width > 150 ? `${role} · ${counted}` : counted, left, below, room, { color: theme.quiet, size: 11 });
+  }
+  drawReservations(scene, pen, node, { x: left, y: below + 15, width: room });
+}
+
+/** Returns a node's reserved and total CPUs and memory in short, as `0.5/2 CPU` and `1/7.8 GiB`. */
+export function reservationTexts({ cpu, memory }: NodeItem): readonly [cpu: string, memory: string] {
+  const inGiB = (bytes: number) => Number((bytes / 2 ** 30).toFixed(bytes < 2 ** 30 ? 2 : bytes < 2 ** 34 ? 1 : 0));
+  return [`${cpu.map(formatCpus).join('/')} CPU`, `${memory.map(inGiB).join('/')} GiB`];
+}
+
+/** Draws the reserved CPUs and memory side by side, each as a text above a bar. */
+function drawReservations({ theme }: Scene, pen: Pen, node: NodeItem, line: Omit<Rect, 'height'>): void {
+  const gap = 6;
+  const width = (line.width - gap) / 2;
+  const texts = reservationTexts(node);
+  for (const [index, [reserved, total]] of [node.cpu, node.memory].entries()) {
+    if (total === 0) continue;
+    const x = line.x + index * (width + gap);
+    const part = Math.min(1, reserved / total);
+    pen.text(texts[index]!, x, line.y, width, { color: theme.quiet, size: 10 });
+    pen.box(x, line.y + 7, width, 3, { fill: mix(theme.quiet, theme.lane, 0.25) });
+    if (part > 0)
+      pen.box(x, line.y + 7, Math.max(2, width * part), 3, { fill: part < 0.9 ? theme.accent : theme.warn });
   }
 }
 

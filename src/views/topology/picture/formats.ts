@@ -11,9 +11,9 @@ export interface Format {
 }
 
 const formats: readonly Format[] = [
-  { name: 'sheets', lane: 226, head: 56, pad: 12, chip: { width: 196, height: 62, gap: 10 } },
-  { name: 'cards', lane: 178, head: 54, pad: 10, chip: { width: 150, height: 42, gap: 8 } },
-  { name: 'chips', lane: 132, head: 50, pad: 8, chip: { width: 108, height: 26, gap: 5 } },
+  { name: 'sheets', lane: 226, head: 74, pad: 12, chip: { width: 196, height: 62, gap: 10 } },
+  { name: 'cards', lane: 178, head: 72, pad: 10, chip: { width: 150, height: 42, gap: 8 } },
+  { name: 'chips', lane: 132, head: 66, pad: 8, chip: { width: 108, height: 26, gap: 5 } },
   { name: 'numbers', lane: 128, head: 48, pad: 8, chip: { width: 40, height: 22, gap: 4 } },
   { name: 'marks', lane: 96, head: 26, pad: 6, chip: { width: 15, height: 15, gap: 3 } },
   { name: 'groups', lane: 128, head: 28, pad: 6, chip: { width: 30, height: 17, gap: 2 } },

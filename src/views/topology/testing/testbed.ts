@@ -15,6 +15,8 @@ export function node(index: number, more: Partial<NodeItem> = {}): NodeItem {
     availability: 'active',
     state: 'ready',
     address: `192.168.99.${101 + index}`,
+    cpu: [5e8, 2e9],
+    memory: [2 ** 29, 2 ** 31],
     ...more,
   };
 }

@@ -5,7 +5,7 @@ import type { NodeItem, TaskItem } from '../model/items';
 import { addressText } from '../model/items';
 import type { TaskSet } from '../model/task-set';
 import type { TopologyGraph } from '../model/topology-graph';
-import { nodeTrouble } from '../picture/draw-lanes';
+import { nodeTrouble, reservationTexts } from '../picture/draw-lanes';
 import { stateText } from '../picture/draw-tasks';
 
 export function roleText(node: NodeItem): string {
@@ -14,6 +14,10 @@ export function roleText(node: NodeItem): string {
 
 export function nodeStateText(node: NodeItem): string {
   return nodeTrouble(node)?.word ?? 'Ready';
+}
+
+export function reservedText(node: NodeItem): string {
+  return reservationTexts(node).join(', ');
 }
 
 export function countText(count: number): string {
@@ -51,7 +55,13 @@ export function describe(
     const troubled = trouble === 0 ? [] : [trouble === 1 ? say('troubleOne') : say('troubleMany', trouble)];
     return {
       name: node.name,
-      facts: [roleText(node), nodeStateText(node), taskSetText(graph.onNode(key)), ...troubled],
+      facts: [
+        roleText(node),
+        nodeStateText(node),
+        taskSetText(graph.onNode(key)),
+        ...troubled,
+        say('reservedAre', reservedText(node)),
+      ],
     };
   }
   const service = graph.services.get(key);

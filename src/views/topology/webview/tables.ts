@@ -6,7 +6,7 @@ import { isStandalone } from '../model/items';
 import type { SearchMatcher } from '../model/query';
 import type { TopologyGraph } from '../model/topology-graph';
 import { stateText } from '../picture/draw-tasks';
-import { addresses, nodeStateText, roleText, taskSetText } from './labels';
+import { addresses, nodeStateText, reservedText, roleText, taskSetText } from './labels';
 
 const pageSize = 100;
 
@@ -122,6 +122,7 @@ export class Tables {
           { text: nodeStateText(node) },
           { text: node.address },
           { text: taskSetText(graph.onNode(node.key)) },
+          { text: reservedText(node) },
         ]),
       String(meantNodes.length),
       selected,
@@ -205,7 +206,7 @@ export class Tables {
   #make() {
     const table = (title: string, columns: readonly string[]) => new Table(say(title), columns, this.#choose);
     const tables = {
-      nodes: table('viewNodes', ['name', 'role', 'state', 'addresses', 'tasksTitle']),
+      nodes: table('viewNodes', ['name', 'role', 'state', 'addresses', 'tasksTitle', 'reserved']),
       services: table('services', ['name', 'replicas', 'image', 'viewNetworks', 'ports']),
       networks: table('viewNetworks', ['name', 'driver', 'subnet', 'services']),
       tasks: table('tasksTitle', ['taskColumn', 'state', 'node', 'addresses', 'failed']),
