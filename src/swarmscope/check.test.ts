@@ -46,7 +46,9 @@ describe('swarmscope check', () => {
     const file = write('stack.yml', 'services: {web: {image: "nginx:$TAG"}}');
     write('.env', 'A=1\nTAG="2');
     expect(await check([file])).toBe(0);
-    expect(out).toContain('warning: Can’t read the .env file next to this one: line 2: unterminated');
+    expect(out).toContain(
+      'warning: Can’t read the .env file next to this one: line 2: the value of TAG has no closing quote',
+    );
     fs.rmSync(path.join(folder, '.env'));
     fs.mkdirSync(path.join(folder, '.env'));
     expect(await check([file])).toBe(0);
