@@ -4,11 +4,21 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { connect } from '../ui/real-engine.mjs';
 
-export const options = { theme: 'dark' };
+export const options = { theme: 'dark', viewport: { width: 1366, height: 768 } };
 
 const password = 'Zq7xKv9wLm3p';
-const stack = (value) =>
-  `services:\n  api:\n    image: acme/web:1\n    environment:\n      DB_PASSWORD: ${value}\n      LEVEL: \${LEVEL:-info}\n`;
+const stack = (value) => `services:
+  api:
+    image: acme/web:1
+    environment:
+      DB_PASSWORD: ${value}
+      LEVEL: \${LEVEL:-info}
+      DB_HOST: db
+    deploy: {endpoint_mode: dnsrr}
+  db:
+    image: acme/db:1
+    deploy: {endpoint_mode: dnsrr}
+`;
 
 export default async function test(swarm, step, workbench) {
   const write = (name, text) => fs.writeFileSync(path.join(workbench.folder, name), text);
@@ -58,7 +68,22 @@ export default async function test(swarm, step, workbench) {
     await workbench.dialog('Deploy the stack shop?', 'Deploy');
     await page(/This plan is outdated\. The swarm has changed\./);
     assert.match(await variables(), new RegExp(password));
+  });
+
+  await step('a change of the file outdates the plan, and a broken connection leads to the DNS panel', async () => {
+    write('production.yml', `${stack(`\${DB_PASSWORD}`)}    networks: [back]\nnetworks: {back: {}}\n`);
+    const outdated = await page(/production\.yml has changed/);
     await workbench.themeOfShots('light');
-    await workbench.shot('deployed-light');
+    await workbench.shot('outdated-light');
+    await outdated.locator('a', { hasText: 'Plan Again' }).click();
+    const broken = await page(/^(?![\s\S]*outdated)[\s\S]*a connection would fail/);
+    await workbench.shot('connections-light');
+    await broken.locator('a', { hasText: 'Ask DNS' }).first().click();
+    await workbench.until(
+      async () => (await (await workbench.webview('#name')).locator('#name').inputValue()) === 'db',
+      'the question in the DNS panel',
+    );
+    await workbench.themeOfShots('dark');
+    await workbench.shot('dns');
   });
 }

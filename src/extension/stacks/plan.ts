@@ -23,6 +23,9 @@ import { planPage } from './model/plan-page';
 import { planCluster } from './plan-cluster';
 import { PlanInputs } from './plan-inputs';
 
+const linkTo = (command: string, argument: object): string =>
+  `command:swarmscope.${command}?${encodeURIComponent(JSON.stringify([argument]))}`;
+
 /** Tries a deployment on a copy of the chosen cluster, and shows the plan. Programs pass `{ file, stack?, prune? }`. */
 export class StackPlans implements vscode.Disposable {
   static readonly viewType = 'swarmscope.plan';
@@ -113,7 +116,6 @@ export class StackPlans implements vscode.Disposable {
     const { app } = this;
     const key = file.toString();
     const panel = this.#panels.get(key) ?? this.#open(key);
-    const argument = encodeURIComponent(JSON.stringify([{ file: key, stack: plan.stack, asks: true }]));
     const { name, snapshot } = inputs.target;
     const cluster = name ?? app.real ?? (app.file ? t('the swarm of {0}', app.file) : t('the simulated swarm'));
     const time = new Date().toLocaleString(vscode.env.language, { dateStyle: 'medium', timeStyle: 'short' });
@@ -121,6 +123,7 @@ export class StackPlans implements vscode.Disposable {
     const render = (changes: readonly string[]) => {
       const state = {
         changes,
+        isCurrentSwarm: inputs.isCurrentSwarm,
         deploys: name === undefined && inputs.isCurrentSwarm && !app.readOnly,
         isUnwatched: name !== undefined && !snapshot && !inputs.isCurrentSwarm,
       };
@@ -135,7 +138,8 @@ export class StackPlans implements vscode.Disposable {
         time,
         variables,
         nonce: crypto.randomUUID(),
-        link: (command) => `command:swarmscope.${command}?${argument}`,
+        link: (command) => linkTo(command, { file: key, stack: plan.stack, asks: true }),
+        ...(state.isCurrentSwarm && { ask: (connection) => linkTo('askDns', { connection }) }),
       });
     };
     this.#inputs.get(key)?.dispose();
@@ -150,9 +154,14 @@ export class StackPlans implements vscode.Disposable {
     const panel = vscode.window.createWebviewPanel(StackPlans.viewType, '', column, {
       // The page has no scripts, and its content security policy forbids them.
       enableScripts: true,
-      enableCommandUris: ['deployStack', 'planStack', 'choosePlanCluster', 'choosePlanVariables', 'openStackFile'].map(
-        (command) => `swarmscope.${command}`,
-      ),
+      enableCommandUris: [
+        'deployStack',
+        'planStack',
+        'choosePlanCluster',
+        'choosePlanVariables',
+        'openStackFile',
+        'askDns',
+      ].map((command) => `swarmscope.${command}`),
       localResourceRoots: [],
     });
     setTabIcon(panel, 'checklist');

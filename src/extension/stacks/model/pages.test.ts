@@ -18,6 +18,41 @@ describe('the page of a plan', () => {
     expect(verdict({ settledAt: undefined, pending })).toBe('1 task would not run.');
   });
 
+  it('lists broken connections below the verdict, with links only if the DNS panel shows that swarm', () => {
+    const question = { from: 'shop_web', name: 'db', port: 5432 };
+    const connection = { kind: 'reference', service: 'shop_web', host: 'db', question } as const;
+    const broken = (isNew: boolean) => ({ ...connection, isNew, message: `<${isNew}>`, fix: 'Join it.', codes: [] });
+    const working = {
+      ...connection,
+      declaredAt: 'A',
+      result: 'works',
+      title: 'to db',
+      cause: undefined,
+      fix: undefined,
+    } as const;
+    const plan = {
+      ...empty,
+      brokenConnections: [broken(true), broken(false)],
+      connections: [working],
+      connectionNotes: ['1 connection works.'],
+    };
+    const page = planPage(plan, { ...options, ask: ({ name }) => `ask:${name}` });
+    expect(page).toMatch(
+      /verdict bad">The tasks would start, but a connection would fail.*&#60;true.*fail already.*&#60;false.*1 connection works.*to db/s,
+    );
+    expect(page.match(/href="ask:db"/g)).toHaveLength(3);
+    expect(planPage(plan, options)).not.toContain('Ask DNS');
+    expect(planPage({ ...plan, brokenConnections: [broken(false)] }, options)).toContain('verdict warn');
+  });
+
+  it('shows an outdated verdict only as the earlier result, and offers to plan again', () => {
+    const page = planPage(empty, { ...options, changes: ['The swarm has changed.'] });
+    expect(page).toMatch(/verdict warn"[^>]*>This plan is outdated. The swarm has changed.*Its result was: Nothing/);
+    expect(page).toMatch(/button primary"[^>]*>Plan Again/);
+    expect(page).not.toContain('verdict good');
+    expect(planPage(empty, options)).not.toContain('This plan is outdated');
+  });
+
   it('says which images are only assumed to work, and how to describe them', () => {
     const page = planPage({ ...empty, assumedImages: ['acme/shop:1.4'] }, options);
     expect(page).toContain('<code>acme/shop:1.4</code>');

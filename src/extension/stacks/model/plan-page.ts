@@ -1,20 +1,24 @@
 import type { FieldChange } from '../../../stack/compare/compare-stack';
 import { formatValue } from '../../../stack/compare/format-value';
+import type { ConnectionQuestion } from '../../../stack/connections/connection';
 import type { ObjectChange } from '../../../stack/plan/changes';
 import type { Plan, PlannedRollout } from '../../../stack/plan/plan';
 import { groupWaitingTasks, planText } from '../../../stack/plan/text';
 import {
+  brokenConnectionsOf,
   flawsOf,
   hasChanges,
   isRefusedByChance,
   isSound,
   outagesOf,
+  unexplainedNames,
   unexplainedTasks,
   warningTexts,
 } from '../../../stack/plan/verdict';
 import { assumedImageAdvice } from '../../../views/model/assumed-images';
 import { t } from '../../../views/model/l10n';
-import { htmlText } from './html';
+import { htmlText, list, section } from './html';
+import { connectionParts } from './plan-connections';
 import { planStyle } from './plan-style';
 import { durationText, timelineSvg } from './timeline-svg';
 
@@ -33,6 +37,8 @@ export interface PageOptions {
   readonly time?: string;
   /** True if the editor can't notice changes of the plan's swarm. */
   readonly isUnwatched?: boolean;
+  /** Returns the link that asks the DNS panel. Absent if that panel shows another swarm than the plan's. */
+  readonly ask?: (question: ConnectionQuestion) => string;
   readonly link: (
     command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'choosePlanVariables' | 'openStackFile',
   ) => string;
@@ -41,7 +47,8 @@ export interface PageOptions {
 /** Renders a plan as an HTML page without scripts. All text from files and clusters is escaped. */
 export function planPage(plan: Plan, options: PageOptions): string {
   const { file, cluster, nonce, changes = [], time, isUnwatched } = options;
-  const { stack, refusal, rollouts, lostNames, doubts } = plan;
+  const { stack, refusal, rollouts, doubts } = plan;
+  const lostNames = unexplainedNames(plan);
   const { assumedImages = [], failures = [], refusalNotes = [], leftData = [] } = plan;
   const pending = unexplainedTasks(plan);
   const [errors, flaws] = (['error', 'warning'] as const).map((severity) =>
@@ -91,6 +98,7 @@ export function planPage(plan: Plan, options: PageOptions): string {
       ({ message, evidence, fix }) =>
         `<p class="bad">${htmlText(message)}</p><pre>${htmlText(evidence.join('\n'))}</pre>${fix && `<p>${htmlText(fix)}</p>`}`,
     ),
+    ...connectionParts(plan, options.ask),
     section(t('Data stays behind'), leftData.length, list(leftData.map(({ message }) => htmlText(message)))),
     section(t('Goes down'), outages.length, list(outages.map(htmlText))),
     section(t('Not checked'), doubts.length, list(doubts.map(htmlText))),
@@ -135,7 +143,7 @@ export function planPage(plan: Plan, options: PageOptions): string {
 /** Renders the buttons. The primary one is the likely next step. */
 function navigation(plan: Plan, { file, link, variables, deploys = true, changes = [] }: PageOptions): string {
   const { emptied, defaulted } = warningTexts(plan);
-  const isSafe = isSound(plan) && emptied.length + defaulted.length === 0;
+  const isSafe = isSound(plan) && emptied.length + defaulted.length + brokenConnectionsOf(plan, true).length === 0;
   const next = changes.length > 0 ? 'planStack' : isSafe ? 'deployStack' : 'openStackFile';
   const action = (command: Parameters<typeof link>[0], text: string | false | undefined) =>
     text ? button(link(command), text, command === next ? 'primary' : '') : '';
@@ -162,10 +170,15 @@ function verdictOf(plan: Plan): { mood: string; text: string } {
     return { mood: 'bad', text: t('The deployment would empty values that are set now.') };
   if (warningTexts(plan).defaulted.length > 0)
     return { mood: 'bad', text: t('The deployment would replace running values with defaults.') };
+  const { length: broken } = brokenConnectionsOf(plan, true);
+  if (broken === 1) return { mood: 'bad', text: t('The tasks would start, but a connection would fail.') };
+  if (broken > 1) return { mood: 'bad', text: t('The tasks would start, but {0} connections would fail.', broken) };
   if (plan.leftData?.some(({ isCertain }) => isCertain))
     return { mood: 'warn', text: t('The tasks would start, but data stays behind.') };
   if (flawsOf(plan, 'error').length > 0)
     return { mood: 'warn', text: t('The tasks would run, but the files have errors.') };
+  if (brokenConnectionsOf(plan, false).length > 0)
+    return { mood: 'warn', text: t('The tasks would run, but not all connections work.') };
   if (!hasChanges(plan)) return { mood: 'good', text: t('Nothing would change.') };
   if (rollouts.length === 0) return { mood: 'good', text: t('No task would be replaced.') };
   return { mood: 'good', text: t('All services would be ready after {0}.', durationText(settledAt)) };
@@ -218,8 +231,5 @@ function lastEvent({ tasks }: PlannedRollout): number {
   return Math.max(0, ...tasks.flatMap(({ states, stopAt = 0 }) => [stopAt, states.at(-1)?.at ?? 0]));
 }
 
-const section = (title: string, count: number, body: string): string =>
-  count === 0 ? '' : `<section><h2>${htmlText(title)}</h2>${body}</section>`;
-const list = (items: readonly string[]): string => `<ul>${items.map((item) => `<li>${item}</li>`).join('')}</ul>`;
 const button = (href: string, text: string, kind = ''): string =>
   `<a class="button ${kind}" role="button" href="${htmlText(href)}">${htmlText(text)}</a>`;

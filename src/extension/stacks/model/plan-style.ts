@@ -42,5 +42,7 @@ svg .waiting { fill: var(--vscode-charts-yellow); opacity: .35; }
 svg .stopping { fill: var(--vscode-disabledForeground); opacity: .4; }
 svg .failed { fill: var(--vscode-charts-red); opacity: .5; }
 details { margin-top: 28px; }
+details.connections { margin-top: 14px; }
+li a { white-space: nowrap; }
 summary { cursor: pointer; }
 `;
