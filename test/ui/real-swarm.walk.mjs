@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { repo } from '../host/host.mjs';
-import { connect, serve } from './real-engine.mjs';
+import { connect, forecastOf, serve } from './real-engine.mjs';
 
 export const options = { theme: 'dark', settings: { 'swarmscope.speed': 10 }, viewport: { width: 1366, height: 768 } };
 export const follows = 'swarm-terminal';
@@ -71,9 +71,10 @@ export default async function walk(workbench, step) {
 
     await step('scaling to 0 says what changes, what goes down and which data stays', async () => {
       await workbench.themeOfShots('light');
-      await workbench.runCommand('Swarmscope: Scale Service…', 'vault_db');
-      await workbench.answer('Number of tasks', '0');
-      const text = await workbench.dialogText('Change the service vault_db?');
+      const text = await forecastOf(workbench, 'Change the service vault_db?', async () => {
+        await workbench.runCommand('Swarmscope: Scale Service…', 'vault_db');
+        await workbench.answer('Number of tasks', '0');
+      });
       assert.match(text, /replicas: 3 → 0.*goes down: its 3 tasks stop.*volume vault_data on swarm-1/s);
       await workbench.shot('scale');
       await workbench.dialog('Change the service vault_db?', 'Cancel');

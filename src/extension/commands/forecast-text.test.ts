@@ -3,8 +3,10 @@ import { afterEach, expect, it } from 'vitest';
 import type { NodeSpec, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { nodeTimers } from '../../engine/listeners/host-timers';
-import { removeStack } from '../../stack';
-import { changesOf } from '../../stack/forecast/changes';
+import { deployStack, removeStack } from '../../stack';
+import { readStack } from '../../stack/deploy/read';
+import { changesOf, deploymentChanges } from '../../stack/forecast/changes';
+import { forecastDeployment } from '../../stack/forecast/deployment';
 import { forecast } from '../../stack/forecast/forecast';
 import { requestsOf } from '../../stack/forecast/requests';
 import { readCluster } from '../../stack/snapshot/read-swarm';
@@ -142,6 +144,14 @@ it('a drain, a lost label and a removal take down the service that fits no other
   expect(await dialog(node('swarm-2', { Availability: 'pause' }))).toContain('No service goes down.');
 });
 
+it('a service that is down leaves its data behind if it starts on another node, and not on its own', async () => {
+  await open([service('db', 1, volume, 'node.labels.disk == ssd')]);
+  await make([node('swarm-2', { Labels: { disk: 'ssd' } })]);
+  await make([node('swarm-2', { Availability: 'drain' })]);
+  expect(await dialog(node('swarm-3', { Labels: { disk: 'ssd' } }))).toMatch(/0 → 1.*volume pgdata on swarm-2/s);
+  expect(await dialog(node('swarm-2', { Availability: 'active' }))).toMatch(/0 → 1.*No data stays behind/s);
+});
+
 it('a demotion counts the managers that are left, and the last manager’s is refused', async () => {
   await open([service('web', 1)], { nodes: 4, managers: 4 });
   expect(await dialog(node('swarm-2', { Role: 'worker' }))).toMatch(
@@ -192,6 +202,28 @@ it('leaving a network or removing a server breaks its client’s connection, and
   expect(await dialog(update('api', on()))).toMatch(broken);
   expect(await dialog(async (client) => client.services.remove(await idOf(client, 'api')))).toMatch(broken);
   expect(await dialog(update('api', forced))).not.toContain('Connections');
+});
+
+it('a deployment’s forecast has the outage, the data and the connection of a pruned service', async () => {
+  await open([]);
+  const web = 'web: {image: nginx, environment: {API_URL: "http://api:80"}}';
+  const read = async () => new Uint8Array();
+  const load = (services: string) =>
+    readStack(['shop.yml'], {
+      folder: '/',
+      env: {},
+      read: async () => new TextEncoder().encode(`services: {${services}}\nvolumes: {data: {}}`),
+    });
+  const { config } = await load(`${web}, api: {image: nginx, volumes: ["data:/data"]}`);
+  await make([(client) => deployStack(client, config, { stack: 'shop' }, { read, out() {}, err() {} })]);
+  const [cluster, loaded] = [await readCluster(swarm.client), await load(web)];
+  const text = async (prune: boolean) =>
+    forecastText('prod', {
+      changes: deploymentChanges(cluster, loaded.config, 'shop', prune),
+      forecast: await forecastDeployment({ cluster, loaded, stack: 'shop', prune, read, host: nodeTimers }),
+    });
+  expect(await text(true)).toMatch(/shop_api is removed.*shop_api goes down.*shop_web → api:80.*volume shop_data on/s);
+  expect(await text(false)).toMatch(/No setting changes.*No service goes down\.\n\nNo data stays behind/s);
 });
 
 it('a program that fails only in the copy isn’t checked, and one that fails in the swarm is a failure', async () => {

@@ -1,10 +1,9 @@
 import { verbatim } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
-import { say } from '../../formats/message';
 import type { ClusterView } from '../checks';
 import type { PlanOptions } from '../plan/plan';
 import { planStack } from '../plan/plan';
-import { outagesOf } from '../plan/verdict';
+import { brokenConnectionsOf, outagesOf } from '../plan/verdict';
 import type { Forecast } from './forecast';
 import { countsOf } from './forecast';
 import { dataLeftBy } from './local-data';
@@ -26,7 +25,7 @@ export async function forecastDeployment(options: PlanOptions & { readonly clust
     failures: failures.map(({ message }) => verbatim(message)),
     tasks: countsOf(rollouts.filter(({ isJob }) => !isJob)),
     dataLeft: [...leftData.map(({ message }) => verbatim(message)), ...ofRemoved],
-    brokenConnections: plan.lostNames.map(({ from, name }) => say('{0} no longer finds {1}', from, name)),
+    brokenConnections: brokenConnectionsOf(plan, true).map(({ message }) => verbatim(message)),
     notChecked: notChecked.map(({ message }) => verbatim(message)),
     isPartial: notChecked.some(({ code }) => code === 'uncopied'),
   };

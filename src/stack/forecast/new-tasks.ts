@@ -69,6 +69,9 @@ export function compareTasks(
     const wanted = service.Spec;
     const nodes = nodesFor(wanted, after).map(({ ID }) => ID);
     const [stopped, kept] = [running.filter((task) => !isKept(task)), running.filter(isKept)];
+    // A service that was down has its data where its last task ran.
+    if (running.length === 0 && started.length > 0)
+      stopped.push(...history.toSorted((a, b) => Date.parse(a.CreatedAt) - Date.parse(b.CreatedAt)).slice(-1));
     dataLeft.push(...dataLeftBy({ name, stopped, kept, started, choices: isGlobal(service) ? [] : nodes }, cluster));
     if (started.length === 0) continue;
     const { ContainerSpec } = wanted.TaskTemplate;

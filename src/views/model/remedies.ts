@@ -15,13 +15,14 @@ export interface Remedy {
 
 /** Returns the editor commands that match a finding's docker command, and the command that shows its log. */
 export function remediesOf(
-  { command = '', task, mayRollBack }: Pick<Finding, 'command' | 'task' | 'mayRollBack'>,
+  { code, command = '', task, mayRollBack }: Partial<Pick<Finding, 'code' | 'command' | 'task' | 'mayRollBack'>>,
   service?: Service,
 ): Remedy[] {
-  const update = service && /^docker service update (.*)/.exec(command)?.[1];
+  // A stack's service has a plan as its command, and the forms still change it at once.
+  const update = service && /^(?:docker service update|swarmscope plan) (.*)/.exec(command)?.[1];
   const isRollback =
     service?.PreviousSpec !== undefined && (mayRollBack || command.startsWith('docker service rollback '));
-  const isImage = update?.includes('--image ');
+  const isImage = update && (update.includes('--image ') || code === 'image-missing');
   const isRestart = update?.startsWith('--force ');
   const offers: readonly (readonly [unknown, string, string])[] = [
     [isRollback, 'rollbackService', t('Roll Back')],

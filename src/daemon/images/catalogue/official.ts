@@ -1,1 +1,0 @@
-export { officialImages } from '../../../formats/image-names';
