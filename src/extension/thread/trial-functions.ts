@@ -1,4 +1,5 @@
 import { tryChaos } from '../../stack/chaos/stack-chaos';
+import { fullReport } from '../../stack/doctor/examine';
 import { expectedAnswers } from '../../stack/doctor/expected';
 import { probeCopy } from '../../stack/doctor/probe-copy';
 import { reportOf } from '../../stack/doctor/report';
@@ -16,6 +17,7 @@ export const trialFunctions = {
   expectedAnswers,
   forecast,
   forecastDeployment,
+  fullReport,
   planStack,
   probeCopy,
   reportOf,
