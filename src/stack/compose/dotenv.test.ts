@@ -17,8 +17,8 @@ function messagesOf(text: string): string {
 }
 
 it.each([
-  ['DB_PW="§', 'line 2: unterminated quote in the value of DB_PW'],
-  ["export DB_PW='§", 'line 2: unterminated quote in the value of DB_PW'],
+  ['DB_PW="§', 'line 2: the value of DB_PW has no closing quote'],
+  ["export DB_PW='§", 'line 2: the value of DB_PW has no closing quote'],
   ['DB_PW=Ab${§', 'line 2: the value of DB_PW has an invalid template'],
   ['DB_PW=Ab$§', "line 2: the value of DB_PW uses a variable that isn't set"],
   ['DB_PW="\n$§"', "line 2: the value of DB_PW uses a variable that isn't set"],
@@ -28,8 +28,8 @@ it.each([
   ['§ §', 'line 2: key cannot contain a space'],
   ['KEY=-----BEGIN KEY-----\n§/§\n-----END KEY-----', 'line 3: unexpected character in variable name'],
   ['A="x\nDB_PW="§!"', 'line 3: text follows a closing quote'],
-  ['A="x\nDB_PW="§="', 'line 3: unterminated quote in the value'],
-  ['§:"§', 'line 2: unterminated quote in the value'],
+  ['A="x\nDB_PW="§="', 'line 3: the value has no closing quote'],
+  ['§:"§', 'line 2: the value has no closing quote'],
 ])('names the line of %j, and no part of a password', (lines, expected) => {
   for (const password of ['Zq7xKv9w', 'swordfish', 'SWORDFISH']) {
     const messages = messagesOf(`# first\r\n${lines.replaceAll('§', password)}\n`);

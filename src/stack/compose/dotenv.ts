@@ -119,7 +119,7 @@ function read(text: string, lookup: Lookup, result: Record<string, string>, unse
       continue;
     }
     const end = endOfQuote(source, at);
-    if (end < 0) throw new Refusal(line, `unterminated quote in ${subject}`);
+    if (end < 0) throw new Refusal(line, `${subject} has no closing quote`);
     const inner = source.slice(at + 1, end - 1).replaceAll(`\\${quote}`, quote);
     result[name] = quote === '"' ? expanded(unescaped(inner), known, line, subject, unset) : inner;
     skipTo(end);

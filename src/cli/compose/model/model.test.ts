@@ -115,7 +115,7 @@ describe('variables', () => {
       G: 'two\nlines',
       H: 'a#b',
     });
-    expect(() => parseDotEnv('A="x', () => undefined)).toThrow('line 1: unterminated quote in the value of A');
+    expect(() => parseDotEnv('A="x', () => undefined)).toThrow('line 1: the value of A has no closing quote');
     expect(() => parseDotEnv('\nA!=x', () => undefined)).toThrow('line 2: unexpected character in variable name');
   });
 });
