@@ -15,6 +15,8 @@ export class MissingVariable extends Error {
 }
 
 const expression = /^([_a-z][_a-z0-9]*)(?:(:?[-+?])([\s\S]*))?$/i;
+/** Each level of nesting reads its text again, so the limit keeps the cost linear. */
+const maxDepth = 100;
 const plainName = /[_a-z][_a-z0-9]*/iy;
 
 /** Returns the offset of the brace that matches the brace at `open`, or -1. */
@@ -31,7 +33,8 @@ function closingBrace(text: string, open: number): number {
  * Expands `$NAME`, `${NAME}` and the `-`, `?` and `+` forms, which may nest. `$$` is a literal dollar sign. Calls
  * `unset` for each variable with neither a value nor a default.
  */
-export function substitute(text: string, lookup: Lookup, unset: (name: string) => void): string {
+export function substitute(text: string, lookup: Lookup, unset: (name: string) => void, depth = 0): string {
+  if (depth > maxDepth) throw new RangeError(`variables are nested more than ${maxDepth} levels deep`);
   let result = '';
   let at = 0;
   const plain = (name: string): string => {
@@ -56,7 +59,8 @@ export function substitute(text: string, lookup: Lookup, unset: (name: string) =
       const parts = end < 0 ? null : expression.exec(text.slice(dollar + 2, end));
       if (!parts) throw new BadTemplate(text);
       const [, variable = '', operator, rest = ''] = parts;
-      result += operator === undefined ? plain(variable) : applyOperator(variable, operator, rest, lookup, unset);
+      const other = substitute(rest, lookup, unset, depth + 1);
+      result += operator === undefined ? plain(variable) : applyOperator(variable, operator, other, lookup(variable));
       at = end + 1;
     } else {
       result += '$';
@@ -65,15 +69,7 @@ export function substitute(text: string, lookup: Lookup, unset: (name: string) =
   }
 }
 
-function applyOperator(
-  name: string,
-  operator: string,
-  rest: string,
-  lookup: Lookup,
-  unset: (name: string) => void,
-): string {
-  const value = lookup(name);
-  const other = substitute(rest, lookup, unset);
+function applyOperator(name: string, operator: string, other: string, value: string | undefined): string {
   const isThere = value !== undefined && (operator.length === 1 || value !== '');
   if (operator.endsWith('+')) return isThere ? other : (value ?? '');
   if (isThere) return value;
