@@ -36,6 +36,8 @@ class SshPool {
   readonly #queue = new Set<QueuedRequest>();
   /** The number of connections that serve a short request. */
   #busy = 0;
+  /** The number of requests that have left the queue. */
+  #started = 0;
   #isLoggingIn = false;
   #lastLogin = 0;
   #nextLook: NodeJS.Timeout | undefined;
@@ -98,6 +100,7 @@ class SshPool {
       if (!isOpen && !this.#agent.hasIdleConnection) break;
       isOpen = false;
       this.#queue.delete(waiting);
+      this.#started++;
       waiting.start();
     }
     const [first] = this.#queue;
@@ -120,6 +123,7 @@ class SshPool {
   async #logIn(): Promise<void> {
     const signal = AbortSignal.timeout(loginPause);
     this.#isLoggingIn = true;
+    const started = this.#started;
     const { failure } = await this.#readWhole({ ...ping, signal });
     this.#isLoggingIn = false;
     this.#lastLogin = performance.now();
@@ -128,8 +132,8 @@ class SshPool {
       this.#noteFailure(error);
       if (this.#busy === 0 && !this.#agent.hasIdleConnection) this.#failQueue(error);
     }
-    // A proxy may close each connection after its answer. The next request then opens its own.
-    this.#advance(!failure);
+    // Each login starts a request, even if a proxy has closed the connection after its answer.
+    this.#advance(!failure && this.#started === started);
   }
 
   /** Reads the whole response even if the caller cancels, because aborting a request would drop its connection. */
