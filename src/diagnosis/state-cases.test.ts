@@ -36,8 +36,10 @@ const crashes: Row[] = [
   [1, 7, 13],
 ];
 
-/** Each case gives the verdicts by time. */
-const cases: [string, ServiceFacts, Row[], Record<number, string>][] = [
+/** A title, a service, its tasks, and the verdicts by time. */
+type Case = [string, ServiceFacts, Row[], Record<number, string>];
+
+const cases: Case[] = [
   ['a task has to run for five seconds', {}, [['running', 0, 1]], { 5: verifying, 6: 'well' }],
   [
     'every task has to last',
@@ -257,10 +259,203 @@ describe.each([0, -10, 15, -7_200, 120])('the judge, with nodes whose clocks are
   });
 });
 
+function expectVerdicts(minUptime: number, ...[, facts, rows, expected]: Case): void {
+  const found = Object.keys(expected).map((now) => [now, verdict(facts, rows, Number(now), minUptime)]);
+  expect(Object.fromEntries(found)).toEqual(expected);
+}
+
+describe('the judge, on tasks that end', () => {
+  const running = (...Command: string[]) => ({ task: { ContainerSpec: { Image: 'app:2', Command } }, changed: -999 });
+  /** Two tasks that end in the same way after `life` seconds, and their successor. */
+  const twice = (end: Stage, life: number): Row[] => [
+    [end, 0, life],
+    [end, life, 2 * life],
+    ['ready', 2 * life, 2 * life],
+  ];
+  const once = (end: Stage, life: number): Row[] => [
+    [end, 0, life],
+    ['ready', life, life],
+  ];
+  const lost = { Status: { State: 'failed', Timestamp: at(100), Err: 'No such container: app' } } as const;
+  it.each<Case>([
+    ['a worker may end by a timeout command', running('timeout', '3', 'work'), twice(124, 8), { 17: 'well exit-loop' }],
+    ['a server may not', { ...running('timeout', '3', 'work'), ...port }, twice(124, 8), { 17: 'sick crash-loop' }],
+    [
+      'another status under a timeout command is a crash',
+      running('timeout', '3', 'work'),
+      twice(1, 8),
+      { 17: 'sick crash-loop' },
+    ],
+    ['a worker may end by its own limit', running('work', '--max-jobs', '1'), twice(0, 6), { 13: 'well exit-loop' }],
+    ["nine seconds aren't periodic work", running('work'), twice(0, 14), { 29: 'sick exit-loop' }],
+    [
+      "a server that ends after 20 seconds isn't periodic",
+      { ...running('serve'), ...port },
+      twice(0, 25),
+      { 51: 'sick exit-loop' },
+    ],
+    ['a server may restart after five minutes', { ...running('serve'), ...port }, twice(0, 306), { 613: 'well' }],
+    ['a server may restart after a long delay', { task: restart('any', 30), ...port }, twice(0, 31), { 63: 'well' }],
+    [
+      "an exit before the check can fail isn't the check's",
+      { task: checked, ...port },
+      twice(0, 28),
+      { 57: 'sick exit-loop' },
+    ],
+    ['a worker that outlives its check is periodic', { task: checked }, twice(0, 141), { 283: 'well' }],
+    [
+      'a worker that ends while its check can fail is unhealthy',
+      { task: checked },
+      twice(0, 140),
+      { 281: 'sick unhealthy' },
+    ],
+    ['a short first run on a node may have been a pull', { changed: -9 }, once(0, 59), { 60: 'changing starting' }],
+    ['a long first run is work', { changed: -9 }, once(0, 60), { 61: 'well' }],
+    ['a second run on a node is work', { changed: -9 }, twice(0, 20), { 41: 'well exit-loop' }],
+    [
+      'a first run with a sleep is work',
+      { ...running('sleep', '15'), changed: 0 },
+      once(0, 20),
+      { 21: 'well exit-loop' },
+    ],
+    [
+      "a reboot isn't a crash",
+      {},
+      [
+        [1, -9, 0],
+        [255, 0, 100, lost],
+        ['ready', 100, 100],
+      ],
+      { 101: 'changing starting' },
+    ],
+    [
+      "an early eviction doesn't end a loop",
+      {},
+      [
+        [1, 0, 1],
+        ['shutdown', 1, 7],
+        [1, 7, 13],
+        ['ready', 13, 13],
+      ],
+      { 14: 'sick crash-loop' },
+    ],
+    [
+      'a late eviction ends it',
+      {},
+      [
+        [1, 0, 1],
+        ['shutdown', 1, 31],
+        [1, 31, 37],
+        ['ready', 37, 37],
+      ],
+      { 38: 'changing exited with 1' },
+    ],
+    [
+      'a crash before a long delay is sick at once',
+      { task: restart('any', 601) },
+      once(1, 1),
+      { 2: 'sick task-failed' },
+    ],
+    ['a rejected task is sick at once', {}, once('rejected', 1), { 2: 'sick image-missing' }],
+    [
+      "rejections don't count against a running task",
+      {},
+      [
+        ['rejected', 0, 1],
+        ['rejected', 1, 7],
+        ['running', 7, 12],
+      ],
+      { 17: 'well' },
+    ],
+    [
+      "a job's failure stays, as a note after a day",
+      { Mode: { ReplicatedJob: {} } },
+      [[1, 0, 1]],
+      { 2: 'sick task-failed final', 90000: 'sick task-failed final' },
+    ],
+  ])('%s', (...row) => expectVerdicts(0, ...row));
+});
+
+describe('the judge, on slots and progress', () => {
+  const global = { Mode: { Global: {} } };
+  const slowly = { UpdateConfig: { Parallelism: 1, Delay: 300e9, Monitor: 100e9 } };
+  it.each<Case>([
+    [
+      'a global service wants no task on a lost node',
+      global,
+      [
+        ['running', 0, 1],
+        ['running', 0, 1, { NodeID: 'down' }],
+      ],
+      { 9: 'well' },
+    ],
+    [
+      'a global service wants no task on a drained node',
+      global,
+      [
+        ['running', 0, 1],
+        ['shutdown', 0, 1, { NodeID: 'drained' }],
+      ],
+      { 9: 'well' },
+    ],
+    [
+      "a task that was scaled away doesn't count",
+      { replicas: 0 },
+      [['running', 0, 1, { DesiredState: 'remove' }]],
+      { 2: 'well' },
+    ],
+    [
+      "an ended slot beside enough others doesn't count",
+      {},
+      [
+        ['running', 0, 1],
+        [1, 0, 1, second],
+      ],
+      { 9: 'well' },
+    ],
+    [
+      "a job's earlier iteration doesn't count",
+      { Mode: { ReplicatedJob: {} } },
+      [[0, 0, 1, { JobIteration: { Index: 7 } }]],
+      { 9: 'changing starting' },
+    ],
+    [
+      'a job needs all its completions',
+      { Mode: { ReplicatedJob: { TotalCompletions: 2 } } },
+      [[0, 0, 1]],
+      { 9: 'changing starting' },
+    ],
+    [
+      "an update's delay and monitor aren't a stall",
+      { update: ['updating', 0], ...slowly },
+      [['running', 0, 0]],
+      { 1000: 'changing updating', 1001: 'sick update-stuck' },
+    ],
+    [
+      'a pull may take an hour',
+      {},
+      [['preparing', 0, 0]],
+      { 600: 'changing starting', 660: 'changing preparing for 11 minutes', 3601: 'sick start-stalled' },
+    ],
+    [
+      'a pause is a warning when all tasks are new',
+      { update: ['paused', 0] },
+      [['running', 0, 1]],
+      { 9: 'well update-paused' },
+    ],
+    [
+      "a completed one-shot service doesn't count as paused",
+      { update: ['paused', 0], task: restart('none') },
+      [[0, 0, 1]],
+      { 9: 'well' },
+    ],
+  ])('%s', (...row) => expectVerdicts(0, ...row));
+});
+
 describe('the judge, with a minimum uptime of 30 seconds', () => {
   const young = `${verifying} young`;
   const noCheck = { ContainerSpec: { Image: 'app:2', Healthcheck: { Test: ['NONE'] } } };
-  it.each<(typeof cases)[number]>([
+  it.each<Case>([
     ['a task without a health check waits', {}, [['running', 0, 1]], { 5: verifying, 6: young, 30: young, 31: 'well' }],
     [
       'the youngest task decides',
@@ -291,10 +486,7 @@ describe('the judge, with a minimum uptime of 30 seconds', () => {
       ],
       { 62: 'well' },
     ],
-  ])('%s', (_, facts, rows, expected) => {
-    const found = Object.keys(expected).map((now) => [now, verdict(facts, rows, Number(now), 30)]);
-    expect(Object.fromEntries(found)).toEqual(expected);
-  });
+  ])('%s', (...row) => expectVerdicts(30, ...row));
 });
 
 describe('the counts of the judge', () => {
@@ -343,6 +535,11 @@ describe('tasks that end together', () => {
   ])('%s', (_, end, others, expected) => {
     const task = taskOf(app, end, 0, 100);
     expect(isInterrupted(task, swarmAt(200, [app, other], [task, ...others]))).toBe(expected);
+  });
+
+  it("doesn't take a quick exit for an interruption", () => {
+    const task = taskOf(app, 143, 86, 100);
+    expect(isInterrupted(task, swarmAt(200, [app, other], [task, taskOf(other, 143, 0, 100)]))).toBe(false);
   });
 
   it('reads each task as often among many services as among few', () => {

@@ -236,6 +236,12 @@ describe('services that run once', () => {
     ['a late failure counts', [course('app', none, { runs: 90 })], 'failed 90 task-failed'],
     ["a task that hasn't completed fails the timeout", [course('app', none)], 'open 20', { timeout: 20 }],
     ['a label ends the wait for a permanent service', [course('app', { ...none, ...oneShot('false') })], 'well 30'],
+    [
+      'a task from a few minutes before the wait is awaited',
+      [changed(course('app', none), (_, service) => [taskOf(service, 'running', -290, -290)])],
+      'open 9',
+      { timeout: 9 },
+    ],
     ["a task from before the deployment isn't awaited", [steady('app', none)], 'well 0'],
   ])('%s', check);
 
