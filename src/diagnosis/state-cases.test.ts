@@ -134,7 +134,7 @@ const cases: Case[] = [
     ],
     { 410: 'well' },
   ],
-  ["yesterday's crashes aren't a loop", {}, [...crashes, ['running', 13, 90_000]], { 90009: 'well' }],
+  ["crashes over an hour ago aren't a loop", {}, [...crashes, ['running', 13, 3_700]], { 3709: 'well' }],
   ['a crash without a restart is final', { task: restart('none') }, [[1, 0, 20]], { 21: 'sick task-failed final' }],
   [
     'a task that keeps exiting with 0 is sick',
@@ -311,6 +311,8 @@ describe('the judge, on tasks that end', () => {
     ],
     ['a short first run on a node may have been a pull', { changed: -9 }, once(0, 59), { 60: 'changing starting' }],
     ['a long first run is work', { changed: -9 }, once(0, 60), { 61: 'well' }],
+    ["a service's first task has to work for a minute", {}, once(0, 64), { 65: 'changing starting' }],
+    ['a first task that has worked for a minute may repeat', {}, once(0, 65), { 66: 'well' }],
     ['a second run on a node is work', { changed: -9 }, twice(0, 20), { 41: 'well exit-loop' }],
     [
       'a first run with a sleep is work',
@@ -490,6 +492,30 @@ describe('the judge, with a minimum uptime of 30 seconds', () => {
 });
 
 describe('the counts of the judge', () => {
+  it('counts a task that was scaled away as surplus', () => {
+    const state = judge(
+      { replicas: 2 },
+      [
+        ['running', 0, 1],
+        ['running', 0, 1, { ...second, DesiredState: 'remove' }],
+      ],
+      9,
+    );
+    expect(state).toMatchObject({ running: 1, surplus: 1 });
+  });
+
+  it("doesn't count periodic work as completed while it runs", () => {
+    const state = judge(
+      { task: restart('any', 60) },
+      [
+        [0, 0, 1],
+        ['running', 1, 61],
+      ],
+      62,
+    );
+    expect(state).toMatchObject({ running: 1, completed: 0 });
+  });
+
   it('counts slots, and tasks beside them or in a loop apart', () => {
     const leaving = { ...old, ...second, DesiredState: 'shutdown' } as const;
     const rows: Row[] = [...crashes, ['running', 13, 18], ['running', 0, 1, second], ['running', -9, -8, leaving]];
