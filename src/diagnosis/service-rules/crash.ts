@@ -7,10 +7,11 @@ import type { Failures } from '../failures';
 import { exitsWith, failuresBy, showsError } from '../failures';
 import { shortList } from '../finding';
 import type { Advice } from '../fixes';
-import { changeFix, restartFix } from '../fixes';
-import { byID, nodeNameOf } from '../observation';
+import { changeFix, restartFix, writtenSources } from '../fixes';
+import { byID, nodeNameOf, runsNow, sharesDataInUpdates } from '../observation';
 import { buildTargets, imagePlatforms, nodePlatform } from '../platforms';
 import type { ServiceRule, ServiceView } from '../slots';
+import { hasSpec } from '../slots';
 
 /** Finds tasks that exit with an error. */
 export const crash: ServiceRule = (view) => {
@@ -23,7 +24,7 @@ export const crash: ServiceRule = (view) => {
     ...(count > 1 ? causeOf('crash-loop', view.name, status, count) : causeOf('task-failed', view.name, status)),
     severity,
     reason: count > 1 ? exitsWith(status, found) : say('exited with {0}', status),
-    evidence,
+    evidence: [...evidence, ...overlapOf(last, view)],
     task: last.ID,
     ...(limit
       ? changeFix(
@@ -64,6 +65,23 @@ function adviceFor({ last, count }: Failures, status: number, view: ServiceView)
   if (log && !log.some((line) => line.trim()))
     return { fix: say('The program wrote nothing. Run its command by hand, with the same environment and mounts.') };
   return { command };
+}
+
+/** Names the old task that still has the files of a new one, which a lock then stops. */
+function overlapOf(last: Task, { service, slots, swarm }: ServiceView): Message[] {
+  const old = slots
+    .find(({ tasks }) => tasks.includes(last))
+    ?.tasks.find((task) => task.NodeID === last.NodeID && runsNow(task, swarm) && !hasSpec(task, last.Spec));
+  const data = shortList(writtenSources(service));
+  return old && data && sharesDataInUpdates(service)
+    ? [
+        say(
+          'With start-first, the old task on {0} still uses {1}. The order stop-first avoids that.',
+          nodeNameOf(swarm, old),
+          data,
+        ),
+      ]
+    : [];
 }
 
 /** Explains a program that the kernel can't run. The swarm knows an image's platform only if it asked the registry. */

@@ -88,6 +88,23 @@ it("a program that the kernel can't run gets the node's platform", async () => {
   finds(await readAfter(30, swarm), /another platform than linux\/amd64\. Build it for amd64/);
 });
 
+it.each([
+  ['start-first', /^error update-paused.*the old task on swarm-2 still uses data/],
+  ['stop-first', /^error update-paused(?!.*still uses)/],
+] as const)(
+  'a crash in an update with %s names the old task only if it still has the volume',
+  async (Order, pattern) => {
+    const swarm = await testSwarm();
+    const Mounts = [{ Type: 'volume', Source: 'data', Target: '/data' }] as const;
+    const db = { on: 'swarm-2', container: { Mounts }, UpdateConfig: { Parallelism: 1, Order } };
+    await swarm.create('db', db);
+    await swarm.pass(20);
+    const Healthcheck = { Test: ['CMD', 'false'] };
+    await swarm.update('db', { ...db, container: { Mounts, Healthcheck }, script: 'echo FATAL: locked; exit 1' });
+    finds(await readAfter(30, swarm), pattern);
+  },
+);
+
 it('a leftover VXLAN interface gets its name from the network in the error', async () => {
   const swarm = await testSwarm();
   await swarm.network('other', '10.20.0.0/24');

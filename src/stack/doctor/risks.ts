@@ -14,7 +14,7 @@ import type { PageCode } from '../checks/pages';
 import type { LoadedStack } from '../compose/load';
 import { loadStack } from '../compose/load';
 import { shortName } from '../convert/namespace';
-import { exportStack, stackText } from '../export/export-stack';
+import { exportConfig, stackText } from '../export/export-stack';
 
 /**
  * The codes of `check` that the doctor skips: they concern a file's syntax or deployment, or the running tasks show
@@ -102,7 +102,7 @@ export function runningStacks({ networks }: Observation, services: readonly Serv
     (service) => stackOf(service) ?? '',
   );
   return [...stacks].map(([stack, own]) => {
-    const text = stackText(exportStack({ networks, services: own }, stack).config);
+    const text = stackText(exportConfig({ networks, services: own }, stack));
     return {
       stack,
       loaded: loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {}, keepUnset: true }),

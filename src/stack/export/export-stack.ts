@@ -42,11 +42,8 @@ class KeyAllocator {
   }
 }
 
-/**
- * Exports a running stack as a stack file that deploys without changes. An empty name selects the services outside any
- * stack. Secrets and configs become external, because a secret's contents can't be read.
- */
-export function exportStack({ services = [], networks = [], configs = [] }: ClusterView, stack: string): ExportedStack {
+/** Describes a stack's services as a file, with all defaults. `ids` maps the IDs of networks and configs to their names. */
+function describeStack({ services = [], networks = [], configs = [] }: ClusterView, stack: string) {
   const own = services.filter(({ Spec }) => (Spec.Labels?.[stackLabel] ?? '') === stack);
   const ids = new Map<string, string>([
     ...networks.map(({ Id, Name }) => [Id, Name] as const),
@@ -90,17 +87,30 @@ export function exportStack({ services = [], networks = [], configs = [] }: Clus
   for (const { Spec } of own.sort(alphabetically))
     file.services[names.service(Spec.Name)] = composeService(Spec, names);
   const config: ComposeConfig = { version: '3.13', ...file };
+  return { config, own, ids };
+}
+
+/** Returns the file of `exportStack`, without the costly search for its differences from the specs. */
+export const exportConfig = (cluster: ClusterView, stack: string): ComposeConfig =>
+  omitDefaults(describeStack(cluster, stack).config);
+
+/**
+ * Exports a running stack as a stack file that deploys without changes. An empty name selects the services outside any
+ * stack. Secrets and configs become external, because a secret's contents can't be read.
+ */
+export function exportStack(cluster: ClusterView, stack: string): ExportedStack {
+  const { config, own, ids } = describeStack(cluster, stack);
   const lost = own.flatMap(({ Spec }) =>
-    lostFields(Spec, config, stack, ids).map((member) => ({ service: names.service(Spec.Name), member })),
+    lostFields(Spec, config, stack, ids).map((member) => ({ service: shortName(stack, Spec.Name), member })),
   );
   const unpinned = own.flatMap(({ Spec }) => {
-    const service = names.service(Spec.Name);
+    const service = shortName(stack, Spec.Name);
     const digest = Spec.TaskTemplate.ContainerSpec?.Image?.split('@')[1];
-    return digest && !file.services[service]!.image?.includes(digest) ? [{ service, digest }] : [];
+    return digest && !config.services[service]!.image?.includes(digest) ? [{ service, digest }] : [];
   });
   const withCredentials = own
     .filter(({ Spec }) => JSON.stringify(withoutCredentials(Spec)) !== JSON.stringify(Spec))
-    .map(({ Spec }) => names.service(Spec.Name));
+    .map(({ Spec }) => shortName(stack, Spec.Name));
   return { config: omitDefaults(config), lost, unpinned, withCredentials };
 }
 

@@ -1,0 +1,30 @@
+import type { EngineClient } from '../../client/engine-client';
+import { read } from '../../diagnosis';
+import { withTimeout } from '../../diagnosis/requests';
+import type { ExaminedSwarm } from './report';
+import { ofStack } from './report';
+
+/** The timeout for the lists of configs and volumes, in milliseconds. The report can do without them. */
+const timeout = 5_000;
+
+/** Reads a swarm with GET requests. It lists the configs and the volumes only if a service has one. */
+export async function readForReport(
+  client: EngineClient,
+  { stack, signal }: { readonly stack?: string | undefined; readonly signal?: AbortSignal } = {},
+): Promise<ExaminedSwarm> {
+  const swarm = await read(client, { counts: ofStack(stack), signal });
+  const containers = (swarm.services ?? []).flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec ?? []);
+  const listIf = async <T>(isNeeded: boolean, list: () => Promise<T>) =>
+    isNeeded ? withTimeout(timeout, list, signal).catch(() => undefined) : undefined;
+  const [configs, volumes] = await Promise.all([
+    listIf(
+      containers.some(({ Configs }) => Configs?.length),
+      () => client.configs.list(),
+    ),
+    listIf(
+      containers.some(({ Mounts }) => Mounts?.some(({ Type }) => Type === 'volume')),
+      () => client.volumes.list(),
+    ),
+  ]);
+  return { ...swarm, configs, volumes };
+}
