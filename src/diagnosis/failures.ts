@@ -69,11 +69,14 @@ export const exitsWith = (status: number, { count, mayBeMore }: Failures): Messa
 export function evidenceOf(task: Task, swarm: Observation): Message[] {
   const log = swarm.logs?.get(task.ID);
   const line = log && errorLine(log);
+  const { State, Err } = task.Status;
+  // Looking for credentials is slow, and the engine's fixed texts have none.
+  const isFixed = !Err || /^task: non-zero exit \(\d+\)$/.test(Err);
   const end = say(
     'Task {0} on {1}: {2}',
     task.ID.slice(0, 12),
     nodeNameOf(swarm, task),
-    shownOutput(task.Status.Err || task.Status.State, knownOf(task, swarm)),
+    isFixed ? Err || State : shownOutput(Err, knownOf(task, swarm)),
   );
   return log ? [line ? say('Log: {0}', line) : say('The log is empty.'), end] : [end];
 }
