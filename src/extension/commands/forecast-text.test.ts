@@ -127,6 +127,16 @@ it('a restart may leave a volume behind unless the service is pinned, and start-
   expect(await dialog(update('first', forced))).toContain('No service goes down.');
 });
 
+it('an update with long pauses ends in the copy, and one that finds no node doesn’t', async () => {
+  await open([{ ...service('web', 2), UpdateConfig: { Parallelism: 1, Delay: 90e9, Monitor: 300e9 } }]);
+  expect(await dialog(update('web', forced))).toContain('No service goes down.\nweb gets new tasks');
+  const nowhere = update('web', (spec) => ({
+    ...spec,
+    TaskTemplate: service('web', 2, {}, 'node.labels.a == b').TaskTemplate,
+  }));
+  expect(await dialog(nowhere)).toMatch(/no node meets.*web: running tasks 2 → 1/s);
+});
+
 it('a drain, a lost label and a removal take down the service that fits no other node, and a pause doesn’t', async () => {
   await open([
     service('web', 3),

@@ -1,4 +1,4 @@
-import { isUpdating } from '../../diagnosis/observation';
+import { isJob, isUpdating } from '../../diagnosis/observation';
 import { isLive } from '../../diagnosis/slots';
 import { slotOf } from '../trial/failures';
 import type { TrialCluster } from '../trial/trial-cluster';
@@ -10,8 +10,8 @@ const time = { interval: 5_000, quiet: 30_000 };
 const maxTries = 7;
 
 /**
- * Returns a signal that aborts once more time would change nothing: each service's slots run, find no node, or keep
- * failing. A plan waits much longer for those, but a dialog has only seconds.
+ * Returns a signal that aborts once a service is stuck, and more time would change nothing for the others either. A
+ * plan waits much longer for a stuck service, but a dialog has only seconds.
  */
 export function whenDecided(trial: TrialCluster, services: ReadonlySet<string>, signal?: AbortSignal) {
   const { store } = trial.swarm;
@@ -24,22 +24,29 @@ export function whenDecided(trial: TrialCluster, services: ReadonlySet<string>, 
       tries.set(key, (tries.get(key) ?? 0) + 1);
     }
   });
-  const isDecided = (name: string): boolean => {
+  /** A task is `stuck` if it finds no node, if its slot keeps failing, or if it is a job's, which may run for days. */
+  const statesOf = (name: string): ('moving' | 'still' | 'stuck')[] => {
     const service = store.named('service', name);
-    if (!service) return true;
+    if (!service) return [];
     const { UpdateConfig, RollbackConfig } = service.Spec;
     const delay = isUpdating(service) ? Math.max(UpdateConfig?.Delay ?? 0, RollbackConfig?.Delay ?? 0) / 1e6 : 0;
-    return [...store.tasksOfService(service.ID).values()].every((task) => {
+    return [...store.tasksOfService(service.ID).values()].map((task) => {
       const { State, Timestamp } = task.Status;
-      if (!isLive(task)) return State !== 'running' || poweredOff.has(task.NodeID ?? '');
-      if (!isUpdating(service) && (tries.get(`${service.ID} ${slotOf(task)}`) ?? 0) > maxTries) return true;
-      return /^(new|pending|running)$/.test(State) && trial.clock - Date.parse(Timestamp) > time.quiet + delay;
+      if (!isLive(task)) return State === 'running' && !poweredOff.has(task.NodeID ?? '') ? 'moving' : 'still';
+      if (!isUpdating(service) && (tries.get(`${service.ID} ${slotOf(task)}`) ?? 0) > maxTries) return 'stuck';
+      if (!/^(new|pending|running)$/.test(State) || trial.clock - Date.parse(Timestamp) < time.quiet + delay)
+        return 'moving';
+      return State === 'running' && !isJob(service) ? 'still' : 'stuck';
     });
   };
   let [look, isOver] = [trial.now, false];
   return {
     get aborted(): boolean {
-      if (trial.now >= look) [look, isOver] = [trial.now + time.interval, [...services].every(isDecided)];
+      if (trial.now >= look) {
+        look = trial.now + time.interval;
+        const states = [...services].flatMap(statesOf);
+        isOver = states.includes('stuck') && !states.includes('moving');
+      }
       return isOver || signal?.aborted === true;
     },
   };
