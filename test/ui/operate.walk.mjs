@@ -127,8 +127,7 @@ export default async function walk(workbench, step) {
 
   await step('a node gets a label, and drain, restart and remove take several rows', async () => {
     await run('Edit Node Labels…', 'swarm-2');
-    await workbench.pick('Add an entry', 'Add…');
-    await workbench.answer('One label', 'disk=ssd');
+    await workbench.answer('Add an entry', 'disk=ssd');
     await workbench.question('docker node update --label-add disk=ssd swarm-2');
     await workbench.pick('Add an entry', 'Apply the changes');
     await select('Nodes', 'swarm-2', 'swarm-3');
@@ -143,6 +142,29 @@ export default async function walk(workbench, step) {
     await workbench.rowMenu('Services', /^util/, 'Remove Service…');
     await workbench.dialog('Remove the services util, web?', 'Remove');
     await workbench.until(async () => (await workbench.rowTexts('Services')).length === 1, 'one service');
+  });
+
+  await step('a bad number gets plain words, and the hover’s button passes on its label', async () => {
+    await run('Create Service…');
+    await workbench.question('Type a name');
+    await workbench.quickInput.fill('zoned nginx --replicas three');
+    await workbench.question('--replicas: Enter a whole number');
+    await workbench.shot('number');
+    await workbench.press('Escape');
+    await create('zoned nginx --constraint node.labels.zone==a', 'node.labels.zone==a');
+    await workbench.row('Services', /^zoned.*no node meets/);
+    await workbench.tooltip('Services', /^zoned/);
+    await workbench.hoverLink('Edit Node Labels…');
+    await workbench.pick('Choose a node', 'swarm-1');
+    await workbench.question('--label-add zone=a swarm-1');
+    await workbench.quickInput.fill('rack=2');
+    await workbench.quickRow('Add the typed entry').waitFor();
+    await workbench.shot('typed-label');
+    await workbench.press('Enter');
+    await workbench.question('--label-add rack=2');
+    await workbench.shot('labels');
+    await workbench.answer('Add an entry', 'Apply');
+    await workbench.row('Services', /^zoned\s*1\/1/);
   });
 
   await step('a file that isn’t a stack file loses its lenses, and can get them back', async () => {
