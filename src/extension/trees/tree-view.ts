@@ -34,6 +34,8 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   readonly #disposables: vscode.Disposable[];
   #ageTimer: ReturnType<typeof setTimeout> | undefined;
   #refreshTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The rows whose hovers name an outage, with that text. VS Code keeps a hover until its row is refreshed. */
+  readonly #notedHovers = new Map<TreeElement, string>();
   #refreshed = 0;
   #note = '';
   /** True if VS Code has fetched the rows of the last refresh. */
@@ -104,7 +106,9 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     this.onDidHover();
     const { kind, object } = element.row;
     const sickness = kind === 'service' && object ? await this.#sickness(object.id) : '';
-    const hover = new vscode.MarkdownString(outageNote(this.#app.model) + sickness + this.rows.tooltip(element));
+    const note = outageNote(this.#app.model);
+    if (note) this.#notedHovers.set(element, note);
+    const hover = new vscode.MarkdownString(note + sickness + this.rows.tooltip(element));
     if (sickness) hover.isTrusted = { enabledCommands: [remedyCommand] };
     item.tooltip = hover.value ? hover : undefined;
     return item;
@@ -150,6 +154,11 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     this.#refreshed = Date.now();
     this.showNote(this.#note);
     const changed = this.rows.refresh();
+    for (const [element, note] of this.#notedHovers) {
+      if (note === outageNote(this.#app.model)) continue;
+      this.#notedHovers.delete(element);
+      if (changed !== 'all' && this.rows.get(element.row.id) === element) changed.push(element);
+    }
     this.#isFetched = changed.length === 0;
     if (changed === 'all') this.#changed.fire(undefined);
     else if (changed.length > 0) this.#changed.fire(changed);
