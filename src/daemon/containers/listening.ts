@@ -34,6 +34,11 @@ export const isReady = (
   now: Micros,
 ): boolean => !isLockedOut && now >= startedAt + (behaviour?.readyAfter ?? 0);
 
+/** True if a container runs nginx with its image's settings. The image's description then saves parsing them. */
+export const isStockNginx = ({ definition, given, site, mounts, task }: Container): boolean =>
+  definition.name === 'nginx' &&
+  !(site || definition.steps || given.Cmd?.length || given.Entrypoint?.length || task?.files || mounts.length > 0);
+
 /**
  * Opens a container's imitated server. Returns undefined if its settings are mounted from an assumed host folder; the
  * image's description applies then.
@@ -49,7 +54,7 @@ function siteOf(container: Container, name: string, started: StartedServer | und
 export function serverOn(
   container: Container,
   port: number,
-  { client, isConfigured }: Partial<HttpRequest>,
+  { client, isConfigured, isHandshake }: Partial<HttpRequest>,
   around: RequestEnvironment,
 ): ListeningServer | undefined {
   if (container.status !== 'running') return undefined;
@@ -60,6 +65,8 @@ export function serverOn(
     if (client !== undefined && !client.startsWith('127.') && guestOf(behaviour)?.isClosed?.(container.argv, port))
       return undefined;
     const { anyPort = behaviour.site !== undefined && hasUnknownSettings(container) } = behaviour;
+    if (isHandshake && behaviour.listens?.includes(port) && isStockNginx(container))
+      return { behaviour, site: undefined, assumed: undefined, isSure: true };
     const site = behaviour.site
       ? siteOf(container, behaviour.site, started)
       : anyPort

@@ -496,6 +496,7 @@ export class Traffic {
     const proxy = inner || proxyOf(container, hostname);
     if (proxy) return proxyAnswer(proxy, request, way);
     if (!server) return { kind: 'answer', ...listener!.answer(request), hops: way };
+    if (request.isHandshake) return { kind: 'answer', status: 200, headers: {}, body: '', hops: way };
     const { behaviour, site, assumed } = server;
     const certificate = container.config.Env?.find((pair) => pair.startsWith('REGISTRY_HTTP_TLS_CERTIFICATE='));
     const secure = assumed || certificate !== undefined || hasTls(site || undefined, port);

@@ -118,7 +118,8 @@ export function* settingDoubts(
 ): Generator<Doubt> {
   const nodes = nodesFor(wanted, cluster);
   yield* healthMountDoubts({ name, running, wanted }, nodes);
-  const shown = settingsOf((showValues ? wanted : withoutCredentials(wanted)).TaskTemplate);
+  const settings = settingsOf(wanted.TaskTemplate);
+  const shown = showValues || settings.length === 0 ? settings : settingsOf(withoutCredentials(wanted).TaskTemplate);
   // A job has no running task to prove its settings. If its last run failed, the copy knows that.
   const hasEnded = before !== undefined && running.length === 0 && mayComplete(before);
   const current = (hasEnded ? [before.Spec.TaskTemplate] : distinctSpecs(running)).flatMap(settingsOf);
@@ -128,7 +129,7 @@ export function* settingDoubts(
   const ofProgram = risks.flatMap((risk) => risk.with ?? []);
   const ofNodes: string[] = [];
   const unproven = new Set<Node>();
-  for (const [index, setting] of settingsOf(wanted.TaskTemplate).entries()) {
+  for (const [index, setting] of settings.entries()) {
     if (current.some((old) => isRaised(old, setting))) continue;
     const { on, key, text } = setting;
     const proven = evidence.get(key);

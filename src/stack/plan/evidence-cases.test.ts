@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import type { ContainerSpec, Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
-import { evidenceOf, nodesFor, openRisks } from './evidence';
+import type { TrialCluster } from '../trial/trial-cluster';
+import { evidenceOf, nodesFor, openRisks, trialServices } from './evidence';
 import { settingsOf } from './fields';
+import type { PlanOptions } from './plan';
 
 const specOf = (container: ContainerSpec): TaskSpec => ({ ContainerSpec: { Image: 'api:1', ...container } });
 const taskOf = (Spec: TaskSpec, NodeID = 'a', State = 'running', DesiredState = 'running') =>
@@ -12,6 +14,8 @@ const provenOn = (wanted: TaskSpec, ...tasks: Task[]) => [
 const user = { User: 'app' };
 const admin = { CapabilityAdd: ['CAP_NET_ADMIN'] };
 const logTo = (address: string): TaskSpec => ({ LogDriver: { Name: 'gelf', Options: { address } } });
+const volumeAt = (device: string) =>
+  specOf({ Mounts: [{ Type: 'volume', Source: 'a', VolumeOptions: { DriverConfig: { Options: { device } } } }] });
 
 it.each<[string, TaskSpec, TaskSpec, boolean]>([
   ['the same user and image', specOf(user), specOf(user), true],
@@ -20,6 +24,7 @@ it.each<[string, TaskSpec, TaskSpec, boolean]>([
   ['another user', specOf({ User: 'root' }), specOf(user), false],
   ['the same capability in another image', specOf({ ...admin, Image: 'db:1' }), specOf(admin), true],
   ['the same log server', logTo('a'), logTo('a'), true],
+  ['the same volume on another device', volumeAt('b'), volumeAt('a'), false],
   ['another log server', logTo('b'), logTo('a'), false],
 ])('judges whether a task with %s proves a setting', (_, running, wanted, isProven) => {
   expect(provenOn(wanted, taskOf(running))).toEqual(isProven ? ['a'] : []);
@@ -61,4 +66,21 @@ it('offers new tasks only the nodes that are ready, active and meet the constrai
   ].map(([ID, Role, Availability, State]) => ({ ID, Spec: { Role, Availability }, Status: { State } }) as Node);
   const spec: ServiceSpec = { Name: 'api', TaskTemplate: { Placement: { Constraints: ['node.role==worker'] } } };
   expect(nodesFor(spec, { nodes }).map(({ ID }) => ID)).toEqual(['a']);
+});
+
+it('gives a service only its own running tasks', () => {
+  const service = { ID: 'a', Spec: { Name: 'shop_api' } } as Service;
+  const tasks = [
+    { ...taskOf({}), ServiceID: 'a' },
+    { ...taskOf({}, 'a', 'failed', 'shutdown'), ServiceID: 'a' },
+    { ...taskOf({}), ServiceID: 'b' },
+  ];
+  const trial = { swarm: { store: { named: () => service } } } as unknown as TrialCluster;
+  const options = {
+    stack: 'shop',
+    loaded: { config: { services: { api: {} } } },
+    cluster: { services: [service], tasks },
+  };
+  const [found] = trialServices(trial, options as unknown as PlanOptions, new Map(), [], new Set());
+  expect(found).toMatchObject({ before: service, running: [tasks[0]], starts: false });
 });

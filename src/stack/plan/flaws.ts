@@ -163,11 +163,11 @@ function adjustSeverity(
 
 /** Returns the hosts that other stacks must provide on shared networks, as shell comments for a plan's assumptions. */
 export function assumedHosts(stack: LoadedStack, { stack: name, refusal, assumed = [] }: Plan): string[] {
-  if (refusal !== undefined) return [];
+  const { services, networks } = stack.config;
+  if (refusal !== undefined || !Object.values(networks).some(({ external }) => external)) return [];
   const unknown = (cluster?: ClusterView) =>
     checkStacks([{ stack, name }], { ...(cluster && { cluster }) }).filter(({ code }) => code === 'unknown-name');
   const faults = new Set(unknown().map(placeOf));
-  const { services, networks } = stack.config;
   // Checking against an empty swarm reveals every name expected from other stacks.
   const lines = unknown({ services: [] }).flatMap((diagnostic) => {
     const [service, host] = diagnostic.message.values.map(String);

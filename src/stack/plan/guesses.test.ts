@@ -14,9 +14,13 @@ const cluster = {
 
 type End = Partial<NonNullable<Failure['end']>>;
 
-/** Returns the guess as text, or `sure` if the failure stands. With `isRunning`, a real task has the same spec. */
-function guess(end: End, TaskTemplate: TaskSpec, { isRunning = false, hasSwarm = true } = {}): string {
-  const task = { Spec: TaskTemplate, DesiredState: 'running', Status: { State: 'running' } } as Task;
+/** Returns the guess as text, or `sure` if the failure stands. With `isRunning`, a real task has the spec `Spec`. */
+function guess(
+  end: End,
+  TaskTemplate: TaskSpec,
+  { isRunning = false, hasSwarm = true, Spec = TaskTemplate } = {},
+): string {
+  const task = { Spec, DesiredState: 'running', Status: { State: 'running' } } as Task;
   const found = guessFor(
     { name: 'api', image: 'nginx', wanted: { Name: 'api', TaskTemplate } },
     { reason: 'exit', exitCode: 1, output: '', message: '', isProven: false, ...end },
@@ -52,6 +56,13 @@ describe('an error of the engine', () => {
   ])('"%s" with %j, which runs in the swarm: %s', (output, spec, isRunning, expected) => {
     expect(guess({ reason: 'engine-error', output }, spec, { isRunning })).toBe(expected);
   });
+
+  it('stands if a running task proves only some of the settings that may cause it', () => {
+    const Ulimits = [...ulimit.ContainerSpec!.Ulimits!, { Name: 'nproc', Soft: 1, Hard: 1 }];
+    expect(
+      guess({ reason: 'engine-error', output: 'rlimit' }, of({ Ulimits }), { isRunning: true, Spec: ulimit }),
+    ).toBe('sure');
+  });
 });
 
 describe('a program that ends', () => {
@@ -71,6 +82,7 @@ describe('a program that ends', () => {
     [missing, { Configs }, /^sure/],
     [missing, { Configs, Image: 'acme/nginx' }, /finds \/certs\/a\.pem:/],
     [missing, { Configs, Args: ['make-certificate'] }, /finds \/certs\/a\.pem:/],
+    [missing, { Configs, Command: ['make-certificate'] }, /finds \/certs\/a\.pem:/],
     [missing, { Configs: [script] }, /finds \/certs\/a\.pem:/],
   ])('with "%s" and %j', (output, container, expected) => {
     expect(guess({ output }, of(container))).toMatch(expected);
@@ -116,6 +128,8 @@ describe('a health check that fails', () => {
     ['curl localhost:81', refused, { Env: ['A=1'] }, false],
     ['curl localhost:81', refused, { Env: ['APP_PORT=81'] }, true],
     ['curl localhost:81', refused, { Configs }, true],
+    ['curl localhost:81', refused, { Args: ['serve'] }, true],
+    ['curl localhost:81', refused, { Command: ['serve'] }, true],
     ['curl localhost:81', refused, { Mounts }, true],
   ])('"%s" with %j and %j is a gap of the simulation: %s', (test, end, container, isGap) => {
     const spec = of({ ...container, ...(test && { Healthcheck: { Test: ['CMD-SHELL', test] } }) });
@@ -123,7 +137,7 @@ describe('a health check that fails', () => {
   });
 });
 
-it('tells guesses apart by their service, their kind and the setting that they waive', () => {
+it('distinguishes guesses by their service, their kind and the setting that they waive', () => {
   const first = { service: 'a', kind: 'starts', waives: 'Ulimits' } as const;
   const others = [{}, { service: 'b' }, { kind: 'runs' }, { waives: 'Sysctls' }] as const;
   expect(others.map((other) => isSameGuess(first, { ...first, ...other }))).toEqual([true, false, false, false]);

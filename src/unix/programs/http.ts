@@ -26,6 +26,8 @@ export interface HttpRequest {
   readonly client?: string | undefined;
   /** A health check asks: servers leave it out of their logs, as checks that say nothing new aren't made one by one. */
   readonly isProbe?: boolean | undefined;
+  /** True if the client only opens the connection, so that the server needn't work out an answer. */
+  readonly isHandshake?: boolean;
   /** The container whose health check asks. Its own web server gives the lines about the request to `log`. */
   readonly check?: { readonly container: string; log(stream: 'stdout' | 'stderr', line: string): void } | undefined;
   /** It uses the connection that its client has just opened, so a balancer leads it to the same task. */

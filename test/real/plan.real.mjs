@@ -1,0 +1,67 @@
+// Compares `plan --strict` with what the deployments really do.
+import assert from 'node:assert/strict';
+import { until } from '../ui/until.mjs';
+
+const shop = ({ networks = '[front, back]', mounts = '[]', order = 'stop-first', zone = 'UTC' } = {}) => `services:
+  api:
+    image: acme/web:1
+    environment:
+      DB_URL: postgres://db:5432/shop
+    networks: ${networks}
+    volumes: ${mounts}
+    stop_grace_period: 1s
+    deploy: {placement: {constraints: [node.role==manager]}}
+  db:
+    image: acme/db:1
+    environment: {TZ: ${zone}}
+    networks: [back]
+    volumes: ["data:/data"]
+    deploy: {endpoint_mode: dnsrr, update_config: {order: ${order}}, placement: {constraints: [node.hostname==swarm-2]}}
+networks: {front: {}, back: {}}
+volumes: {data: {}}
+`;
+
+export default async function test(swarm, step) {
+  const plan = (changes) =>
+    swarm.swarmscope('plan', '--stack', 'shop', '--strict', swarm.write('stack.yml', shop(changes)));
+  const containers = async (node, name) =>
+    (await swarm.node(node).docker('ps', '--quiet', '--filter', `name=${name}`)).split('\n').filter(Boolean);
+  /** Deploys a change of the client, and returns whether its new task resolves the database's name. */
+  async function resolvesAfter(changes) {
+    const [old] = await containers('swarm-1', 'shop_api');
+    await swarm.deploy('shop', shop(changes));
+    const next = async () => (await containers('swarm-1', 'shop_api')).find((id) => id !== old);
+    await until(next, 'a new task');
+    await swarm.replicas('shop_api', '1/1');
+    return (await swarm.tryDocker('exec', await next(), 'nslookup', '-type=a', 'db.')).status === 0;
+  }
+  await swarm.deploy('shop', shop());
+  await swarm.replicas('shop_db', '1/1');
+  await swarm.replicas('shop_api', '1/1');
+
+  await step('passes a bind of a system file, and the connection keeps working', async () => {
+    const changes = { mounts: '["/etc/hosts:/etc/node:ro"]' };
+    const { status, out } = await plan(changes);
+    assert.equal(status, 0, out);
+    assert.match(out, /1 connection works/);
+    assert.equal(await resolvesAfter(changes), true);
+  });
+
+  await step('stops a client that loses the network of its database', async () => {
+    const changes = { mounts: '["/etc/hosts:/etc/node:ro"]', networks: '[front]' };
+    const { status, out } = await plan(changes);
+    assert.equal(status, 1, out);
+    assert.match(out, /Connections that would fail:\n.*shop_api → db:5432/);
+    assert.equal(await resolvesAfter(changes), false);
+    assert.match((await plan(changes)).out, /change nothing.*fails already/);
+  });
+
+  await step('doubts start-first, which runs two databases on one volume', async () => {
+    const changes = { order: 'start-first', zone: 'CET' };
+    const { status, out } = await plan(changes);
+    assert.equal(status, 1, out);
+    assert.match(out, /shop_db can use shop_data while the old one still does/);
+    await swarm.deploy('shop', shop(changes));
+    await until(async () => (await containers('swarm-2', 'shop_db')).length === 2, 'two databases');
+  });
+}
