@@ -19,7 +19,7 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; }
 .verdict.warn::before { content: '⚠ '; }
 .verdict.bad::before { content: '✗ '; }
 .warn { color: var(--vscode-editorWarning-foreground); }
-.outdated .bad, .outdated section, .outdated section .warn { color: var(--vscode-descriptionForeground); }
+.outdated .bad, .outdated details, .outdated section, .outdated section .warn { color: var(--vscode-descriptionForeground); }
 .outdated svg { filter: grayscale(1); }
 nav { display: flex; flex-wrap: wrap; gap: 8px; margin: 14px 0; }
 .button { padding: 4px 12px; border-radius: 2px; text-decoration: none; border: 1px solid var(--vscode-button-secondaryBorder, var(--vscode-contrastBorder, transparent)); color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); }
