@@ -33,12 +33,14 @@ export function pageOf(
     return { id, label };
   };
   const linksOf = (finding: Finding): Button[] => {
-    const { subject, services = [] } = finding;
+    const { subject, services = [], question } = finding;
     const affected = [...new Set(services)]
       .filter((id) => id !== subject.id)
       .flatMap((id) => byID(swarm.services, id) ?? []);
     const rows = [subject, ...affected.slice(0, 4).map(aboutService)].filter(({ kind }) => kind !== 'swarm');
+    const ask = question && { command: 'swarmscope.askDns', argument: { connection: question } };
     return [
+      ...(ask ? [button(t('Ask in the DNS Panel'), ask)] : []),
       ...remedyButtons(app, finding, byID(swarm.services, subject.id)).map(({ label, argument }) =>
         button(label, { command: remedyCommand, argument }),
       ),

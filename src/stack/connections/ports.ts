@@ -87,7 +87,7 @@ export function portsInsteadOf(container: Container, port: number): number[] {
   if (!isImitatedExactly(container)) {
     // The imitation may miss a setting that names the port, a range or a variable, or that lies in another file.
     const setting = new RegExp(
-      `(?:listen|bind|port|addr)[^\\n;]*(?:${number}|\\$|\\d-\\d)|^\\s*import\\s+\\S*[/*.]`,
+      `(?:listen|bind|port|addr|admin|socket)[^\\n;]*(?:${number}|\\$|\\d-\\d)|^\\s*import\\s+\\S*[/*.]`,
       'im',
     );
     const fs = container.serverProcess()?.fs;

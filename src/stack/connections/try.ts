@@ -82,8 +82,21 @@ function judgeRoute(copy: CopyView, proxy: RunningTask, service: string, route: 
   // All tasks of a service have the same settings, so a few stand for the others.
   const backends = route.backends.filter(({ host }) => copy.ownerOf(host) !== proxy.service).slice(0, 3);
   const outcome = worstOf(backends.map((backend) => tryBackend(copy, proxy, backend)));
+  if (outcome.code === 'wrong-network' && namesOtherStack(copy, proxy, service)) return unknownSetup(service);
   const question = { from: proxy.service, name: `tasks.${service}`, port: backends[0]?.port };
   return outcome.code === 'wrong-network' || backends.length === 0 ? outcome : { ...outcome, question };
+}
+
+/**
+ * Returns true if Traefik's network for a service would fit under another name of the stack, as `shop_edge` does. A
+ * plan for an empty swarm may only have guessed that name.
+ */
+function namesOtherStack(copy: CopyView, proxy: RunningTask, service: string): boolean {
+  const own = copy.service(service);
+  const settings = [...Object.entries(own.Spec.Labels ?? {}).map((label) => label.join('=')), ...proxy.container.argv];
+  const named = settings.flatMap((setting) => /\.network=[^_]+_(.+)/i.exec(setting)?.[1] ?? []);
+  const shared = copy.networksOf(copy.service(proxy.service)).filter((network) => copy.networksOf(own).includes(network));
+  return copy.earlier?.services.size === 0 && shared.some(({ Spec }) => named.some((key) => Spec.Name === `${stackOf(own)}_${key}`));
 }
 
 /** Tries the hop from a proxy to a server behind it. */

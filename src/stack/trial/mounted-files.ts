@@ -2,7 +2,7 @@ import type { LabFile, LabFiles } from '../../api';
 import { fileOf } from '../../client/user-files';
 import type { Files } from '../../unix/files';
 import type { ComposeConfig } from '../compose/types';
-import { nonSystemFolders } from '../fitting/fitting-cluster';
+import { foldersOf, nonSystemFolders } from '../fitting/fitting-cluster';
 import type { TrialCluster } from './trial-cluster';
 
 /** A mount above these limits is taken to be data, which no server needs to start. */
@@ -14,7 +14,9 @@ export type MountedFiles = ReadonlyMap<string, LabFiles>;
 /** Reads the local files that a stack's services mount. Skips folders that are empty or hold only hidden files. */
 export function mountedFiles(config: ComposeConfig, disk?: Files): MountedFiles {
   const found = new Map<string, LabFiles>();
-  for (const path of disk ? nonSystemFolders(config) : []) {
+  // Every node has a /tmp, but not the files of a project that lies below it.
+  const paths = [...nonSystemFolders(config), ...foldersOf(config).filter((path) => /^\/tmp\/[^/]+\/./.test(path))];
+  for (const path of disk ? paths : []) {
     const contents = path.startsWith('/') && contentsOf(disk!, path);
     if (contents) found.set(path, contents);
   }

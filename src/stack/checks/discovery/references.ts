@@ -63,7 +63,8 @@ function addressesIn(text: ServiceText, names: KnownNames): Reference[] {
   for (const match of matchesOf(text.text, hostAndPort)) {
     const [, host, port] = match;
     if (Number(port) < 80 || /image|version|tag/i.test(text.key)) continue;
-    if (!names.isKnown(host!) && !isOwnHost(host!) && !namesServer(text) && !isAddress(text, match)) continue;
+    const isNamed = names.isKnown(host!) || isOwnHost(host!) || namesOutsideServer(text, host!);
+    if (!isNamed && !namesServer(text) && !isAddress(text, match)) continue;
     found.push({ in: text, host: host!, port: Number(port), start: match.index, certainty: 'sure' });
   }
   for (const match of matchesOf(text.text, tasksName)) found.push(sureReference(text, match[0], match.index));
@@ -141,6 +142,9 @@ const serverKey =
 /** Matches variables that hold the name of a server that is usually outside the swarm. */
 const outsideServerKey = /(^|_)(smtp|imap|ldap)_+(host|server|addr|address)$/i;
 
+const namesOutsideServer = (text: ServiceText, host: string): boolean =>
+  /\.[a-z]{2,}$/i.test(host) && (namesServer(text) || outsideServerKey.test(text.key));
+
 /** Returns true if a variable surely holds a server's address, even when the stack doesn't know the name. */
 function namesServer({ place, key }: ServiceText): boolean {
   return place === 'environment' && serverKey.test(key);
@@ -169,7 +173,7 @@ function wordsIn(text: ServiceText, names: KnownNames): Reference[] {
       if (names.isKnown(word)) return true;
       if (!isHostKey) return false;
       if (isOwnHost(word) || names.suggestName(word) !== undefined) return true;
-      if (/\.[a-z]{2,}$/i.test(word)) return namesServer(text) || outsideServerKey.test(text.key);
+      if (namesOutsideServer(text, word)) return true;
       return namesServer(text) && /^[a-z][a-z0-9_-]*$/i.test(word);
     })
     .map((word) => ({ in: text, host: word[0], start: word.index, certainty: isHostKey ? 'sure' : 'likely' }));
