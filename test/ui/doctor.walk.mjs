@@ -12,7 +12,10 @@ export const follows = 'terminal';
 const sickness = `
 docker service create -d --name payments alpine sh -c 'echo "FATAL: <b>DATABASE_URL</b> is not set"; exit 3'
 docker service create -d --name search --reserve-memory 64G nginx
-docker service create -d --name db --constraint node.hostname==swarm-2 --mount src=data,dst=/data nginx`;
+docker service create -d --name db --constraint node.hostname==swarm-2 --mount src=data,dst=/data nginx
+docker network create -d overlay front; docker network create -d overlay back
+docker service create -d --name cache --network back redis
+docker service create -d --name shop --network front -e CACHE_URL=redis://cache acme/shop`;
 
 export default async function walk(workbench, step) {
   let page;
@@ -66,6 +69,16 @@ export default async function walk(workbench, step) {
       await workbench.shot('sick-light');
     });
 
+    await step('opens the DNS panel with the question of a broken connection', async () => {
+      await shows('shop and cache share no network');
+      await press('Ask DNS');
+      const panel = await workbench.webview('#name');
+      await panel.getByText('No shared network: cache is on back').waitFor();
+      assert.equal(await panel.locator('#name').inputValue(), 'cache:6379');
+      assert.deepEqual(await panel.locator('#history .said').allInnerTexts(), ['no shared network']);
+      await workbench.shot('connection');
+    });
+
     await step('probes it after one question, and cleans up even when the editor leaves', async () => {
       await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
       await connect(workbench, socket);
@@ -87,6 +100,20 @@ export default async function walk(workbench, step) {
       const why = await workbench.webview('#why-search1-is-pending');
       await why.getByText('64GiB wanted').first().waitFor();
       await workbench.shot('why');
+    });
+
+    await step('marks the report and the DNS answer as old when the swarm stops answering', async () => {
+      await workbench.runCommand('Swarmscope: Diagnose This Swarm');
+      page = await workbench.webview('#report');
+      await press('Ask DNS');
+      const panel = await workbench.webview('#name');
+      await panel.locator('#summary').waitFor();
+      engine.kill();
+      await shows('This report is from before that');
+      await panel.locator('#outage').waitFor();
+      await workbench.clearNotifications();
+      await workbench.themeOfShots('dark');
+      await workbench.shot('outage');
       await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
     });
   } finally {

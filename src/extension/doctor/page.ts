@@ -40,7 +40,7 @@ export function pageOf(
     const rows = [subject, ...affected.slice(0, 4).map(aboutService)].filter(({ kind }) => kind !== 'swarm');
     const ask = question && { command: 'swarmscope.askDns', argument: { connection: question } };
     return [
-      ...(ask ? [button(t('Ask in the DNS Panel'), ask)] : []),
+      ...(ask ? [button(t('Ask DNS'), ask)] : []),
       ...remedyButtons(app, finding, byID(swarm.services, subject.id)).map(({ label, argument }) =>
         button(label, { command: remedyCommand, argument }),
       ),

@@ -6,6 +6,7 @@ import { announcementOf, planProbe, probe, probeableNetworks } from '../../diagn
 import { LeftBehind } from '../../diagnosis/probe/temporary';
 import type { Message } from '../../formats/message';
 import { reportMarkdown } from '../../stack/doctor/formats';
+import { readForReport } from '../../stack/doctor/read-for-report';
 import type { Report } from '../../stack/doctor/report';
 import { withProbe, withWhatIf } from '../../stack/doctor/report';
 import type { WhatIf } from '../../stack/doctor/what-if';
@@ -31,6 +32,8 @@ interface Results {
   readonly whatIf?: WhatIf;
   readonly probe?: ProbeResult;
 }
+
+const maxExactTasks = 500;
 
 const body =
   '<main><h1 id="title"></h1><div id="buttons" class="buttons"></div><p id="status" role="status"></p><div id="report"></div></main>';
@@ -83,8 +86,12 @@ export class DoctorTab implements Tab {
     await this.#runExclusive(async (signal) => {
       this.#setResults(undefined);
       this.#hasSeenOutage = this.app.model.connection.outage !== undefined;
-      const swarm = await read(this.app.client, { signal });
-      return { swarm, diagnosis: await trials.run('reportOf', swarm) };
+      const { client, real } = this.app;
+      const swarm = await readForReport(client, { signal });
+      // A simulation's own state has its faults and files too, but takes long to load if it is large.
+      const isSmall = real === undefined && swarm.tasks !== undefined && swarm.tasks.length <= maxExactTasks;
+      const state = isSmall ? await client.lab.state() : undefined;
+      return { swarm, diagnosis: await trials.run('fullReport', { swarm, state, host: timers, signal }) };
     });
     return this.#report;
   }

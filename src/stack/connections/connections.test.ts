@@ -1,21 +1,28 @@
-import { describe, expect, it } from 'vitest';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import '../../guests/install';
+import { disk } from '../../client/node/disk';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import { useShellLibrary } from '../../engine/listeners/shell-library';
 import { english } from '../../formats/message';
+import { fullReport } from '../doctor/examine';
+import { readForReport } from '../doctor/read-for-report';
+import { planStack } from '../plan/plan';
 import { readCluster, readSnapshot } from '../snapshot/read-swarm';
 import type { TriedConnection } from './connection';
 import { maxCopiedServices } from './original';
 import type { Services } from './testing/stacks';
-import { client, nginx, openSwarm, postgres, routed, traefik, whoami } from './testing/stacks';
-import { inStack, tryBeforeChange } from './try-all';
+import { client, nginx, openSwarm, postgres, routed, stackOf, traefik, whoami } from './testing/stacks';
+import { tryBeforeChange } from './try-all';
 import { tryOnCopy } from './try-on-copy';
-import { brokenOf, connectionData, countsOf, isNewlyBroken, lineOf, sharedOf } from './words';
+import { brokenOf, countsOf, lineOf, sharedOf } from './words';
 
 useShellLibrary();
 
 const linesOf = (connections: readonly TriedConnection[]) => brokenOf(connections).map(lineOf).map(english);
-const resultsOf = (connections: readonly TriedConnection[]) =>
+const resultsOf = (connections: readonly Pick<TriedConnection, 'result' | 'isPartial'>[]) =>
   connections.map(({ result, isPartial }) => (isPartial ? 'partly' : result));
 
 const pass = (target: string) => `listen 80; location / { proxy_pass http://${target}; }`;
@@ -53,7 +60,7 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
     /^s_app → hooks.example.com:443 \(HOOK_URL\): .* no way out/,
   ],
   'a mail server outside an internal network': [
-    { app: client({ SMTP_HOST: 'mail.example.com', SMTP_PORT: '587' }) },
+    { app: client({ SMTP_HOST: 'mail.example.com:587' }) },
     { app: client({ SMTP_HOST: 'mail.example.com', SMTP_PORT: '587' }, { networks: ['closed'] }) },
     /mail.example.com:587 .* no way out/,
   ],
@@ -161,19 +168,47 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
   ],
 };
 
-describe.each(Object.entries(faults))('%s', (_, [sound, change, line]) => {
-  it('is found after the change and on a copy of the broken swarm, and not before', async () => {
+it.each(Object.entries(faults))(
+  'plan and doctor find %s, and nothing in the sound stack',
+  async (_, [sound, change, line]) => {
     const { trial, deploy } = await openSwarm();
-    const onCopy = async () => tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers, profile: '28' });
     await deploy(sound);
-    expect(new Set((await onCopy()).map(({ result }) => result))).toEqual(new Set(['works']));
-    const tryAfter = await tryBeforeChange(trial, inStack('s'));
+    const cluster = await readCluster(trial.client);
+    const before = await tryOnCopy({ cluster, host: nodeTimers });
+    expect(new Set(before.map(({ result }) => result))).toEqual(new Set(['works']));
+
+    const plan = await planStack({ ...stackOf({ ...sound, ...change }), stack: 's', cluster, host: nodeTimers });
+    expect(plan.brokenConnections).toMatchObject([{ isNew: true, message: expect.stringMatching(line) }]);
+
     await deploy({ ...sound, ...change });
-    const after = await tryAfter();
-    expect(linesOf(after)).toEqual([expect.stringMatching(line)]);
-    expect(brokenOf(after).every(isNewlyBroken)).toBe(true);
-    expect(linesOf(await onCopy())).toEqual([expect.stringMatching(line)]);
-    expect(JSON.stringify(after.map((connection) => connectionData(connection)))).not.toContain('hunter2');
+    const { findings } = await fullReport({ swarm: await readForReport(trial.client), host: nodeTimers });
+    const warnings = findings.filter(({ code }) => code === 'broken-connection').map(({ message }) => english(message));
+    expect(warnings).toEqual([expect.stringContaining(plan.brokenConnections![0]!.message.split(': ').at(-1)!)]);
+    expect(JSON.stringify([plan.connections, warnings])).not.toContain('hunter2');
+  },
+);
+
+describe('a plan for an empty swarm', () => {
+  const plan = (services: Services, more = {}) =>
+    planStack({ ...stackOf(services), stack: 's', host: nodeTimers, ...more });
+
+  it.each([
+    ['shop_default', 'not checked'],
+    ['s_back', 'fails'],
+  ])("takes Traefik's network %s as %s, because the stack's name may be a guess", async (network, result) => {
+    const app = whoami({ networks: ['default', 'back'], ...routed(80, { 'traefik.swarm.network': network }) });
+    expect(resultsOf((await plan({ proxy: traefik(), app })).connections!)).toEqual([result]);
+  });
+
+  it('reads a configuration that is mounted from a local file', async () => {
+    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'site-'));
+    onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+    const source = path.join(folder, 'site.conf');
+    fs.writeFileSync(source, 'server { listen 80; }');
+    const volumes = [{ type: 'bind', source, target: '/etc/nginx/conf.d/default.conf' }];
+    const services = { site: { image: 'nginx:1.27', ports: ['80:8080'], volumes } };
+    expect(resultsOf((await plan(services, { disk })).connections!)).toEqual(['fails']);
+    expect(resultsOf((await plan(services)).connections!)).toEqual(['partly']);
   });
 });
 
