@@ -69,7 +69,8 @@ async function largeDoctor(): Promise<Result> {
   const trial = await TrialCluster.open({ host: nodeTimers, nodes: 20 });
   const silent = { read: () => Promise.reject(new Error('no file')), out() {}, err() {} };
   for (let index = 0; index < 40; index++) {
-    const files = [{ name: 'stack.yml', text: connectedStack(50, 10_000 + index * 50) }];
+    // The ingress network has addresses for the ports of ten stacks.
+    const files = [{ name: 'stack.yml', text: connectedStack(50, index < 10 ? 10_000 + index * 50 : 0) }];
     await deployStack(trial.client, loadStack({ files, folder: '/', env: {} }).config, { stack: `s${index}` }, silent);
   }
   await trial.pass(10 * 60_000);

@@ -46,7 +46,7 @@ export function largeStack(count: number): string {
 
 /**
  * A stack file with two connections for each service. Ten services share a network: a cache, and nine applications that
- * name the cache and a neighbour. Two of them publish a port, counted from `firstPort`.
+ * name the cache and a neighbour. Two of them publish a port, counted from `firstPort`, unless that is 0.
  */
 export function connectedStack(count: number, firstPort = 10_000): string {
   const services = Array.from({ length: count }, (_, index) => {
@@ -55,7 +55,7 @@ export function connectedStack(count: number, firstPort = 10_000): string {
     if (place === 0) return [`cache-${group}`, { image: 'redis:7', networks }];
     const environment = { CACHE_URL: `redis://cache-${group}`, API_URL: `http://app-${group}-${(place % 9) + 1}/` };
     const image = place % 3 === 0 ? 'traefik/whoami' : `example/app-${place}:1`;
-    const ports = place === 1 || place === 3 ? [`${firstPort + index}:80`] : [];
+    const ports = firstPort > 0 && (place === 1 || place === 3) ? [`${firstPort + index}:80`] : [];
     return [`app-${group}-${place}`, { image, environment, networks, ports }];
   });
   const networks = Array.from({ length: Math.ceil(count / 10) }, (_, group) => [`net-${group}`, {}]);

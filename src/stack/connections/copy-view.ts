@@ -7,6 +7,7 @@ import type { NodeEngine } from '../../engine/machines/node-engine';
 import { groupBy } from '../../formats/collections';
 import { hostOf } from '../../network/address';
 import type { TrialCluster } from '../trial/trial-cluster';
+import type { Outcome } from './connection';
 import { SwarmNames } from './names';
 import { hasUnknownSetup } from './ports';
 
@@ -29,6 +30,8 @@ export class CopyView {
   readonly #owners = new Map<string, string>();
   readonly running: readonly RunningTask[];
 
+  /** The outcomes of the names that have worked, by their way. */
+  readonly successes = new Map<string, Outcome>();
   #routers: readonly Router[] | undefined;
 
   /** `earlier` is the view from before a change. */

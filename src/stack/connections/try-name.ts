@@ -24,6 +24,17 @@ const outsideAddress = '203.0.113.1';
 const harmless = new Set(['hidden-client', 'kept-connection', 'idle-timeout', 'ambiguous-name']);
 
 export function tryName(copy: CopyView, task: RunningTask, host: string, port: number | undefined): Outcome {
+  // Clients with the same node and networks take the same way, so one success stands for all of them.
+  const { DnsSearch, ExtraHosts } = task.container.hostConfig;
+  const networks = task.container.task?.endpoints.map(({ networkID }) => networkID);
+  const way = JSON.stringify([host, port, task.engine.name, networks]);
+  if (DnsSearch?.length || ExtraHosts?.length) return followName(copy, task, host, port);
+  const outcome = copy.successes.get(way) ?? followName(copy, task, host, port);
+  if (outcome.result === 'works' && outcome.leadsTo) copy.successes.set(way, outcome);
+  return outcome;
+}
+
+function followName(copy: CopyView, task: RunningTask, host: string, port: number | undefined): Outcome {
   const addresses = isAddress(host) ? [host] : hostAddresses(task.container.serverProcess()!, host);
   const reached = groupBy(addresses, (address) => copy.ownerOf(address));
   reached.delete(undefined);
