@@ -95,8 +95,13 @@ function namesOtherStack(copy: CopyView, proxy: RunningTask, service: string): b
   const own = copy.service(service);
   const settings = [...Object.entries(own.Spec.Labels ?? {}).map((label) => label.join('=')), ...proxy.container.argv];
   const named = settings.flatMap((setting) => /\.network=[^_]+_(.+)/i.exec(setting)?.[1] ?? []);
-  const shared = copy.networksOf(copy.service(proxy.service)).filter((network) => copy.networksOf(own).includes(network));
-  return copy.earlier?.services.size === 0 && shared.some(({ Spec }) => named.some((key) => Spec.Name === `${stackOf(own)}_${key}`));
+  const shared = copy
+    .networksOf(copy.service(proxy.service))
+    .filter((network) => copy.networksOf(own).includes(network));
+  return (
+    copy.earlier?.services.size === 0 &&
+    shared.some(({ Spec }) => named.some((key) => Spec.Name === `${stackOf(own)}_${key}`))
+  );
 }
 
 /** Tries the hop from a proxy to a server behind it. */
