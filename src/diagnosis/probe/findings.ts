@@ -90,7 +90,7 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
       return {
         code: 'esp-blocked',
         message: say('A plain network works {0}, but the encrypted one carries nothing: ESP is blocked.', where),
-        fix: traced['esp-blocked'].fix(),
+        fix: say('{0}. The command accepts ESP from any address, until the next boot.', [traced['esp-blocked'].fix()]),
         command: 'sudo iptables -I INPUT -p esp -j ACCEPT',
       };
     case 'engines':
