@@ -42,16 +42,16 @@ export default async function test(swarm, step, workbench) {
 
   await step('a crashing service shows the exit status that docker reports', async () => {
     await swarm.replicas('shop_web', '2/2');
-    await workbench.row('Services', /web\s*2\/2/);
+    await workbench.row('Services', /^web\s*2\/2/);
     const errors = () => swarm.docker('service', 'ps', '--no-trunc', '--format', '{{.Error}}', 'shop_payments');
     await workbench.until(async () => (await errors()).includes('non-zero exit (3)'), 'a crash');
-    await workbench.row('Services', /payments\s*0\/1.*\b3\b/);
+    await workbench.row('Services', /^payments\s*0\/1.*\b3\b/);
     await workbench.shot('sick');
   });
 
   await step('Show Logs has the line that docker service logs prints', async () => {
     assert.match(await swarm.docker('service', 'logs', 'shop_payments'), /FATAL: DATABASE_URL is missing/);
-    await workbench.rowAction('Services', /payments/, 'Show Logs');
+    await workbench.rowAction('Services', /^payments/, 'Show Logs');
     await workbench.outputShows(/FATAL:\sDATABASE_URL\sis\smissing/);
     await workbench.shot('log');
     await swarm.docker('service', 'rm', 'shop_payments');
@@ -64,14 +64,14 @@ export default async function test(swarm, step, workbench) {
     assert.equal(await inspect('shop_web', '{{.Spec.Mode.Replicated.Replicas}}'), '2');
     await workbench.dialog('Change the service shop_web?', 'Continue');
     await swarm.replicas('shop_web', '3/3');
-    await workbench.row('Services', /web\s*3\/3/);
+    await workbench.row('Services', /^web\s*3\/3/);
   });
 
   await step('Roll Back undoes an update that docker made', async () => {
     const update = ['--update-parallelism', '0', '--rollback-parallelism', '0', '--image', 'acme/web:2'];
     await swarm.docker('service', 'update', '--quiet', ...update, 'shop_web');
-    await workbench.row('Services', /web\s*3\/3.*acme\/web:2/);
-    await workbench.rowMenu('Services', /web\s*3\/3/, 'Roll Back Service');
+    await workbench.row('Services', /^web\s*3\/3.*acme\/web:2/);
+    await workbench.rowMenu('Services', /^web\s*3\/3/, 'Roll Back Service');
     await workbench.dialog('Roll back the service shop_web?', 'Continue');
     await workbench.until(
       async () => (await inspect('shop_web', '{{.UpdateStatus.State}}')) === 'rollback_completed',
@@ -88,7 +88,7 @@ export default async function test(swarm, step, workbench) {
       'shop_web',
     );
     assert.deepEqual(images.split('\n'), Array(3).fill('acme/web:1'));
-    await workbench.row('Services', /web\s*3\/3.*acme\/web:1/);
+    await workbench.row('Services', /^web\s*3\/3.*acme\/web:1/);
   });
 
   await step('Deploy makes the same spec as docker stack deploy', async () => {
@@ -99,7 +99,7 @@ export default async function test(swarm, step, workbench) {
     await workbench.answer('Name of the stack', 'blog');
     await workbench.dialog('Deploy the stack blog?', 'Deploy');
     await swarm.replicas('blog_site', '2/2');
-    await workbench.row('Services', /site\s*2\/2/);
+    await workbench.row('Services', /^site\s*2\/2/);
     await workbench.shot('deployed');
     const ours = JSON.parse(await inspect('blog_site', '{{json .Spec}}'));
     await swarm.deploy('blog', blog);
