@@ -70,7 +70,8 @@ function forecastSections(forecast: Forecast, changes: readonly Change[]): (read
     [
       ...truncate(down),
       ...(down.length > 0 || isPartial ? [] : [t('No service goes down.')]),
-      ...truncate([...failures.map(words), ...[...counts.values()].flatMap(countLine)], 3),
+      ...truncate(failures.map(words), 2),
+      ...truncate([...counts.values()].flatMap(countLine), 2),
     ],
     titled(t('Connections that break:'), brokenConnections.map(words), 3),
     quorumLines(forecast),

@@ -2,7 +2,6 @@ import { tryChaos } from '../../stack/chaos/stack-chaos';
 import { fullReport } from '../../stack/doctor/examine';
 import { expectedAnswers } from '../../stack/doctor/expected';
 import { probeCopy } from '../../stack/doctor/probe-copy';
-import { reportOf } from '../../stack/doctor/report';
 import { whatIf } from '../../stack/doctor/what-if';
 import { forecastDeployment } from '../../stack/forecast/deployment';
 import { forecast } from '../../stack/forecast/forecast';
@@ -20,7 +19,6 @@ export const trialFunctions = {
   fullReport,
   planStack,
   probeCopy,
-  reportOf,
   runTest,
   tryChaos,
   tryUpdate,
