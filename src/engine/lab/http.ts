@@ -28,7 +28,7 @@ export function traceConnection(
   port: number,
 ): LabHttpResponse {
   const target = { scheme: 'http', host, port, path: '/', user: undefined, authority: host };
-  const request = readRequest({ url: '', isProbe: true }, target);
+  const request = { ...readRequest({ url: '', isProbe: true }, target), isHandshake: true };
   return withTroubles(() =>
     container ? fromContainer(engine, container, target, request) : fromNode(engine, target, request, undefined),
   );

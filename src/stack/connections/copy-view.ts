@@ -1,5 +1,6 @@
 import type { Service } from '../../api';
 import type { Container } from '../../daemon';
+import { isStockNginx } from '../../daemon/containers/listening';
 import type { Server } from '../../daemon/guest';
 import { attachmentsOf, isRunning } from '../../diagnosis/observation';
 import { traceConnection } from '../../engine/lab/http';
@@ -73,6 +74,7 @@ export class CopyView {
   proxyOf(service: string): Server | undefined {
     const [task] = this.tasksOf(service);
     if (!/^(?:nginx|haproxy|caddy|traefik)/.test(task?.container.definition.behaviour.site ?? '')) return undefined;
+    if (isStockNginx(task!.container)) return undefined;
     if (!task!.container.site) traceConnection(task!.engine, task!.container, '127.0.0.1', 0);
     return task!.container.site;
   }

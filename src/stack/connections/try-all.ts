@@ -29,7 +29,12 @@ export function withOutcome(declared: Declared, outcome: Outcome): TriedConnecti
   return { ...connection, ...outcome };
 }
 
-export async function tryAll(copy: CopyView, scope: ServiceScope): Promise<TriedConnection[]> {
+/** Tries the connections in a scope. `known` may return an outcome that needs no new attempt. */
+export async function tryAll(
+  copy: CopyView,
+  scope: ServiceScope,
+  known?: (connection: Declared) => Outcome | undefined,
+): Promise<TriedConnection[]> {
   const { names } = copy;
   const earlier = copy.earlier?.names;
   // A change of a Traefik concerns all routes.
@@ -42,7 +47,12 @@ export async function tryAll(copy: CopyView, scope: ServiceScope): Promise<Tried
       (kind === 'route' ? hasRouter : [names, earlier].some((index) => index?.meant(service, host).some(scope)));
     const backends = copy.proxyOf(service.Spec.Name)?.backends?.();
     for (const connection of connectionsOf(service, names, earlier, backends).filter(counts))
-      tried.push(withOutcome(connection, tried.length < maxConnections ? attempt(copy, connection) : tooMany));
+      tried.push(
+        withOutcome(
+          connection,
+          tried.length < maxConnections ? (known?.(connection) ?? attempt(copy, connection)) : tooMany,
+        ),
+      );
     await copy.trial.yieldToHost();
   }
   return tried;
@@ -80,13 +90,24 @@ export async function tryBeforeChange(
   isAssumed: (connection: Connection) => boolean = () => false,
 ): Promise<() => Promise<TriedConnection[]>> {
   const old = new CopyView(trial);
-  const results = new Map((await tryAll(old, scope)).map((tried) => [keyOf(tried), tried.result]));
+  const results = new Map((await tryAll(old, scope)).map((tried) => [keyOf(tried), tried]));
   return async () => {
     const now = await whenListening(trial, old);
     const isUnchanged = (name: string) => sameSpec(old.services.get(name)?.Spec, now.services.get(name)?.Spec);
-    return (await tryAll(now, scope)).map((tried) => {
+    const isUntouched = (name: string) =>
+      old.services.get(name)?.Spec === now.services.get(name)?.Spec &&
+      old.tasksOf(name)[0]?.container === now.tasksOf(name)[0]?.container;
+    // A name that worked still does if the change touched neither its client nor any service that has the name.
+    const known = (connection: Declared): Outcome | undefined => {
+      const { kind, service, host } = connection;
+      const earlier = kind === 'reference' ? results.get(keyOf(connection)) : undefined;
+      if (earlier?.result !== 'works' || !earlier.leadsTo?.length) return undefined;
+      const owners = now.names.near(now.service(service), host).map(({ Spec }) => Spec.Name);
+      return [service, ...earlier.leadsTo, ...owners].every(isUntouched) ? earlier : undefined;
+    };
+    return (await tryAll(now, scope, known)).map((tried) => {
       const { service, code, leadsTo = [] } = tried;
-      let before = isAssumed(tried) ? 'not checked' : results.get(keyOf(tried));
+      let before = isAssumed(tried) ? 'not checked' : results.get(keyOf(tried))?.result;
       // A server that was still starting couldn't show that it refuses the port.
       const wasSame = before === 'not checked' && code === 'port-not-served' && !isAssumed(tried);
       if (wasSame && [service, ...leadsTo].every(isUnchanged)) before = 'fails';
