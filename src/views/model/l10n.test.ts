@@ -15,10 +15,9 @@ function messages(): Set<string> {
     ...literals('src/views', 't'),
     ...literals('src/site', 't'),
     ...literals('src/extension', 't'),
-    ...['checks', 'plan', 'language', 'doctor', 'connections', 'forecast']
-      .map((folder) => `src/stack/${folder}`)
-      .filter((folder) => fs.existsSync(path.join(root, folder)))
-      .flatMap((folder) => literals(folder, 'say')),
+    ...['checks', 'plan', 'language', 'doctor', 'connections', 'forecast'].flatMap((folder) =>
+      literals(`src/stack/${folder}`, 'say'),
+    ),
     ...literals('src/diagnosis', 'say'),
     ...pageTexts,
   ]);

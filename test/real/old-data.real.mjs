@@ -1,0 +1,143 @@
+// The editor shows old data as old, within 30 s of the moment at which the real `docker node ls` fails, and recovers by itself.
+import assert from 'node:assert/strict';
+import { connect } from '../ui/real-engine.mjs';
+import { until } from '../ui/until.mjs';
+
+export const options = { theme: 'dark', viewport: { width: 1366, height: 768 } };
+
+const stack = `services:
+  web:
+    image: acme/web:1
+    deploy: {replicas: 2, resources: {reservations: {cpus: '0.25', memory: 256M}}}
+  large:
+    image: acme/web:1
+    deploy: {resources: {reservations: {cpus: '1000'}}}
+`;
+const views = ['Nodes', 'Services', 'Networks'];
+
+export default async function test(swarm, step, workbench) {
+  const [manager, ...others] = swarm.nodes;
+  const hover = async (view, row) => (await workbench.tooltip(view, row)).text.replace(/\s+/g, ' ');
+  const banner = async () => (await workbench.webview('#views')).locator('#outage');
+  const greenThings = async () =>
+    (await workbench.greenIcons()) + (await greenPixels(await workbench.webview('#stage')));
+
+  /** Returns the start of the first `docker node ls` that fails or hangs. */
+  const nodeLsFails = () =>
+    until(async () => {
+      const began = Date.now();
+      return (await manager.tryDocker('node', 'ls', { timeout: 5_000 })).status !== 0 && began;
+    }, 'docker node ls to fail');
+
+  async function showsOldData(cause) {
+    const failedAt = await nodeLsFails();
+    const isShown = async () => {
+      for (const view of views)
+        assert.match((await workbench.rowTexts(view)).join('\n'), new RegExp(`(${cause}) .* old`));
+      assert.match(
+        (await workbench.ownStatusItems()).join().replace(/\s+/g, ' '),
+        new RegExp(`(${cause}) .* old.*Diagnose`, 's'),
+      );
+      assert.match(await (await banner()).textContent(), /The data is .* old/);
+      return (await greenThings()) === 0;
+    };
+    await until(isShown, 'all views to show old data', failedAt + 30_000 - Date.now());
+    console.log(`    shown ${Math.round((Date.now() - failedAt) / 1_000)} s after docker node ls began to fail`);
+    await workbench.row('Services', 'shop');
+  }
+
+  async function recovers() {
+    await until(() => manager.docker('node', 'ls'), 'docker node ls to work', 120_000);
+    await workbench.statusItem(/\d\snodes/);
+    await until(
+      async () => (await workbench.greenIcons()) > 0 && (await (await banner()).count()) === 0,
+      'current data',
+    );
+  }
+
+  await step('a node shows its reservations, and a waiting task shows how much is missing', async () => {
+    await swarm.deploy('shop', stack);
+    await swarm.docker(
+      'service',
+      'create',
+      '-d',
+      '--name',
+      'db',
+      '--constraint',
+      'node.hostname==swarm-3',
+      'acme/db:1',
+    );
+    for (const node of others) await node.promote();
+    await swarm.replicas('shop_web', '2/2');
+    await workbench.openContainer('Swarmscope');
+    await connect(workbench, manager.socket);
+    await workbench.runCommand('Swarmscope: Show Topology');
+    const [busy] = (await swarm.docker('service', 'ps', '--format', '{{.Node}}', 'shop_web')).split('\n');
+    const cpus = Number(await swarm.docker('info', '--format', '{{.NCPU}}'));
+    assert.match(await hover('Nodes', busy), new RegExp(`CPUs: 0.25 of ${cpus} reserved.*Memory: 256MiB of `, 's'));
+    await workbench.shot('node-hover');
+    assert.match(await hover('Services', /^\s*large/), new RegExp(`swarm-\\d lacks ${1000 - cpus} CPU`));
+    await workbench.shot('task-waits');
+    await until(async () => (await greenPixels(await workbench.webview('#stage'))) > 0, 'a green service');
+  });
+
+  await step('a frozen manager makes the data old, and its thaw makes it current', async () => {
+    await manager.freeze();
+    await showsOldData('Manager silent');
+    await workbench.shot('frozen-dark');
+    await manager.thaw();
+    await recovers();
+  });
+
+  await step('a stopped engine makes the data old, and the views return after its start', async () => {
+    await workbench.themeOfShots('light');
+    await Promise.all([manager.stopEngine(), showsOldData('Engine unreachable')]);
+    await workbench.shot('stopped-light');
+    await manager.startEngine();
+    await recovers();
+  });
+
+  await step('a lost quorum makes the data old, and Refresh explains it', async () => {
+    await Promise.all(others.map((node) => node.powerOff()));
+    await showsOldData('No quorum|No leader|Manager silent');
+    await workbench.statusItem('No quorum');
+    await workbench.clearNotifications();
+    await workbench.runCommand('Swarmscope: More…', 'Refresh');
+    assert.doesNotMatch(await (await workbench.notification('too few managers')).textContent(), /rpc error/);
+    assert.match(await hover('Nodes', 'swarm-1'), /^The swarm has no leader.*The data is .* old/);
+    await workbench.shot('no-quorum-light');
+    await workbench.themeOfShots('dark');
+    await workbench.shot('no-quorum-dark');
+  });
+
+  await step('a reloaded window offers Diagnose, and recovers with the quorum', async () => {
+    await workbench.reload();
+    await workbench.statusItem('No quorum · never read');
+    await workbench.row('Nodes', 'never read');
+    await workbench.runCommand('Swarmscope: Show Topology');
+    await (await banner()).waitFor();
+    await workbench.shot('reloaded-dark');
+    await (await workbench.row('Services', 'No quorum')).click();
+    await (await workbench.webview('#report'))
+      .getByText(/quorum|leader/)
+      .first()
+      .waitFor();
+    await workbench.themeOfShots('light');
+    await workbench.shot('diagnosis-light');
+    await workbench.runCommand('Swarmscope: Show Topology');
+    await Promise.all(others.map((node) => node.powerOn()));
+    await recovers();
+    await workbench.row('Services', 'shop');
+    await workbench.shot('recovered-light');
+  });
+}
+
+/** Counts the pixels of the topology that have a green service's colour. */
+function greenPixels(page) {
+  return page.locator('#canvas').evaluate((canvas) => {
+    const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+    let count = 0;
+    for (let at = 0; at < data.length; at += 4) if (data[at + 1] > Math.max(data[at], data[at + 2]) + 60) count++;
+    return count;
+  });
+}
