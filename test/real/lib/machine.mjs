@@ -28,7 +28,7 @@ engine=$1 folder=$2 name=$3
 mount -t overlay overlay -o "lowerdir=$engine,upperdir=$folder/upper,workdir=$folder/work" "$folder/root"
 cd "$folder/root"
 mkdir -p old sockets var/lib/docker
-echo "$name" > /proc/sys/kernel/hostname
+echo "$name" | tee etc/hostname > /proc/sys/kernel/hostname
 echo "127.0.0.1 localhost $name" > etc/hosts
 echo "nameserver 192.168.99.1" > etc/resolv.conf
 mount --rbind /dev dev
