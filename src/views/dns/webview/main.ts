@@ -271,6 +271,8 @@ function setBusy(busy: boolean): void {
 }
 
 function showState(next: State): void {
+  // Another swarm has its own history, which the last name would hide.
+  if (state && state.real !== next.real) name.value = '';
   state = next;
   if (isNew('strings', next.strings)) applyStrings(next.strings);
   element('open-resolver').hidden = !next.opensResolvers;
