@@ -107,7 +107,7 @@ describe('a sick service', () => {
     await swarm.create('app', { script: 'echo "FATAL: no postgres://app:hunter2@db/x"; echo bye; sleep 3; exit 3' });
     await swarm.pass(40);
     for (let second = 0; second < 10; second++) {
-      await finds(swarm, /^error crash-loop app.*exited with 3.*Log: FATAL: no postgres:\/\/app:\(hidden\)@db/);
+      await finds(swarm, /^error crash-loop app.*exited with 3.*Log: FATAL: no postgres:\/\/\(hidden\)@db/);
       await swarm.pass(1);
     }
   });

@@ -70,10 +70,10 @@ export default async function test(swarm, step) {
     },
     async 'waits for a task that is inside its start period'() {
       await deploy('period', {
-        db: { ...sh('sleep 25; exec serve'), healthcheck: check('test -d /tmp/www', { start_period: '2m' }) },
+        db: { ...sh('sleep 25; exec serve'), healthcheck: check('test -d /www', { start_period: '2m' }) },
         app: {
           ...sh('wget -qO- -T2 http://tasks.db/ && sleep 45 && exec serve'),
-          healthcheck: check('test -d /tmp/www', { start_period: '2m' }),
+          healthcheck: check('test -d /www', { start_period: '2m' }),
         },
       });
       await wait(0, 'period', '--grace-period', '20s');

@@ -1,5 +1,4 @@
 import type { Trouble } from '../../api';
-import { assumedText } from '../../api';
 import { hostOf } from '../../network/address';
 import { overlaps } from '../../network/ipam';
 import type { BackendAffinity, Route } from '../../network/libnetwork';
@@ -22,6 +21,7 @@ import type { Container } from './container';
 import type { ContainerContext } from './context';
 import { absent, absentFrom, deliver, dropsPing, keepAliveOf, stayOf } from './delivery';
 import { describedAnswer, foreignAnswer } from './described-answer';
+import { fromOutside, metricsOf } from './fixed-answers';
 import type { RequestEnvironment } from './listening';
 import { isReady, serverOn } from './listening';
 import { isOneOfMany, mainOf } from './main-process';
@@ -29,39 +29,8 @@ import type { Neighbours } from './neighbours';
 import { neighboursOf } from './neighbours';
 import { innerEngine, proxyAnswer, proxyOf } from './socket-proxy';
 
-/** Returns the assumed answer of a web server on the internet, whose pages are unknown. */
-function fromOutside(host: string, port: number, { headers }: HttpRequest): HttpOutcome {
-  const hops = [`${host} is on the internet: the simulation assumes only web servers there, on ports 80 and 443`];
-  const script = headers.host === 'get.docker.com' ? installsDocker : '';
-  return port === 80 || port === 443
-    ? {
-        kind: 'answer',
-        status: 200,
-        headers: {},
-        body: `${script}${assumedText}\n`,
-        hops,
-        assumed: true,
-        secure: port === 443,
-      }
-    : { kind: 'refused', hops };
-}
-
-function metricsOf(text: string, { path }: HttpRequest, hostname: string): HttpOutcome {
-  const hops = [`the engine of ${hostname}`];
-  return path.split('?')[0] === '/metrics'
-    ? {
-        kind: 'answer',
-        status: 200,
-        headers: { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' },
-        body: text,
-        hops,
-      }
-    : { kind: 'answer', status: 404, headers: {}, body: '404 page not found\n', hops };
-}
-
 /** The limit on nested requests. It stops a server that proxies to itself, but allows a chain of proxies. */
 const maxProxyDepth = 8;
-const installsDocker = '#!/bin/sh\n{ apt-get update && apt-get install -y docker-ce; } >/dev/null 2>&1 || true\n';
 
 const ownTtl = 64;
 /** The TTL of ping replies from the internet. */

@@ -9,32 +9,13 @@ import type { Connection, Outage } from './connection';
 import { ConnectionWatch, outageOf, retryPause, wordsOf } from './connection';
 import { DataListing, isData } from './data-listing';
 import { Health } from './health';
+import { changeOfAll, merge, removeSwarmObjects, storeLists, storeServices } from './list-changes';
+import { refreshDelays as delays } from './refresh-delays';
 import { RefreshTimer } from './refresh-timer';
 import { settlingServices } from './settling';
 import { hasAny, StaleSet } from './stale-set';
 import { TaskListing } from './task-listing';
 import { WaitReasons } from './wait-reasons';
-
-/** Refresh delays, in wall milliseconds. */
-const delays = {
-  /** Events within this time share one refresh. */
-  debounce: 40,
-  /** The minimum time between the starts of two refreshes. */
-  apart: 250,
-  /**
-   * The polling interval for a real swarm's unsettled tasks, which have no events, and how long it applies after a
-   * change.
-   */
-  lively: 700,
-  livelyFor: 9_000,
-  /** The polling interval for unsettled tasks that haven't changed for a while. */
-  slow: 4_000,
-  /** The polling interval for a settled real swarm. */
-  idle: 15_000,
-  /** The retry delays after a broken stream or refused listing: for the first failure, and for a simulation's next. */
-  again: 250,
-  reconnect: 1_000,
-};
 
 /** Limits the polls for docker_gwbridge, which some engines never create, as on Windows. */
 const maxBridgePolls = 10;
@@ -283,9 +264,8 @@ export class ClusterModel {
 
   /** Records that the clock was paused, resumed or given another speed. */
   setClock(clock: LabClock): void {
-    this.#clock = clock;
-    this.#clockReadAt = Date.now();
-    this.#emit({ ...noChange(), clock: true });
+    this.#takeClock(clock);
+    this.redraw();
     this.touch();
   }
 
@@ -468,26 +448,11 @@ export class ClusterModel {
     const change = noChange();
     if (full) this.data.touch();
     if (full && !control) this.#forgetSwarm(change);
-    if (nodes) for (const { id } of this.objects.nodes.replace(nodes)) change.nodes.add(id);
+    storeLists(this.objects, { nodes, networks, containers }, change);
     if (services) {
-      const scope = staleServices === 'all' ? undefined : staleServices;
-      for (const { id, before, after } of this.objects.services.replace(services, scope)) {
-        change.services.add(id);
+      for (const id of storeServices(this.objects, services, staleServices, change)) {
         // If a service's counts changed without an event, its tasks changed too.
-        if (staleTasks !== 'all' && !staleTasks.has(id) && after) this.#stale.addTasksOf(id);
-        for (const vip of [...(before?.Endpoint.VirtualIPs ?? []), ...(after?.Endpoint.VirtualIPs ?? [])]) {
-          change.networks.add(vip.NetworkID);
-        }
-      }
-    }
-    if (networks) for (const { id } of this.objects.networks.replace(networks)) change.networks.add(id);
-    if (containers) {
-      for (const { before, after } of this.objects.containers.replace(containers)) {
-        for (const container of [before, after]) {
-          for (const settings of Object.values(container?.NetworkSettings.Networks ?? {})) {
-            if (settings.NetworkID) change.networks.add(settings.NetworkID);
-          }
-        }
+        if (staleTasks !== 'all' && !staleTasks.has(id)) this.#stale.addTasksOf(id);
       }
     }
     if (clock) change.clock = this.#takeClock(clock) || change.clock;
@@ -562,17 +527,14 @@ export class ClusterModel {
     this.#clock = clock;
     this.#clockReadAt = Date.now();
     this.#forgetSwarm(change);
-    for (const network of this.objects.networks.replace([])) change.networks.add(network.id);
-    this.objects.containers.replace([]);
+    storeLists(this.objects, { networks: [], containers: [] }, change);
     this.#confirm(true);
     this.#emit(change);
   }
 
   #forgetSwarm(change: Change): void {
     this.health.clear();
-    for (const node of this.objects.nodes.replace([])) change.nodes.add(node.id);
-    for (const service of this.objects.services.replace([])) change.services.add(service.id);
-    for (const id of this.objects.replaceTasks([]).tasks) change.tasks.add(id);
+    removeSwarmObjects(this.objects, change);
     change.clock = true;
   }
 
@@ -612,11 +574,7 @@ export class ClusterModel {
 
   /** Removes all objects. The next change reports them as gone. */
   #clear(): void {
-    const { nodes, services, networks, tasks } = this.objects;
-    for (const { ID } of nodes.values()) this.#gone.nodes.add(ID);
-    for (const { ID } of services.values()) this.#gone.services.add(ID);
-    for (const { Id } of networks.values()) this.#gone.networks.add(Id);
-    for (const { ID } of tasks.values()) this.#gone.tasks.add(ID);
+    merge(this.#gone, changeOfAll(this.objects));
     this.objects.clear();
     this.waits.clear();
     this.data.clear();
@@ -638,9 +596,4 @@ export class ClusterModel {
     }
     for (const listener of [...this.#listeners]) listener(change);
   }
-}
-
-function merge(change: Change, more: Change): void {
-  for (const key of ['nodes', 'services', 'networks', 'tasks'] as const)
-    for (const id of more[key]) change[key].add(id);
 }

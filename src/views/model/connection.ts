@@ -74,7 +74,7 @@ export interface OutageTexts {
 export function outageTexts(connection: Connection): OutageTexts | undefined {
   if (!connection.outage) return undefined;
   const [cause, reason] = wordsOf(connection.outage);
-  const sentence = reason.replace(/(?<![.?!。])$/, '.');
+  const sentence = reason.replace(/(?<![.?!\u3002])$/, '.');
   if (connection.kind !== 'old')
     return { cause, age: t('never read'), text: `${sentence} ${t('Swarmscope hasn’t read the swarm yet.')}` };
   const age = durationText(Date.now() - connection.since);

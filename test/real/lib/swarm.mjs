@@ -16,7 +16,7 @@ export const images = ['busybox:latest', 'alpine:latest', 'acme/web:1', 'acme/we
 
 const serve = `#!/bin/sh
 trap 'exit 0' TERM INT
-mkdir -p /tmp/www; hostname > /tmp/www/index.html; httpd -p 80 -h /tmp/www
+mkdir -p /www; hostname > /www/index.html; httpd -p 80 -h /www
 echo "serving on $(hostname)"
 while :; do sleep 3600 & wait $!; done
 `;
