@@ -119,8 +119,9 @@ function isLargeEnough({ footprint }: Requirements, { node }: PastNode): boolean
  */
 function freeResources(task: Requirements, nodes: readonly PastNode[]): string[] {
   const { footprint } = task;
-  const absent = footprint.generic.filter(({ kind, value }) =>
-    nodes.every(({ node }) => describedGeneric(node, kind) < value),
+  // A reservation by name has an infinite value, which no node can offer.
+  const absent = footprint.generic.filter(
+    ({ kind, value }) => Number.isFinite(value) && nodes.every(({ node }) => describedGeneric(node, kind) < value),
   );
   if (absent.length > 0)
     return absent.map(({ kind, value }) => `add a node that offers ${value} ${kind}, or remove that reservation`);
