@@ -1,24 +1,42 @@
 // Says which tests belong to `npm test` (the suite "quick") and which to `npm run test:long`. Each test belongs to one of them.
 import { files } from './lib.mjs';
 
-/** The imitations that no longer grow. */
-const frozen = /^src\/(?:guests\/(?:servers|languages)|machine-tools|tutorials)\//;
+/** The imitations that no longer grow, as the beginnings of their tests' paths. */
+const frozen = [
+  ...['src/guests/servers/', 'src/guests/languages/', 'src/machine-tools/', 'src/tutorials/'],
+  // A machine's tools
+  ...['src/cli/machine/', 'src/cli/tools/', 'src/guests/proxies/certificates'],
+  // The programs of well-known images
+  ...['catalogue', 'changed-images', 'demo-images', 'image-', 'server-output'].map(
+    (name) => `src/daemon/images/${name}`,
+  ),
+  ...['src/daemon/build/application-dockerfiles', 'src/daemon/build/static-sites'],
+  ...['src/daemon/containers/service-commands', 'src/daemon/containers/several-servers'],
+];
 
 /** These tests of frozen parts run in the quick suite, so that a change of the core that breaks them all shows early. */
 const frozenSample = [
-  'src/guests/languages/node/one-liners.test.ts',
-  'src/guests/servers/postgres/postgres.test.ts',
-  'src/guests/servers/redis/redis.test.ts',
-  'src/guests/servers/start-checks.test.ts',
-  'src/machine-tools/reboot.test.ts',
-  'src/tutorials/node-names.test.ts',
+  'src/daemon/images/demo-images',
+  'src/guests/languages/runtime/',
+  'src/guests/servers/postgres/',
+  'src/guests/servers/redis/redis',
+  'src/machine-tools/reboot',
+  'src/tutorials/node-names',
 ];
 
-/** These fill a stated limit, or compare with other programs. */
-const slow =
-  /^(?:src\/engine\/past\/timeline-store\.test\.ts|src\/stack\/checks\/growth\.test\.ts|test\/conformance\/)/;
+/** These go beyond a unit's cases. The code behind each has its unit tests in the quick suite. */
+const exhaustive = [
+  // Comparisons with other programs
+  ...['test/conformance/', 'src/unix/shell/bash-recordings'],
+  // Limits of size and time
+  ...['src/unix/limit', 'src/unix/programs/large-inputs', 'src/cli/shell/busy-loops', 'src/stack/checks/growth'],
+  ...['src/engine/past/timeline-store', 'src/engine/past/replica-pool'],
+  // Random searches, and runs over all examples and fixtures
+  ...['src/daemon/programs/shell/fuzz', 'src/engine/state/state.property', 'src/swarmscope/restore'],
+  ...['test/invariants', 'test/quick-fixes', 'test/examples', 'src/swarmscope/try-lesson'],
+];
 
-const mainWalks = ['first-minute', 'dns', 'stacks', 'real-swarm', 'talk', 'doctor', 'journeys'];
+const mainWalks = ['doctor', 'journeys', 'stacks', 'real-swarm'];
 
 /** The suite that runs. Undefined stands for both, and is what a single part or a chosen file gets. */
 export const currentSuite = () => process.env.TEST_SUITE || undefined;
@@ -28,7 +46,8 @@ export const runsInSuite = (suite) => (currentSuite() ?? suite) === suite;
 export const suiteOfWalk = (name) => (mainWalks.includes(name) ? 'quick' : 'long');
 
 export function suiteOfUnitFile(file) {
-  return slow.test(file) || (frozen.test(file) && !frozenSample.includes(file)) ? 'long' : 'quick';
+  const isIn = (paths) => paths.some((start) => file.startsWith(start));
+  return isIn(exhaustive) || (isIn(frozen) && !isIn(frozenSample)) ? 'long' : 'quick';
 }
 
 /** Lists the files that Vitest runs. The host tests have a runner of their own. */

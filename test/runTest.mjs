@@ -12,7 +12,7 @@ import { downloadDesktop, findDesktop, hasDisplay } from '../scripts/desktop.mjs
 import { hostSupported, installHost, repo } from './host/host.mjs';
 
 const isOldest = process.argv.includes('--oldest');
-const [part = isOldest ? 'in the oldest VS Code' : ''] = process.argv.slice(2).filter((word) => word !== '--oldest');
+const [part = ''] = process.argv.slice(2).filter((word) => word !== '--oldest');
 
 /** The executable to run, or nothing for one that @vscode/test-electron downloads. */
 async function executable() {

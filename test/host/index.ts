@@ -13,7 +13,9 @@ export async function run(): Promise<void> {
     const mocha = new Mocha({ ui: 'bdd', color: false, timeout: 90_000, reporter: 'spec' });
     if (process.env.TEST_GREP) mocha.fgrep(process.env.TEST_GREP);
     for (const file of fs.readdirSync(__dirname).sort()) {
-      if (file.endsWith('.test.js')) mocha.addFile(path.join(__dirname, file));
+      // The oldest VS Code runs only its own short file, and the others leave that out.
+      const fitsHost = (file === 'oldest.test.js') === Boolean(process.env.SWARMSCOPE_OLDEST);
+      if (file.endsWith('.test.js') && fitsHost) mocha.addFile(path.join(__dirname, file));
     }
     await new Promise<void>((done) => {
       const runner = mocha.run((failed) => {

@@ -10,10 +10,6 @@ const pause = (milliseconds: number) => new Promise((done) => setTimeout(done, m
 describe('in the oldest VS Code', function () {
   this.timeout(120_000);
 
-  before(function () {
-    if (!process.env.SWARMSCOPE_OLDEST) this.skip();
-  });
-
   it('nothing of the extension is loaded before somebody looks at it', async () => {
     assert.match(vscode.version, new RegExp(`^${engines.vscode.replace(/^\^|\.\d+$/g, '').replace('.', '\\.')}\\.`));
     await pause(3_000);
