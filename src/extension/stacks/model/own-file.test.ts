@@ -22,7 +22,10 @@ const running = [
 function offered(files: Record<string, string>): string[] {
   const rate = fileRating('shop', running);
   return Object.entries(files)
-    .map(([name, text]) => ({ name, rating: rate(`/project/${name}`, new SourceDocument(`services: {${text}}`).value) }))
+    .map(([name, text]) => ({
+      name,
+      rating: rate(`/project/${name}`, new SourceDocument(`services: {${text}}`).value),
+    }))
     .filter(({ rating }) => rating > 0)
     .sort((a, b) => b.rating - a.rating)
     .map(({ name }) => name);
