@@ -128,8 +128,9 @@ async function watch(name) {
     const ids = words(await docker('service', 'ps', '-q', name));
     // A task may be gone by now.
     const tasks = JSON.parse((await tryDocker('inspect', '--type', 'task', ...ids)).out || '[]');
-    const [{ UpdateStatus, Spec }] = JSON.parse(await docker('service', 'inspect', name));
-    const update = UpdateStatus?.State;
+    const [{ UpdateStatus, Spec, PreviousSpec }] = JSON.parse(await docker('service', 'inspect', name));
+    // The engine sometimes marks a rollback as completed. Only a rollback leaves a status without a previous spec.
+    const update = UpdateStatus?.State === 'completed' && !PreviousSpec ? 'rollback_completed' : UpdateStatus?.State;
     const state = [update, ...tasks.map(({ ID, Status }) => ID + Status.State).sort()].join();
     if (state !== last.state) last = { state, since: Date.now() };
     const still = Date.now() - last.since;
