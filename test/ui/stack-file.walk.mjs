@@ -191,7 +191,7 @@ export default async function walk(workbench, step) {
         ...['secrets:', '  db_password:', '    external: true'],
       ]);
       await workbench.press('Escape');
-      await workbench.runCommand('File: Save All Files');
+      await workbench.saveAll();
       await workbench.runCommand('View: Close All Editors');
       await workbench.press('Mod+P');
       await workbench.quickInput.fill('empty-stack.yml');

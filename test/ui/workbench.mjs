@@ -76,13 +76,7 @@ export class Workbench {
   async handOver({ name, theme = 'dark', viewport = usualViewport, settings = {} }) {
     this.#startShots(name);
     await this.page.setViewportSize(viewport);
-    // Closing an editor before its save has finished opens a dialog, which blocks the palette.
-    const dirty = this.page.locator('.tab.dirty');
-    await this.until(async () => {
-      if ((await dirty.count()) > 0) await this.runCommand('File: Save All Files');
-      await dirty.first().waitFor({ state: 'detached', timeout: 5_000 });
-      return true;
-    }, 'all files to be saved');
+    await this.saveAll();
     await this.#set(Object.entries(settings).filter(([key]) => key.startsWith('swarmscope.')));
     await this.runCommand('View: Close All Editors');
     if (await this.page.locator('.part.panel').isVisible()) await this.runCommand('View: Toggle Panel Visibility');
@@ -92,6 +86,16 @@ export class Workbench {
     await this.welcome('Services');
     if ((await this.#inTheme(theme).count()) === 0) await this.theme(theme);
     await this.clearNotifications();
+  }
+
+  /** Saves all files and waits for that. Closing an editor before its save has finished opens a dialog, which blocks the palette. */
+  async saveAll() {
+    const dirty = this.page.locator('.tab.dirty');
+    await this.until(async () => {
+      if ((await dirty.count()) > 0) await this.runCommand('File: Save All Files');
+      await dirty.first().waitFor({ state: 'detached', timeout: 5_000 });
+      return true;
+    }, 'all files to be saved');
   }
 
   /** Changes the user's settings. The window doesn't watch their file, and reads it when it saves it. */
