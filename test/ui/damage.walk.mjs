@@ -16,6 +16,11 @@ export default async function walk(workbench, step) {
   /** Notifications, without those of `createNetwork` and the progress that a slow machine shows while it opens the swarm. */
   const told = async () =>
     (await workbench.notifications()).filter((text) => !/Restoring the swarm|^Network \S+ created/.test(text));
+  /** A kill in the first two seconds after a replay counts as a crash of that replay, so this waits for them to pass. */
+  const killHost = async (meanwhile) => {
+    await workbench.until(() => !fs.existsSync(`${journal()}.opening`), 'the end of the replay');
+    await workbench.killExtensionHost(meanwhile);
+  };
   const createNetwork = async (name) => {
     await workbench.runCommand('Swarmscope: Create Network…');
     await workbench.answer('Name of the network', name);
@@ -36,7 +41,7 @@ export default async function walk(workbench, step) {
       ]) {
         await createNetwork(name);
         await new Promise((done) => setTimeout(done, wait));
-        await workbench.killExtensionHost();
+        await killHost();
         made.push(name);
         await networks('ingress', ...made);
         assert.deepEqual(await told(), []);
@@ -46,11 +51,11 @@ export default async function walk(workbench, step) {
   );
 
   await step('a last line that was cut off was never answered: nothing is told, nothing else is lost', async () => {
-    await workbench.killExtensionHost(() => fs.appendFileSync(journal(), '{"t":17,"meth'));
+    await killHost(() => fs.appendFileSync(journal(), '{"t":17,"meth'));
     await networks('at-once', 'later');
     assert.deepEqual(await told(), []);
     await createNetwork('after-cut');
-    await workbench.killExtensionHost();
+    await killHost();
     await networks('at-once', 'later', 'after-cut');
   });
 
@@ -60,7 +65,7 @@ export default async function walk(workbench, step) {
       let damaged = '';
       // What was done last is in no stored state yet.
       await createNetwork('behind-garbage');
-      await workbench.killExtensionHost(() => {
+      await killHost(() => {
         const all = lines();
         const at = all.findIndex((line) => line.includes('"behind-garbage"'));
         assert.ok(at > 0);
@@ -83,7 +88,7 @@ export default async function walk(workbench, step) {
       Name: 'busy',
       TaskTemplate: { ContainerSpec: { Image: 'python:3', Args: ['python', '-c', '9**9**9'] } },
     };
-    const opened = workbench.killExtensionHost(() => {
+    const opened = killHost(() => {
       const t = 1 + Math.max(...lines().map((line) => JSON.parse(line).t ?? 0));
       const entries = [
         { t, ...sent, method: 'POST', path: '/services/create', body },
@@ -130,13 +135,13 @@ export default async function walk(workbench, step) {
     assert.notEqual(owner(), before, 'only the second one writes');
     await second.close();
     await status(workbench.page, '10×').waitFor();
-    await workbench.killExtensionHost();
+    await killHost();
     await networks('at-once', 'first-goes-on');
   });
 
   await step('a swarm that a later release stored stays as it is; this window starts with a new one', async () => {
     let later;
-    await workbench.killExtensionHost(() => {
+    await killHost(() => {
       later = fs.readFileSync(journal(), 'utf8').replace(/"swarmscope":\d+/, '"swarmscope":99');
       fs.writeFileSync(journal(), later);
     });
