@@ -61,7 +61,15 @@ export default async function test(swarm, step) {
     const { status, out } = await plan(changes);
     assert.equal(status, 1, out);
     assert.match(out, /shop_db can use shop_data while the old one still does/);
+    const [old] = await containers('swarm-2', 'shop_db');
     await swarm.deploy('shop', shop(changes));
-    await until(async () => (await containers('swarm-2', 'shop_db')).length === 2, 'two databases');
+    // The overlap can be shorter than one look, so the containers' own times show it.
+    const [next] = await until(async () => {
+      const ids = await containers('swarm-2', 'shop_db');
+      return ids.length === 1 && ids[0] !== old && ids;
+    }, 'the new database alone');
+    const timeOf = async (id, field) =>
+      Date.parse(await swarm.node('swarm-2').docker('inspect', '--format', `{{.State.${field}}}`, id));
+    assert.ok((await timeOf(next, 'StartedAt')) < (await timeOf(old, 'FinishedAt')));
   });
 }
