@@ -279,7 +279,7 @@ describe('a short task history', () => {
     ['a limit of 1 hides no crash loop', [limited(1, crash)], 'failed 17 crash-loop after 10'],
     ['a limit of 2 hides none', [limited(2, crash)], 'failed 17 crash-loop after 10'],
     ['a limit of 1 hides no late crash', [limited(1, { runs: 20 })], 'failed 70 crash-loop after 10'],
-    ['one restart is no loop', [limited(1, crashesUntil(1))], 'well 36'],
+    ["one restart isn't a loop", [limited(1, crashesUntil(1))], 'well 36'],
   ])('%s', check);
 
   it('names the limit only if it hides the exit status', () => {

@@ -57,7 +57,7 @@ export function hasUnknownSetup(container: Container): boolean {
   return paths.some((path) => (isTraefik ? traefikPlace : settingsPlace).test(path) || named.includes(path));
 }
 
-/** Returns true if a container's answer on a port is no assumption. Its setup must be known. */
+/** Returns true if a container's answer on a port doesn't rest on an assumption. Its setup must be known. */
 export function surelyListens(container: Container, port: number): boolean {
   if (container.listeners?.has(port)) return true;
   const verdicts = sitesOf(container).map((site) => site.listens?.(port));

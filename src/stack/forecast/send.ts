@@ -38,7 +38,7 @@ export async function sendToCopy(
     if (Id) ids.set(createdID(index), Id);
     if (answer.status < 400) continue;
     const refusal = refusalOf(request, answer.status, answer.body);
-    // The copy lacks some objects, such as a node's own macvlan networks, so "not found" is no answer.
+    // The copy lacks some objects, such as a node's own macvlan networks, so "not found" proves nothing.
     if (answer.status === 404 && refusals.length === 0) throw refusal;
     refusals.push(messageOf(refusal).replace(/\b[a-z0-9]{25}\b/g, (id) => nameOf(trial, id)));
   }
