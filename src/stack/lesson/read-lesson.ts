@@ -3,7 +3,8 @@ import { lexer } from 'marked';
 import { newestProfile, profileNames } from '../../api';
 import { closest } from '../../formats/spelling';
 import { readExpectations } from '../scenario/read-expectations';
-import type { Expectation, ScenarioProblem } from '../scenario/scenario';
+import type { Expectation } from '../scenario/scenario';
+import type { ReadProblem } from '../yaml/reader';
 import { readOrReport, ValueReader } from '../yaml/reader';
 import { SourceDocument } from '../yaml/source';
 import type { Lesson, LessonCluster, LessonProblem, LessonStep } from './lesson';
@@ -104,7 +105,7 @@ class LessonReader {
   /** Parses a part of the file as YAML, and keeps its positions in the file. */
   #yaml<T>(start: number, body: string, read: (value: ValueReader) => T): T | undefined {
     const document = new SourceDocument(this.source.slice(0, start).replace(/[^\n]/g, ' ') + body);
-    const problems: ScenarioProblem[] = document.problems.map(({ message, start: from, end }) => ({
+    const problems: ReadProblem[] = document.problems.map(({ message, start: from, end }) => ({
       message,
       place: { start: from, end },
     }));

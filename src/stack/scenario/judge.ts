@@ -7,7 +7,8 @@ import { runsNow } from '../../diagnosis/observation';
 import { slotsOf } from '../../diagnosis/slots';
 import { english } from '../../formats/message';
 import { stackLabel } from '../convert/namespace';
-import type { Amount, Expectation } from './scenario';
+import type { Amount } from '../yaml/reader';
+import type { Expectation } from './scenario';
 
 /** The cluster under test: a trial, or the user's own simulation. */
 interface JudgeTarget {

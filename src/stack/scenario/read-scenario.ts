@@ -1,24 +1,25 @@
 import { defaultProfile, profileNames } from '../../api';
 import { maxNodes, readNodes } from '../checks/cluster/read-cluster';
 import { strayProblem } from '../checks/stray-characters';
+import type { ReadProblem } from '../yaml/reader';
 import { readOrReport, ValueReader } from '../yaml/reader';
 import { SourceDocument } from '../yaml/source';
 import { readExpectations } from './read-expectations';
 import type { NamedStacks } from './read-steps';
 import { readStep } from './read-steps';
-import type { ScenarioCluster, ScenarioFile, ScenarioProblem, ScenarioTest } from './scenario';
+import type { ScenarioCluster, ScenarioFile, ScenarioTest } from './scenario';
 
 export interface ParsedScenario extends ScenarioFile {
   readonly document: SourceDocument;
   /** The file's errors. A file with errors isn't run. */
-  readonly problems: readonly ScenarioProblem[];
+  readonly problems: readonly ReadProblem[];
 }
 
 /** Parses a scenario file. Never throws: errors are returned with their positions. */
 export function readScenario(text: string): ParsedScenario {
   const document = new SourceDocument(text);
   const stray = strayProblem(document);
-  const problems: ScenarioProblem[] = (stray ? [stray] : document.problems).map(({ message, start, end }) => ({
+  const problems: ReadProblem[] = (stray ? [stray] : document.problems).map(({ message, start, end }) => ({
     message,
     place: { start, end },
   }));

@@ -21,10 +21,11 @@ import { copySettleTimeout, settle } from '../trial/settled';
 import { sickServices } from '../trial/sick-services';
 import { TrialCluster } from '../trial/trial-cluster';
 import { waitingTasks } from '../trial/waiting-tasks';
+import type { Place } from '../yaml/reader';
 import { judge } from './judge';
 import { awaitLasting } from './lasting';
 import { perform } from './perform';
-import type { Expectation, Place, ScenarioCluster, ScenarioTest, Step } from './scenario';
+import type { Expectation, ScenarioCluster, ScenarioTest, Step } from './scenario';
 
 export interface TestResult {
   readonly name: string;

@@ -1,11 +1,6 @@
 import type { LabFaultRequest, LabPlane, ProfileName, UpdateState } from '../../api';
 import type { ClusterView } from '../checks';
-
-/** Offsets into the text of the scenario file. */
-export interface Place {
-  readonly start: number;
-  readonly end: number;
-}
+import type { Amount, Place } from '../yaml/reader';
 
 /** A scenario file (`*.swarmtest.yml`): a cluster, stacks, and tests that each start with a fresh cluster. */
 export interface ScenarioFile {
@@ -82,12 +77,6 @@ export interface ServiceChange {
   readonly delay?: number;
 }
 
-/** A number to compare with: `3`, `>= 2`, `< 5`. */
-export interface Amount {
-  readonly relation: '=' | '>=' | '<=' | '>' | '<';
-  readonly number: number;
-}
-
 /** The `kind` of a trouble that the trace must have, or `none`. */
 type Cause = string;
 
@@ -134,9 +123,3 @@ export type Expectation = { readonly place: Place } & (
 
 /** The states, availabilities and roles that a test can expect of a node. */
 export const nodeStates = ['ready', 'down', 'active', 'pause', 'drain', 'worker', 'manager', 'leader'] as const;
-
-/** An error in a scenario file. */
-export interface ScenarioProblem {
-  readonly place: Place;
-  readonly message: string;
-}

@@ -1,9 +1,26 @@
 import { parseDuration } from '../../formats/duration';
-import type { Amount, Place, ScenarioProblem } from '../scenario/scenario';
 import { resolvePlain } from './scalars';
 import type { SourceDocument } from './source';
 import type { Path, YamlMap, YamlValue } from './values';
 import { isList, isMap } from './values';
+
+/** Offsets into the text of the file. */
+export interface Place {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** An error in a scenario, a lesson or a cluster's description. */
+export interface ReadProblem {
+  readonly place: Place;
+  readonly message: string;
+}
+
+/** A number to compare with: `3`, `>= 2`, `< 5`. */
+export interface Amount {
+  readonly relation: '=' | '>=' | '<=' | '>' | '<';
+  readonly number: number;
+}
 
 /** Thrown when a value in a file can't be read. The message says what was expected. */
 export class Unreadable extends Error {
@@ -150,7 +167,7 @@ function placeOf(document: SourceDocument, path: Path): Place {
 }
 
 /** Runs a read callback. An `Unreadable` error becomes an entry of `problems`, so that the caller can continue. */
-export function readOrReport<T>(document: SourceDocument, problems: ScenarioProblem[], read: () => T): T | undefined {
+export function readOrReport<T>(document: SourceDocument, problems: ReadProblem[], read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {
