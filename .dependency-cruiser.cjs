@@ -1,132 +1,54 @@
-// The floors of the house, enforced: a folder imports only from folders on floors below its own (see ARCHITECTURE.md).
-// TypeScript 7 has no compiler API for dependency-cruiser to use, so the imports are read with SWC (`parser: 'swc'`),
-// which keeps type-only imports: they obey the floors like all others.
-// Circles of imports are found by Biome (noImportCycles), which can tell the harmless circles of types apart.
+// Enforces the layout in ARCHITECTURE.md: a folder imports only from the folders before it.
+// SWC reads the imports, because TypeScript 7 has no compiler API. It keeps imports of types, which obey the same rules.
+// Biome finds circles of imports (noImportCycles), as it can ignore the harmless circles of types.
 
-// What each folder may import besides itself. A folder that is not listed here may not exist under src.
-const mayImport = {
+const TEMPLATE = 'formats/template';
+const TOP = ['client', 'diagnosis', 'stack', 'trials', 'views', 'terminal'];
+const ENTRIES = ['program', 'extension', 'site'];
+
+/** Every folder of `src`, from the lowest to the highest, with the lower folders that it must not import. */
+const floors = {
   api: [],
-  sim: ['api'],
-  template: [],
-  formats: ['api', 'template'],
-  swarm: ['api', 'sim', 'template', 'formats'],
-  network: ['api', 'sim', 'formats'],
-  unix: ['api', 'sim', 'template', 'formats', 'network'],
-  daemon: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix'],
-  guests: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix', 'daemon'],
-  engine: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix', 'daemon'],
-  client: ['api', 'sim', 'formats', 'swarm', 'network', 'unix', 'daemon', 'engine'],
-  diagnosis: ['api', 'sim', 'formats', 'swarm', 'network', 'engine', 'client'],
-  stack: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix', 'daemon', 'engine', 'client', 'diagnosis'],
-  views: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix', 'engine', 'client', 'diagnosis', 'stack'],
-  cli: [
-    'api',
-    'sim',
-    'template',
-    'formats',
-    'swarm',
-    'network',
-    'unix',
-    'daemon',
-    'engine',
-    'client',
-    'diagnosis',
-    'stack',
-  ],
-  'machine-tools': [
-    'api',
-    'sim',
-    'template',
-    'formats',
-    'network',
-    'unix',
-    'daemon',
-    'guests',
-    'engine',
-    'client',
-    'diagnosis',
-    'stack',
-    'cli',
-    'swarm',
-  ],
-  tutorials: ['api', 'sim', 'formats', 'swarm', 'network', 'unix', 'daemon', 'engine', 'client', 'stack', 'cli'],
-  swarmscope: [
-    'api',
-    'sim',
-    'formats',
-    'swarm',
-    'network',
-    'unix',
-    'daemon',
-    'engine',
-    'client',
-    'diagnosis',
-    'stack',
-    'views',
-    'cli',
-    'guests',
-    'machine-tools',
-    'tutorials',
-  ],
-  extension: [
-    'api',
-    'sim',
-    'formats',
-    'swarm',
-    'network',
-    'unix',
-    'daemon',
-    'engine',
-    'client',
-    'diagnosis',
-    'stack',
-    'views',
-    'cli',
-    'guests',
-    'machine-tools',
-    'tutorials',
-  ],
-  site: [
-    'api',
-    'sim',
-    'formats',
-    'swarm',
-    'network',
-    'unix',
-    'daemon',
-    'engine',
-    'client',
-    'diagnosis',
-    'stack',
-    'views',
-    'cli',
-    'guests',
-    'machine-tools',
-    'tutorials',
-  ],
+  [TEMPLATE]: ['api'],
+  formats: [],
+  'simulation/runtime': [TEMPLATE, 'formats'],
+  'simulation/swarm': [],
+  'simulation/network': [TEMPLATE, 'simulation/swarm'],
+  'simulation/unix': ['simulation/swarm'],
+  'simulation/daemon': [],
+  'simulation/engine': [],
+  client: [TEMPLATE],
+  diagnosis: [TEMPLATE, 'simulation/unix', 'simulation/daemon'],
+  stack: [],
+  trials: [],
+  views: ['simulation/daemon'],
+  terminal: ['trials', 'views'],
+  'imitations/guests': ['simulation/engine', ...TOP],
+  'imitations/machine-tools': ['trials', 'views'],
+  'imitations/tutorials': [TEMPLATE, 'diagnosis', 'trials', 'views', 'imitations/guests', 'imitations/machine-tools'],
+  ...Object.fromEntries(ENTRIES.map((entry) => [entry, [TEMPLATE, ...ENTRIES.filter((other) => other !== entry)]])),
 };
-const folders = Object.keys(mayImport);
-for (const [floor, folder] of folders.entries()) {
-  // So no folder can import another in a circle.
-  const above = mayImport[folder].filter((other) => folders.indexOf(other) >= floor);
-  if (above.length > 0) throw new Error(`src/${folder} may not import what stands below it in this list: ${above}`);
-}
+const folders = Object.keys(floors);
+const within = (...names) => `^src/(${names.join('|').replace(/\bformats(?!\/)/, `(?!${TEMPLATE}/)formats`)})/`;
+
 const TEST = '\\.test\\.ts$|/testing/';
-// Imitations of other software, and guesses about tutorials.
-const OUTER = '^src/(guests|machine-tools|tutorials)/';
-// Where Node's built-ins may be used. Tests may use them everywhere.
-const NODE = '^src/(engine/listeners|client|tutorials/machines|swarmscope|extension)/';
+const OUTER = '^src/imitations/';
+// Node's built-ins are allowed here, and in all tests.
+const NODE = '^src/(simulation/engine/listeners|client|imitations/tutorials/machines|program|extension)/';
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
-    ...folders.map((folder) => ({
-      name: `floor-of-${folder}`,
-      comment: `src/${folder} may import only from ${mayImport[folder].map((f) => `src/${f}`).join(', ') || 'itself'}`,
-      severity: 'error',
-      from: { path: `^src/${folder}/`, pathNot: TEST },
-      to: { path: '^src/', pathNot: `^src/(${[folder, ...mayImport[folder]].join('|')})/` },
-    })),
+    ...folders.map((folder, floor) => {
+      const allowed = folders.slice(0, floor + 1).filter((lower) => !floors[folder].includes(lower));
+      return {
+        name: `floor-of-${folder}`,
+        comment: `src/${folder} may import only from ${allowed.join(', ')}`,
+        severity: 'error',
+        from: { path: within(folder), pathNot: TEST },
+        to: { path: '^src/', pathNot: within(...allowed) },
+      };
+    }),
     {
       name: 'guests-only-at-the-entries',
       comment: 'in the extension and the site, only the files that start a simulation or a shell import the imitations',
@@ -146,9 +68,9 @@ module.exports = {
     },
     {
       name: 'known-folders',
-      comment: 'every source file lives in a folder of the house',
+      comment: 'every source file lives in a listed folder',
       severity: 'error',
-      from: { path: '^src/', pathNot: `^src/(${folders.join('|')})/` },
+      from: { path: '^src/', pathNot: within(...folders) },
       to: {},
     },
     {
@@ -174,7 +96,7 @@ module.exports = {
     },
     {
       name: 'node-only-at-the-edges',
-      comment: 'the core runs without Node: built-ins only in listeners, client, tutorials, swarmscope and extension',
+      comment: 'the core runs without Node: built-ins only in listeners, client, tutorials, program and extension',
       severity: 'error',
       from: { path: '^src/', pathNot: [NODE, TEST] },
       to: { dependencyTypes: ['core'] },
@@ -188,9 +110,9 @@ module.exports = {
     },
     {
       name: 'core-without-node-packages',
-      comment: 'packages that need Node stay out of floors 1 to 4',
+      comment: 'packages that need Node stay out of the guests, and of everything below the engine',
       severity: 'error',
-      from: { path: '^src/(api|sim|template|formats|swarm|network|unix|daemon|guests)/', pathNot: TEST },
+      from: { path: '^src/(api|formats|simulation/(?!engine/)[a-z]+|imitations/guests)/', pathNot: TEST },
       to: { path: 'node_modules/(dns-packet|@types/node|@leichtgewicht/ip-codec)/' },
     },
     {
@@ -217,7 +139,7 @@ module.exports = {
     tsPreCompilationDeps: true,
     doNotFollow: { path: 'node_modules' },
     // Programs of the simulation import modules of the simulation.
-    exclude: { path: '^(dist|out|src/guests/languages/[a-z]+/modules)/' },
+    exclude: { path: '^(dist|out|src/imitations/guests/languages/[a-z]+/modules)/' },
     enhancedResolveOptions: {
       extensions: ['.ts', '.js', '.json'],
       exportsFields: ['exports'],

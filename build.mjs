@@ -60,14 +60,14 @@ function hostTests() {
   return fs.readdirSync('test/host').flatMap((name) => (name.endsWith('.ts') ? [path.join('test/host', name)] : []));
 }
 
-/** The files of the program behind its first one, each with the commands that src/swarmscope/main.ts loads from it. */
+/** The files of the program behind its first one, each with the commands that src/program/main.ts loads from it. */
 const parts = ['check', 'lab', 'serve', 'sh', 'simulations', 'swarms'];
 
 /** The `swarmscope` program. */
 const program = () => [
   {
     ...node,
-    entryPoints: { swarmscope: 'src/swarmscope/main.ts' },
+    entryPoints: { swarmscope: 'src/program/main.ts' },
     outdir: 'dist',
     // Old versions of Node must understand it, to say which one is needed.
     target: 'node10',
@@ -76,8 +76,8 @@ const program = () => [
     plugins: [partsLater(), report(true)],
   },
   sharing('dist/program', {
-    ...Object.fromEntries(parts.map((part) => [part, `./src/swarmscope/${part}`])),
-    'simulation-worker': 'src/swarmscope/simulation-worker.ts',
+    ...Object.fromEntries(parts.map((part) => [part, `./src/program/${part}`])),
+    'simulation-worker': 'src/program/simulation-worker.ts',
   }),
 ];
 
@@ -216,8 +216,8 @@ const shorten = {
 
 /** Files that start at once, since they have no simulation in them; `simulated` would bring it. */
 const light = ['check', 'swarms', 'extension'];
-const simulated = 'src/daemon/daemon.ts';
-const guests = 'src/guests/install.ts';
+const simulated = 'src/simulation/daemon/daemon.ts';
+const guests = 'src/imitations/guests/install.ts';
 
 /** Whether a written file has a module in it, or loads one that has it. */
 function loads({ outputs }, file, module, seen = new Set()) {
@@ -241,7 +241,7 @@ function partsLater() {
       );
       build.onLoad({ filter: /.*/, namespace: 'part' }, ({ path: part }) => ({
         contents: `module.exports = require('./load-part').loadPart('./${part}.js');`,
-        resolveDir: 'src/swarmscope',
+        resolveDir: 'src/program',
       }));
     },
   };
@@ -279,7 +279,7 @@ async function writeBeside(...folders) {
   for (const folder of folders) {
     fs.mkdirSync(folder, { recursive: true });
     metafile = await writeLibrary(folder);
-    fs.copyFileSync('src/engine/listeners/former/format-1.cjs.gz', path.join(folder, 'format-1.cjs.gz'));
+    fs.copyFileSync('src/simulation/engine/listeners/former/format-1.cjs.gz', path.join(folder, 'format-1.cjs.gz'));
   }
   return metafile;
 }

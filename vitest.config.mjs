@@ -19,9 +19,9 @@ const otherSuite = unitFiles().filter((file) => !runsInSuite(suiteOfUnitFile(fil
 
 /** The swarm, its network and its DNS have to work without guests. */
 const withoutGuests = [
-  'src/{swarm,network,engine/dns}/**/*.test.ts',
+  'src/simulation/{swarm,network,engine/dns}/**/*.test.ts',
   'test/{allocation,swarm-rules}.test.ts',
-  'src/daemon/guest.test.ts',
+  'src/simulation/daemon/guest.test.ts',
 ];
 
 /** Most code of a test runs too briefly to repay the optimizing compiler, whose threads take the other worker's processor. */

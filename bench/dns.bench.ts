@@ -2,7 +2,7 @@
 // dnsmasq, unbound and dns2 where they are installed; and look-ups inside of the process.
 //
 // A question takes 2.2 microseconds of processor time, 1.6 of them the kernel's, as many datagrams are taken and sent with
-// one call of the system (`src/engine/listeners/udp`). Node's own way, which a plain echo goes, takes 2.4 more for each;
+// one call of the system (`src/simulation/engine/listeners/udp`). Node's own way, which a plain echo goes, takes 2.4 more for each;
 // it is ours as well where those calls do not exist (macOS, Windows) or the optional package for them is not installed.
 import type { ChildProcess } from 'node:child_process';
 import { spawn, spawnSync } from 'node:child_process';
@@ -11,13 +11,13 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import packet from 'dns-packet';
-import { defaultConfig } from '../src/engine/config';
-import { ContainerWire } from '../src/engine/dns/container-wire';
-import { LiveCluster } from '../src/engine/lifecycle/live-cluster';
-import { dnsOpener } from '../src/engine/listeners/dns-listener';
-import { nodeTimers } from '../src/engine/listeners/host-timers';
-import type { Sandbox } from '../src/network';
-import { Random, second } from '../src/sim';
+import { defaultConfig } from '../src/simulation/engine/config';
+import { ContainerWire } from '../src/simulation/engine/dns/container-wire';
+import { LiveCluster } from '../src/simulation/engine/lifecycle/live-cluster';
+import { dnsOpener } from '../src/simulation/engine/listeners/dns-listener';
+import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
+import type { Sandbox } from '../src/simulation/network';
+import { Random, second } from '../src/simulation/runtime';
 import type { Result } from './result';
 
 const rounds = 5;

@@ -8,9 +8,9 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { openSimulation } from '../src/client/simulation';
-import { nodeTimers } from '../src/engine/listeners/host-timers';
-import { listenHttp } from '../src/engine/listeners/http-listener';
-import { minute, second } from '../src/sim';
+import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
+import { listenHttp } from '../src/simulation/engine/listeners/http-listener';
+import { minute, second } from '../src/simulation/runtime';
 import type { Result } from './result';
 
 const agent = new http.Agent({ keepAlive: true, maxSockets: 8 });

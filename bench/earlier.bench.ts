@@ -6,11 +6,11 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { nodeTimers } from '../src/engine/listeners/host-timers';
+import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { loadStack } from '../src/stack/compose/load';
 import { deployStack } from '../src/stack/deploy/deploy';
 import { readSnapshot } from '../src/stack/snapshot/read-swarm';
-import { TrialCluster } from '../src/stack/trial/trial-cluster';
+import { TrialCluster } from '../src/trials/copy/trial-cluster';
 import { connectedStack, largeStack } from './large-stack';
 import type { Result } from './result';
 
@@ -92,8 +92,8 @@ function life(): Result[] {
   const esbuild = createRequire(__filename)('esbuild') as typeof import('esbuild');
   const shape = JSON.stringify({ kind: 'usual', nodes: 1_000, tasks: 100_000 });
   const measures = checkouts.map((resolveDir, index) => {
-    const files = ['./src/guests/install.ts', './bench/life.bench.ts'].filter((file) =>
-      fs.existsSync(path.join(resolveDir, file)),
+    const files = ['./src/imitations/guests/install.ts', './src/guests/install.ts', './bench/life.bench.ts'].filter(
+      (file) => fs.existsSync(path.join(resolveDir, file)),
     );
     const stdin = { resolveDir, contents: files.map((file) => `import '${file}';`).join('') };
     const outfile = scratch(`life-${index}.cjs`);

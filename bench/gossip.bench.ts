@@ -1,7 +1,7 @@
 // The gossip against the theory of SWIM and memberlist, over 1,000 seeded clusters, and what random histories cost.
-import { probePosition, suspicionTimeout } from '../src/network/gossip/suspicion';
-import { overlay, Testbed } from '../src/network/testing/testbed';
-import { Random, second } from '../src/sim';
+import { probePosition, suspicionTimeout } from '../src/simulation/network/gossip/suspicion';
+import { overlay, Testbed } from '../src/simulation/network/testing/testbed';
+import { Random, second } from '../src/simulation/runtime';
 import type { Result } from './result';
 
 const seeds = 1_000;

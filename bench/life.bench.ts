@@ -9,9 +9,9 @@ import { execFileSync } from 'node:child_process';
 import type { PerformanceEntry } from 'node:perf_hooks';
 import { PerformanceObserver } from 'node:perf_hooks';
 import type { ServiceSpec } from '../src/api';
-import { Cluster } from '../src/engine/cluster';
-import { defaultConfig } from '../src/engine/config';
-import { hour, minute, second } from '../src/sim';
+import { Cluster } from '../src/simulation/engine/cluster';
+import { defaultConfig } from '../src/simulation/engine/config';
+import { hour, minute, second } from '../src/simulation/runtime';
 import type { Result } from './result';
 
 type Kind = 'usual' | 'one overlay' | 'ports' | 'global' | 'update' | 'leak';

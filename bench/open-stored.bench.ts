@@ -6,11 +6,11 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { defaultConfig } from '../src/engine/config';
-import { LiveCluster } from '../src/engine/lifecycle/live-cluster';
-import { FileSink } from '../src/engine/listeners/file-sink';
-import { nodeTimers } from '../src/engine/listeners/host-timers';
-import { minute } from '../src/sim';
+import { defaultConfig } from '../src/simulation/engine/config';
+import { LiveCluster } from '../src/simulation/engine/lifecycle/live-cluster';
+import { FileSink } from '../src/simulation/engine/listeners/file-sink';
+import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
+import { minute } from '../src/simulation/runtime';
 import type { Result } from './result';
 
 const file = process.env.OPEN_STORED_SWARM;

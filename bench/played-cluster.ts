@@ -1,7 +1,7 @@
 import type { Task } from '../src/api';
 import { EngineClient } from '../src/client/engine-client';
 import { InProcessTransport } from '../src/client/in-process';
-import type { EngineRequest, EngineResponse } from '../src/engine/http';
+import type { EngineRequest, EngineResponse } from '../src/simulation/engine/http';
 
 const at = '2026-01-01T00:00:00.000000000Z';
 const id = (kind: string, index: number): string => `${kind}${String(index).padStart(24, '0')}`;

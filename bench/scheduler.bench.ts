@@ -5,10 +5,10 @@ import { PerformanceObserver } from 'node:perf_hooks';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { defaultProfile, profiles } from '../src/api';
-import { Simulation } from '../src/sim';
-import type { StoredNetwork } from '../src/swarm/objects';
-import { Scheduler } from '../src/swarm/scheduler';
-import { Store } from '../src/swarm/store';
+import { Simulation } from '../src/simulation/runtime';
+import type { StoredNetwork } from '../src/simulation/swarm/objects';
+import { Scheduler } from '../src/simulation/swarm/scheduler';
+import { Store } from '../src/simulation/swarm/store';
 import type { Result } from './result';
 
 const driver = 'network';

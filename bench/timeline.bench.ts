@@ -8,13 +8,13 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { LabTimeline, Service, Task } from '../src/api';
-import { defaultConfig } from '../src/engine/config';
-import type { LiveOptions } from '../src/engine/lifecycle/live-cluster';
-import { LiveCluster } from '../src/engine/lifecycle/live-cluster';
-import { nodeTimers } from '../src/engine/listeners/host-timers';
-import { memoryLimit } from '../src/engine/listeners/memory-limit';
-import { glanceHeader, momentHeader } from '../src/engine/past/moment';
-import { hour, minute, second } from '../src/sim';
+import { defaultConfig } from '../src/simulation/engine/config';
+import type { LiveOptions } from '../src/simulation/engine/lifecycle/live-cluster';
+import { LiveCluster } from '../src/simulation/engine/lifecycle/live-cluster';
+import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
+import { memoryLimit } from '../src/simulation/engine/listeners/memory-limit';
+import { glanceHeader, momentHeader } from '../src/simulation/engine/past/moment';
+import { hour, minute, second } from '../src/simulation/runtime';
 import type { Result } from './result';
 
 const events = 100_000;

@@ -12,7 +12,8 @@ export async function behaviourMark() {
   const { outputFiles } = await esbuild.build({
     absWorkingDir: root,
     stdin: {
-      contents: "import './src/guests/install'; export * from './src/engine/lifecycle/live-cluster';",
+      contents:
+        "import './src/imitations/guests/install'; export * from './src/simulation/engine/lifecycle/live-cluster';",
       resolveDir: root,
     },
     bundle: true,

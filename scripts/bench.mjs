@@ -32,7 +32,7 @@ const common = {
   format: 'cjs',
   target: 'node20',
   // Clusters have their guests, as in the product.
-  inject: ['src/guests/install.ts'],
+  inject: ['src/imitations/guests/install.ts'],
   // In a file of its own: it would count as memory.
   sourcemap: 'linked',
   logLevel: 'warning',

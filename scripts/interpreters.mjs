@@ -1,5 +1,5 @@
 // Prepares interpreters of Python (MicroPython) and JavaScript (QuickJS) for the simulation: they are made at once instead of by a
-// promise, see nothing of the machine, and reach only what a function of ours gives them. The folders of `src/guests/languages` have the
+// promise, see nothing of the machine, and reach only what a function of ours gives them. The folders of `src/imitations/guests/languages` have the
 // modules that they lack.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -19,7 +19,7 @@ const changedFile = (file, changes) => changed(file, read(file), changes);
 
 /** The modules in a folder of the languages, by their files behind a prefix. */
 function modulesIn(below, prefix = '') {
-  const folder = `src/guests/languages/${below}`;
+  const folder = `src/imitations/guests/languages/${below}`;
   const names = fs.readdirSync(path.join(root, folder), { recursive: true });
   const files = names.filter((name) => /\.(?:py|js|ts)$/.test(name));
   return Object.fromEntries(
@@ -167,7 +167,10 @@ async function javaScript() {
 
 /** Text of an object that runs Ruby, and the bundler's account of what is in it. Its parser gets no function of a system. */
 async function ruby() {
-  const { text, metafile } = await bundled("export { runRuby } from './src/guests/languages/ruby/evaluate';", {});
+  const { text, metafile } = await bundled(
+    "export { runRuby } from './src/imitations/guests/languages/ruby/evaluate';",
+    {},
+  );
   const source = `{ program: ${literal(read('@ruby/prism/src/prism.wasm', null))}, run(program, ...rest) {
     var module = {}; ${text};
     var { exports } = new WebAssembly.Instance(program, { wasi_snapshot_preview1: new Proxy({}, { get: () => () => 8 }) });
@@ -182,7 +185,10 @@ export async function interpreters() {
   const { source, outputs } = await javaScript();
   const translators = await bundled(
     ['Go', 'Java', 'Php']
-      .map((name) => `export { translate${name} } from './src/guests/languages/${name.toLowerCase()}/translate';`)
+      .map(
+        (name) =>
+          `export { translate${name} } from './src/imitations/guests/languages/${name.toLowerCase()}/translate';`,
+      )
       .concat("export { parser as pythonParser } from '@lezer/python';")
       .join(' '),
     {},

@@ -11,7 +11,7 @@ import { interpreters, interpretersMark } from './interpreters.mjs';
 /** Where tests and bundles made without build.mjs find it. */
 export const cached = path.join(root, 'node_modules/.cache/swarmscope/just-bash.cjs');
 
-/** Names that the library's code sees instead of the machine's, in the order of `World` in src/unix/library. */
+/** Names that the library's code sees instead of the machine's, in the order of `World` in src/simulation/unix/library. */
 const world = ['Promise', 'setTimeout', 'clearTimeout', 'Date', 'Math', 'performance', 'globalThis'];
 
 /** Changes that make the library's commands faster, and that mend its parser and its diff. */
@@ -170,7 +170,7 @@ const absent = {
   },
 };
 
-/** The library's commands that `src/unix/programs` uses. The simulation has its own of the others. */
+/** The library's commands that `src/simulation/unix/programs` uses. The simulation has its own of the others. */
 const usedCommands = ['diff', 'expand', 'file', 'nl', 'rev', 'strings', 'tr', 'unexpand'];
 
 /** The library without its other commands. It was bundled before: its modules get marks by which the bundler can drop them. */

@@ -29,7 +29,7 @@ const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-replay-'));
 const program = path.join(folder, 'swarmscope.cjs');
 await esbuild.build({
   absWorkingDir: root,
-  entryPoints: ['src/swarmscope/main.ts'],
+  entryPoints: ['src/program/main.ts'],
   bundle: true,
   platform: 'node',
   format: 'cjs',

@@ -58,7 +58,7 @@ export async function buildSite() {
   write('just-bash.js', `self.shellLibrary = ${library.shell};\n`);
   write('interpreters.js', `self.interpreters = ${library.interpreters};\n`);
   // It is loaded for files of early releases only.
-  const former = gunzipSync(fs.readFileSync(path.join(root, 'src/engine/listeners/former/format-1.cjs.gz')));
+  const former = gunzipSync(fs.readFileSync(path.join(root, 'src/simulation/engine/listeners/former/format-1.cjs.gz')));
   write('format-1.js', `self.formerProgram = function (module, exports, require) {${former}\n};\n`);
   write('content.json', JSON.stringify({ lessons: lessons(), files: homeFiles() }));
   const strings = JSON.parse(fs.readFileSync(path.join(root, 'l10n/bundle.l10n.zh-cn.json'), 'utf8'));

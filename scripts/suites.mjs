@@ -3,37 +3,47 @@ import { files } from './lib.mjs';
 
 /** The imitations that no longer grow, as the beginnings of their tests' paths. */
 const frozen = [
-  ...['src/guests/servers/', 'src/guests/languages/', 'src/machine-tools/', 'src/tutorials/'],
+  ...[
+    'src/imitations/guests/servers/',
+    'src/imitations/guests/languages/',
+    'src/imitations/machine-tools/',
+    'src/imitations/tutorials/',
+  ],
   // A machine's tools
-  ...['src/cli/machine/', 'src/cli/tools/', 'src/guests/proxies/certificates'],
+  ...['src/terminal/machine/', 'src/terminal/tools/', 'src/imitations/guests/proxies/certificates'],
   // The programs of well-known images
   ...['catalogue', 'changed-images', 'demo-images', 'image-', 'server-output'].map(
-    (name) => `src/daemon/images/${name}`,
+    (name) => `src/simulation/daemon/images/${name}`,
   ),
-  ...['src/daemon/build/application-dockerfiles', 'src/daemon/build/static-sites'],
-  ...['src/daemon/containers/service-commands', 'src/daemon/containers/several-servers'],
+  ...['src/simulation/daemon/build/application-dockerfiles', 'src/simulation/daemon/build/static-sites'],
+  ...['src/simulation/daemon/containers/service-commands', 'src/simulation/daemon/containers/several-servers'],
 ];
 
 /** These tests of frozen parts run in the quick suite, so that a change of the core that breaks them all shows early. */
 const frozenSample = [
-  'src/daemon/images/demo-images',
-  'src/guests/languages/runtime/',
-  'src/guests/servers/postgres/',
-  'src/guests/servers/redis/redis',
-  'src/machine-tools/reboot',
-  'src/tutorials/node-names',
+  'src/simulation/daemon/images/demo-images',
+  'src/imitations/guests/languages/runtime/',
+  'src/imitations/guests/servers/postgres/',
+  'src/imitations/guests/servers/redis/redis',
+  'src/imitations/machine-tools/reboot',
+  'src/imitations/tutorials/node-names',
 ];
 
 /** These go beyond a unit's cases. The code behind each has its unit tests in the quick suite. */
 const exhaustive = [
   // Comparisons with other programs
-  ...['test/conformance/', 'src/unix/shell/bash-recordings'],
+  ...['test/conformance/', 'src/simulation/unix/shell/bash-recordings'],
   // Limits of size and time
-  ...['src/unix/limit', 'src/unix/programs/large-inputs', 'src/cli/shell/busy-loops', 'src/stack/checks/growth'],
-  ...['src/engine/past/timeline-store', 'src/engine/past/replica-pool'],
+  ...[
+    'src/simulation/unix/limit',
+    'src/simulation/unix/programs/large-inputs',
+    'src/terminal/shell/busy-loops',
+    'src/stack/checks/growth',
+  ],
+  ...['src/simulation/engine/past/timeline-store', 'src/simulation/engine/past/replica-pool'],
   // Random searches, and runs over all examples and fixtures
-  ...['src/daemon/programs/shell/fuzz', 'src/engine/state/state.property', 'src/swarmscope/restore'],
-  ...['test/invariants', 'test/quick-fixes', 'test/examples', 'src/swarmscope/try-lesson'],
+  ...['src/simulation/daemon/programs/shell/fuzz', 'src/simulation/engine/state/state.property', 'src/program/restore'],
+  ...['test/invariants', 'test/quick-fixes', 'test/examples', 'src/program/try-lesson'],
 ];
 
 const mainWalks = ['doctor', 'journeys', 'stacks', 'real-swarm'];

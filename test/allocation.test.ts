@@ -2,13 +2,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ProfileName, ServiceSpec } from '../src/api';
 import { profiles } from '../src/api';
-import { Ipam } from '../src/network/ipam';
-import { Random, Simulation } from '../src/sim';
-import { Allocator } from '../src/swarm/allocator';
-import { createCluster } from '../src/swarm/ca';
-import { controlAPI } from '../src/swarm/controlapi';
-import type { StoredTask } from '../src/swarm/objects';
-import { Store } from '../src/swarm/store';
+import { Ipam } from '../src/simulation/network/ipam';
+import { Random, Simulation } from '../src/simulation/runtime';
+import { Allocator } from '../src/simulation/swarm/allocator';
+import { createCluster } from '../src/simulation/swarm/ca';
+import { controlAPI } from '../src/simulation/swarm/controlapi';
+import type { StoredTask } from '../src/simulation/swarm/objects';
+import { Store } from '../src/simulation/swarm/store';
 
 function swarm(profileName: ProfileName, freeze = true) {
   const profile = profiles[profileName];

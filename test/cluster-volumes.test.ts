@@ -1,7 +1,7 @@
 // Cluster volumes (CSI) at the door: made, published, used, taken back, deleted.
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Node, SwarmVolume, Task, TaskExplanation } from '../src/api';
-import { Lab } from '../src/engine/testing/lab';
+import { Lab } from '../src/simulation/engine/testing/lab';
 
 const driver = 'csi-files';
 const mountable = { MountVolume: {} };

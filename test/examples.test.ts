@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { nodeTimers } from '../src/engine/listeners/host-timers';
+import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { loadStack } from '../src/stack';
 import { checkStacks } from '../src/stack/checks';
-import { readScenario } from '../src/stack/scenario/read-scenario';
-import { runTest } from '../src/stack/scenario/run-scenario';
+import { readScenario } from '../src/trials/scenario/read-scenario';
+import { runTest } from '../src/trials/scenario/run-scenario';
 import './shell-library.mjs';
 
 const root = path.resolve(import.meta.dirname, '..');

@@ -3,5 +3,5 @@ import { beforeAll } from 'vitest';
 
 beforeAll(async () => {
   const loaded = [...globalThis.__vitest_worker__.evaluatedModules.idToModuleMap.keys()];
-  if (loaded.some((id) => id.endsWith('/src/unix/index.ts'))) await import('../src/guests/install');
+  if (loaded.some((id) => id.endsWith('/src/simulation/unix/index.ts'))) await import('../src/imitations/guests/install');
 });

@@ -61,7 +61,10 @@ describe('sources', () => {
     expect(lines(among, /(^|[^a-z.])\/work\//)).toEqual([]);
     // Simulated containers have a /tmp and a /root of their own, and their commands and tests name them.
     const outside = among.filter(
-      ({ file }) => !/^(src\/(unix|daemon|guests|engine|cli|machine-tools|stack|site)|test\/conformance)\//.test(file),
+      ({ file }) =>
+        !/^(src\/(simulation\/(unix|daemon|engine)|imitations\/(guests|machine-tools)|terminal|stack|trials|site)|test\/conformance)\//.test(
+          file,
+        ),
     );
     expect(lines(outside, /(^|[^a-z.])\/(tmp|root)\//)).toEqual([]);
     const hosts = /registry\.(npmjs|yarnpkg)\.|npm\.pkg\.github\.com|proxy\.golang\.org|pypi\.org/;
@@ -71,8 +74,8 @@ describe('sources', () => {
   it('take time and chance from the simulation below the listeners', () => {
     const core = sources.filter(
       ({ file }) =>
-        /^src\/(api|sim|template|formats|swarm|network|unix|daemon|guests|engine)\//.test(file) &&
-        !file.startsWith('src/engine/listeners/') &&
+        /^src\/(api|formats|simulation|imitations\/guests)\//.test(file) &&
+        !file.startsWith('src/simulation/engine/listeners/') &&
         !file.endsWith('.test.ts'),
     );
     const calls = lines(core, /\b(Date\.now|Math\.random|crypto\.randomUUID|performance\.now)\s*\(|\bnew Date\(\s*\)/);

@@ -1,8 +1,8 @@
 // A cluster in which nothing happens costs nothing, however large it is and whatever runs on it.
 import { describe, expect, it } from 'vitest';
-import { Cluster } from '../src/engine/cluster';
-import { defaultConfig } from '../src/engine/config';
-import { hour, minute } from '../src/sim';
+import { Cluster } from '../src/simulation/engine/cluster';
+import { defaultConfig } from '../src/simulation/engine/config';
+import { hour, minute } from '../src/simulation/runtime';
 
 /** Events of a virtual hour, after a replicated service with a port and a global one came to run. */
 function idleEvents(nodes: number, replicas: number): number {

@@ -1,6 +1,6 @@
 // Networks of the swarm that are no overlays, and overlays where a node has their subnet already; all as asked of a real 20.10.
 import { beforeEach, describe, expect, it } from 'vitest';
-import { Lab } from '../src/engine/testing/lab';
+import { Lab } from '../src/simulation/engine/testing/lab';
 
 let lab: Lab;
 beforeEach(async () => {

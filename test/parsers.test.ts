@@ -1,22 +1,22 @@
 import fs from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseCatalogue } from '../src/daemon/images/catalogue-file';
-import { readJournal } from '../src/engine/journal/read';
 import { parseDuration } from '../src/formats/duration';
 import { parseEnvFile } from '../src/formats/env-file';
 import { contentOf } from '../src/formats/octets';
 import { parseServicePorts, parseStackPorts } from '../src/formats/ports';
 import { parseReference } from '../src/formats/reference';
 import { parseCpus, parseSize } from '../src/formats/size';
+import { Template } from '../src/formats/template';
 import { textOf } from '../src/formats/text';
+import { parseCatalogue } from '../src/simulation/daemon/images/catalogue-file';
+import { readJournal } from '../src/simulation/engine/journal/read';
+import { parseShell } from '../src/simulation/unix/shell/syntax';
 import { loadStack, readDotEnv, SourceDocument } from '../src/stack';
 import { checkStacks } from '../src/stack/checks';
 import { readCluster } from '../src/stack/checks/cluster/read-cluster';
-import { readScenario } from '../src/stack/scenario/read-scenario';
 import type { Path, YamlValue } from '../src/stack/yaml/values';
-import { Template } from '../src/template';
-import { parseShell } from '../src/unix/shell/syntax';
+import { readScenario } from '../src/trials/scenario/read-scenario';
 
 /** `npm run fuzz` gives each parser its share of the time, and another seed each time; else a few texts are quick. */
 const minutes = Number(process.env.FUZZ_MINUTES ?? 0) / 17;

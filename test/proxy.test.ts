@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { LabHttpResponse } from '../src/api';
-import { Lab } from '../src/engine/testing/lab';
+import { Lab } from '../src/simulation/engine/testing/lab';
 
 const hasHaproxy = spawnSync('haproxy', ['-v']).status === 0;
 const publish = (...ports: number[]) => ({

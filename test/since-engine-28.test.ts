@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { Lab } from '../src/engine/testing/lab';
+import { Lab } from '../src/simulation/engine/testing/lab';
 
 let lab: Lab;
 beforeAll(async () => {

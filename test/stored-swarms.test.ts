@@ -6,10 +6,10 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LabTimeline } from '../src/api';
 import type { OpenSimulation } from '../src/client/simulation';
 import { openSimulation } from '../src/client/simulation';
-import { FileSink } from '../src/engine/listeners/file-sink';
-import { nodeTimers } from '../src/engine/listeners/host-timers';
-import { Lab } from '../src/engine/testing/lab';
-import { minute, parseTimestamp, timestamp } from '../src/sim';
+import { FileSink } from '../src/simulation/engine/listeners/file-sink';
+import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
+import { Lab } from '../src/simulation/engine/testing/lab';
+import { minute, parseTimestamp, timestamp } from '../src/simulation/runtime';
 import { look } from './fixtures/stored/look';
 
 /** Journals that a release wrote, each with what it showed when it opened them again. */

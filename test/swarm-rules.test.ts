@@ -1,13 +1,19 @@
 // Rules of the swarm that are seen at the door only: whole clusters, asked as clients ask.
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Node, RestartPolicy, Service, ServiceSpec, Swarm, SystemInfo, Task, TaskExplanation } from '../src/api';
-import { Cluster } from '../src/engine/cluster';
-import { defaultConfig } from '../src/engine/config';
-import type { EngineResponse } from '../src/engine/http';
-import { ApiServer } from '../src/engine/request/api-server';
-import { allRoutes } from '../src/engine/routes';
-import { hour, minute, second } from '../src/sim';
-import { certificateAgain, certificateOne, certificateTwo, keyOne, keyTwo } from '../src/swarm/ca/testing/certificates';
+import { Cluster } from '../src/simulation/engine/cluster';
+import { defaultConfig } from '../src/simulation/engine/config';
+import type { EngineResponse } from '../src/simulation/engine/http';
+import { ApiServer } from '../src/simulation/engine/request/api-server';
+import { allRoutes } from '../src/simulation/engine/routes';
+import { hour, minute, second } from '../src/simulation/runtime';
+import {
+  certificateAgain,
+  certificateOne,
+  certificateTwo,
+  keyOne,
+  keyTwo,
+} from '../src/simulation/swarm/ca/testing/certificates';
 
 const apiServer = new ApiServer(allRoutes());
 let cluster: Cluster;

@@ -1,4 +1,4 @@
-// Makes src/engine/listeners/former/format-1.cjs.gz anew: the simulation as the first release had it, with its packages and its shell
+// Makes src/simulation/engine/listeners/former/format-1.cjs.gz anew: the simulation as the first release had it, with its packages and its shell
 // library, and with what hands its state over. Nothing of today's code is needed to play a journal of format 1.
 //   node scripts/former/format-1.mjs
 import { execFileSync } from 'node:child_process';
@@ -34,7 +34,7 @@ try {
   });
   const shell = `module.exports.shellLibrary = () => { const module = {};\n${await justBashSource()}\nreturn module.exports; };`;
   const packed = gzipSync(`${outputFiles[0].text}\n${shell}`, { level: 9 });
-  fs.writeFileSync(path.join(root, 'src/engine/listeners/former/format-1.cjs.gz'), packed);
+  fs.writeFileSync(path.join(root, 'src/simulation/engine/listeners/former/format-1.cjs.gz'), packed);
   console.log(`${packed.length} bytes`);
 } finally {
   fs.rmSync(folder, { recursive: true, force: true });

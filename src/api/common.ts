@@ -3,7 +3,7 @@ export interface Version {
   readonly Index: number;
 }
 
-/** An RFC 3339 time with nine fractional digits, made by `timestamp()` of src/sim; such strings sort by time. */
+/** An RFC 3339 time with nine fractional digits, made by `timestamp()` of src/simulation/runtime; such strings sort by time. */
 export type Timestamp = string;
 
 /** A duration of the Engine API in nanoseconds. */

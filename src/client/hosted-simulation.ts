@@ -1,4 +1,4 @@
-import type { EngineRequest, EngineResponse } from '../engine/http';
+import type { EngineRequest, EngineResponse } from '../simulation/engine/http';
 import type { OpenSimulation } from './make-simulation';
 import type { SimulationClock } from './simulation-clock';
 

@@ -1,8 +1,8 @@
-import type { EngineRequest, EngineResponse } from '../engine/http';
 import { allOf } from '../formats/lazy-bytes';
-import { frozenCopies } from './frozen-copies';
+import type { EngineRequest, EngineResponse } from '../simulation/engine/http';
 import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { refusalOf } from './transport';
+import { frozenCopies } from './user-files/frozen-copies';
 
 /** Handles a request to an engine. Rejects if the engine is unreachable. */
 export type RequestHandler = (request: EngineRequest) => Promise<EngineResponse>;

@@ -32,7 +32,7 @@ import type {
 } from '../api';
 import { shellHeader } from '../api';
 import type { LabUnchecked } from '../api/lab-unchecked';
-import { momentHeader } from '../engine/past/moment';
+import { momentHeader } from '../simulation/engine/past/moment';
 import { queryString } from './filters';
 import { jsonLines } from './json-lines';
 import type { RawConnection, Transport, TransportRequest } from './transport';

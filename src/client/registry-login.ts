@@ -1,7 +1,7 @@
 // Registry logins, as the docker command stores them in config.json and sends them to an engine.
 import { attempt } from '../api/errors';
 import { parseReference } from '../formats/reference';
-import { fromBase64, toBase64 } from '../sim/base64';
+import { fromBase64, toBase64 } from '../simulation/runtime/base64';
 
 /** The key of the Docker Hub login in config.json. */
 export const dockerHub = 'https://index.docker.io/v1/';

@@ -1,5 +1,5 @@
-import type { LiveCluster } from '../engine/lifecycle/live-cluster';
-import { millisecond } from '../sim';
+import type { LiveCluster } from '../simulation/engine/lifecycle/live-cluster';
+import { millisecond } from '../simulation/runtime';
 
 export interface SimulationClock {
   /** Returns the virtual time in milliseconds since the epoch. */

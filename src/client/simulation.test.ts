@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { nodeTimers } from '../engine/listeners/host-timers';
-import { second } from '../sim';
+import { nodeTimers } from '../simulation/engine/listeners/host-timers';
+import { second } from '../simulation/runtime';
 import { EngineClient } from './engine-client';
 import { openSimulation } from './simulation';
 

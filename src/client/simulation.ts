@@ -1,4 +1,4 @@
-import { openFormer } from '../engine/listeners/former/open-former';
+import { openFormer } from '../simulation/engine/listeners/former/open-former';
 import type { OpenSimulation, OpenSimulationOptions } from './make-simulation';
 import { makeSimulation } from './make-simulation';
 

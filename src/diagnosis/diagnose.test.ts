@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { english } from '../formats/message';
-import { expiryOf } from '../swarm/ca/authority';
-import { certificateOne, keyOne } from '../swarm/ca/testing/certificates';
+import { expiryOf } from '../simulation/swarm/ca/authority';
+import { certificateOne, keyOne } from '../simulation/swarm/ca/testing/certificates';
 import { diagnose } from './diagnose';
 import { read } from './read';
 import type { ServiceOptions, TestSwarm } from './testing/swarm';

@@ -1,7 +1,7 @@
 // Infers why a task ended: on purpose, by its health check, or with its node.
 import type { Service, Task, TaskSpec } from '../api';
 import { groupBy } from '../formats/collections';
-import { once } from '../sim/once';
+import { once } from '../simulation/runtime/once';
 import type { Observation } from './observation';
 import { isJob, stateSince, tasksByNode } from './observation';
 

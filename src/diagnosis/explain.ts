@@ -1,8 +1,8 @@
 import type { Task, TaskExplanation } from '../api';
 import { english } from '../formats/message';
 import { compareNatural } from '../formats/natural';
-import { explainNode } from '../swarm/scheduler/explain';
-import { remediesFor } from '../swarm/scheduler/remedies';
+import { explainNode } from '../simulation/swarm/scheduler/explain';
+import { remediesFor } from '../simulation/swarm/scheduler/remedies';
 import type { Observation } from './observation';
 import { byID, isGlobal, tasksByNode, tasksByService } from './observation';
 import { needsOf, nodeInfosOf } from './room';

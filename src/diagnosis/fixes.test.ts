@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { EngineClient } from '../client/engine-client';
-import '../guests/install';
-import { reportOf } from '../stack/doctor/report';
-import { waitForStack } from '../stack/doctor/wait';
-import { expiryOf } from '../swarm/ca/authority';
-import { certificateOne, keyOne } from '../swarm/ca/testing/certificates';
+import '../imitations/guests/install';
+import { expiryOf } from '../simulation/swarm/ca/authority';
+import { certificateOne, keyOne } from '../simulation/swarm/ca/testing/certificates';
+import { reportOf } from '../trials/doctor/report';
+import { waitForStack } from '../trials/doctor/wait';
 import { diagnose } from './diagnose';
 import { planProbe, probe } from './probe/probe';
 import { read } from './read';

@@ -1,7 +1,7 @@
 import type { Task } from '../api';
-import { mayBeAlpine } from '../engine/machines/image-system';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
+import { mayBeAlpine } from '../simulation/engine/machines/image-system';
 
 /** Matches a command that gives `localhost` to wget. Alpine's wget then asks `::1`, and tries no other address. */
 export const wgetOfLocalhost = /\bwget\s(?:[^|&;]*(?:[\s"'@]|\/\/))?localhost(?![\w.-])/;

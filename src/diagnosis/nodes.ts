@@ -1,7 +1,7 @@
 // Recognises nodes that have just restarted, or that have left and joined again.
 import type { Node, Task } from '../api';
 import { quoted } from '../formats/words';
-import { once } from '../sim/once';
+import { once } from '../simulation/runtime/once';
 import { isInterrupted, isLost, isSingleStop, restarts } from './ends';
 import { hostnameOf } from './finding';
 import type { Observation } from './observation';

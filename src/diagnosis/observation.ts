@@ -1,7 +1,7 @@
 import type { Labels, NetworkResource, Node, Service, SwarmInfo, Task } from '../api';
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
-import { once } from '../sim/once';
+import { once } from '../simulation/runtime/once';
 import { hostnameOf } from './finding';
 
 /** A swarm as one manager shows it. A list is absent when it couldn't be read. */

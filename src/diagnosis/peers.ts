@@ -1,6 +1,6 @@
 import type { Service } from '../api';
 import { groupBy } from '../formats/collections';
-import { once } from '../sim/once';
+import { once } from '../simulation/runtime/once';
 import type { Observation } from './observation';
 import { attachmentsOf } from './observation';
 

@@ -1,5 +1,5 @@
 import type { Node, Platform, Task } from '../api';
-import { architecture } from '../swarm/scheduler/filters';
+import { architecture } from '../simulation/swarm/scheduler/filters';
 import { shortList } from './finding';
 
 const textOf = ({ OS, Architecture }: Platform): string => [OS, architecture(Architecture)].filter(Boolean).join('/');

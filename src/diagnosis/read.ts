@@ -3,7 +3,7 @@ import type { EngineClient } from '../client/engine-client';
 import { isBrokenAnswer, refusalOf } from '../client/transport';
 import { say } from '../formats/message';
 import { quoted } from '../formats/words';
-import { sameSpec } from '../swarm/orchestrator/spec-equality';
+import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 import { verbatim } from './finding';
 import { knownOf } from './known';
 import type { Observation, Unread } from './observation';

@@ -1,5 +1,5 @@
 import type { NetworkResource, Task } from '../api';
-import { once } from '../sim/once';
+import { once } from '../simulation/runtime/once';
 import type { Observation } from './observation';
 import { isRunning, tasksByNode, timeInState } from './observation';
 

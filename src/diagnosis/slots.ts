@@ -1,8 +1,8 @@
 import type { Node, Service, Task, TaskSpec } from '../api';
 import { compareTaskStates, isTerminal } from '../api';
 import { groupBy } from '../formats/collections';
-import { nodeMatches, parseConstraints } from '../swarm/constraint';
-import { sameSpec } from '../swarm/orchestrator/spec-equality';
+import { nodeMatches, parseConstraints } from '../simulation/swarm/constraint';
+import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 import { isInterrupted, lifeOf, minute, repeatsOnPurpose, restarts } from './ends';
 import type { ServiceFinding } from './finding';
 import type { Observation } from './observation';

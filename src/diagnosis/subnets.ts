@@ -1,9 +1,9 @@
 import type { NetworkResource, Service } from '../api';
 import { isTerminal } from '../api';
 import { say } from '../formats/message';
-import { hostOf } from '../network/address';
-import { parsePrefix } from '../network/ipam/prefix';
-import { once } from '../sim/once';
+import { hostOf } from '../simulation/network/address';
+import { parsePrefix } from '../simulation/network/ipam/prefix';
+import { once } from '../simulation/runtime/once';
 import { traced } from './causes';
 import type { Advice } from './fixes';
 import { planCommand, sentences } from './fixes';

@@ -2,7 +2,7 @@ import type { Service } from '../api';
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { english, say } from '../formats/message';
-import { expiryOf } from '../swarm/ca/authority';
+import { expiryOf } from '../simulation/swarm/ca/authority';
 import { hostnameOf, shortList } from './finding';
 import { restartedNodes } from './nodes';
 import type { Observation } from './observation';

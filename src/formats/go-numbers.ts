@@ -1,5 +1,5 @@
 /** Parses and formats numbers as Go's strconv does, with its error messages. */
-import { unreadable } from '../template/literals';
+import { unreadable } from './template/literals';
 
 const widest = 2n ** 63n;
 

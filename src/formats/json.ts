@@ -1,4 +1,4 @@
-import { toJson } from '../template/values';
+import { toJson } from './template/values';
 
 /** Matches JSON tokens: strings, brackets, commas, colons and other literals. */
 const words = /"(?:[^"\\]|\\.)*"|[[\]{},:]|[^\s[\]{},:"]+/g;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { EngineClient } from '../client/engine-client';
 import { makeSimulation } from '../client/make-simulation';
-import { nodeTimers, wallClock } from '../engine/listeners/host-timers';
+import { nodeTimers, wallClock } from '../simulation/engine/listeners/host-timers';
 import { fromFile } from '../views/sharing/file';
 import { fromLink, toLink } from './link';
 

@@ -1,5 +1,5 @@
 import { joinBytes } from '../formats/octets';
-import { fromBase64, toBase64 } from '../sim/base64';
+import { fromBase64, toBase64 } from '../simulation/runtime/base64';
 
 /** Encodes a swarm in a URL fragment: `#swarm=…`, with `&at=…` for an earlier moment. */
 

@@ -10,7 +10,7 @@ import type {
   TransportRequest,
   TransportResponse,
 } from '../client/transport';
-import { glanceHeader, momentHeader } from '../engine/past/moment';
+import { glanceHeader, momentHeader } from '../simulation/engine/past/moment';
 import { t } from './model/l10n';
 
 export interface OpenCluster {

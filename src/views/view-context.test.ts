@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openSimulation } from '../client/simulation';
-import { nodeTimers } from '../engine/listeners/host-timers';
+import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { statusText } from './model/status';
 import { Session } from './session';
 import { createViewContext } from './view-context';

@@ -4,12 +4,12 @@ import dgram from 'node:dgram';
 import net from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { LabResolver } from '../../src/api';
-import { defaultConfig } from '../../src/engine/config';
-import { recorded } from '../../src/engine/dns/testing/recorded';
-import { LiveCluster } from '../../src/engine/lifecycle/live-cluster';
-import { dnsOpener } from '../../src/engine/listeners/dns-listener';
-import { nodeTimers } from '../../src/engine/listeners/host-timers';
-import { second } from '../../src/sim';
+import { defaultConfig } from '../../src/simulation/engine/config';
+import { recorded } from '../../src/simulation/engine/dns/testing/recorded';
+import { LiveCluster } from '../../src/simulation/engine/lifecycle/live-cluster';
+import { dnsOpener } from '../../src/simulation/engine/listeners/dns-listener';
+import { nodeTimers } from '../../src/simulation/engine/listeners/host-timers';
+import { second } from '../../src/simulation/runtime';
 
 const headers = { 'content-type': 'application/json' };
 const hasDig = spawnSync('dig', ['-v']).status === 0;

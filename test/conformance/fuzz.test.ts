@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { Lab } from '../../src/engine/testing/lab';
+import { Lab } from '../../src/simulation/engine/testing/lab';
 
 /** Every route that takes a body, with one that it accepts: each field in turn gets a value that it cannot have. */
 const bodies: readonly (readonly [string, Record<string, unknown>])[] = [

@@ -2,10 +2,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { profileFor } from '../../src/api';
-import { defaultConfig } from '../../src/engine/config';
-import { LiveCluster } from '../../src/engine/lifecycle/live-cluster';
-import { nodeTimers } from '../../src/engine/listeners/host-timers';
-import { millisecond, second } from '../../src/sim';
+import { defaultConfig } from '../../src/simulation/engine/config';
+import { LiveCluster } from '../../src/simulation/engine/lifecycle/live-cluster';
+import { nodeTimers } from '../../src/simulation/engine/listeners/host-timers';
+import { millisecond, second } from '../../src/simulation/runtime';
 import { alike } from './recordings/alike';
 
 /** One request to a real engine and what it answered. Without a status the request only prepares the next ones. */

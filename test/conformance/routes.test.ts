@@ -4,8 +4,8 @@ import path from 'node:path';
 import zlib from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { profileNames, profiles } from '../../src/api';
-import { Router } from '../../src/engine/router/router';
-import { allRoutes } from '../../src/engine/routes';
+import { Router } from '../../src/simulation/engine/router/router';
+import { allRoutes } from '../../src/simulation/engine/routes';
 
 /** `scripts/api-descriptions.mjs` puts them there. */
 const cache = path.resolve('node_modules/.cache/docker-doc/usr/share');

@@ -17,7 +17,7 @@ let bundle: Promise<Uint8Array> | undefined;
 /** Writes the program as one file into a folder. A worker bundles it once, since that takes seconds. */
 export async function writeProgram(folder: string): Promise<string> {
   bundle ??= build({
-    entryPoints: ['src/swarmscope/main.ts'],
+    entryPoints: ['src/program/main.ts'],
     write: false,
     bundle: true,
     platform: 'node',

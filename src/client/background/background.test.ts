@@ -1,9 +1,9 @@
 import { MessageChannel } from 'node:worker_threads';
 import { afterEach, describe, expect, it } from 'vitest';
-import { nodeTimers } from '../../engine/listeners/host-timers';
 import { allOf, LazyBytes } from '../../formats/lazy-bytes';
-import { second } from '../../sim';
-import { writeTar } from '../../unix/archive/tar';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { second } from '../../simulation/runtime';
+import { writeTar } from '../../simulation/unix/archive/tar';
 import { EngineClient } from '../engine-client';
 import type { HostedSimulation } from '../hosted-simulation';
 import { InProcessTransport } from '../in-process';

@@ -1,4 +1,4 @@
-import { deepFreeze } from '../../sim/freeze';
+import { deepFreeze } from '../../simulation/runtime/freeze';
 import type { ListPart } from './messages';
 import { batchSize } from './messages';
 

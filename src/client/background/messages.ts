@@ -1,5 +1,5 @@
 import type { MessagePort, Transferable } from 'node:worker_threads';
-import type { Micros } from '../../sim';
+import type { Micros } from '../../simulation/runtime';
 
 /** Messages between the simulation's thread and its clients. Each request has a number. */
 

@@ -1,9 +1,9 @@
 import os from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { ClusterConfig } from '../../engine/config';
-import { ForeignJournal } from '../../engine/journal/foreign';
-import type { Fence } from '../../engine/listeners/lock';
+import type { ClusterConfig } from '../../simulation/engine/config';
+import { ForeignJournal } from '../../simulation/engine/journal/foreign';
+import type { Fence } from '../../simulation/engine/listeners/lock';
 import type { FromSimulation } from './messages';
 import { RemoteSimulation } from './remote-simulation';
 import { SimulationEnded, toSimulationEnded } from './simulation-ended';

@@ -1,5 +1,5 @@
-import { openFormer } from '../../engine/listeners/former/open-former';
-import { nodeTimers, wallClock } from '../../engine/listeners/host-timers';
+import { openFormer } from '../../simulation/engine/listeners/former/open-former';
+import { nodeTimers, wallClock } from '../../simulation/engine/listeners/host-timers';
 import type { HostedSimulation } from '../hosted-simulation';
 import { asHostedSimulation } from '../hosted-simulation';
 import { makeSimulation } from '../make-simulation';

@@ -1,6 +1,6 @@
-import type { EngineRequest, EngineResponse, StreamSink } from '../../engine/http';
-import { EngineUnreachable } from '../../engine/request/unreachable';
 import { LazyBytes } from '../../formats/lazy-bytes';
+import type { EngineRequest, EngineResponse, StreamSink } from '../../simulation/engine/http';
+import { EngineUnreachable } from '../../simulation/engine/request/unreachable';
 import type { HostedSimulation } from '../hosted-simulation';
 import type { SimulationClock } from '../simulation-clock';
 import { ListReceiver } from './list-receiver';

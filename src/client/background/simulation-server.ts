@@ -1,10 +1,10 @@
 import type { Transferable } from 'node:worker_threads';
 import { MessageChannel } from 'node:worker_threads';
-import type { EngineRequest, EngineResponse } from '../../engine/http';
-import { ClientConnection } from '../../engine/journal/client-connection';
-import { wholeBody } from '../../engine/listeners/whole-body';
-import { EngineUnreachable } from '../../engine/request/unreachable';
 import { allOf } from '../../formats/lazy-bytes';
+import type { EngineRequest, EngineResponse } from '../../simulation/engine/http';
+import { ClientConnection } from '../../simulation/engine/journal/client-connection';
+import { wholeBody } from '../../simulation/engine/listeners/whole-body';
+import { EngineUnreachable } from '../../simulation/engine/request/unreachable';
 import { asHostedSimulation } from '../hosted-simulation';
 import type { OpenSimulation } from '../simulation';
 import { ListSender } from './list-sender';

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import { makeFolder } from '../../engine/listeners/make-folder';
-import { rename } from '../../engine/listeners/replace-file';
 import { plainTextOf } from '../../formats/text';
+import { makeFolder } from '../../simulation/engine/listeners/make-folder';
+import { rename } from '../../simulation/engine/listeners/replace-file';
 import { stringFields } from '../registry-login';
 import type { EngineEndpoint, EngineTls } from './endpoint';
 import { homeFolder } from './home';

@@ -1,6 +1,6 @@
 import Docker from 'dockerode';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { HostTimers } from '../../engine/lifecycle/pacer';
+import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { OpenSimulation } from '../simulation';
 import { openSimulation } from '../simulation';
 import { modemOn } from './testing/transport-modem';

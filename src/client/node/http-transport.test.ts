@@ -4,11 +4,11 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { EngineRequest, EngineResponse } from '../../engine/http';
-import { FileSink, readJournalFile } from '../../engine/listeners/file-sink';
-import { parseListenAddress } from '../../engine/listeners/hosts';
-import type { HttpListener } from '../../engine/listeners/http-listener';
-import { listenHttp } from '../../engine/listeners/http-listener';
+import type { EngineRequest, EngineResponse } from '../../simulation/engine/http';
+import { FileSink, readJournalFile } from '../../simulation/engine/listeners/file-sink';
+import { parseListenAddress } from '../../simulation/engine/listeners/hosts';
+import type { HttpListener } from '../../simulation/engine/listeners/http-listener';
+import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { HttpTransport } from './http-transport';
 
 let folder: string;

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { sh } from '../../swarmscope/sh';
+import { sh } from '../../program/sh';
 
 const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'real-network-'));
 const servers: http.Server[] = [];

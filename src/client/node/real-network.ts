@@ -3,8 +3,8 @@ import dns from 'node:dns/promises';
 import http from 'node:http';
 import https from 'node:https';
 import { bytesOf, contentOf } from '../../formats/octets';
-import type { HttpOutcome, HttpRequest } from '../../unix';
-import { headerName } from '../../unix/programs/http-client';
+import type { HttpOutcome, HttpRequest } from '../../simulation/unix';
+import { headerName } from '../../simulation/unix/programs/http-client';
 
 type Answer = Extract<HttpOutcome, { kind: 'answer' }>;
 

@@ -5,7 +5,7 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
-import { hostOf } from '../../network/address';
+import { hostOf } from '../../simulation/network/address';
 import type { Diagnosis } from '../finding';
 import { hostnameOf, shortList, verbatim } from '../finding';
 import type { Observation } from '../observation';

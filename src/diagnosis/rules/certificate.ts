@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import { expiryOf } from '../../swarm/ca/authority';
+import { expiryOf } from '../../simulation/swarm/ca/authority';
 import { causeOf } from '../causes';
 import type { Finding } from '../finding';
 import { theSwarm } from '../finding';

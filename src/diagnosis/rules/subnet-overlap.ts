@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import { containsAddress, parseAddress, parsePrefix } from '../../network/ipam/prefix';
+import { containsAddress, parseAddress, parsePrefix } from '../../simulation/network/ipam/prefix';
 import type { Finding } from '../finding';
 import { aboutNetwork, hostnameOf, shortList } from '../finding';
 import type { Observation } from '../observation';

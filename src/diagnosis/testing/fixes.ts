@@ -1,14 +1,14 @@
 // A swarm with a shell, and a site with a volume, digests and a proxy that a fix could harm.
 import { expect, onTestFinished } from 'vitest';
-import { engineAt } from '../../cli/shell/engines';
-import { hostPrograms } from '../../cli/shell/programs';
-import { runScript, testMachine } from '../../cli/shell/testing/testbed';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
 import { english } from '../../formats/message';
-import '../../guests/install';
-import { reportOf } from '../../stack/doctor/report';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { engineAt } from '../../terminal/shell/engines';
+import { hostPrograms } from '../../terminal/shell/programs';
+import { runScript, testMachine } from '../../terminal/shell/testing/testbed';
+import '../../imitations/guests/install';
+import { reportOf } from '../../trials/doctor/report';
 import { tasksByService } from '../observation';
 import { read } from '../read';
 import { stateOf } from '../state';

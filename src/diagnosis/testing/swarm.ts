@@ -3,9 +3,9 @@ import type { ContainerSpec, NetworkCreateRequest, Node, NodeSpec, ServiceSpec, 
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import type { Transport, TransportRequest } from '../../client/transport';
-import type { ClusterConfig } from '../../engine/config';
-import { nodeTimers } from '../../engine/listeners/host-timers';
 import { english } from '../../formats/message';
+import type { ClusterConfig } from '../../simulation/engine/config';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { Finding } from '../finding';
 
 export interface ServiceOptions extends Partial<ServiceSpec> {

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: shells write their arguments so
-import type { Shell } from '../../cli/aliases/shells';
+import type { Shell } from '../../terminal/aliases/shells';
 import { t } from '../../views/model/l10n';
 
 export interface DailyAlias {

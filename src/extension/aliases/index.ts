@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { mistakeIn } from '../../cli/aliases/mistake';
+import { mistakeIn } from '../../terminal/aliases/mistake';
 import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
 import { dailyAliases } from './daily';

@@ -1,12 +1,12 @@
-import { mistakeIn } from '../../cli/aliases/mistake';
-import type { Shell } from '../../cli/aliases/shells';
-import { aliasLine, functionLine } from '../../cli/aliases/shells';
+import { mistakeIn } from '../../terminal/aliases/mistake';
+import type { Shell } from '../../terminal/aliases/shells';
+import { aliasLine, functionLine } from '../../terminal/aliases/shells';
 import { dailyAliases } from './daily';
 
 /** The aliases from the talk (TALK-23) and the everyday aliases, as data and as text for four shells. */
 
-export type { Shell } from '../../cli/aliases/shells';
-export { shells } from '../../cli/aliases/shells';
+export type { Shell } from '../../terminal/aliases/shells';
+export { shells } from '../../terminal/aliases/shells';
 
 export interface TalkAlias {
   readonly name: string;

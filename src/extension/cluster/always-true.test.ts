@@ -4,7 +4,7 @@ import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import type { Transport } from '../../client/transport';
-import { Random } from '../../sim';
+import { Random } from '../../simulation/runtime';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { NetworkRows } from '../../views/model/network-rows';
 import { NodeRows } from '../../views/model/node-rows';

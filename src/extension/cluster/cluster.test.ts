@@ -3,8 +3,8 @@ import * as os from 'node:os';
 import * as path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Transport, TransportRequest, TransportResponse } from '../../client/transport';
-import { FileSink } from '../../engine/listeners/file-sink';
-import { readJournalFile, setAside } from '../../engine/listeners/journal-file';
+import { FileSink } from '../../simulation/engine/listeners/file-sink';
+import { readJournalFile, setAside } from '../../simulation/engine/listeners/journal-file';
 import { Session } from '../../views/session';
 import { sharedStorage } from './storage';
 

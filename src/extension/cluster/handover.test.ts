@@ -2,8 +2,8 @@ import * as fs from 'node:fs/promises';
 import * as os from 'node:os';
 import * as path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { HeldLock } from '../../engine/listeners/lock';
-import { owns } from '../../engine/listeners/lock';
+import type { HeldLock } from '../../simulation/engine/listeners/lock';
+import { owns } from '../../simulation/engine/listeners/lock';
 import { serveHandovers, takeJournal } from './handover';
 
 let folder: string;

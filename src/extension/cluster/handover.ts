@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs/promises';
-import type { HeldLock } from '../../engine/listeners/lock';
-import { lock } from '../../engine/listeners/lock';
+import type { HeldLock } from '../../simulation/engine/listeners/lock';
+import { lock } from '../../simulation/engine/listeners/lock';
 
 /** Poll intervals in wall-clock milliseconds: the owner's for handover requests, and the requester's for the reply. */
 const ownerPollInterval = 1_000;

@@ -4,11 +4,11 @@ import * as path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
-import { BranchFiles } from '../../engine/listeners/branch-files';
-import { FileSink } from '../../engine/listeners/file-sink';
-import { undoLastChange } from '../../engine/listeners/histories';
-import { nodeTimers } from '../../engine/listeners/host-timers';
-import { readJournalFile } from '../../engine/listeners/journal-file';
+import { BranchFiles } from '../../simulation/engine/listeners/branch-files';
+import { FileSink } from '../../simulation/engine/listeners/file-sink';
+import { undoLastChange } from '../../simulation/engine/listeners/histories';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { readJournalFile } from '../../simulation/engine/listeners/journal-file';
 
 let file: string;
 beforeEach(async () => {

@@ -5,9 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { asHostedSimulation } from '../../client/hosted-simulation';
 import { openSimulation } from '../../client/simulation';
-import { FileSink } from '../../engine/listeners/file-sink';
-import { nodeTimers } from '../../engine/listeners/host-timers';
-import { second } from '../../sim';
+import { FileSink } from '../../simulation/engine/listeners/file-sink';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { second } from '../../simulation/runtime';
 import { follow, readNewLines } from './journal-follower';
 import { readOnly } from './read-only';
 

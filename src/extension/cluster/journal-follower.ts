@@ -1,8 +1,8 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import type { HostedSimulation } from '../../client/hosted-simulation';
-import type { JournalHeader } from '../../engine/journal/format';
-import { stateEnd } from '../../engine/journal/format';
+import type { JournalHeader } from '../../simulation/engine/journal/format';
+import { stateEnd } from '../../simulation/engine/journal/format';
 import type { OpenCluster } from '../../views/session';
 
 /** The interval between checks whether the other window has closed, in wall-clock milliseconds. */

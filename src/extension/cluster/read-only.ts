@@ -1,7 +1,7 @@
 import type { HostedSimulation } from '../../client/hosted-simulation';
 import { InProcessTransport } from '../../client/in-process';
-import type { EngineRequest, EngineResponse } from '../../engine/http';
-import { isQuestion } from '../../engine/past/questions';
+import type { EngineRequest, EngineResponse } from '../../simulation/engine/http';
+import { isQuestion } from '../../simulation/engine/past/questions';
 import type { OpenCluster } from '../../views/session';
 
 /** Wraps a simulation so that it refuses every change with the message `why`. */

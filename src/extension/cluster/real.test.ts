@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { Session } from '../../views/session';
 import { networkWithAccess, withAccess, withoutLab } from './real';
 

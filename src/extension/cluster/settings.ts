@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { ClusterConfig } from '../../engine/config';
+import type { ClusterConfig } from '../../simulation/engine/config';
 import type { Setting, SettingName } from '../manifest/settings';
 import { needsTrust, settings } from '../manifest/settings';
 

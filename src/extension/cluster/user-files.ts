@@ -1,8 +1,8 @@
 import { EngineClient } from '../../client/engine-client';
-import { userFiles } from '../../client/node/user-files';
-import type { WriteBack } from '../../client/node/write-back';
-import type { SendRequest, UserFiles } from '../../client/user-files';
-import { UserFilesTransport } from '../../client/user-files-transport';
+import { userFiles } from '../../client/user-files/node/user-files';
+import type { WriteBack } from '../../client/user-files/node/write-back';
+import type { SendRequest, UserFiles } from '../../client/user-files/user-files';
+import { UserFilesTransport } from '../../client/user-files/user-files-transport';
 import type { OpenCluster } from '../../views/session';
 import type { App } from '../app';
 import { hasMachine } from './reach';

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import type { ServiceSpec } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { emptyService, forced } from '../../views/model/spec';
 import type { App } from '../app';

@@ -1,4 +1,4 @@
-import { overlaps } from '../../network/ipam';
+import { overlaps } from '../../simulation/network/ipam';
 import { checkGateway, checkNetworkName, checkSubnet, suggestSubnet } from '../../views/model/checks';
 import { t } from '../../views/model/l10n';
 import { subnetOf } from '../../views/model/network-rows';

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { SecretSpec, ServiceSpec } from '../../api';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
-import { fromBase64 } from '../../sim/base64';
+import { fromBase64 } from '../../simulation/runtime/base64';
 import { stackLabel } from '../../stack';
 import { usersByName, usersText } from '../../views/model/data-rows';
 import { t } from '../../views/model/l10n';

@@ -4,9 +4,9 @@ import type { Message } from '../../formats/message';
 import { formatMessage } from '../../formats/message';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import { formatValue } from '../../stack/compare/format-value';
-import type { Change } from '../../stack/forecast/changes';
-import type { Forecast, TaskCounts } from '../../stack/forecast/forecast';
-import type { Outage } from '../../stack/plan/verdict';
+import type { Change } from '../../trials/forecast/changes';
+import type { Forecast, TaskCounts } from '../../trials/forecast/forecast';
+import type { Outage } from '../../trials/plan/verdict';
 import { t } from '../../views/model/l10n';
 import { plainWords } from '../../views/model/plain-words';
 

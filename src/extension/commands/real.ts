@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import { disk } from '../../client/node/disk';
 import { listDockerContexts } from '../../client/node/docker-contexts';
 import { parseHost, redactedHost } from '../../client/node/endpoint';
+import { disk } from '../../client/user-files/node/disk';
 import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
 import type { App } from '../app';

@@ -1,7 +1,7 @@
 import { afterAll, expect, it, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { applyForm } from '../../views/model/service-settings';
 import { emptyService } from '../../views/model/spec';
 import type { App } from '../app';

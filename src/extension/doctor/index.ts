@@ -1,4 +1,4 @@
-import { reportData } from '../../stack/doctor/formats';
+import { reportData } from '../../trials/doctor/formats';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { registerAll } from '../commands/command';

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
-import { nodeTimers } from '../../engine/listeners/host-timers';
-import type { ChaosResult } from '../../stack/chaos/stack-chaos';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import type { ChaosResult } from '../../trials/chaos/stack-chaos';
 import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
 import { reasonOf, sickFirst } from '../../views/model/service-rows';

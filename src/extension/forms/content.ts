@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { SecretSpec } from '../../api';
 import { hiddenValue, shownText } from '../../formats/credentials';
 import { quoted } from '../../formats/words';
-import { toBase64 } from '../../sim/base64';
+import { toBase64 } from '../../simulation/runtime/base64';
 import { t } from '../../views/model/l10n';
 import type { WizardQuestion } from '../wizard/wizard';
 import type { DockerCommand, Flag } from './docker-command';

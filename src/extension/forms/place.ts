@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import type { FormPlace } from '../../cli/docker/service/typed';
 import { homeFolder } from '../../client/node/home';
+import type { FormPlace } from '../../terminal/docker/service/typed';
 import type { App } from '../app';
 
 /**

@@ -1,22 +1,22 @@
 // Parses each command that a form shows with the CLI's parser, and expects the form's spec.
 import { afterAll, expect, it, vi } from 'vitest';
 import type { ServiceSpec } from '../../api';
-import { Api } from '../../cli/docker/api';
-import { dockerCommand, findCommand } from '../../cli/docker/command';
-import { parseArguments } from '../../cli/docker/flags/parse';
-import { updatedSpec } from '../../cli/docker/service/update-spec';
 import { EngineClient } from '../../client/engine-client';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
 import { splitWords } from '../../formats/words';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { Api } from '../../terminal/docker/api';
+import { dockerCommand, findCommand } from '../../terminal/docker/command';
+import { parseArguments } from '../../terminal/docker/flags/parse';
+import { updatedSpec } from '../../terminal/docker/service/update-spec';
 import { DataListing } from '../../views/model/data-listing';
 import { createCommand, updateCommand } from './service-command';
 import { serviceLists } from './service-lists';
 import { typedServices } from './typed-service';
 
 // The rest of the shell takes seconds to load.
-vi.mock('../../cli/swarm-shell', () => import('../../cli/docker/service/typed'));
+vi.mock('../../terminal/swarm-shell', () => import('../../terminal/docker/service/typed'));
 
 const simulation = await openSimulation({ host: nodeTimers, speed: 0 });
 afterAll(() => simulation.close());

@@ -1,6 +1,6 @@
 import type { Mount, ServiceSpec } from '../../api';
-import { parseMount } from '../../cli/docker/flags/mount';
-import { parseReference } from '../../cli/docker/flags/references';
+import { parseMount } from '../../terminal/docker/flags/mount';
+import { parseReference } from '../../terminal/docker/flags/references';
 import type { DataListing } from '../../views/model/data-listing';
 import { t } from '../../views/model/l10n';
 import { container, inContainer } from '../../views/model/service-settings';

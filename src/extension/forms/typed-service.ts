@@ -1,6 +1,6 @@
 import type { Service, ServiceSpec } from '../../api';
-import type { FormPlace } from '../../cli/docker/service/typed';
 import { splitWords } from '../../formats/words';
+import type { FormPlace } from '../../terminal/docker/service/typed';
 import { t } from '../../views/model/l10n';
 import type { NewService } from '../../views/model/new-service';
 import { newServices, withSleep } from '../../views/model/new-service';
@@ -60,7 +60,7 @@ export async function typedServices(
 async function readFlags(words: string[], isCommand: boolean, place: FormPlace) {
   if (!words.some((word) => word.startsWith('-')))
     return { spec: emptyService(), operands: words, resolvesImage: true, missingNetworks: [] };
-  const { readServiceCreate } = await import('../../cli/swarm-shell');
+  const { readServiceCreate } = await import('../../terminal/swarm-shell');
   return readServiceCreate(words, isCommand ? 0 : 2, place).catch((error: Error) => {
     if (isCommand || !/^unknown (shorthand )?flag/.test(error.message)) throw error;
     throw new Error(t('{0}. Put -- before the arguments of the container.', error.message));

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { LabHttpRequest } from '../../api';
-import { parseUrl } from '../../unix/programs/http-client';
+import { parseUrl } from '../../simulation/unix/programs/http-client';
 import { t } from '../../views/model/l10n';
 import { byName } from '../../views/model/rows';
 import type { App } from '../app';

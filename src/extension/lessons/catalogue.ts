@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { textOf } from '../../formats/text';
-import { lessonFile, lessonNames } from '../../stack/lesson/lesson';
-import { readLesson } from '../../stack/lesson/read-lesson';
+import { lessonFile, lessonNames } from '../../trials/lesson/lesson';
+import { readLesson } from '../../trials/lesson/read-lesson';
 import { lessonFiles } from './files';
 
 export interface PackagedLesson {

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
-import type { CellShell } from '../../cli/terminal/cell-shell';
+import type { CellShell } from '../../terminal/session/cell-shell';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { lessonLanguage } from '../manifest/lesson-language';

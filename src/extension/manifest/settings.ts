@@ -1,8 +1,8 @@
 import type { ProfileName } from '../../api';
 import { newestProfile, profileNames, profiles } from '../../api';
-import type { ClusterConfig } from '../../engine/config';
-import { registryModes } from '../../engine/config';
-import type { Era } from '../../network';
+import type { ClusterConfig } from '../../simulation/engine/config';
+import { registryModes } from '../../simulation/engine/config';
+import type { Era } from '../../simulation/network';
 import type { Text } from './text';
 
 /** A setting's type, default and limits. Invalid values are ignored, and the settings editor marks them. */

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { LabServicePast, Service, ServiceSpec } from '../../api';
-import { nodeTimers } from '../../engine/listeners/host-timers';
-import { parseTimestamp } from '../../sim';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { parseTimestamp } from '../../simulation/runtime';
 import { t } from '../../views/model/l10n';
 import { shortImage } from '../../views/model/node-rows';
 import { plainWords } from '../../views/model/plain-words';

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
-import { nodeTimers } from '../../engine/listeners/host-timers';
 import { formatDuration } from '../../formats/duration';
-import type { ParsedScenario } from '../../stack/scenario/read-scenario';
-import { readScenario } from '../../stack/scenario/read-scenario';
-import type { TestResult } from '../../stack/scenario/run-scenario';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import type { ParsedScenario } from '../../trials/scenario/read-scenario';
+import { readScenario } from '../../trials/scenario/read-scenario';
+import type { TestResult } from '../../trials/scenario/run-scenario';
 import { t } from '../../views/model/l10n';
 import { trials } from '../thread/trials';
 

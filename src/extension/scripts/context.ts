@@ -1,7 +1,7 @@
 import * as path from 'node:path';
 import type * as vscode from 'vscode';
-import type { CompletionContext } from '../../cli/completion';
-import { disk, shownPath } from '../../client/node/disk';
+import { disk, shownPath } from '../../client/user-files/node/disk';
+import type { CompletionContext } from '../../terminal/completion';
 import type { App } from '../app';
 
 /** Returns a script's completion context: the Docker programs, and object names while a cluster is open. */

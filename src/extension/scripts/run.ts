@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import type { Block } from '../../cli/completion/blocks';
-import { blocksOf } from '../../cli/completion/blocks';
-import { shownPath } from '../../client/node/disk';
+import { shownPath } from '../../client/user-files/node/disk';
+import type { Block } from '../../terminal/completion/blocks';
+import { blocksOf } from '../../terminal/completion/blocks';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
 import type { LoadedStack } from '../../stack';
-import type { defaultedValues } from '../../stack/plan/unset-variables';
-import { unsetVariables } from '../../stack/plan/unset-variables';
+import type { defaultedValues } from '../../trials/plan/unset-variables';
+import { unsetVariables } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { StackVariables, SwarmIdentity, Variables } from '../stack-files/variables';
 import { baseName, loadFile } from './files';

@@ -7,7 +7,7 @@ import { EngineClient } from '../../client/engine-client';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterState } from '../../views/model/cluster-state';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
 import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy, deployStack, shortName } from '../../stack';
-import { defaultedValues, emptiedValues, unsetVariables } from '../../stack/plan/unset-variables';
+import { defaultedValues, emptiedValues, unsetVariables } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';

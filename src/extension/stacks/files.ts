@@ -5,7 +5,7 @@ import { textOf } from '../../formats/text';
 import type { LoadedStack } from '../../stack';
 import { beforeDeploy, checkStackName, readStack, SourceDocument } from '../../stack';
 import { variablesIn } from '../../stack/compose/template';
-import { unsetVariables, variablesBehind } from '../../stack/plan/unset-variables';
+import { unsetVariables, variablesBehind } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import { inSlices } from '../slices';
 import type { StackDocuments } from '../stack-files/documents';

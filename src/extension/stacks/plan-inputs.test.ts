@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { ClusterModel } from '../../views/model/cluster-model';
 import type { App } from '../app';

@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import type { LoadedStack } from '../../stack';
 import { checkStacksInSteps, formatMessage, readContents } from '../../stack/checks';
-import { withFlaws } from '../../stack/plan/flaws';
-import type { Plan } from '../../stack/plan/plan';
-import { defaultedValues } from '../../stack/plan/unset-variables';
-import { warningTexts } from '../../stack/plan/verdict';
+import { withFlaws } from '../../trials/plan/flaws';
+import type { Plan } from '../../trials/plan/plan';
+import { defaultedValues } from '../../trials/plan/unset-variables';
+import { warningTexts } from '../../trials/plan/verdict';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';

@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 import * as fs from 'node:fs/promises';
 import * as os from 'node:os';
 import * as path from 'node:path';
-import { longestSocketPath, parseListenAddress } from '../../engine/listeners/hosts';
-import type { HttpListener, RequestHandler } from '../../engine/listeners/http-listener';
-import { listenHttp } from '../../engine/listeners/http-listener';
-import { lock } from '../../engine/listeners/lock';
-import { makeFolder } from '../../engine/listeners/make-folder';
+import { longestSocketPath, parseListenAddress } from '../../simulation/engine/listeners/hosts';
+import type { HttpListener, RequestHandler } from '../../simulation/engine/listeners/http-listener';
+import { listenHttp } from '../../simulation/engine/listeners/http-listener';
+import { lock } from '../../simulation/engine/listeners/lock';
+import { makeFolder } from '../../simulation/engine/listeners/make-folder';
 
 /** The number of windows that may have the same workspace open at once. */
 const maxWindows = 20;

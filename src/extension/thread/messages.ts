@@ -1,4 +1,4 @@
-import type { HostTimers } from '../../engine/lifecycle/pacer';
+import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 
 /** A placeholder for an argument that can't be copied to another thread, with its path in the arguments. */
 export interface Stub {

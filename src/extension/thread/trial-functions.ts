@@ -1,14 +1,14 @@
-import { tryChaos } from '../../stack/chaos/stack-chaos';
-import { fullReport } from '../../stack/doctor/examine';
-import { expectedAnswers } from '../../stack/doctor/expected';
-import { probeCopy } from '../../stack/doctor/probe-copy';
-import { whatIf } from '../../stack/doctor/what-if';
-import { forecastDeployment } from '../../stack/forecast/deployment';
-import { forecast } from '../../stack/forecast/forecast';
-import { planStack } from '../../stack/plan/plan';
-import { runTest } from '../../stack/scenario/run-scenario';
-import { copySwarm } from '../../stack/trial/copy-swarm';
-import { tryUpdate } from '../../stack/trial/try-update';
+import { tryChaos } from '../../trials/chaos/stack-chaos';
+import { copySwarm } from '../../trials/copy/copy-swarm';
+import { tryUpdate } from '../../trials/copy/try-update';
+import { fullReport } from '../../trials/doctor/examine';
+import { expectedAnswers } from '../../trials/doctor/expected';
+import { probeCopy } from '../../trials/doctor/probe-copy';
+import { whatIf } from '../../trials/doctor/what-if';
+import { forecastDeployment } from '../../trials/forecast/deployment';
+import { forecast } from '../../trials/forecast/forecast';
+import { planStack } from '../../trials/plan/plan';
+import { runTest } from '../../trials/scenario/run-scenario';
 
 /** The functions that the trial thread can run, by name. */
 export const trialFunctions = {

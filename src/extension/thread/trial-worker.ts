@@ -1,9 +1,9 @@
-import '../../guests/install';
+import '../../imitations/guests/install';
 import { parentPort, workerData } from 'node:worker_threads';
 // The extension's only worker script: with `workerData` it hosts a simulation, and without it runs trials.
 import '../../client/background/simulation-worker';
-import { nodeTimers } from '../../engine/listeners/host-timers';
-import { useShellLibrary } from '../../engine/listeners/shell-library';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import type { FromTrials, Stub, ToTrials } from './messages';
 import { restoreStubs } from './messages';
 import type { Trials } from './trial-functions';

@@ -3,9 +3,9 @@ import os from 'node:os';
 import path from 'node:path';
 import esbuild from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { nodeTimers } from '../../engine/listeners/host-timers';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readStack } from '../../stack';
-import { planStack } from '../../stack/plan/plan';
+import { planStack } from '../../trials/plan/plan';
 import { TrialThread } from './trials';
 
 let folder: string;

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { fromBase64 } from '../../sim/base64';
+import { fromBase64 } from '../../simulation/runtime/base64';
 import { t } from '../../views/model/l10n';
 import { notify } from '../ui/notify';
 

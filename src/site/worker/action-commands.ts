@@ -1,4 +1,4 @@
-import { shellQuoted } from '../../unix/programs/printf';
+import { shellQuoted } from '../../simulation/unix/programs/printf';
 import type { ClusterState } from '../../views/model/cluster-state';
 import { hostname } from '../../views/model/node-rows';
 import type { RowObject } from '../../views/model/rows';

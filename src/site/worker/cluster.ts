@@ -1,8 +1,8 @@
-import '../../guests/install';
+import '../../imitations/guests/install';
 import { newestProfile } from '../../api';
 import { makeSimulation } from '../../client/make-simulation';
-import { openFormer } from '../../engine/listeners/former/open-former.web';
-import { nodeTimers, wallClock } from '../../engine/listeners/host-timers';
+import { openFormer } from '../../simulation/engine/listeners/former/open-former.web';
+import { nodeTimers, wallClock } from '../../simulation/engine/listeners/host-timers';
 import type { OpenCluster } from '../../views/session';
 
 /** Opens a new simulated swarm of three nodes in this worker. */

@@ -1,9 +1,9 @@
 import { marked } from 'marked';
-import { nodeTimers } from '../../engine/listeners/host-timers';
-import type { Lesson } from '../../stack/lesson/lesson';
-import { lessonJournal } from '../../stack/lesson/lesson-cluster';
-import { LessonProgress } from '../../stack/lesson/lesson-progress';
-import { readLesson } from '../../stack/lesson/read-lesson';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import type { Lesson } from '../../trials/lesson/lesson';
+import { lessonJournal } from '../../trials/lesson/lesson-cluster';
+import { LessonProgress } from '../../trials/lesson/lesson-progress';
+import { readLesson } from '../../trials/lesson/read-lesson';
 import type { ViewContext } from '../../views/view-context';
 import type { FromWorker, LessonPage } from '../protocol';
 

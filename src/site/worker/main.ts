@@ -1,8 +1,8 @@
 /** The site's web worker. It runs the simulated swarm, its shells, the views' hosts and the lessons. */
-import type { FrozenModule } from '../../engine/listeners/former/frozen';
-import { packed } from '../../engine/listeners/former/frozen';
-import type { LibraryFactory } from '../../unix/library/library';
-import { provideShellLibrary } from '../../unix/library/library';
+import type { FrozenModule } from '../../simulation/engine/listeners/former/frozen';
+import { packed } from '../../simulation/engine/listeners/former/frozen';
+import type { LibraryFactory } from '../../simulation/unix/library/library';
+import { provideShellLibrary } from '../../simulation/unix/library/library';
 import { fill, useTranslator } from '../../views/model/l10n';
 import { Session } from '../../views/session';
 import { fromFile, toFile } from '../../views/sharing/file';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
-import { second } from '../../sim';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { second } from '../../simulation/runtime';
 import { loadStack } from '../compose/load';
 import { deployStack } from '../deploy/deploy';
 import { checkStacks } from './check';

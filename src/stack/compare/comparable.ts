@@ -1,8 +1,8 @@
 import type { ServiceSpec } from '../../api';
 import { descriptionLabel } from '../../api';
 import { hiddenValue } from '../../formats/credentials';
-import { interpolateService } from '../../swarm/controlapi/service-defaults';
-import { sameSpec } from '../../swarm/orchestrator/spec-equality';
+import { interpolateService } from '../../simulation/swarm/controlapi/service-defaults';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { imageLabel, stackLabel } from '../convert/namespace';
 import { taggedImage } from '../deploy/image';
 import { withWantedValues } from './hidden-values';

@@ -1,5 +1,5 @@
 import type { ServiceSpec } from '../../api';
-import { sameSpec } from '../../swarm/orchestrator/spec-equality';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 
 /** Returns the paths at which two normalized specs differ, such as `Mode` or `TaskTemplate.ContainerSpec.Env`. */
 export function differingMembers(a: ServiceSpec, b: ServiceSpec): string[] {

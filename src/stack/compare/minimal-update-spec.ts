@@ -1,5 +1,5 @@
 import type { ServiceSpec } from '../../api';
-import { sameSpec } from '../../swarm/orchestrator/spec-equality';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { comparable, withoutFalseDifferences } from './comparable';
 import type { NamesByID } from './predefined';
 

@@ -1,7 +1,7 @@
 import type { Service, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { toBase64 } from '../../sim/base64';
-import { goQuote } from '../../template/literals';
+import { goQuote } from '../../formats/template/literals';
+import { toBase64 } from '../../simulation/runtime/base64';
 import type { ComposeConfig, ComposeFileObject } from '../compose/types';
 import { imageLabel, scopedName, shortName, stackLabel } from '../convert/namespace';
 import { convertConfig, convertNetwork, convertSecret, defaultNetwork, joinedNetworks } from '../convert/objects';

@@ -1,7 +1,7 @@
 import type { ServiceSpec } from '../../api';
 import { descriptionLabel } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { readDescription } from '../../daemon/images/description';
+import { readDescription } from '../../simulation/daemon/images/description';
 import type { ComposeConfig } from '../compose/types';
 import { scopedName } from '../convert/namespace';
 import { StackError } from './errors';

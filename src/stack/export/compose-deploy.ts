@@ -1,5 +1,5 @@
 import type { GenericResource, ServiceSpec, UpdateConfig } from '../../api';
-import { interpolateService } from '../../swarm/controlapi/service-defaults';
+import { interpolateService } from '../../simulation/swarm/controlapi/service-defaults';
 import { comparable, hasDefaults } from '../compare/comparable';
 import type { NamesByID } from '../compare/predefined';
 import type { ComposeDeploy, ComposeGenericResource, ComposeUpdate } from '../compose/types';

@@ -1,5 +1,5 @@
 import type { NetworkResource, Service, Task } from '../../api';
-import { parsePrefix } from '../../network/ipam';
+import { parsePrefix } from '../../simulation/network/ipam';
 import type { ClusterView } from '../checks';
 import type { NodeCapacity } from '../checks/cluster/capacity';
 import { capacityFor, demandOf } from '../checks/cluster/capacity';

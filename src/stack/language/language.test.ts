@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readDescription } from '../../daemon/images/description';
+import { readDescription } from '../../simulation/daemon/images/description';
 import { readCluster } from '../checks';
 import { english } from '../checks/diagnostic';
 import { StackView } from '../checks/stack-view';

@@ -2,7 +2,7 @@ import type { NetworkResource, Service, SystemInfo } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { isBrokenAnswer } from '../../client/transport';
 import { withoutCredentials } from '../../formats/credentials';
-import { fromBase64 } from '../../sim/base64';
+import { fromBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../checks';
 import type { ManagerView } from '../checks/cluster/cluster-view';
 import { fingerprint } from './fingerprint';

@@ -1,6 +1,6 @@
 import { bytesOf } from '../../formats/octets';
 import { strayOctet } from '../../formats/text';
-import { toBase64 } from '../../sim/base64';
+import { toBase64 } from '../../simulation/runtime/base64';
 import { goText, resolvePlain } from './scalars';
 
 /** A value that `printYaml` accepts. Mappings are Maps, so that they keep their order. */

@@ -1,9 +1,9 @@
 import type { DnsReply, LabDnsLookup, Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { EngineApiError } from '../../client/transport';
-import type { Micros } from '../../sim';
-import { parseTimestamp, second } from '../../sim';
-import { digText } from '../../unix/programs/dig-text';
+import type { Micros } from '../../simulation/runtime';
+import { parseTimestamp, second } from '../../simulation/runtime';
+import { digText } from '../../simulation/unix/programs/dig-text';
 import { moment } from '../model/age';
 import { t } from '../model/l10n';
 import { hostname } from '../model/node-rows';

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { newestProfile } from '../../api';
-import { nodeTimers } from '../../engine/listeners/host-timers';
-import { expectedAnswers } from '../../stack/doctor/expected';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readCluster } from '../../stack/snapshot/read-swarm';
+import { expectedAnswers } from '../../trials/doctor/expected';
 import type { RealSwarm } from './real';
 import type { Panel } from './testing/testbed';
 import { openPanel } from './testing/testbed';

@@ -1,6 +1,6 @@
 import type { DnsReply } from '../../api';
 import { EngineApiError } from '../../client/transport';
-import { parseTimestamp, second } from '../../sim';
+import { parseTimestamp, second } from '../../simulation/runtime';
 import { moment } from '../model/age';
 import { t } from '../model/l10n';
 import { answerText } from './model/answer-table';

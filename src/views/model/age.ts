@@ -1,4 +1,4 @@
-import { minute, parseTimestamp } from '../../sim';
+import { minute, parseTimestamp } from '../../simulation/runtime';
 import { t } from './l10n';
 
 /**

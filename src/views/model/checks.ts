@@ -3,10 +3,10 @@ import type { PortConfig } from '../../api';
 import { parseDuration } from '../../formats/duration';
 import { isImageReference } from '../../formats/reference';
 import { parseCpus, parseSize } from '../../formats/size';
+import { goQuote } from '../../formats/template/literals';
 import { splitWords } from '../../formats/words';
-import { parseAddress, parsePrefix } from '../../network/ipam';
-import { parseConstraints } from '../../swarm/constraint';
-import { goQuote } from '../../template/literals';
+import { parseAddress, parsePrefix } from '../../simulation/network/ipam';
+import { parseConstraints } from '../../simulation/swarm/constraint';
 import { t } from './l10n';
 import { splitList } from './units';
 

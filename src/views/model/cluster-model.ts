@@ -1,7 +1,7 @@
 import type { LabClock, NetworkResource, SystemInfo } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { EngineApiError } from '../../client/transport';
-import { parseTimestamp } from '../../sim';
+import { parseTimestamp } from '../../simulation/runtime';
 import { AssumedImages } from './assumed-images';
 import type { Change } from './cluster-state';
 import { ClusterState, isEmpty, noChange } from './cluster-state';

@@ -2,7 +2,7 @@
 import { afterAll, expect, it, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterModel } from './cluster-model';
 import { followServices } from './follow';
 import { ServiceRows } from './service-rows';

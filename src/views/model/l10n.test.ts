@@ -15,9 +15,8 @@ function messages(): Set<string> {
     ...literals('src/views', 't'),
     ...literals('src/site', 't'),
     ...literals('src/extension', 't'),
-    ...['checks', 'plan', 'language', 'doctor', 'connections', 'forecast'].flatMap((folder) =>
-      literals(`src/stack/${folder}`, 'say'),
-    ),
+    ...['checks', 'language'].flatMap((folder) => literals(`src/stack/${folder}`, 'say')),
+    ...['plan', 'doctor', 'connections', 'forecast'].flatMap((folder) => literals(`src/trials/${folder}`, 'say')),
     ...literals('src/diagnosis', 'say'),
     ...pageTexts,
   ]);

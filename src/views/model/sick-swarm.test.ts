@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { nodeTimers } from '../../engine/listeners/host-timers';
-import { TrialCluster } from '../../stack/trial/trial-cluster';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { TrialCluster } from '../../trials/copy/trial-cluster';
 import { ClusterModel } from './cluster-model';
 import { whyNoLog } from './logs';
 import { commandLink } from './markdown';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { nodeTimers } from '../../engine/listeners/host-timers';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { deployStack, loadStack } from '../../stack';
-import { TrialCluster } from '../../stack/trial/trial-cluster';
+import { TrialCluster } from '../../trials/copy/trial-cluster';
 import { ClusterModel } from './cluster-model';
 import { serviceTooltip } from './service-rows';
 import { StackRows, stackOf } from './stack-rows';

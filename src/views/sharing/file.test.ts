@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultConfig } from '../../engine/config';
+import { defaultConfig } from '../../simulation/engine/config';
 import { fromFile, toFile } from './file';
 
 const bytes = (text: string) => new TextEncoder().encode(text);

@@ -1,6 +1,6 @@
-import { readJournal } from '../../engine/journal/read';
-import { leaveOutSecrets } from '../../engine/journal/sharing/without-secrets';
 import { finish } from '../../formats/steps';
+import { readJournal } from '../../simulation/engine/journal/read';
+import { leaveOutSecrets } from '../../simulation/engine/journal/sharing/without-secrets';
 
 /** The file format for sharing a cluster with its history: the journal, with the origin in its header. */
 

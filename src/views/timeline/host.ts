@@ -1,6 +1,6 @@
 import type { LabEvent, LabTimeline } from '../../api';
-import { writeMoment } from '../../engine/past/moment';
-import { parseTimestamp } from '../../sim';
+import { writeMoment } from '../../simulation/engine/past/moment';
+import { parseTimestamp } from '../../simulation/runtime';
 import { clockTime } from '../model/status';
 import type { ViewContext } from '../view-context';
 import { bucketCount, columns } from './model/axis';

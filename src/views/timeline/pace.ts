@@ -1,6 +1,6 @@
 import type { LabClock } from '../../api';
-import { writeMoment } from '../../engine/past/moment';
-import { parseTimestamp } from '../../sim';
+import { writeMoment } from '../../simulation/engine/past/moment';
+import { parseTimestamp } from '../../simulation/runtime';
 import type { ViewContext } from '../view-context';
 
 /** Pauses or resumes time, or changes its speed. In the past, it controls playback instead. */

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { OpenSimulation, OpenSimulationOptions } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
-import { second } from '../../sim';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { second } from '../../simulation/runtime';
 import { ClusterModel } from '../model/cluster-model';
 import { Session } from '../session';
 import { TimeTravel } from './time-travel';

@@ -1,7 +1,7 @@
 import type { LabClock } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { readMoment, writeMoment } from '../../engine/past/moment';
-import { parseTimestamp } from '../../sim';
+import { readMoment, writeMoment } from '../../simulation/engine/past/moment';
+import { parseTimestamp } from '../../simulation/runtime';
 import type { Session } from '../session';
 
 /** The wall milliseconds between two frames during playback of the past. */

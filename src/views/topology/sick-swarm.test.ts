@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
-import { nodeTimers } from '../../engine/listeners/host-timers';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterModel } from '../model/cluster-model';
 import { makeSickSwarm, sickServices } from '../model/testing/sick-swarm';
 import { ColorSchemes } from './model/color-schemes';

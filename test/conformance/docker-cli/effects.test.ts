@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { docker } from '../../../src/cli/docker';
 import { HttpTransport } from '../../../src/client/node/http-transport';
+import { docker } from '../../../src/terminal/docker';
 import { recordedProcess } from './node-process';
 import { Simulated } from './simulated';
 import type { Exchange } from './tape';

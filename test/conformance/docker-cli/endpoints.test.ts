@@ -2,9 +2,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { docker } from '../../../src/cli/docker';
-import type { EngineTls } from '../../../src/cli/host-process';
 import type { Transport } from '../../../src/client/transport';
+import { docker } from '../../../src/terminal/docker';
+import type { EngineTls } from '../../../src/terminal/host-process';
 import { recordedProcess } from './node-process';
 
 let home: string;

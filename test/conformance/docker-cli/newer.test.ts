@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { docker } from '../../../src/cli/docker';
 import type { OpenSimulation } from '../../../src/client/simulation';
 import { openSimulation } from '../../../src/client/simulation';
-import { nodeTimers } from '../../../src/engine/listeners/host-timers';
+import { nodeTimers } from '../../../src/simulation/engine/listeners/host-timers';
+import { docker } from '../../../src/terminal/docker';
 import { recordedProcess } from './node-process';
 
 let simulation: OpenSimulation;

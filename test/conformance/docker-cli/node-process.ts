@@ -1,5 +1,7 @@
 import fs from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
+import { EngineClient } from '../../../src/client/engine-client';
+import type { Transport } from '../../../src/client/transport';
 import type {
   EngineTls,
   HostClock,
@@ -7,9 +9,7 @@ import type {
   HostInput,
   HostOutput,
   HostProcess,
-} from '../../../src/cli/host-process';
-import { EngineClient } from '../../../src/client/engine-client';
-import type { Transport } from '../../../src/client/transport';
+} from '../../../src/terminal/host-process';
 
 export interface Settings {
   readonly args: readonly string[];

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { docker } from '../../../src/cli/docker';
 import { HttpTransport } from '../../../src/client/node/http-transport';
+import { docker } from '../../../src/terminal/docker';
 import { recordedProcess } from './node-process';
 import { Simulated } from './simulated';
 

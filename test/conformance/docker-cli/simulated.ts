@@ -1,15 +1,15 @@
-import '../../../src/guests/install';
+import '../../../src/imitations/guests/install';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { HostClock } from '../../../src/cli/host-process';
 import type { OpenSimulation } from '../../../src/client/simulation';
 import { openSimulation } from '../../../src/client/simulation';
-import { nodeTimers } from '../../../src/engine/listeners/host-timers';
-import type { HttpListener } from '../../../src/engine/listeners/http-listener';
-import { listenHttp } from '../../../src/engine/listeners/http-listener';
-import { useShellLibrary } from '../../../src/engine/listeners/shell-library';
+import { nodeTimers } from '../../../src/simulation/engine/listeners/host-timers';
+import type { HttpListener } from '../../../src/simulation/engine/listeners/http-listener';
+import { listenHttp } from '../../../src/simulation/engine/listeners/http-listener';
+import { useShellLibrary } from '../../../src/simulation/engine/listeners/shell-library';
+import type { HostClock } from '../../../src/terminal/host-process';
 
 /** So long ago that the ages which commands print do not change while a test runs. */
 const start = Date.UTC(2015, 0, 1) * 1_000;

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { sh } from '../../../src/swarmscope/sh';
+import { sh } from '../../../src/program/sh';
 
 /** Runs a script with `swarmscope sh` in a folder of its own that has copies of some files; gives all that it prints. */
 export async function runShell(args: readonly string[], files: readonly string[], folder = 'shop'): Promise<string> {

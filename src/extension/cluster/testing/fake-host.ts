@@ -1,4 +1,4 @@
-import type { HostTimers } from '../../../engine/lifecycle/pacer';
+import type { HostTimers } from '../../../simulation/engine/lifecycle/pacer';
 
 const { setImmediate: turn, clearImmediate: noTurn } = globalThis;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { nodeTimers } from '../../../engine/listeners/host-timers';
-import { TrialCluster } from '../../../stack/trial/trial-cluster';
+import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { experiments } from './list';
 import { ExperimentRun } from './run';
 

@@ -1,5 +1,5 @@
 import type { EngineClient } from '../../../client/engine-client';
-import { parseTimestamp } from '../../../sim';
+import { parseTimestamp } from '../../../simulation/runtime';
 import { t } from '../../../views/model/l10n';
 import type { Experiment, ExperimentTarget } from './experiment';
 import { chooseTarget, takeSnapshot } from './experiment';

@@ -1,7 +1,7 @@
 import type { LabFault } from '../../../api';
-import type { Violation } from '../../../stack/chaos/chaos';
-import type { Probe } from '../../../stack/chaos/probes';
-import type { ChaosResult } from '../../../stack/chaos/stack-chaos';
+import type { Violation } from '../../../trials/chaos/chaos';
+import type { Probe } from '../../../trials/chaos/probes';
+import type { ChaosResult } from '../../../trials/chaos/stack-chaos';
 import { t } from '../../../views/model/l10n';
 import { code, escapeMarkdown } from '../../../views/model/markdown';
 import { duration } from '../../rollout/model/time';

@@ -1,4 +1,4 @@
-import { timestamp } from '../../../sim';
+import { timestamp } from '../../../simulation/runtime';
 import { moment } from '../../../views/model/age';
 import { t } from '../../../views/model/l10n';
 import { cell, escapeMarkdown } from '../../../views/model/markdown';

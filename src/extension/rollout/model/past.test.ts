@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { nodeTimers } from '../../../engine/listeners/host-timers';
-import { TrialCluster } from '../../../stack/trial/trial-cluster';
+import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { configOf, pastUpdate, updateStarts } from './past';
 import { chartOf } from './rollout-chart';
 

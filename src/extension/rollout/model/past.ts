@@ -1,6 +1,6 @@
 import type { LabServicePast, LabTaskPast, ServiceSpec, UpdateConfig } from '../../../api';
 import { compareTaskStates } from '../../../api';
-import { parseTimestamp } from '../../../sim';
+import { parseTimestamp } from '../../../simulation/runtime';
 import type { TaskHistory, UpdateHistory } from './rollout-chart';
 
 /** Returns the start times of a service's updates, oldest first. An automatic rollback belongs to its update. */

@@ -1,4 +1,4 @@
-import type { UpdateTrial } from '../../../stack/trial/try-update';
+import type { UpdateTrial } from '../../../trials/copy/try-update';
 import type { UpdateHistory } from './rollout-chart';
 
 /**

@@ -1,7 +1,7 @@
 import type { Service, Task, UpdateStatus } from '../../../api';
 import { compareTaskStates } from '../../../api';
 import { isRolledBack, stateSince } from '../../../diagnosis/observation';
-import { parseTimestamp } from '../../../sim';
+import { parseTimestamp } from '../../../simulation/runtime';
 import type { TaskHistory, UpdateHistory } from './rollout-chart';
 
 type RecordedTask = { -readonly [K in keyof TaskHistory]: TaskHistory[K] } & {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Plan } from '../../../stack/plan/plan';
+import type { Plan } from '../../../trials/plan/plan';
 import { planPage } from './plan-page';
 import { durationText } from './timeline-svg';
 

@@ -1,6 +1,6 @@
-import type { ConnectionQuestion } from '../../../stack/connections/connection';
-import type { Plan } from '../../../stack/plan/plan';
-import { brokenConnectionsOf } from '../../../stack/plan/verdict';
+import type { ConnectionQuestion } from '../../../trials/connections/connection';
+import type { Plan } from '../../../trials/plan/plan';
+import { brokenConnectionsOf } from '../../../trials/plan/verdict';
 import { t } from '../../../views/model/l10n';
 import { htmlText, list, section } from './html';
 

@@ -1,9 +1,9 @@
 import type { FieldChange } from '../../../stack/compare/compare-stack';
 import { formatValue } from '../../../stack/compare/format-value';
-import type { ConnectionQuestion } from '../../../stack/connections/connection';
-import type { ObjectChange } from '../../../stack/plan/changes';
-import type { Plan, PlannedRollout } from '../../../stack/plan/plan';
-import { groupWaitingTasks, planText } from '../../../stack/plan/text';
+import type { ConnectionQuestion } from '../../../trials/connections/connection';
+import type { ObjectChange } from '../../../trials/plan/changes';
+import type { Plan, PlannedRollout } from '../../../trials/plan/plan';
+import { groupWaitingTasks, planText } from '../../../trials/plan/text';
 import {
   brokenConnectionsOf,
   flawsOf,
@@ -14,7 +14,7 @@ import {
   unexplainedNames,
   unexplainedTasks,
   warningTexts,
-} from '../../../stack/plan/verdict';
+} from '../../../trials/plan/verdict';
 import { assumedImageAdvice } from '../../../views/model/assumed-images';
 import { t } from '../../../views/model/l10n';
 import { htmlText, list, section } from './html';

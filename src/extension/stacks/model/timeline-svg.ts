@@ -1,6 +1,6 @@
 import { ellipsis } from '../../../formats/width';
-import type { PlannedRollout } from '../../../stack/plan/plan';
-import type { RolloutTask } from '../../../stack/trial/rollout';
+import type { RolloutTask } from '../../../trials/copy/rollout';
+import type { PlannedRollout } from '../../../trials/plan/plan';
 import { t } from '../../../views/model/l10n';
 import { htmlText } from './html';
 

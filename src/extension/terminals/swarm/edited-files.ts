@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../../api/errors';
-import type { Edit, EditedFile } from '../../../cli/shell/machine';
+import type { Edit, EditedFile } from '../../../terminal/shell/machine';
 import { t } from '../../../views/model/l10n';
 
 const SCHEME = 'swarmscope-edit';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { disk } from '../../../client/node/disk';
+import { disk } from '../../../client/user-files/node/disk';
 import { contentOf } from '../../../formats/octets';
 
 /**

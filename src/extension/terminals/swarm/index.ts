@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { homeFolder } from '../../../client/node/home';
-import { History } from '../../../unix/line-editor/history';
+import { History } from '../../../simulation/unix/line-editor/history';
 import { t } from '../../../views/model/l10n';
 import { ownAliases } from '../../aliases/edit';
 import type { App } from '../../app';

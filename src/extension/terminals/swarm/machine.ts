@@ -1,10 +1,10 @@
 import path from 'node:path';
-import type { ShellMachine } from '../../../cli/shell/machine';
-import { shownPath } from '../../../client/node/disk';
 import { homeFolder, machineName, userName } from '../../../client/node/home';
 import { realTransport } from '../../../client/node/real-transport';
-import { terminalFiles } from '../../../client/node/terminal-files';
 import { wallTime } from '../../../client/node/wall-time';
+import { shownPath } from '../../../client/user-files/node/disk';
+import { terminalFiles } from '../../../client/user-files/node/terminal-files';
+import type { ShellMachine } from '../../../terminal/shell/machine';
 import { t } from '../../../views/model/l10n';
 import type { App } from '../../app';
 import { networkWithAccess, withAccess } from '../../cluster/real';

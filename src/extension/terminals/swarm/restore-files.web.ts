@@ -1,4 +1,4 @@
-import { disk } from '../../../client/node/disk';
+import { disk } from '../../../client/user-files/node/disk';
 import { t } from '../../../views/model/l10n';
 import { notify } from '../../ui/notify';
 

@@ -3,13 +3,13 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import type { EditedFile } from '../../../cli/shell/machine';
 import { EngineClient } from '../../../client/engine-client';
 import type { OpenSimulation } from '../../../client/simulation';
 import { openSimulation } from '../../../client/simulation';
 import { EngineApiError } from '../../../client/transport';
-import { nodeTimers } from '../../../engine/listeners/host-timers';
-import { History } from '../../../unix/line-editor/history';
+import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { History } from '../../../simulation/unix/line-editor/history';
+import type { EditedFile } from '../../../terminal/shell/machine';
 import type { ClientOptions } from '../../../views/session';
 import type { App } from '../../app';
 

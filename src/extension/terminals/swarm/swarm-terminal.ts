@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import type { Session } from '../../../cli/terminal/session';
-import { shownPath } from '../../../client/node/disk';
-import type { History } from '../../../unix/line-editor/history';
+import { shownPath } from '../../../client/user-files/node/disk';
+import type { History } from '../../../simulation/unix/line-editor/history';
+import type { Session } from '../../../terminal/session/session';
 import { t } from '../../../views/model/l10n';
 import { suggestedAliases } from '../../aliases/model';
 import type { App } from '../../app';

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import { nativePath, shownPath } from '../../../client/node/disk';
-import { isSharedFolder, WriteBack } from '../../../client/node/write-back';
+import { nativePath, shownPath } from '../../../client/user-files/node/disk';
+import { isSharedFolder, WriteBack } from '../../../client/user-files/node/write-back';
 import { t } from '../../../views/model/l10n';
 import type { OpenCluster } from '../../../views/session';
 import { setting } from '../../cluster/settings';

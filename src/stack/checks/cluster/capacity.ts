@@ -1,7 +1,12 @@
 import type { Node } from '../../../api';
 import { formatSize, parseCpus } from '../../../formats/size';
-import type { ConstrainedNode, Constraint } from '../../../swarm/constraint';
-import { constrainedValue, constraintHolds, constraintText, parseConstraints } from '../../../swarm/constraint';
+import type { ConstrainedNode, Constraint } from '../../../simulation/swarm/constraint';
+import {
+  constrainedValue,
+  constraintHolds,
+  constraintText,
+  parseConstraints,
+} from '../../../simulation/swarm/constraint';
 import type { ComposeService } from '../../compose/types';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';

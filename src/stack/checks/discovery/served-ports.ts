@@ -1,7 +1,7 @@
-import { Catalogue } from '../../../daemon/images/catalogue';
-import type { ImageDefinition } from '../../../daemon/images/definition';
 import { parseStackPorts } from '../../../formats/ports';
 import { parseReference } from '../../../formats/reference';
+import { Catalogue } from '../../../simulation/daemon/images/catalogue';
+import type { ImageDefinition } from '../../../simulation/daemon/images/definition';
 import type { ComposeService } from '../../compose/types';
 
 const catalogue = new Catalogue();

@@ -1,6 +1,6 @@
 import { closest } from '../../../formats/spelling';
-import type { Constraint } from '../../../swarm/constraint';
-import { parseConstraints } from '../../../swarm/constraint';
+import type { Constraint } from '../../../simulation/swarm/constraint';
+import { parseConstraints } from '../../../simulation/swarm/constraint';
 import { unsetText } from '../../compose/interpolate';
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';

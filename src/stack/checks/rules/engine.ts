@@ -1,6 +1,6 @@
 import type { ProfileName } from '../../../api';
-import { checkServiceEnums } from '../../../engine/convert/service';
-import { validateServiceSpec } from '../../../swarm/controlapi/validate-service';
+import { checkServiceEnums } from '../../../simulation/engine/convert/service';
+import { validateServiceSpec } from '../../../simulation/swarm/controlapi/validate-service';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeService } from '../../compose/types';
 import { configReferences, secretReferences } from '../../convert/references';

@@ -1,6 +1,6 @@
 import { parseEnvFile } from '../../../formats/env-file';
 import { utf8Of } from '../../../formats/text';
-import { fromBase64, toBase64 } from '../../../sim/base64';
+import { fromBase64, toBase64 } from '../../../simulation/runtime/base64';
 import type { LoadedStack } from '../../compose/load';
 import { absolute } from '../../compose/paths';
 import type { ComposeService } from '../../compose/types';

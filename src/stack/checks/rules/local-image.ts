@@ -1,6 +1,6 @@
 import { officialImages } from '../../../formats/image-names';
 import { isImageReference, parseReference } from '../../../formats/reference';
-import { constraintText } from '../../../swarm/constraint';
+import { constraintText } from '../../../simulation/swarm/constraint';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeService } from '../../compose/types';
 import { taggedImage } from '../../deploy/image';

@@ -1,7 +1,7 @@
 import type { Profile } from '../../../api';
-import { isBefore } from '../../../daemon/images/releases';
 import { wgetOfLocalhost } from '../../../diagnosis/localhost';
 import { parseReference } from '../../../formats/reference';
+import { isBefore } from '../../../simulation/daemon/images/releases';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';

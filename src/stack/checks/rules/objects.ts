@@ -1,4 +1,4 @@
-import { fromBase64 } from '../../../sim/base64';
+import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ComposeFileObject } from '../../compose/types';
 import { joinedNetworks } from '../../convert/objects';
 import { fingerprint } from '../../snapshot/fingerprint';

@@ -1,7 +1,7 @@
 // Checks the path of a request through a proxy: its client address and its upstream address.
 
 import { utf8Of } from '../../../formats/text';
-import { fromBase64 } from '../../../sim/base64';
+import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ComposeService } from '../../compose/types';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';

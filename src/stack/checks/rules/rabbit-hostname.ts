@@ -1,5 +1,5 @@
 import { utf8Of } from '../../../formats/text';
-import { fromBase64 } from '../../../sim/base64';
+import { fromBase64 } from '../../../simulation/runtime/base64';
 import { unsetText } from '../../compose/interpolate';
 import { absolute } from '../../compose/paths';
 import type { ComposeService } from '../../compose/types';

@@ -1,4 +1,4 @@
-import { overlaps, parsePrefix } from '../../../network/ipam';
+import { overlaps, parsePrefix } from '../../../simulation/network/ipam';
 import { joinedNetworks } from '../../convert/objects';
 import type { Path } from '../../yaml/values';
 import type { ClusterView } from '../cluster/cluster-view';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DnsReply } from '../../../api';
-import { second } from '../../../sim';
+import { second } from '../../../simulation/runtime';
 import type { ClientCache } from './client-cache';
 import { ClientCaches, cacheKey, cacheSeconds } from './client-cache';
 

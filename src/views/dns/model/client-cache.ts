@@ -1,6 +1,6 @@
 import type { DnsReply } from '../../../api';
-import type { Micros } from '../../../sim';
-import { second } from '../../../sim';
+import type { Micros } from '../../../simulation/runtime';
+import { second } from '../../../simulation/runtime';
 
 /**
  * The ways in which clients cache DNS answers. C libraries don't (glibc only with nscd, musl never). A JVM does for 30

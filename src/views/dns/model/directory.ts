@@ -1,7 +1,7 @@
 import ipaddr from 'ipaddr.js';
 import type { NetworkResource, Service, Task } from '../../../api';
 import { isTerminal } from '../../../api';
-import { familyOf, hostOf } from '../../../network/address';
+import { familyOf, hostOf } from '../../../simulation/network/address';
 import type { ClusterState } from '../../model/cluster-state';
 import { t } from '../../model/l10n';
 import { hostname } from '../../model/node-rows';

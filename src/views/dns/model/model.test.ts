@@ -141,7 +141,7 @@ describe('messages of the page', () => {
 
 describe('reasons in the user’s language', () => {
   it('every reason that the resolver gives in fixed words is translated', () => {
-    const folder = path.resolve(import.meta.dirname, '../../../network/resolver');
+    const folder = path.resolve(import.meta.dirname, '../../../simulation/network/resolver');
     const source = fs
       .readdirSync(folder)
       .filter((file) => !file.endsWith('.test.ts'))

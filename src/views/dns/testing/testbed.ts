@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { ServiceSpec } from '../../../api';
 import { EngineClient } from '../../../client/engine-client';
 import { openSimulation } from '../../../client/simulation';
-import { nodeTimers } from '../../../engine/listeners/host-timers';
+import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { stackLabel } from '../../../stack/convert/namespace';
 import { ClusterModel } from '../../model/cluster-model';
 import { withNetwork } from '../../model/spec';

@@ -1,5 +1,5 @@
 import type { LabTimeline } from '../../../api';
-import { parseTimestamp } from '../../../sim';
+import { parseTimestamp } from '../../../simulation/runtime';
 
 /** The number of buckets in which the history's events are counted before layout. */
 export const bucketCount = 2_000;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Random } from '../../../sim';
+import { Random } from '../../../simulation/runtime';
 import { ClusterModel } from '../../model/cluster-model';
 import { FakeCluster } from '../../model/testing/fake-cluster';
 import { ColorSchemes } from './color-schemes';

@@ -1,0 +1,528 @@
+import type { LabFiles, LabFileWithOwner, LabWrittenFiles } from '../../api';
+import { asAppended, isAppended, isLink, isOwned } from '../../api';
+import type { LazyBytes } from '../../formats/lazy-bytes';
+import { longestArchive } from '../../formats/lazy-bytes';
+import { isInReadOnlyShare, mountTable } from '../../formats/mount-table';
+import { asText } from '../../formats/octets';
+import { freshMark, isAtOrBelow, isBashrc, isInVolume, skippedFolders } from '../../formats/paths';
+import type { Files } from '../../simulation/unix/files';
+import type { FileFacts } from '../../simulation/unix/files/file-facts';
+import { FileSystem, normalizePath } from '../../simulation/unix/files/file-system';
+import { copy } from './docker-folder';
+import { fileOf } from './user-files';
+
+/**
+ * The largest file that fits in a request. A larger file, such as a swap file, stays in the shell, and containers see
+ * it as empty.
+ */
+const maxSyncedSize = 32 * 2 ** 20;
+
+/**
+ * When not empty, these files represent one shell's processes. Another shell would run their jobs twice, or kill a
+ * process of its own.
+ */
+const perShellFiles = /^\/(?:run\/systemd\/[^/]+\.(?:active|pid)$|var\/spool\/cron\/)/;
+
+export const bashrcHeader = '# ~/.bashrc of a simulated machine: bash reads it before its first prompt.\n';
+
+/** The disk of a simulated machine, as an overlay on the user's files. Writes never reach the user's files. */
+export class MachineDisk {
+  readonly #own: FileSystem;
+  /** Paths at which the user's files are hidden. */
+  readonly #hidden = new Set<string>();
+  readonly #homes = new Set<string>();
+  #written: Record<string, LabFiles[string]> = {};
+  /**
+   * Paths at which the machine has its own version, because a container wrote a file that differs from the user's or is
+   * new.
+   */
+  readonly #claimed = new Set<string>();
+  /** The user's folder whose files appear in the machine's home folders. */
+  #homeSource = '/';
+  /** Owners and modes that were set on real files. */
+  readonly #granted = new Map<string, FileFacts>();
+  /** The paths in `#granted` that haven't been sent to the machine yet. */
+  readonly #unsentGrants = new Set<string>();
+  readonly #oversized = new Set<string>();
+  /** True if the home folders hide the user's real `.bashrc`, because an interactive shell would run it. */
+  hasOwnBashrc = false;
+
+  /** `now` returns the timestamp for written files, in microseconds since the epoch. */
+  constructor(
+    private readonly below: Files,
+    now?: () => number,
+  ) {
+    this.#own = new FileSystem(now && { now, born: now() });
+  }
+
+  /** Returns the changes since the last call. */
+  written(): LabFiles {
+    for (const path of this.#unsentGrants) {
+      const { kind, size, mode = 0, modified = 0 } = this.below.stat(path, true) ?? {};
+      // Only mounts copy contents to the machine. A file that arrives later gets the owner of its folder.
+      const isBare = !this.isClaimed(path) && (kind === 'folder' || (kind === 'file' && size === 0));
+      const file =
+        isBare && withWriteAccess({ mode, modified, ...this.#granted.get(path) }, kind === 'file' ? '' : undefined);
+      if (file) this.#written[path] = file;
+      else this.#granted.delete(path);
+    }
+    this.#unsentGrants.clear();
+    const written = this.#written;
+    this.#written = {};
+    return written;
+  }
+
+  /**
+   * Applies the changes that the machine reports. With `isAnother`, the disk was replaced, and the report covers all of
+   * it.
+   */
+  update(
+    { files, others = {}, isAnother }: LabWrittenFiles & { readonly isAnother?: boolean },
+    isBelow?: (path: string) => boolean,
+    isCopy?: (path: string) => boolean,
+  ): void {
+    const putBack = isAnother ? this.#clear({ ...others, ...files }) : undefined;
+    this.#applyFiles(files, isBelow);
+    this.#applyOtherShellsFiles(others, isCopy);
+    putBack?.();
+    if (isAnother && this.#isFresh) for (const home of this.#homes) this.#own.makeFolder(home);
+  }
+
+  get #isFresh(): boolean {
+    return this.#own.exists(freshMark);
+  }
+
+  /**
+   * Drops all files, and returns a function that restores the files that are unchanged in `all`: only this shell knows
+   * their modes and its crontab.
+   */
+  #clear(all: LabFiles): () => void {
+    const own = this.#own;
+    const { files = {}, folders = [] } = own.state();
+    const isSame = (path: string): boolean => {
+      const file = all[path] ?? null;
+      return isOwned(file) && file.text === (this.#oversized.has(path) ? '' : own.read(path));
+    };
+    const kept = [...folders, ...Object.keys(files)].filter(isSame).map((path) => {
+      const { mode, uid, gid, modified } = own.stat(path)!;
+      return {
+        path,
+        facts: { mode, uid, gid, modified },
+        isLong: this.#oversized.has(path),
+        isTaken: this.#claimed.has(path),
+      };
+    });
+    own.restore({});
+    for (const known of [this.#hidden, this.#claimed, this.#granted, this.#oversized]) known.clear();
+    return () => {
+      for (const { path, facts, isLong, isTaken } of kept) {
+        const content = files[path];
+        if (content === undefined || content === null) own.makeFolder(path);
+        else own.write(path, content);
+        own.change(path, facts);
+        if (isLong) this.#oversized.add(path);
+        if (isTaken) this.#claimed.add(path);
+      }
+    };
+  }
+
+  /**
+   * Applies the files that containers wrote. `isBelow` returns true if a change has already reached the user's files.
+   */
+  #applyFiles(files: LabFiles, isBelow?: (path: string) => boolean): void {
+    for (const [path, file] of Object.entries(files)) {
+      // The machine sends this file again once it has received the appended lines.
+      if (isAppended(this.#written[path])) continue;
+      const { below } = this;
+      const near = this.#localPath(path);
+      const owned = isOwned(file) ? file : undefined;
+      const isFolder = file === true || (owned !== undefined && owned.text === undefined);
+      this.#oversized.delete(path);
+      this.#claimed.delete(path);
+      this.#hidden.delete(path);
+      if (!isFolder || owned?.anew !== false || this.#own.stat(path, true)?.kind !== 'folder') this.#own.remove(path);
+      if (isBelow?.(path)) continue;
+      if (file === null) {
+        if (!below.exists(near)) continue;
+        this.#hidden.add(path);
+      } else if (isFolder) {
+        if (below.isFolder(near)) continue;
+        this.#own.makeFolder(path);
+      } else if (isLink(file)) {
+        if (below.readLink(near) === file.link) continue;
+        this.#own.link(path, file.link);
+      } else {
+        const text = typeof file === 'string' ? file : (file.text ?? '');
+        if (below.read(near) === text) continue;
+        this.#own.write(path, text);
+      }
+      // The machine's initial files have no modification time.
+      const { modified = 0, ...facts } = owned?.facts ?? {};
+      if (owned) this.#own.change(path, { ...facts, ...(modified > 0 && { modified }) });
+      this.#claimed.add(path);
+      // Claims the file's missing parent folders too.
+      for (
+        let at = folderOf(path);
+        file !== null && at !== '/' && !this.#claimed.has(at) && !below.exists(this.#localPath(at));
+        at = folderOf(at)
+      )
+        this.#claimed.add(at);
+    }
+  }
+
+  /**
+   * Applies the files that other shells wrote. `isCopy` returns true if the machine's file may be a stale copy of a
+   * real file.
+   */
+  #applyOtherShellsFiles(files: LabFiles, isCopy = (path: string): boolean => this.below.exists(path)): void {
+    const isOwnBashrc = (path: string, file: LabFiles[string]): boolean =>
+      this.hasOwnBashrc && isBashrc(path) && isOwned(file) && file.text?.startsWith(bashrcHeader) === true;
+    const isWanted = ([path, file]: [string, LabFiles[string]]): boolean =>
+      !(path in this.#written || (perShellFiles.test(path) && isOwned(file) && file.text)) &&
+      (isOwnBashrc(path, file) || !isCopy(path));
+    this.#applyFiles(Object.fromEntries(Object.entries(files).filter(isWanted)));
+  }
+
+  /** Removes the files that containers wrote at or below a path, after the real files were deleted. */
+  forget(path: string): void {
+    this.#granted.delete(path);
+    const taken = [...this.#claimed].filter((claimed) => isAtOrBelow(claimed, path));
+    if (taken.length === 0) return;
+    for (const claimed of taken) this.#claimed.delete(claimed);
+    this.#own.remove(path);
+    this.#written[path] = null;
+  }
+
+  /** Records an owner or mode that lets other users write to a real path, for the machine's copy of that path. */
+  grant(path: string, { uid, gid, mode }: FileFacts): void {
+    const [stat, before] = [this.below.stat(path), this.#granted.get(path)];
+    // An unchanged owner grants no new access.
+    const owner = { ...(uid && uid !== stat?.uid && { uid }), ...(gid && gid !== stat?.gid && { gid }) };
+    const facts = { ...before, ...owner, ...(mode && { mode }) };
+    if (!stat || !(before || withWriteAccess(facts)) || path.split('/').some((name) => skippedFolders.has(name)))
+      return;
+    this.#granted.set(path, facts);
+    this.#unsentGrants.add(path);
+  }
+
+  /** Moves the files that containers wrote in a real folder when that folder is renamed. */
+  move(from: string, to: string): void {
+    const { files } = this;
+    for (const path of [...this.#claimed].filter((claimed) => isAtOrBelow(claimed, from)).sort()) {
+      const place = to + path.slice(from.length);
+      if (this.#own.isFolder(path)) files.makeFolder(place);
+      else if (this.#own.exists(path)) files.write(place, this.#own.read(path) ?? '');
+      else continue;
+      this.claim(place);
+    }
+    this.forget(from);
+  }
+
+  claim(path: string): void {
+    this.#claimed.add(path);
+  }
+
+  /** Drops the machine's version of a path, so that the user's file is visible again. */
+  release(path: string): void {
+    for (const known of [this.#claimed, this.#hidden, this.#oversized]) known.delete(path);
+    this.#own.remove(path);
+    delete this.#written[path];
+  }
+
+  /** Returns true if the machine has its own version of the path or of a parent folder. */
+  isClaimed(path: string): boolean {
+    if (this.#claimed.size === 0) return false;
+    for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (this.#claimed.has(at)) return true;
+    return false;
+  }
+
+  /** Sets up a user's home folder for a login, and returns its path. The local folder `from` shows through it. */
+  home(user: string, from: string): string {
+    const home = homeOf(user);
+    this.#homes.add(home);
+    if ((this.#isFresh || !this.below.isFolder(from)) && !this.#own.isFolder(home)) this.#own.makeFolder(home);
+    this.#homeSource = this.#isFresh ? '/nonexistent' : from;
+    return home;
+  }
+
+  /** Maps a path on the machine to the local path that shows through there. */
+  #localPath(path: string): string {
+    if (this.hasOwnBashrc && isBashrc(path)) return '/nonexistent';
+    for (const home of this.#homes) {
+      if (`${path}/`.startsWith(`${home}/`)) {
+        const near = normalizePath(`.${path.slice(home.length)}`, this.#homeSource);
+        if (this.below.exists(near)) return near;
+      }
+    }
+    return path;
+  }
+
+  /** Returns true if the machine has written or deleted the path, so that the user's files don't show through. */
+  #isOwn(path: string): boolean {
+    if (this.#own.exists(path) || this.#own.readLink(path) !== undefined) return true;
+    for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (this.#hidden.has(at)) return true;
+    return false;
+  }
+
+  get files(): Files {
+    const own = this.#own;
+    const { below } = this;
+    const at = <Result>(path: string, ask: (files: Files, path: string) => Result, follows = true): Result => {
+      const place = follows ? own.resolve(path) : path;
+      return this.#isOwn(place) ? ask(own, place) : ask(below, this.#localPath(place));
+    };
+    /**
+     * Volumes keep owners and modes. Elsewhere the machine doesn't know the writing user, and accepts only those that
+     * grant more access.
+     */
+    const note = (path: string): void => {
+      const { mode, uid, gid, modified } = own.stat(path)!;
+      const text = this.#oversized.has(own.resolve(path)) ? '' : own.read(path);
+      const plain = text === undefined ? true : fileOf(text, mode | (mode & 0o111 ? 0o755 : 0));
+      const facts = { mode, uid, gid, modified: Math.max(0, Math.round(modified)) };
+      this.#written[own.resolve(path)] = isInVolume(own.resolve(path))
+        ? { facts, ...(text !== undefined && { text }) }
+        : (withWriteAccess(facts, text) ?? plain);
+    };
+    const checkWritable = (path: string): void => {
+      if (isInReadOnlyShare(path, own.read(mountTable))) throw new Error('Read-only file system');
+    };
+    const write = (path: string, content: string | Uint8Array | LazyBytes): void => {
+      checkWritable(path);
+      const isLong = typeof content !== 'string' && content.length > maxSyncedSize;
+      this.#oversized[isLong ? 'add' : 'delete'](own.resolve(path));
+      own.write(path, isLong ? content : asText(content));
+      note(path);
+    };
+    const read = (path: string): string | undefined => {
+      if (this.#oversized.size > 0 && this.#oversized.has(own.resolve(path)) && own.stat(path)!.size > longestArchive)
+        throw new Error(`${path}: the simulation doesn't read a file of more than 256 MB`);
+      return at(path, (files, place) => files.read(place));
+    };
+    return {
+      read,
+      write,
+      append: (path, text) => {
+        const place = own.resolve(path);
+        const [old = '', untold] = [read(path), this.#written[place]];
+        if (text !== '' && old.length + text.length > maxSyncedSize) throw new Error('No space left on device');
+        // The machine may lack the content of a file that only shows through from the user's disk.
+        const isKnown = untold === undefined && (old === '' || own.exists(place)) && !this.#oversized.has(place);
+        write(path, old + text);
+        if (isKnown || isAppended(untold))
+          this.#written[place] = asAppended(this.#written[place]!, isAppended(untold) ? untold.known : old.length);
+      },
+      isWritten: (path) => at(path, (files, place) => files.isWritten(place)),
+      stat: (path, link) => at(path, (files, place) => files.stat(place, link), !link),
+      change: (path, facts) => {
+        const near = this.#localPath(path);
+        if (!this.#isOwn(path) && below.stat(near)?.kind === 'file') write(path, below.read(near) ?? '');
+        else if (!this.#isOwn(path) && below.isFolder(near) && withWriteAccess(facts)) own.makeFolder(path);
+        own.change(path, facts);
+        if (own.exists(path) && (isInVolume(path) || !own.isFolder(path) || withWriteAccess(facts))) note(path);
+      },
+      link: (path, link) => {
+        checkWritable(path);
+        own.link(path, link);
+        this.#written[path] = { link };
+      },
+      readLink: (path) => at(path, (files, place) => files.readLink(place), false),
+      resolve: (path) => own.resolve(path),
+      remove: (path) => {
+        const isThere = at(path, (files, place) => files.exists(place) || files.readLink(place) !== undefined, false);
+        if (isThere) checkWritable(path);
+        // The folder may be recreated before its removal is sent to the machine.
+        if (own.stat(path, true)?.kind === 'folder')
+          for (const name of own.list(path)) this.#written[`${path}/${name}`] = null;
+        own.remove(path);
+        this.#oversized.delete(path);
+        this.#hidden.add(path);
+        if (isThere) this.#written[path] = null;
+        return isThere;
+      },
+      makeFolder: (path) => {
+        if (!own.isFolder(path)) checkWritable(path);
+        own.makeFolder(path);
+        this.#written[path] = true;
+      },
+      keepFolder: (path) => {
+        if (own.isFolder(path)) return false;
+        this.#written[path] = true;
+        const isShown = this.#localPath(path) !== path && !this.#homes.has(path);
+        if (isShown) own.makeFolder(path);
+        return isShown;
+      },
+      isFolder: (path) => own.isFolder(path) || at(path, (files, place) => files.isFolder(place)),
+      exists: (path) => at(path, (files, place) => files.exists(place)),
+      list: (path) => {
+        const near = this.#localPath(own.resolve(path));
+        const ofHere = this.#hidden.has(path) || !below.isFolder(near) ? [] : below.list(near);
+        const seen = ofHere.filter((name) => !this.#isOwn(`${path === '/' ? '' : path}/${name}`));
+        return [...new Set([...own.list(path), ...seen])].sort();
+      },
+    };
+  }
+}
+
+/** Returns a world-readable entry with this owner and mode, if they let users other than root write. */
+function withWriteAccess(
+  { mode = 0, uid = 0, gid = 0, modified = 0 }: FileFacts,
+  text?: string,
+): LabFileWithOwner | undefined {
+  if (uid === 0 && gid === 0 && (mode & (text === undefined ? 0o022 : 0o002)) === 0) return undefined;
+  const usual = text === undefined || mode & 0o111 ? 0o755 : 0o644;
+  return {
+    facts: { mode: mode | usual, uid, gid, modified: Math.round(modified) },
+    ...(text !== undefined && { text }),
+  };
+}
+
+export const homeOf = (user: string): string => (user === 'root' ? '/root' : `/home/${user}`);
+
+const folderOf = (path: string): string => normalizePath('..', path);
+
+/** The user's files that must not be modified: changes to them apply only to the machine. */
+export interface ProtectedFiles {
+  has(path: string): boolean;
+  changes(path: string): void;
+}
+
+interface MachineDiskOptions {
+  readonly kept?: ProtectedFiles | undefined;
+  /** Collects the paths of the user's changed files; the value is true if a file was only appended to. */
+  readonly changed: Map<string, boolean>;
+  /** Collects the paths of the user's files that a login session removed from the machine. */
+  readonly removed: Set<string>;
+  /** Returns true if a path among the user's files belongs to the simulation. */
+  isSimulated(path: string): boolean;
+}
+
+/**
+ * Combines the user's files with a machine's disk, which serves all other paths and the files that containers wrote.
+ * Files created through the result aren't protected by `kept`.
+ */
+export function withMachineDisk(
+  files: Files,
+  machine: MachineDisk,
+  isUsers: (path: string) => boolean,
+  { kept, changed, removed, isSimulated }: MachineDiskOptions,
+): Files {
+  const disk = machine.files;
+  const isOwn = (path: string): boolean => isUsers(path) && !machine.isClaimed(path);
+  const at = (path: string): Files => (isOwn(path) ? files : disk);
+  const made = new Set<string>();
+  const isMade = (path: string): boolean => made.has(path) || (path !== '/' && isMade(folderOf(path)));
+  const isFixed = (path: string): boolean =>
+    kept !== undefined && isOwn(path) && !isMade(path) && files.stat(path, true) !== undefined && kept.has(path);
+  let isInLogin = false;
+  /** The user's paths of which a login session made a separate version on the machine. */
+  const ofLogins = new Set<string>();
+  const isSpared = (path: string): boolean =>
+    isInLogin && isOwn(path) && !isSimulated(path) && !/^\/dev\/(?:null|zero)$/.test(path);
+  const firstMissing = (path: string): string =>
+    files.exists(folderOf(path)) || folderOf(path) === '/' ? path : firstMissing(folderOf(path));
+  /** The machine's version of a real file keeps that file's mode. */
+  const writing = (path: string, appends: boolean, write: (where: Files) => void): void => {
+    const real = isSpared(path) ? files.stat(path) : undefined;
+    if (real?.kind === 'folder') throw new Error('Is a directory');
+    write(changing(path, appends));
+    if (real) disk.change(path, { mode: real.mode });
+  };
+  /** Records a write or removal at a path, and returns the file system that receives it. */
+  const changing = (path: string, appends = false): Files => {
+    if (isSpared(path)) {
+      machine.claim(firstMissing(path));
+      ofLogins.add(path);
+    } else if (isFixed(path)) {
+      machine.claim(path);
+      kept?.changes(path);
+    } else if (isOwn(path) && !files.exists(path)) made.add(firstMissing(path));
+    if (isOwn(path)) changed.set(path, appends && changed.get(path) !== false);
+    return at(path);
+  };
+  /** Returns the target of a user's link, if the target is a file of the machine. */
+  const behind = (path: string): string | undefined => {
+    const link = isOwn(path) ? files.readLink(path) : undefined;
+    const target = link && normalizePath(link, folderOf(path));
+    return target && machine.isClaimed(target) ? target : undefined;
+  };
+  const following = <Result>(path: string, ask: (files: Files, path: string) => Result): Result => {
+    const result = ask(at(path), path);
+    const target = result ? undefined : behind(path);
+    return target ? ask(disk, target) : result;
+  };
+  const all: Files = {
+    read: (path) => following(path, (where, place) => where.read(place)),
+    write: (path, text) => {
+      // Outside a login session, a write goes to the real file again.
+      if (!isInLogin && ofLogins.has(path) && isOwn(folderOf(path)) && !disk.isFolder(path) && !disk.readLink(path)) {
+        for (const known of [ofLogins, removed]) known.delete(path);
+        machine.release(path);
+      }
+      writing(path, false, (where) => {
+        // A simulation must not fill the user's real disk.
+        if (where === files && typeof text !== 'string' && text.length > longestArchive)
+          throw new Error('No space left on device');
+        where.write(path, text);
+      });
+    },
+    append: (path, text) =>
+      writing(path, true, (where) =>
+        where.append ? where.append(path, text) : where.write(path, (where.read(path) ?? '') + text),
+      ),
+    isWritten: (path) => at(path).isWritten(path),
+    stat: (path, link) => following(path, (where, place) => where.stat(place, link)),
+    change: (path, facts) => {
+      // The owner of a real file is never changed.
+      const { uid: _, gid: __, ...others } = facts;
+      if (isSpared(path) && !files.isFolder(path) && Object.keys(others).length > 0)
+        writing(path, false, (where) => where.change(path, {}));
+      if (!isFixed(path) && !isSpared(path)) at(path).change(path, isOwn(path) ? others : facts);
+      if (isOwn(path)) machine.grant(path, facts);
+    },
+    link: (path, target) => changing(path).link(path, target),
+    readLink: (path) => at(path).readLink(path),
+    resolve: (path) => at(path).resolve(path),
+    remove: (path) => {
+      if (isSpared(path) && !files.stat(path, true)) return false;
+      if (isInLogin && isUsers(path) && files.stat(path, true)) removed.add(path);
+      const where = changing(path);
+      const wasThere = where.remove(path);
+      if (where === files) machine.forget(path);
+      return wasThere;
+    },
+    rename: (from, to) => {
+      const isPlain = !isInLogin && isOwn(from) && isOwn(to) && !isFixed(from) && !isFixed(to);
+      if (isPlain && files.rename) {
+        changing(to).rename!(from, to);
+        machine.move(from, to);
+      } else {
+        copy(all, from, to);
+        all.remove(from);
+      }
+    },
+    makeFolder: (path) => (files.isFolder(path) ? at(path) : changing(path)).makeFolder(path),
+    keepFolder: (path) => at(path).keepFolder?.(path) ?? false,
+    showAtHome: (user, folder) => {
+      if (!isUsers(homeOf(user))) machine.home(user, folder);
+    },
+    spare: (path) => {
+      const isReal = isOwn(path) && files.stat(path, true) !== undefined && !isMade(path);
+      if (isReal) machine.claim(path);
+      return isReal;
+    },
+    inLogin: (work) => {
+      const before = isInLogin;
+      isInLogin = true;
+      try {
+        return work();
+      } finally {
+        isInLogin = before;
+      }
+    },
+    isFolder: (path) => at(path).isFolder(path),
+    exists: (path) => following(path, (where, place) => where.exists(place)),
+    list: (path) => disk.list(path),
+  };
+  return all;
+}

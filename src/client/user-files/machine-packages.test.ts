@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { FileSystem } from '../../simulation/unix/files/file-system';
+import { bringFiles } from '../../simulation/unix/programs/package-files';
+import { MachineDisk, withMachineDisk } from './machine-disk';
+
+it("a machine's package leaves the user's real files as they are, also in folders that the user owns", () => {
+  const real = new FileSystem();
+  real.write('/etc/nginx/nginx.conf', 'mine');
+  real.makeFolder('/var/www');
+  const before = real.state();
+  const fs = withMachineDisk(real, new MachineDisk(real), (path) => /^\/(?:etc\/nginx|var\/www)/.test(path), {
+    changed: new Map(),
+    removed: new Set(),
+    isSimulated: () => false,
+  });
+  bringFiles({ fs } as never, 'nginx', 'debian', true);
+  expect(fs.read('/etc/nginx/nginx.conf')).toContain('worker_processes');
+  expect(fs.read('/var/www/html/index.nginx-debian.html')).toContain('Welcome');
+  expect(real.state()).toEqual(before);
+});

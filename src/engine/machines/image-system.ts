@@ -1,6 +1,0 @@
-import { namesDebian } from '../../daemon/images/assumed-image';
-import { officialImages } from '../../formats/image-names';
-
-/** Returns false if an image's name rules out Alpine. Official images on Alpine have "alpine" in their tags. */
-export const mayBeAlpine = (image: string): boolean =>
-  image.includes('alpine') || !(officialImages.has(image.replace(/[:@].*/, '')) || namesDebian(image));

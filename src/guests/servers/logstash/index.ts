@@ -1,6 +1,0 @@
-import type { Guest } from '../../../daemon/guest';
-import { Logstash } from './logstash';
-
-export const logstash: Guest = {
-  servers: { logstash: { open: ({ process }) => new Logstash(process), works: () => true } },
-};

@@ -1,0 +1,54 @@
+import type { Command } from '../../../../simulation/daemon/guest';
+import { ofSystem } from '../../../../simulation/daemon/images/catalogue/programs';
+import { second } from '../../../../simulation/runtime';
+import type { Program } from '../../../../simulation/unix';
+import { sleep } from '../../../../simulation/unix';
+import { noteImitated, standsIn } from '../../../../simulation/unix/built-program';
+import { ofLibraries, unlisted } from '../../../../simulation/unix/process';
+import { installServers } from '../../../../simulation/unix/programs/yum';
+import { switchModules } from '../../servers/apache/command';
+import { buildGo } from '../go/build';
+import { buildJava } from '../java/build';
+import { buildOutput } from '../node/build-output';
+import { buildPages } from '../node/front-end';
+import { failureOf } from './build-failures';
+import { withPhp } from './health-checks';
+import { installedBy, leavePackages, ofUnknownWork, pinnedBy, rowsBy } from './libraries';
+
+const installers =
+  /^(?:bundle|cargo|composer|corepack|t?dnf|emerge|gem|git|go|install|microdnf|npm|pacman|pip3?|pipx|pnpm|poetry|rpm|swupd|uv|yarn|yum|zypper)$/;
+
+/** An installer, a compiler or an unknown tool. It leaves the signs of its work that later commands look for. */
+export function job({ container, argv, name }: Command): Program {
+  return withPhp(argv, function* (process) {
+    const { builds, definition } = container;
+    const failure = builds && !definition.unknown ? failureOf(process, builds.guessed) : undefined;
+    if (failure) {
+      process.stderr(failure.said);
+      return failure.code;
+    }
+    if (container.mounts.length > 0) standsIn(process);
+    else noteImitated(process);
+    if (!builds && name === 'git' && argv.includes('clone'))
+      process.stderr("git: the simulation doesn't reach the real network: the clone has no files\n");
+    // Its user would take silence for the program's success.
+    else if (!builds && !installers.test(name) && !/^(?:go|jar|javac|mvn|gradle)/.test(name))
+      process.stderr(`${name}: what this program does is not simulated\n`);
+    if (name === 'go' || name === 'go-wrapper') buildGo(process);
+    if (/^(?:jar|javac|mvnw?|gradlew?)$/.test(name)) buildJava(process);
+    buildPages(process);
+    buildOutput(process);
+    switchModules(process);
+    if (builds) installServers(process);
+    leavePackages(process, builds !== undefined);
+    const libraries = installedBy(process);
+    builds?.guessed.add(libraries ? `${name} install` : name);
+    process.addTools([...(libraries ?? [ofUnknownWork]), ...pinnedBy(process), ...rowsBy(process)]);
+    yield sleep(process.sim, second);
+    const isFirst = !definition.anyTool && !container.extraTools?.has('*');
+    if (/dnf$|^(?:emerge|pacman|rpm|swupd|yum|zypper)$/.test(name))
+      process.addTools(['*', unlisted, ...argv.filter((word) => ofSystem.test(word))]);
+    else if (installers.test(name)) process.addTools(isFirst ? ['*', ofLibraries] : ['*']);
+    return 0;
+  });
+}

@@ -1,0 +1,171 @@
+// The libraries that pip and npm install. An image keeps their names among its programs, each behind a mark.
+
+import { contentsOf } from '../../../../simulation/daemon/images/contents';
+import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
+import type { Process } from '../../../../simulation/unix';
+import { toolName } from '../../../../simulation/unix';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { optionValue } from '../../../../simulation/unix/option-value';
+import { changeProject, leaveModules, projectOf } from '../node/npm';
+
+const mark = '?+';
+
+/** Stands among installed programs where one that isn't simulated may have made files. */
+export const ofUnknownWork = '?files';
+
+/** The same, where it may have filled a file of SQLite. */
+export const ofUnknownRows = '?rows';
+
+export const rowsBy = ({ argv }: Process): string[] =>
+  /^(?:\S*\/)?(?:python[\d.]* (?:\S+\.py|-m (?:alembic|flask)|-c .*(?:db|create_all|sqlite))|(?:alembic|flask|sqlite3) )/s.test(
+    argv.join(' '),
+  )
+    ? [ofUnknownRows]
+    : [];
+
+/** Releases from which on a library answers in another way. Flask has its requests from Werkzeug, whose releases have the same numbers. */
+const changes = [
+  { library: 'flask', pinned: ['werkzeug', 'flask'], release: 2.001, python: 3.007 },
+  { library: 'fastapi', pinned: ['fastapi'], release: 0.122, python: 3.008 },
+];
+
+const oldMark = '?old-';
+
+/** 3.007 for `3.7.1`; NaN without a version. */
+function releaseOf(text = ''): number {
+  const [major = '', minor = 0] = text.split('.');
+  return parseInt(major, 10) + Number(minor) / 1_000;
+}
+
+/** The libraries that a process has in a release before their change: pinned, or the last for its Python. */
+export const oldLibraries = (process: Process): readonly string[] =>
+  changes
+    .filter(
+      ({ library, python }) =>
+        releaseOf(process.env.get('PYTHON_VERSION')) < python || process.hasTool(oldMark + library),
+    )
+    .map(({ library }) => library);
+
+/** Libraries whose own needs are known, with those of them that programs import or start. */
+const brings = new Map<string, readonly string[]>([
+  ...`axios blinker body-parser click cors django dotenv express flask gunicorn ioredis itsdangerous jinja2
+    markupsafe mongodb morgan mysql mysql2 nodemon pg pip prom-client prometheus-client psycopg2 pymongo pymysql redis
+    requests setuptools uuid uvicorn werkzeug wheel`
+    .split(/\s+/)
+    .map((name) => [name, []] as const),
+  ...Object.entries({
+    'flask-cors': ['flask'],
+    'psycopg2-binary': ['psycopg2'],
+    'python-dotenv': ['dotenv'],
+    // Some releases have them.
+    fastapi: ['dotenv', 'uvicorn'],
+    mongoose: ['mongodb'],
+  }),
+]);
+
+/** Libraries that no other one of that list needs, and that no image of a language has. */
+export const missed =
+  /^(?:axios|cors|django|dotenv|express|fastapi|flask|gunicorn|ioredis|mongodb|mongoose|mysql2|pg|psycopg2|pymongo|pymysql|redis|requests|uvicorn)$/;
+
+interface Manifest {
+  readonly dependencies?: object;
+  readonly devDependencies?: object;
+  readonly scripts?: object;
+  readonly workspaces?: unknown;
+}
+
+/** The package.json of a folder; undefined when it isn't JSON. `otherwise` is the text of one that is missing. */
+export function manifestIn({ fs }: Process, folder: string, otherwise = ''): Manifest | undefined {
+  try {
+    return Object(JSON.parse(fs.read(normalizePath('package.json', folder)) ?? otherwise)) as Manifest;
+  } catch {
+    return undefined;
+  }
+}
+
+function ofNpm(process: Process, words: readonly string[]): readonly string[] | undefined {
+  const manifest = manifestIn(process, process.cwd, '{}');
+  const runsScript = Object.keys(manifest?.scripts ?? {}).some((name) => /install$|^prepare$/.test(name));
+  if (!manifest || runsScript || manifest.workspaces) return undefined;
+  const named = words.filter((word) => !word.startsWith('-')).map((word) => word.replace(/(?<=.)@.*/, ''));
+  return [...named, ...Object.keys({ ...manifest.dependencies, ...manifest.devDependencies })];
+}
+
+/** The requirements of `pip install`, each with its version. */
+function wantedOfPip({ cwd, fs }: Process, words: readonly string[]): readonly string[] {
+  const isList = (word = '') => /^(?:-r|--requirement)$/.test(word);
+  return words.flatMap((word, at) => {
+    if (isList(words[at - 1])) return (fs.read(normalizePath(word, cwd)) ?? word).split(/[\r\n]/);
+    return isList(word) || /^(?:-[qU]|--[a-z-]+)$/.test(word) ? [] : [word];
+  });
+}
+
+/** The marks of the libraries that a command pins to a release before their change. */
+export function pinnedBy(process: Process): readonly string[] {
+  const lines = /\bpip3? install\b/.test(process.argv.join(' ')) ? wantedOfPip(process, process.argv) : [];
+  const pins = lines.map((line) => /^([\w-]+)(?:\[.*\])? *== *(\d+\.\d+)/.exec(line.toLowerCase()));
+  return changes.flatMap(({ library, pinned, release }) => {
+    const version = pinned.map((name) => pins.find((pin) => pin?.[1] === name)?.[2]).find(Boolean);
+    return releaseOf(version) < release ? [oldMark + library] : [];
+  });
+}
+
+function ofPip(process: Process, words: readonly string[]): readonly string[] | undefined {
+  const names = wantedOfPip(process, words)
+    .map((line) => line.replace(/[#<=>~!;].*/, '').trim())
+    .filter(Boolean);
+  // A folder, an address or another option may make any file.
+  if (!names.every((name) => /^[a-z][\w.[\],-]*$/i.test(name))) return undefined;
+  return names.map((name) => name.toLowerCase().replaceAll('_', '-'));
+}
+
+/** The marked names of the libraries that a command installs; undefined where it may do more than that. */
+export function installedBy(process: Process): readonly string[] | undefined {
+  const [program = '', verb = 'install', ...words] = process.argv;
+  const line = `${toolName(program)} ${verb}`;
+  const isOfNpm = /^(?:npm (?:ci|i|install)|(?:pnpm|yarn) (?:add|install))$/.test(line);
+  const names = isOfNpm ? ofNpm(process, words) : /^pip3? install$/.test(line) ? ofPip(process, words) : undefined;
+  return names?.map((name) => mark + name);
+}
+
+/** Whether a built image, with what a container of it installed, is sure to lack a library. */
+export function lacksLibrary(name: string, definition: ImageDefinition, extra: Iterable<string> = []): boolean {
+  if (!definition.complete || !missed.test(name)) return false;
+  return [...contentsOf(definition).tools, ...extra].every((tool) => {
+    // The system has libraries of its own, as `python3-flask`.
+    if (!tool.startsWith(mark))
+      return tool !== name && tool !== ofUnknownWork && !/^(?:node|py(?:thon)?\d?)-/.test(tool);
+    const library = tool.slice(mark.length);
+    return library !== name && brings.get(library)?.includes(name) === false;
+  });
+}
+
+/** Stands before the folder into which a build has installed packages of npm, or before the name of a global one. */
+export const placeMark = '?at-';
+
+/** Leaves the signs by which programs see that npm or Composer has installed packages. */
+export function leavePackages(process: Process, isBuild: boolean): void {
+  const { argv, cwd, fs } = process;
+  const line = [toolName(argv[0] ?? ''), ...argv.slice(1)].join(' ');
+  const isOfNpm = /^(?:yarn(?: -\S+)*$|(?:bun|npm|pnpm|yarn) (?:.* )?(?:add|ci|i|install)\b)/.test(line);
+  const isGlobal = argv.some((word) => /^(?:-g|(?:--|--location=)?global)$/.test(word));
+  const places = isGlobal ? argv.map((word) => word.replace(/(?<=.)@.*/, '')) : [projectOf(process)];
+  if (isOfNpm && isBuild) process.addTools(places.map((place) => placeMark + place));
+  try {
+    if (/\bcomposer(?:\.phar)? (?:.* )?(?:create-project|dump-?autoload|i|install|require|update)\b/.test(line)) {
+      const path = normalizePath(`${optionValue(argv, '--working-dir', '-d') ?? '.'}/vendor/autoload.php`, cwd);
+      if (!fs.exists(path)) fs.write(path, '');
+    }
+    if (isBuild || isGlobal) return;
+    if (isOfNpm) leaveModules(process);
+    if (/^npm (?:init (?:-y|--yes)$|(?:ci|i|install)\b)/.test(line) && projectOf(process) === cwd)
+      changeProject(process);
+  } catch {
+    // The folder may belong to this user in the real image.
+  }
+}
+
+/** Whether a package or pip has brought Supervisor. An image that comes with its own has settings that the simulation can't see. */
+export function hasSupervisor({ servers, tools = [] }: ImageDefinition, extra?: ReadonlySet<string>): boolean {
+  return ['supervisorctl', `${mark}supervisor`].some((name) => extra?.has(name) || (servers && tools.includes(name)));
+}

@@ -1,0 +1,542 @@
+import { messageOf } from '../../../../api/errors';
+import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import type { Micros, Timer } from '../../../../simulation/runtime';
+import { millisecond, second } from '../../../../simulation/runtime';
+import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
+import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';
+import { toolName } from '../../../../simulation/unix';
+import { timed } from '../../../../simulation/unix/answer-time';
+import { standsIn } from '../../../../simulation/unix/built-program';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { pythonAccess } from '../../../../simulation/unix/log-time';
+import { unknownReply } from '../../common/http';
+import { goProgramOf, ownWords } from '../go/build';
+import { javaProgramOf } from '../java/build';
+import { JavaScript } from '../node/quickjs';
+import { withoutTypes } from '../node/typescript';
+import { Php, PhpServer, phpCommand } from '../php/server';
+import { programFiles, wholeProgram } from '../python/files';
+import { Python } from '../python/micropython';
+import { failing, givenAnswer, noAnswer, programPath, pythonCommand, surroundings } from '../python/python';
+import { PythonWork } from '../python/work';
+import { isOpenTo } from '../runtime/bound-address';
+import type { Interpreter } from '../runtime/interpreter';
+import { ProgramError } from '../runtime/interpreter';
+import { interpreterLibrary } from '../runtime/library';
+import { ProgramHost } from '../runtime/program-host';
+import { ofUnknownWork, oldLibraries } from './libraries';
+import type { Application } from './web-command';
+import { applicationOf, endBySignal } from './web-command';
+
+/** How often a program does something by itself. */
+const mostTurns = 10_000;
+
+/** After so many health checks in a row a program is taken as steady: each costs time and memory. */
+const mostProbes = 200;
+
+/** Pieces of output that are held back. */
+const mostHeld = 200;
+
+/** Usual packages that add no pages to an application. */
+const withoutPages = new RegExp(
+  `^(?:${`aio_pika aiohttp amqplib apscheduler asyncpg bcrypt boto3 bs4 celery confluent_kafka cryptography cv2 dateutil decimal elasticsearch fastapi\\.middleware
+  flask_bcrypt flask_limiter flask_login flask_migrate flask_session httpx joblib jose jsonwebtoken jwt kafka kafkajs keras lightgbm loguru matplotlib minio mlflow moment motor nltk numpy onnxruntime openai
+  pandas passlib pika PIL psutil pytz scipy sentence_transformers sklearn spacy sqlite3 structlog tensorflow torch torchvision tqdm transformers
+  werkzeug\\.security winston xgboost`.replace(/\s+/g, '|')})(?:$|[./])`,
+);
+
+/**
+ * A web application that a container runs, in Python or JavaScript. What it needs besides the modules in `python/modules` and
+ * `node/modules` isn't simulated: it gets stand-ins for those, and answers that depend on one are unknown.
+ */
+export class WebApp implements Server {
+  readonly waits = true;
+  readonly #application: Application;
+  readonly #host: ProgramHost;
+  readonly #interpreter: Interpreter;
+  readonly #work: PythonWork | undefined;
+  /** It has listened on a port. */
+  #serves = false;
+  /** It has opened its port ahead of loading its application, as Gunicorn does. */
+  #isLoading = false;
+  /** The open ports, each with the address that it listens on. */
+  readonly #ports = new Map<number, string>();
+  /** Those that it serves without a log while it does other work, as for its metrics. */
+  readonly #sidePorts = new Set<number>();
+  /** It heard a signal, so it has a reason to end. */
+  #isStopping = false;
+  #isOver = false;
+  /** It asked a database, and the connection may keep it running. */
+  #isConnected = false;
+  /** It writes lines about requests itself, or none. */
+  #logs = false;
+  #isQuiet: boolean;
+  /** The program asked for something that isn't simulated: what it did after that says nothing. */
+  #isLost = false;
+  /** A part that isn't simulated may have added pages. */
+  #mayHavePages = false;
+  /** The present request has met a route of the program's own, so its 404 is meant. */
+  #isRouted = false;
+  /** The present answer depends on a stand-in. */
+  #isDoubtful = false;
+  /** Output of a program that is lost, until it turns out to be a server. */
+  #held: (readonly [stream: 'stdout' | 'stderr', text: string])[] = [];
+  readonly #ends: (code: number) => void;
+  #next: Timer | undefined;
+  #turns = 0;
+  /** The time at which its last client gets an answer. */
+  #busyUntil = 0;
+  /** Health checks since the last other request. */
+  #probes = 0;
+  #asked: (HttpRequest & { readonly port: number }) | undefined;
+  #reply: HttpReply | undefined;
+  readonly #cwd: string;
+  /** It starts again when its code changes. */
+  #reloads: boolean;
+  /** The files of its code, with the texts that it has read. */
+  readonly #code = new Map<string, string | undefined>();
+  /** Its code has changed, and the simulation can't run the new one. */
+  #isOutdated = false;
+  /** It has ended, and its watcher goes on. */
+  #awaitsChange = false;
+  readonly #started: Micros;
+
+  /** Throws where the program needs something that isn't simulated, or serves nothing. */
+  constructor(process: Process, cwd: string, application: Application, isQuiet: boolean, ends: (code: number) => void) {
+    this.#application = application;
+    this.#ends = ends;
+    this.#cwd = cwd;
+    this.#started = process.sim.now;
+    this.#reloads = application.reloads ?? false;
+    this.#isQuiet = isQuiet;
+    const { env } = process;
+    const file = application.file && normalizePath(application.file, cwd);
+    const folder = (file?.replace(/\/[^/]*$/, '') ?? normalizePath(application.folder ?? '', cwd)) || '/';
+    const version = `v${env.get('NODE_VERSION') ?? '22.20.0'}`;
+    const program = {
+      ...application,
+      file,
+      folder,
+      cwd,
+      version,
+      argv: application.argv ?? [...(file ? [file] : []), ...(application.words ?? [])],
+      standsIn: application.language !== 'python' || !file || serving.test(wholeProgram(process, file)),
+      loadsAtOnce: isQuiet || application.isAgain,
+      ...surroundings(process, application.isUnbuffered ?? false),
+    };
+    const language = application.go
+      ? 'Go'
+      : application.java
+        ? 'Java'
+        : application.language === 'python'
+          ? 'Python'
+          : 'JavaScript';
+    if (!application.shown) noteUnchecked(process.sim, 'language', language);
+    this.#host = new ProgramHost(process, program, (kind, given, value) => this.#answerTo(kind, given, value));
+    const { python, javaScript } = interpreterLibrary();
+    if (application.language === 'python') {
+      this.#work = new PythonWork(this.#host, () => this.#serves);
+      this.#code = new Map(programFiles(process, folder));
+      // A config is mounted under its name, which may lack `.py`.
+      const text = (file && process.fs.read(file)) ?? '';
+      if (file && /\bserve_forever\b/.test(text)) this.#code.set(file, text);
+      this.#interpreter = new Python(python, this.#host, this.#code as Map<string, string>, file);
+    } else {
+      this.#interpreter = new JavaScript(javaScript, this.#host);
+      this.#host.subscribers.onMessage = () => process.alive && this.#goOn();
+    }
+    if (!isQuiet && application.npm && !application.isAgain) process.stdout(application.npm.heading);
+    if (!isQuiet) process.stdout(application.watcher?.[application.isAgain ? 'again' : 'first'] ?? '');
+    try {
+      this.#interpreter.start();
+    } catch (error) {
+      if (!this.#awaitsChange) throw error;
+    }
+    this.#isQuiet = false;
+    if (this.#work) {
+      const { status } = this.#work;
+      if (this.#work.isDoubtful || (status !== undefined && !this.#endsTruly(status)))
+        throw new ProgramError(this.#work.failure);
+      return;
+    }
+    this.#follow(true);
+    if (this.#isLost && !this.#serves && !this.#next) throw new ProgramError('it serves nothing');
+  }
+
+  #end(code: number, after = 0): void {
+    if (this.#isOver || (this.#awaitsChange && !this.#isStopping)) return;
+    const { process, subscribers } = this.#host;
+    subscribers.close();
+    const { isAgain, isTyped, reloads, watcher } = this.#application;
+    if (!(watcher || isAgain || (isTyped && reloads)) || this.#isStopping) {
+      this.#isOver = true;
+      process.sim.after(after, () => this.#ends(code));
+      return;
+    }
+    this.#awaitsChange = true;
+    this.#ports.clear();
+    process.stdout(watcher?.[code === 0 ? 'done' : 'failed'] ?? '');
+    // pm2 tries 16 times with a program that ends within a second of its start.
+    const isUnstable =
+      watcher?.restarts && !isAgain && !this.#asked && process.sim.now + after < this.#started + second;
+    this.#isOver = Boolean(isUnstable || (watcher?.givesUp && code !== 0));
+    if (this.#isOver)
+      process.sim.after(isUnstable ? 10 * second : 0, () => process.alive && this.#ends(isUnstable ? 2 : 1));
+  }
+
+  get #busyFor(): Micros {
+    return Math.max(0, this.#busyUntil - this.#host.process.sim.now);
+  }
+
+  reloaded(): Server | undefined {
+    const { process } = this.#host;
+    const isDue =
+      (this.#awaitsChange && this.#application.watcher?.restarts) ||
+      (this.#reloads && [...this.#code].some(([path, text]) => process.fs.read(path) !== text));
+    if (!isDue || this.#isStopping || this.#isOver) return undefined;
+    this.#awaitsChange = false;
+    for (const path of this.#code.keys()) this.#code.set(path, process.fs.read(path));
+    this.#next?.cancel();
+    this.#host.subscribers.close();
+    this.#isOutdated = true;
+    try {
+      const next = new WebApp(
+        process,
+        this.#cwd,
+        { ...this.#application, reloads: this.#reloads, isAgain: true },
+        false,
+        this.#ends,
+      );
+      // Nobody follows a program in Python that waits before it serves.
+      if (next.#work && !next.#serves && next.#work.status === undefined) return undefined;
+      process.stderr(next.#work?.failure ?? '');
+      return next;
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      standsIn(process);
+      return undefined;
+    }
+  }
+
+  hears(signal: number): boolean {
+    const interpreter = this.#interpreter;
+    if (interpreter instanceof JavaScript && !this.#awaitsChange && interpreter.hears(signal)) {
+      this.#isStopping = true;
+      this.#turns = 0;
+      this.#goOn(signal);
+      return true;
+    }
+    const last = endBySignal({ ...this.#application, reloads: this.#reloads }, signal, this.#host.process);
+    if (!last) return false;
+    this.#isStopping = true;
+    this.#host.process.stderr(last.said ?? '');
+    // These servers finish their open requests first.
+    const isOrderly = this.#application.java || /^(?:gunicorn|uvicorn)$/.test(this.#application.server ?? '');
+    this.#end(last.code, isOrderly ? this.#busyFor : 0);
+    return true;
+  }
+
+  /** Whether the real program would end so, too. One that is lost is believed only when it fails for want of its database. */
+  #endsTruly(code: number | undefined): boolean {
+    return !this.#isLost || this.#isStopping || (this.#host.isRefused && Boolean(code));
+  }
+
+  #release(): void {
+    for (const [stream, text] of this.#held.splice(0)) this.#host.process[stream](text);
+  }
+
+  /** Goes on with a program in Python. */
+  *work(): Generator<Wait, number | undefined, void> {
+    const work = this.#work;
+    if (!work) return undefined;
+    const { process } = this.#host;
+    try {
+      // Servers such as gunicorn have handlers of their own.
+      const status = yield* work.follow(this.#interpreter, !this.#application.server);
+      this.#host.subscribers.close();
+      if (work.isDoubtful) this.#loseStart();
+      this.#isLoading = false;
+      if (!this.#endsTruly(status)) return undefined;
+      this.#release();
+      if (status !== undefined) process.stderr(work.failure ?? '');
+      return status;
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      this.#loseStart();
+      return this.#isLost ? undefined : yield* failing(process, error.message);
+    }
+  }
+
+  /** A server that has waited at its start, and then needs what isn't simulated, goes on as a stand-in. */
+  #loseStart(): void {
+    const { process, program } = this.#host;
+    const isServer = !program.file || /\b(?:django|fastapi|flask)\b/.test(wholeProgram(process, String(program.file)));
+    this.#isLoading = false;
+    if (isServer && !this.#serves) this.#host.ask('lacks', '"its start"');
+  }
+
+  /** Lets the program do what it does by itself when the time comes, as often as is right for an example. */
+  #follow(isStart = false): void {
+    this.#next?.cancel();
+    this.#next = undefined;
+    const due = this.#interpreter.due();
+    // It has nothing left to do. A program in Go ends when its `main` does, which may wait for a signal.
+    const mayEnd = !this.#application.go && (isStart || this.#isStopping || !this.#isConnected);
+    if (due === undefined && mayEnd && !this.#work && this.#ports.size === 0 && this.#endsTruly(0))
+      this.#end(0, this.#serves ? 0 : this.#host.slept * millisecond);
+    if (due === undefined || this.#awaitsChange || ++this.#turns > mostTurns) return;
+    const { process } = this.#host;
+    this.#next = process.sim.after(due * millisecond, () => {
+      if (process.alive) this.#goOn();
+    });
+  }
+
+  #goOn(signal?: number): void {
+    this.#host.waited = 0;
+    try {
+      this.#interpreter.goOn(signal);
+      this.#follow();
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+    }
+  }
+
+  get mayChange(): boolean {
+    return this.#probes < mostProbes;
+  }
+
+  listens(port: number, client?: string): boolean | undefined {
+    if (this.#isLost && !this.#serves && !this.#isLoading) return undefined;
+    const address = this.#ports.get(port);
+    return address !== undefined && (client === undefined || isOpenTo(client, address, this.#host.process));
+  }
+
+  /** Go and Java take 0.0.0.0 for all addresses of both kinds. */
+  lacksIPv6(port: number): boolean {
+    // A command may bind further addresses.
+    if (this.#host.process.argv.some((word) => word.includes('[::'))) return false;
+    return !this.#application.go && !this.#application.java && /^\d+\./.test(this.#ports.get(port) ?? '');
+  }
+
+  answer(port: number, request: HttpRequest): HttpReply {
+    this.#probes = request.isProbe ? this.#probes + 1 : 0;
+    // A request can't wait for the load, so the load ends at once. That would use up the tries of a program that waits for its database.
+    const hurries = this.#isLoading && !this.#sidePorts.has(port) && !request.isProbe && this.#work?.isIdle;
+    if (hurries && this.#host.isRefused) return noAnswer;
+    if (this.#isOutdated || (!this.#serves && !this.#sidePorts.has(port) && !hurries)) return unknownReply;
+    // It may ask itself before it answers.
+    const before = [this.#asked, this.#reply, this.#isDoubtful, this.#isRouted] as const;
+    this.#isDoubtful = this.#isRouted = false;
+    this.#asked = { ...request, port };
+    this.#reply = undefined;
+    this.#host.waited = 0;
+    try {
+      const [, took] = timed(() => (this.#work ? this.#work.answer(this.#interpreter) : this.#interpreter.answer()));
+      this.#busyUntil = Math.max(this.#busyUntil, this.#host.process.sim.now + took);
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      if (hurries) this.#loseStart();
+    }
+    if (hurries && this.#work.status !== undefined && !this.#work.isDoubtful) this.#reply ??= noAnswer;
+    this.#follow();
+    const reply = this.#reply ?? unknownReply;
+    [this.#asked, this.#reply, this.#isDoubtful, this.#isRouted] = before;
+    if (this.#work && reply !== noAnswer && !hurries && !this.#logs && !this.#sidePorts.has(port))
+      this.#logAccess(request, 'stderr', pythonAccess(this.#host.process.sim.now, request, reply.status));
+    return reply;
+  }
+
+  #logAccess({ isProbe, check }: HttpRequest, stream: 'stdout' | 'stderr', line: string): void {
+    if (isProbe) check?.log(stream, line);
+    else this.#host.process[stream](line);
+  }
+
+  /** Answers what servers ask; undefined for what all programs ask. */
+  #answerTo(kind: string, given: Readonly<Record<string, unknown>>, value: unknown): unknown {
+    if (this.#work && (kind !== 'exit' || !this.#serves)) {
+      const told = this.#work.answerTo(kind, value);
+      if (told !== undefined) return told;
+    }
+    if (kind === 'print') {
+      if (this.#isQuiet) return true;
+      if (!this.#isLost || this.#serves) return undefined;
+      if (this.#held.length < mostHeld) this.#held.push([given[0] === 2 ? 'stderr' : 'stdout', String(given[1])]);
+      return true;
+    }
+    if (kind === 'access' && this.#asked) {
+      this.#logAccess(this.#asked, given[0] === 2 ? 'stderr' : 'stdout', String(given[1]));
+      return true;
+    }
+    // A page may miss the files that programs of its build would have made.
+    if (kind === 'page fails' && this.#host.process.hasTool(ofUnknownWork)) this.#isDoubtful = true;
+    if (kind === 'page fails' && (this.#isLost || this.#isDoubtful)) return true;
+    if (kind === 'without types') return withoutTypes(String(value));
+    if (kind === 'routed') this.#isRouted = true;
+    if (kind === 'is old') return oldLibraries(this.#host.process).includes(String(value));
+    if (kind === 'reloads') this.#reloads = true;
+    if (kind === 'read' && this.#reloads && /^\/.*\.(?:[cm]?js|ts)$/.test(String(value)) && !this.#work)
+      this.#code.set(String(value), this.#host.process.fs.read(String(value)));
+    if (kind === 'server') this.#isConnected = true;
+    if (kind === 'doubts') {
+      this.#isDoubtful = true;
+      return true;
+    }
+    if (kind === 'request') {
+      const python = `Python/${this.#host.process.env.get('PYTHON_VERSION') ?? '3.12.10'}`;
+      const server = this.#application.server ?? `Werkzeug/3.1.3 ${python}`;
+      return { client: '127.0.0.1', ...this.#asked, python, server };
+    }
+    if (kind === 'lacks' || kind === 'uses') this.#mayHavePages ||= !withoutPages.test(String(value));
+    if (kind === 'lacks') {
+      this.#isLost = true;
+      this.#host.isRefused = false;
+      return true;
+    }
+    if (kind === 'fails') {
+      if (this.#isLost) return true;
+      this.#host.process.stderr(String(value));
+      return this.#answerTo('exit', {}, 1);
+    }
+    if (kind === 'busy') return Math.ceil(this.#busyFor / millisecond);
+    if (kind === 'closes') return this.#ports.delete(Number(value));
+    if (kind === 'exit') {
+      this.#reply ??= noAnswer;
+      if (!this.#endsTruly(Number(value))) return true;
+      this.#release();
+      // A thread in Python may have slept where it can't wait.
+      this.#end(Number(value), this.#work && !this.#asked ? this.#host.slept * millisecond : 0);
+      return true;
+    }
+    if (kind === 'side port') {
+      this.#ports.set(Number(given[0]), String(given[1]));
+      this.#sidePorts.add(Number(given[0]));
+      return true;
+    }
+    if (kind === 'binds') {
+      this.#isLoading = true;
+      this.#ports.set(Number(given[0]), String(given[1]));
+      return true;
+    }
+    if (kind === 'port') {
+      this.#serves = true;
+      this.#isLoading = false;
+      this.#ports.set(Number(given[0]), String(given[1]));
+      this.#logs = given[2] === true;
+      this.#release();
+      return true;
+    }
+    if (kind === 'status') return this.#isUnknown(Number(value)) ? unknownReply.status : value;
+    if (kind !== 'answer') return undefined;
+    this.#reply ??= this.#isUnknown(Number(given.status)) ? unknownReply : givenAnswer(given);
+    return true;
+  }
+
+  /** A package that isn't simulated may have the missing page, or keep the program from failing. */
+  #isUnknown(status: number): boolean {
+    return (
+      this.#isDoubtful || (this.#mayHavePages && !this.#isRouted && status === 404) || (this.#isLost && status >= 500)
+    );
+  }
+}
+
+/** PHP's own server, or a program that prints something and ends. */
+function openPhp(
+  process: Process,
+  argv: readonly string[],
+  cwd: string,
+  isQuiet: boolean,
+  ends: (code: number) => void,
+) {
+  if (argv.includes('-S')) return new PhpServer(process, argv, cwd, isQuiet);
+  const words = isQuiet ? undefined : phpCommand(argv);
+  const printed = words && new Php(process, 'cli', { argv: words, cwd }).page(normalizePath(words[0]!, cwd));
+  if (printed) {
+    process.stdout(printed.body);
+    process.sim.after(0, () => ends(printed.status));
+  } else standsIn(process);
+  unknown.add(process);
+  return undefined;
+}
+
+/** A program that was built here, in Go or Java, as texts of JavaScript. Throws a `ProgramError` for what isn't translated. */
+function translated(process: Process, argv: readonly string[], cwd: string): Application | undefined {
+  const go = goProgramOf(process, argv, cwd);
+  const java = go ? undefined : javaProgramOf(process, argv, cwd);
+  try {
+    if (java) {
+      const { sources, ...more } = java;
+      const texts = sources.map((source) => interpreterLibrary().translateJava(source));
+      return { language: 'javascript', java: { texts, ...more } };
+    }
+    if (!go) return undefined;
+    const texts = Object.entries(go.packages).map(([path, sources]) => [
+      path,
+      interpreterLibrary().translateGo(sources, go.values?.[path]),
+    ]);
+    return { language: 'javascript', argv: ownWords(argv), go: { main: go.main, texts: Object.fromEntries(texts) } };
+  } catch (error) {
+    throw new ProgramError(messageOf(error));
+  }
+}
+
+/** The program that `python` starts, where it is a file that is there. */
+function pythonApplication(process: Process, argv: readonly string[], cwd: string): Application | undefined {
+  const command = pythonCommand(argv);
+  const file = command && programPath(process, command, cwd);
+  if (file === undefined || !process.fs.exists(file)) return undefined;
+  return {
+    language: 'python',
+    file,
+    argv: [command!.file ?? file, ...command!.words],
+    isUnbuffered: command!.isUnbuffered,
+  };
+}
+
+/** Words of programs that wait for requests. */
+const serving =
+  /\b(?:aiohttp|bind|bottle|cherrypy|dash|django|fastapi|flask|grpc|HTTPServer|listen|runserver|sanic|serve\w*|socketserver|streamlit|tornado|uvicorn)\b/i;
+
+/** A program that can't be run, and says why. With the packages that its image installed it would run, so it's taken as running. */
+const failed = (process: Process, why: string): Server => ({
+  answer: () => unknownReply,
+  listens: () => false,
+  *work() {
+    const status = yield* failing(process, why);
+    if (!process.hasUnlistedFiles) return status;
+    process.stderr('# The simulation takes this program as running\n');
+    return undefined;
+  },
+});
+
+/** Processes whose program was tried, and isn't a web application that can be simulated. */
+const unknown = new WeakSet<Process>();
+
+/**
+ * The web application that a command line starts; undefined where it is none, or needs what isn't simulated. `isQuiet`: it said
+ * before what it says at its start. `ends` is called when the program ends itself.
+ */
+export function openWebApp(
+  process: Process,
+  argv: readonly string[],
+  cwd: string,
+  isQuiet: boolean,
+  ends: (code: number) => void,
+): Server | undefined {
+  if (unknown.has(process)) return undefined;
+  if (toolName(argv[0] ?? '') === 'php') return openPhp(process, argv, cwd, isQuiet, ends);
+  try {
+    const application =
+      translated(process, argv, cwd) ??
+      pythonApplication(process, argv, cwd) ??
+      applicationOf(argv, process.env, (path) => process.fs.read(normalizePath(path, cwd)));
+    if (application) return new WebApp(process, cwd, application, isQuiet, ends);
+  } catch (error) {
+    if (!(error instanceof ProgramError)) throw error;
+    standsIn(process);
+    const file = pythonApplication(process, argv, cwd)?.file;
+    if (file !== undefined && !serving.test(wholeProgram(process, file))) return failed(process, error.message);
+  }
+  standsIn(process);
+  unknown.add(process);
+  return undefined;
+}

@@ -1,0 +1,42 @@
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { optionValue } from '../../../../simulation/unix/option-value';
+import type { Process } from '../../../../simulation/unix/process';
+import { toolName } from '../../../../simulation/unix/table';
+import { commandsOf } from './front-end';
+import { compileTypeScript } from './tsc';
+
+/** It needs a package that isn't simulated, so it is taken as a server. */
+const nestMain = "// The simulation doesn't compile this program.\nrequire('@nestjs/core').NestFactory.create();\n";
+
+/** A call of `tsc` that writes files. */
+const compiles =
+  /(?:^|[;&] *|\b(?:exec|npx|pnpm|yarn) |\/)tsc(?![\w-])(?![^;&\n]* (?:--noEmit|--version|-v)\b)([^;&|\n]*)/m;
+
+/** The other commands of a script don't run, so the program would lack the files that they copy. */
+const movesFiles = /\b(?:cd|copy\w*|cp(?:Sync|x|y)?|mv|ncp|rsync)\b/;
+
+/** Leaves stand-ins for the runtime that `jlink` makes and the main file of `nest build`, and makes the files of `tsc`. */
+export function buildOutput(process: Process): void {
+  const { argv, cwd, fs } = process;
+  const leave = (name: string, text: string, mode: number): void => {
+    const path = normalizePath(name, cwd);
+    if (fs.exists(path)) return;
+    fs.write(path, text);
+    fs.change(path, { mode });
+  };
+  const runtime = toolName(argv[0] ?? '') === 'jlink' ? optionValue(argv, '--output') : undefined;
+  const version = process.env.get('JAVA_VERSION');
+  if (runtime) leave(`${runtime}/bin/java`, '\x7fELF', 0o755);
+  if (runtime && version) leave(`${runtime}/release`, `JAVA_VERSION="${version}"\n`, 0o644);
+  const commands = commandsOf(process);
+  const isNest = /\bnest build\b/.test(commands);
+  const call = compiles.exec(commands);
+  if (!isNest && !call) return;
+  const after = /"post(?:build|compile)":.*/.exec(fs.read(normalizePath('package.json', cwd)) ?? '') ?? '';
+  if (!isNest && !movesFiles.test(`${commands} ${after}`)) compileTypeScript(process, call![1]!.trim().split(/\s+/));
+  const settings = fs.read(normalizePath('tsconfig.json', cwd)) ?? '';
+  if (!isNest && /"noEmit":\s*true/.test(settings)) return;
+  const folder = /^[^/\n]*"outDir":\s*"([^"]+)/m.exec(settings)?.[1];
+  if (isNest) leave(`${folder ?? 'dist'}/main.js`, nestMain, 0o644);
+  else if (folder && !fs.exists(normalizePath(folder, cwd))) fs.makeFolder(normalizePath(folder, cwd));
+}

@@ -1,0 +1,117 @@
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { optionValue } from '../../../../simulation/unix/option-value';
+import type { Process } from '../../../../simulation/unix/process';
+import { toolName } from '../../../../simulation/unix/table';
+
+/** Where a tool for pages finds the start page and the files that it copies, and where it puts them. */
+interface Layout {
+  /** A tool that generates its start page has none. */
+  readonly page?: string;
+  readonly copied: string;
+  readonly target: string;
+}
+
+function jsonIn({ fs, cwd }: Process, name: string) {
+  try {
+    return Object(JSON.parse(fs.read(normalizePath(name, cwd)) ?? ''));
+  } catch {
+    return {};
+  }
+}
+
+function angularTarget(process: Process): string {
+  const [[name = '', project = {}] = []] = Object.entries(Object(jsonIn(process, 'angular.json').projects));
+  const { builder, options } = Object(Object(project).architect?.build);
+  const place = options?.outputPath ?? `dist/${name}`;
+  const { base = place, browser = 'browser' } = Object(place);
+  return /:application$/.test(builder) ? `${base}/${browser}` : String(base);
+}
+
+/** The text of a tool's file of settings, without lines that are comments. */
+const settingsOf = ({ fs, cwd }: Process, tool: string): string =>
+  ['js', 'ts', 'mjs', 'mts', 'cjs']
+    .map((end) => fs.read(normalizePath(`${tool}.config.${end}`, cwd)))
+    .join('\n')
+    .replace(/^\s*\/\/.*/gm, '');
+
+function hugoLayout(words: readonly string[], { fs, cwd }: Process): Layout {
+  // Hugo's images work in `/src`.
+  const source = optionValue(words, '--source', '-s') ?? (cwd === '/' && fs.isFolder('/src') ? '/src' : '.');
+  const folder = normalizePath(source, cwd);
+  const settings = ['hugo', 'config'].flatMap((name) =>
+    ['toml', 'yaml'].map((end) => fs.read(`${folder}/${name}.${end}`)),
+  );
+  const named = /^publishDir\s*[=:]\s*['"]?([^'"\s]+)/im.exec(settings.join('\n'))?.[1];
+  const target = optionValue(words, '--destination', '-d') ?? named ?? 'public';
+  return { copied: normalizePath('static', folder), target: normalizePath(target, folder) };
+}
+
+/** The layout of Next.js, Astro or Hugo, where it builds a site that needs no server of its own. */
+function generatedLayout(command: string, process: Process): Layout | undefined {
+  const hugo = /(?:^|&& |\n)(?:\S*\/)?hugo(?: build)?( -[^&\n]*)? *(?:$|&|\n)/.exec(command);
+  if (hugo) return hugoLayout(hugo[1]?.split(' ') ?? [], process);
+  const tool = /\b(astro|next) build\b/.exec(command)?.[1];
+  if (!tool) return undefined;
+  const settings = settingsOf(process, tool);
+  const named = /\b(?:dist|out)Dir:\s*['"]([^'"]+)/.exec(settings)?.[1];
+  if (tool === 'astro') return /\badapter\b/.test(settings) ? undefined : { copied: 'public', target: named ?? 'dist' };
+  if (/\bnext export\b/.test(command)) return { copied: 'public', target: 'out' };
+  return /\boutput:\s*['"]export/.test(settings) ? { copied: 'public', target: named ?? 'out' } : undefined;
+}
+
+function layoutOf(command: string, process: Process): Layout | undefined {
+  if (/\bng build\b/.test(command)) return { page: 'src/index.html', copied: 'public', target: angularTarget(process) };
+  const page = 'public/index.html';
+  if (/\b(?:react-scripts|craco) build\b/.test(command)) return { page, copied: 'public', target: 'build' };
+  if (/\bvue-cli-service build\b/.test(command)) return { page, copied: 'public', target: 'dist' };
+  if (!/\bvite build\b/.test(command)) return generatedLayout(command, process);
+  return {
+    page: 'index.html',
+    copied: 'public',
+    target: /\boutDir:\s*['"]([^'"]+)/.exec(settingsOf(process, 'vite'))?.[1] ?? 'dist',
+  };
+}
+
+/** A command line, or the project's script that `npm run NAME` or `yarn NAME` runs, with a line for each script that this one calls. */
+export function commandsOf(process: Process): string {
+  const [name = '', ...words] = process.argv;
+  if (!/^(?:bun|npm|pnpm|yarn)$/.test(toolName(name))) return process.argv.join(' ');
+  const script = words.find((word) => word !== 'run' && !word.startsWith('-')) ?? '';
+  const scripts = Object(jsonIn(process, 'package.json').scripts);
+  if (!Object.hasOwn(scripts, script)) return process.argv.join(' ');
+  const called = new Set([script]);
+  for (const one of called) {
+    const calls = String(scripts[one]).match(/\b(?:bun|npm|pnpm|yarn|run-[ps]|concurrently)\b[^&;|]*/g) ?? [];
+    for (const word of calls.join(' ').split(/[\s"']+(?:npm:)?/)) {
+      const fits = (other: string) =>
+        other === word || (/.\*$/.test(word) && other.startsWith(word.replace(/\*+$/, '')));
+      for (const other of Object.keys(scripts).filter(fits)) called.add(other);
+    }
+  }
+  return [...called].map((one) => scripts[one]).join('\n');
+}
+
+const generatedPage = "<!DOCTYPE html>\n<p>The simulation doesn't generate the pages of this site.</p>\n";
+
+/** Makes the folder that a tool for pages builds: the start page and the public files, without scripts. */
+export function buildPages(process: Process): boolean {
+  const { cwd, fs } = process;
+  const layout = layoutOf(commandsOf(process), process);
+  if (!layout) return false;
+  const target = normalizePath(layout.target, cwd);
+  const page = layout.page === undefined ? generatedPage : fs.read(normalizePath(layout.page, cwd));
+  if (page === undefined) return false;
+  const copy = (from: string, to: string): void => {
+    fs.makeFolder(to);
+    for (const name of fs.list(from)) {
+      if (`${from}/${name}` === target) continue;
+      if (fs.isFolder(`${from}/${name}`)) copy(`${from}/${name}`, `${to}/${name}`);
+      else fs.write(`${to}/${name}`, fs.read(`${from}/${name}`) ?? '');
+    }
+  };
+  copy(normalizePath(layout.copied, cwd), target);
+  // A page that the real tool has generated stays.
+  if (layout.page === undefined && fs.exists(`${target}/index.html`)) return true;
+  fs.write(`${target}/index.html`, page.replaceAll('%PUBLIC_URL%', '').replaceAll('<%= BASE_URL %>', '/'));
+  return true;
+}

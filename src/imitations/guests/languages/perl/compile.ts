@@ -1,0 +1,290 @@
+// Makes functions from the Perl of one-liners: scalars, conditions, matches and substitutions, without loops.
+import { numberOf } from '../../../../simulation/unix/awk/values';
+import { matchesOf } from './patterns';
+import type { Scalar, State } from './values';
+import { isTrue, limited, listed, operators, plain, quotemeta, text, truth, unary } from './values';
+
+export interface Code {
+  (state: State): Scalar;
+  /** The name of the variable that it reads. */
+  readonly place?: (state: State) => string;
+  /** A match, which gives its groups where a list is wanted. */
+  readonly isMatch?: boolean;
+}
+
+/** Binary operators, the weakest first. */
+const levels = [/\|\||\/\//y, /&&/y, /[=!]=|(?:eq|ne)\b/y, /[<>]=?/y, /[-+.](?![=.])/y, /[*/%](?![=*/])|x(?![a-z=])/y];
+const closing: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '<': '>' };
+const escapes: Readonly<Record<string, string>> = { e: '\x1b', n: '\n', r: '\r', t: '\t' };
+const end = /(?=[;})]|$|(?:and|if|or|unless)\b)/y;
+
+const variable = (place: NonNullable<Code['place']>): Code =>
+  Object.assign((state: State) => state.scalars.get(place(state)), { place });
+const topic = variable(() => '_');
+
+function combined(sign: string, left: Code, right: Code): Code {
+  const work = operators[sign];
+  if (work) return (state) => work(left(state), right(state));
+  return (state) => {
+    const value = left(state);
+    return (sign === '//' ? value !== undefined : isTrue(value) === (sign === '||')) ? value : right(state);
+  };
+}
+
+/** Reads a program. It throws at the first text that isn't simulated. */
+export class Compiler {
+  readonly BEGIN: Code[] = [];
+  readonly END: Code[] = [];
+  #at = 0;
+  #hasFractions = false;
+
+  constructor(private readonly source: string) {}
+
+  program(): Code {
+    const code = this.#statements();
+    this.#need(/$/y);
+    return code;
+  }
+
+  #refuse(): never {
+    throw new Error(`"${this.source.slice(Math.max(0, this.#at - 10), this.#at + 20)}"`);
+  }
+
+  #next(pattern: RegExp): string | undefined {
+    pattern.lastIndex = this.#at;
+    const found = pattern.exec(this.source)?.[0];
+    this.#at += found?.length ?? 0;
+    return found;
+  }
+
+  /** As `#next`, behind blanks and comments. */
+  #take(pattern: RegExp): string | undefined {
+    this.#next(/(?:\s|#.*)*/y);
+    return this.#next(pattern);
+  }
+
+  #need(pattern: RegExp): string {
+    return this.#take(pattern) ?? this.#refuse();
+  }
+
+  #closed<Result>(result: Result, bracket = /\)/y): Result {
+    this.#need(bracket);
+    return result;
+  }
+
+  #statements(): Code {
+    const all: Code[] = [];
+    while (this.#take(/(?=\}|$)/y) === undefined) {
+      const used = this.#take(/use (?:strict|warnings|Time::HiRes[^;]*);|;|\$\| *(?:= *1|\+\+)/y);
+      this.#hasFractions ||= /\btime\b/.test(used ?? '');
+      if (used) continue;
+      const moment = this.#take(/(?:BEGIN|END)\b/y) as 'BEGIN' | 'END' | undefined;
+      if (moment) this[moment].push(this.#block());
+      else if (this.#take(/undef \$\/|\$\/ *= *undef/y)) all.push(({ scalars }) => truth(scalars.delete('/')));
+      else all.push(this.#statement());
+    }
+    return (state) => all.reduce<Scalar>((_, code) => code(state), undefined);
+  }
+
+  #block(): Code {
+    this.#need(/\{/y);
+    return this.#closed(this.#statements(), /\}/y);
+  }
+
+  #statement(): Code {
+    const first = this.#take(/(?:if|unless)\b/y);
+    if (first) {
+      this.#need(/\(/y);
+      const [condition, yes] = [this.#closed(this.#expression()), this.#block()];
+      const no = this.#take(/els(?=if\b)/y) ? this.#statement() : this.#take(/else\b/y) ? this.#block() : undefined;
+      return (state) => (isTrue(condition(state)) === (first === 'if') ? yes(state) : no?.(state));
+    }
+    const code = this.#expression();
+    const last = this.#take(/(?:if|unless)\b/y);
+    return this.#closed(last ? combined(last === 'if' ? '&&' : '||', this.#expression(), code) : code, /(?=[;}]|$)/y);
+  }
+
+  #expression(): Code {
+    let code = this.#assignment();
+    while (this.#take(/and\b/y)) code = combined('&&', code, this.#assignment());
+    return this.#take(/or\b/y) ? combined('||', code, this.#expression()) : code;
+  }
+
+  #assignment(): Code {
+    if (this.#take(/not\b(?! *\()/y)) return negated(this.#assignment());
+    const left = this.#binary(0);
+    if (left.isMatch && this.#take(/\.\./y)) {
+      const right = this.#pattern(topic) ?? this.#refuse();
+      let isWithin = false;
+      return (state) => {
+        if (!isWithin && !isTrue(left(state))) return '';
+        isWithin = !isTrue(right(state));
+        return 1;
+      };
+    }
+    if (this.#take(/\?/y)) {
+      const [yes, no] = [this.#closed(this.#assignment(), /:/y), this.#assignment()];
+      return (state) => (isTrue(left(state)) ? yes : no)(state);
+    }
+    const sign = this.#take(/[-+*/.]?=/y);
+    if (!sign) return left;
+    return this.#storing(left, sign === '=' ? this.#assignment() : combined(sign[0]!, left, this.#assignment()));
+  }
+
+  #storing({ place = this.#refuse() }: Code, code: Code): Code {
+    return (state) => {
+      const value = code(state);
+      state.scalars.set(place(state), value);
+      return value;
+    };
+  }
+
+  #binary(level: number): Code {
+    const signs = levels[level];
+    if (!signs) {
+      const term = this.#term();
+      const sign = this.#take(/[=!]~/y);
+      const code = sign ? (this.#pattern(term) ?? this.#refuse()) : term;
+      return sign === '!~' ? negated(code) : code;
+    }
+    let code = this.#binary(level + 1);
+    for (let sign = this.#take(signs); sign; sign = this.#take(signs))
+      code = combined(sign, code, this.#binary(level + 1));
+    return code;
+  }
+
+  #term(): Code {
+    if (this.#take(/!/y)) return negated(this.#term());
+    if (this.#take(/-(?=[\d$(])/y)) return combined('-', () => 0, this.#term());
+    // A list on the left of an assignment takes a list.
+    if (this.#take(/\(/y)) return this.#closed(this.#expression(), /\)(?!\s*=[^=~])/y);
+    const number = this.#take(/(?:0|[1-9]\d*)(?:\.\d+)?(?:e\d+)?(?!\w)/y);
+    if (number) return () => Number(number);
+    if (this.#take(/(?:my +(?=\$\w+ *= ))?\$/y)) {
+      const code = this.#variable();
+      const one = () => 1;
+      return this.#take(/\+\+/y) ? combined('-', this.#storing(code, combined('+', code, one)), one) : code;
+    }
+    if (this.#take(/(?=")|qq\b/y) !== undefined) return new Compiler(this.#quoted()).#filled('text');
+    if (this.#take(/(?=')|q\b/y) !== undefined) {
+      const value = this.#quoted().replace(/\\([\\'])/g, '$1');
+      return () => value;
+    }
+    return this.#pattern(topic) ?? this.#call(this.#need(/\w+(?:::\w+)*/y));
+  }
+
+  #call(name: string): Code {
+    const isOpen = this.#take(/\(/y);
+    const closed = (code: Code) => (isOpen ? this.#closed(code) : code);
+    const alone = plain.get(name === 'time' && this.#hasFractions ? 'Time::HiRes::time' : name);
+    if (alone) return closed(alone);
+    const isEmpty = this.#take(end) !== undefined;
+    const ofOne = unary.get(name);
+    if (ofOne) {
+      const value = isEmpty ? topic : isOpen ? this.#assignment() : this.#binary(4);
+      return closed((state) => ofOne(value(state)));
+    }
+    const work = listed.get(name) ?? this.#refuse();
+    const values = isEmpty ? [] : [this.#assignment()];
+    while (this.#take(/,/y)) values.push(this.#assignment());
+    if (values.some(({ isMatch }) => isMatch)) this.#refuse();
+    return closed((state) =>
+      work(
+        values.map((value) => value(state)),
+        state,
+      ),
+    );
+  }
+
+  /** The variable behind a `$`. */
+  #variable(): Code {
+    const written = this.#next(/\{\w+\}|[1-9]\d*|[a-z_]\w*|[&.]/iy) ?? this.#refuse();
+    const name = written.replace(/[{}]/g, '');
+    if (/^[\d&]/.test(name)) return ({ groups }) => groups[Number(name) || 0];
+    if (name === written && this.#next(/\[/y)) {
+      const index = this.#closed(this.#expression(), /\]/y);
+      return name === 'F' || name === 'ARGV' ? (state) => state.lists[name].at(numberOf(index(state))) : this.#refuse();
+    }
+    if (name !== written || !this.#next(/\{/y)) return variable(() => name);
+    const word = this.#take(/\w+(?=\})/y);
+    const key = this.#closed(word ? () => word : this.#expression(), /\}/y);
+    return variable((state) => `${name}{${text(key(state))}`);
+  }
+
+  /** The text between the next sign and its partner. */
+  #quoted(): string {
+    const open = this.#next(/\s*[^\w\s]/y)?.trim() ?? this.#refuse();
+    const start = this.#at;
+    for (let depth = 1; depth > 0; ) {
+      const letter = this.#next(/\\.|./sy) ?? this.#refuse();
+      depth += letter === (closing[open] ?? open) ? -1 : Number(letter === open);
+    }
+    const inner = this.source.slice(start, this.#at - 1);
+    return closing[open] ? inner : inner.replace(/\\(.)/gs, (whole, letter) => (letter === open ? letter : whole));
+  }
+
+  /** The source as a text with variables and escapes, up to `\E`. */
+  #filled(kind: 'pattern' | 'replacement' | 'text', isInner = false): Code {
+    const parts: Code[] = [];
+    while (this.#at < this.source.length && !(isInner && this.#next(/\\E/y))) {
+      const change = this.#next(/\\[LQU]/y);
+      if (change) {
+        const inner = this.#filled(kind, true);
+        const work = change === '\\Q' ? quotemeta : unary.get(change === '\\L' ? 'lc' : 'uc')!;
+        parts.push((state) => work(text(inner(state))));
+      } else if (this.#next(/\$(?![|)]|$)/y) || (kind === 'replacement' && this.#next(/\\(?=[1-9](?!\d))/y)))
+        parts.push(this.#variable());
+      else {
+        const piece = this.#next(/[^\\$@]+|\\x[\da-fA-F]{2}|\\.|\$|@(?![\w{$])/sy) ?? this.#refuse();
+        const value =
+          kind !== 'pattern' && piece[0] === '\\' ? this.#escaped(piece.slice(1)) : piece.replace(/^\\e/, '\x1b');
+        parts.push(() => value);
+      }
+    }
+    return (state) => limited(parts.map((part) => text(part(state))).join(''));
+  }
+
+  #escaped(name: string): string {
+    if (name.length > 1) return String.fromCharCode(Number.parseInt(name.slice(1), 16));
+    return escapes[name] ?? (/[a-z\d]/i.test(name) ? this.#refuse() : name);
+  }
+
+  /** A match or a substitution of `subject`; undefined where none comes next. */
+  #pattern(subject: Code): Code | undefined {
+    const kind = this.#take(/[ms](?=[^\w\s'])|(?=\/)/y);
+    if (kind === undefined) return undefined;
+    const isPaired = this.source[this.#at]! in closing;
+    const pattern = new Compiler(this.#quoted() || this.#refuse()).#filled('pattern');
+    if (kind === 's' && !isPaired) this.#at--;
+    const other = kind === 's' && new Compiler(this.#quoted());
+    const flags = this.#next(other ? /[gims]*e?[gims]*(?!\w)/y : /[ims]*(?!\w)/y) ?? this.#refuse();
+    if (!other) {
+      const code: Code = (state) => {
+        const [match] = matchesOf(text(pattern(state)), flags, text(subject(state)));
+        state.groups = match?.groups ?? state.groups;
+        return truth(match !== undefined);
+      };
+      return Object.assign(code, { isMatch: true });
+    }
+    const replacement = flags.includes('e') ? other.program() : other.#filled('replacement');
+    const place = subject.place ?? this.#refuse();
+    return (state) => {
+      const [name, old] = [place(state), text(subject(state))];
+      let [result, from, count] = ['', 0, 0];
+      for (const match of matchesOf(text(pattern(state)), flags, old)) {
+        state.groups = match.groups;
+        result = limited(result + old.slice(from, match.start) + text(replacement(state)));
+        from = match.end;
+        count++;
+        if (!flags.includes('g')) break;
+      }
+      state.scalars.set(name, result + old.slice(from));
+      return count || '';
+    };
+  }
+}
+
+const negated =
+  (code: Code): Code =>
+  (state) =>
+    truth(!isTrue(code(state)));

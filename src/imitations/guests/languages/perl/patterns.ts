@@ -1,0 +1,43 @@
+// Perl's regular expressions.
+import type { Match } from '../../../../simulation/unix/library/expression';
+import { Expression, endless, native } from '../../../../simulation/unix/library/expression';
+
+/** An escape, a list, or a sign that flags change. */
+const sign = /\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|[$^.]/gs;
+
+/** The places in a text that fit an expression. Throws for one that isn't simulated. */
+export function* matchesOf(given: string, flags: string, text: string): Generator<Match, void> {
+  const inline = /^\(\?([ims]+)\)/.exec(given);
+  if (inline) return yield* matchesOf(given.slice(inline[0].length), flags + inline[1], text);
+  const source = given.replace(sign, (one) => ({ '\\h': '[ \\t]', '\\R': '(?:\\r\\n|[\\n-\\r])' })[one] ?? one);
+  const byLines = flags.includes('m');
+  // Perl's `$` also fits before a last line end. The safe engine can say that only for one line.
+  const isSubtle = !byLines && /(?<!\\)\$/.test(source) && /\n./s.test(text);
+  if (!isSubtle && !/\(\?<?[=!]|\\[1-9KZ]/.test(source)) {
+    const own = source.replace(sign, (one) => (one === '$' ? '(?m:$)' : one));
+    // No line begins at the end of a text.
+    for (const match of Expression.of(`(?${flags.replace(/[^ims]/g, '')}:${own})`, { first: true }).all(text))
+      if (match.start === 0 || match.start < text.length || !/^\^[^|]*$/.test(source)) yield match;
+    return;
+  }
+  if (endless.test(source) || /\|[^()]*\)[*+{]/.test(source)) throw new Error('an expression that may never end');
+  const signs: Readonly<Record<string, string>> = {
+    $: byLines ? '(?![^\\n])' : '(?=\\n?$)',
+    '^': byLines ? '(?:^|(?<=\\n)(?!$))' : '^',
+    '.': flags.includes('s') ? '[\\s\\S]' : '[^\\n]',
+    '\\A': '^',
+    '\\z': '$',
+    '\\Z': '(?=\\n?$)',
+    '\\K': '(?<kept>)',
+  };
+  const own = source.replace(sign, (one) => {
+    if (!signs[one] && /^\\(?![bBdDnrsStwWx])[A-Za-z]/.test(one)) throw new Error(one);
+    return signs[one] ?? one;
+  });
+  for (const match of text.matchAll(native(own, flags.includes('i') ? 'dgi' : 'dg'))) {
+    const kept = match.indices!.groups?.kept;
+    const [start, end] = [kept?.[0] ?? match.index, match.index + match[0].length];
+    const groups = match.filter((_, at) => at > 0 && (!kept || match.indices![at] !== kept));
+    yield { start, end, groups: [text.slice(start, end), ...groups] };
+  }
+}

@@ -1,0 +1,132 @@
+// Perl's scalars, with their operators and functions.
+import { bytesOf } from '../../../../formats/octets';
+import { second } from '../../../../simulation/runtime';
+import { formatted } from '../../../../simulation/unix/awk/functions';
+import { numberOf, textOf } from '../../../../simulation/unix/awk/values';
+import type { Process } from '../../../../simulation/unix/process';
+import { floating } from '../../../../simulation/unix/programs/printf';
+
+export type Scalar = number | string | undefined;
+
+/** The state of a program that runs. */
+export interface State {
+  readonly process: Process;
+  /** Scalars by name, also `_`, `.` and `\`, and the members of hashes as `ENV{HOME`. */
+  readonly scalars: Map<string, Scalar>;
+  readonly lists: Record<'ARGV' | 'F', string[]>;
+  /** Texts of the last match, the whole first. */
+  groups: readonly Scalar[];
+  write(text: string): void;
+}
+
+/** Ends the program with a status, or without one the work on a line. */
+export class Leave {
+  constructor(readonly status?: number) {}
+}
+
+const digits = (value: number): string => floating('g', value, 15);
+export const text = (value: Scalar): string => textOf(value, digits);
+export const isTrue = (value: Scalar): boolean => Boolean(value) && value !== '0';
+export const truth = (value: boolean): Scalar => (value ? 1 : '');
+
+/** Letters that a text may have. */
+const longest = 2 ** 26;
+
+export function limited(value: string, times = 1): string {
+  if (value.length * times > longest) throw new Error('a text of more than 64 MiB');
+  return value.repeat(times);
+}
+
+function divisor(value: number): number {
+  if (value === 0) throw new Error('a division by zero');
+  return value;
+}
+
+/** Texts have letters here, where Perl has bytes. */
+function ascii(code: number): number {
+  if (code > 127) throw new Error('a byte beyond ASCII');
+  return code;
+}
+
+type Operator = (left: Scalar, right: Scalar) => Scalar;
+const ofNumbers =
+  (work: (left: number, right: number) => Scalar): Operator =>
+  (left, right) =>
+    work(numberOf(left), numberOf(right));
+
+export const operators: Readonly<Record<string, Operator>> = {
+  '+': ofNumbers((a, b) => a + b),
+  '-': ofNumbers((a, b) => a - b),
+  '*': ofNumbers((a, b) => a * b),
+  '/': ofNumbers((a, b) => a / divisor(b)),
+  '%': ofNumbers((a, b) => Math.trunc(a) - Math.trunc(b) * Math.floor(Math.trunc(a) / divisor(Math.trunc(b)))),
+  '==': ofNumbers((a, b) => truth(a === b)),
+  '!=': ofNumbers((a, b) => truth(a !== b)),
+  '<': ofNumbers((a, b) => truth(a < b)),
+  '>': ofNumbers((a, b) => truth(a > b)),
+  '<=': ofNumbers((a, b) => truth(a <= b)),
+  '>=': ofNumbers((a, b) => truth(a >= b)),
+  eq: (a, b) => truth(text(a) === text(b)),
+  ne: (a, b) => truth(text(a) !== text(b)),
+  '.': (a, b) => limited(text(a) + text(b)),
+  x: (a, b) => limited(text(a), Math.max(0, numberOf(b))),
+};
+
+export const quotemeta = (value: string): string => value.replace(/[^\w\x80-\uffff]/g, '\\$&');
+
+/** Functions of one value, which is `$_` where they get none. */
+export const unary = new Map<string, (value: Scalar) => Scalar>([
+  ['abs', (value) => Math.abs(numberOf(value))],
+  ['chr', (value) => String.fromCharCode(ascii(numberOf(value)))],
+  ['defined', (value) => truth(value !== undefined)],
+  ['exists', (value) => truth(value !== undefined)],
+  ['hex', (value) => Number.parseInt(text(value), 16) || 0],
+  ['int', (value) => Math.trunc(numberOf(value))],
+  ['lc', (value) => text(value).replace(/[A-Z]+/g, (word) => word.toLowerCase())],
+  ['length', (value) => bytesOf(text(value)).length],
+  ['ord', (value) => ascii(text(value).charCodeAt(0) || 0)],
+  ['uc', (value) => text(value).replace(/[a-z]+/g, (word) => word.toUpperCase())],
+]);
+
+const sprintf = ([format, ...values]: readonly Scalar[]) => formatted(text(format), values, digits);
+
+function print({ scalars, write }: State, values: readonly Scalar[], end: Scalar): Scalar {
+  write([...(values.length > 0 ? values : [scalars.get('_')]), end].map(text).join(''));
+  return 1;
+}
+
+/** Functions of a list. */
+export const listed = new Map<string, (values: readonly Scalar[], state: State) => Scalar>([
+  ['print', (values, state) => print(state, values, state.scalars.get('\\'))],
+  ['printf', (values, state) => print(state, [sprintf(values)], '')],
+  ['say', (values, state) => print(state, values, '\n')],
+  ['sprintf', sprintf],
+  [
+    'exit',
+    ([status]) => {
+      throw new Leave(numberOf(status) & 0xff);
+    },
+  ],
+]);
+
+/** Functions without arguments. */
+export const plain = new Map<string, (state: State) => Scalar>([
+  ['Time::HiRes::time', ({ process }) => process.sim.now / second],
+  ['time', ({ process }) => Math.floor(process.sim.now / second)],
+  ['shift', ({ lists }) => lists.ARGV.shift()],
+  [
+    'next',
+    () => {
+      throw new Leave();
+    },
+  ],
+  [
+    'chomp',
+    ({ scalars }) => {
+      const line = text(scalars.get('_'));
+      const count = Number(scalars.has('/') && line.endsWith('\n'));
+      scalars.set('_', line.slice(0, line.length - count));
+      return count;
+    },
+  ],
+]);

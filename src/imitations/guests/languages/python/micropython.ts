@@ -1,0 +1,133 @@
+import { messageOf } from '../../../../api/errors';
+import type { Process } from '../../../../simulation/unix/process';
+import type { Interpreter, ProgramWorld } from '../runtime/interpreter';
+import { chanceOf, dateOf, MeteredProgram, OverBudget, ProgramError } from '../runtime/interpreter';
+import { waitingPrograms } from './calls';
+import { fromPython2 } from './python-2';
+import { preparedPython } from './text';
+
+/** The result of MicroPython's loader. */
+interface MicroPython {
+  readonly FS: {
+    mkdirTree(path: string): void;
+    stat(path: string, isLink?: boolean): object;
+    writeFile(path: string, text: string): void;
+  };
+  registerJsModule(name: string, module: object): void;
+  runPython(code: string): unknown;
+}
+
+type Load = (options: {
+  readonly program: object;
+  readonly heapsize: number;
+  readonly mostBytes: number;
+  readonly stdout: (line: string) => void;
+}) => MicroPython;
+
+/** MicroPython as `scripts/interpreters.mjs` prepares it. */
+export interface PythonLibrary {
+  /** Makes a loader with variables of its own, over what it sees of the world. */
+  make(globals: object, date: object, console: object): Load;
+  /** Its WebAssembly, as a text. */
+  readonly program: string;
+  /** Modules in Python that it lacks, by their files. */
+  readonly modules: Readonly<Record<string, string>>;
+}
+
+const silent = { log() {}, warn() {}, error() {} };
+const home = '/usr/local/lib/python3';
+const heap = 2 ** 20;
+
+/** A program in Python; `files` are those that it may open and import, by their paths. */
+export class Python implements Interpreter {
+  readonly #own: MicroPython;
+  readonly #program: MeteredProgram;
+  readonly #folders = new Set<string>();
+
+  constructor(
+    { make, program, modules }: PythonLibrary,
+    { now, entropy, ask, mostBytes, process }: ProgramWorld & { readonly process: Pick<Process, 'env'> },
+    files: Iterable<readonly [string, string]>,
+    main?: string,
+  ) {
+    // Each look at the clock takes a little, and each file that is written has a time.
+    const began = now();
+    let frozen: number | undefined = began;
+    const chance = entropy ?? chanceOf(frozen);
+    const getRandomValues = (numbers: Uint32Array | Uint8Array) => {
+      for (const at of numbers.keys()) numbers[at] = chance();
+      return numbers;
+    };
+    const globals = {
+      Int32Array,
+      Float64Array,
+      TextDecoder,
+      WebAssembly: (globalThis as unknown as { readonly WebAssembly: object }).WebAssembly,
+      WorkerGlobalScope: {},
+      crypto: { getRandomValues },
+    };
+    const stdout = (line: string) => void ask('print', JSON.stringify([1, `${line}\n`]));
+    this.#program = new MeteredProgram(program);
+    this.#own = make(
+      globals,
+      dateOf(() => frozen ?? now()),
+      silent,
+    )({ program: this.#program, heapsize: heap, mostBytes, stdout });
+    this.#own.registerJsModule('_host', { ask });
+    const { FS } = this.#own;
+    const { stat } = FS;
+    const unwritten = new Set(Object.keys(modules));
+    // A program needs few of the modules. An import looks for a folder or file first, and that is the moment to write it.
+    FS.stat = (path, isLink) => {
+      const before = frozen;
+      frozen = began;
+      const sought = `${path}/`;
+      for (const name of path.startsWith(`${home}/`) ? unwritten : []) {
+        if (!`${home}/${name}/`.startsWith(sought)) continue;
+        unwritten.delete(name);
+        this.#write(`${home}/${name}`, modules[name]!);
+      }
+      frozen = before;
+      return stat(path, isLink);
+    };
+    const isOld = process.env.get('PYTHON_VERSION')?.startsWith('2.');
+    const programs = [...files].map(
+      ([path, text]) => [path, preparedPython(isOld ? fromPython2(text) : text)] as const,
+    );
+    for (const [path, text] of waitingPrograms(programs, main)) this.#write(path, text);
+    this.#run(`import sys\nsys.path.insert(0, '${home}')\nimport _site`);
+    frozen = undefined;
+  }
+
+  start(): void {
+    this.#run('_site.start()');
+  }
+
+  answer(): void {
+    this.#run('_site.answer()');
+  }
+
+  /** `PythonWork` knows what it waits for. */
+  due(): undefined {}
+
+  /** Goes on after a wait, or with a signal. */
+  goOn(signal = 0): void {
+    this.#run(`_site.go_on(${signal})`);
+  }
+
+  #write(path: string, text: string): void {
+    const folder = path.slice(0, path.lastIndexOf('/')) || '/';
+    // To make a folder again costs more than to write a file.
+    if (!this.#folders.has(folder)) this.#own.FS.mkdirTree(folder);
+    this.#folders.add(folder);
+    this.#own.FS.writeFile(path, text);
+  }
+
+  #run(code: string): void {
+    try {
+      this.#program.run(() => this.#own.runPython(code));
+    } catch (error) {
+      throw error instanceof OverBudget ? error : new ProgramError(messageOf(error));
+    }
+  }
+}

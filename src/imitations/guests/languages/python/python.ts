@@ -1,0 +1,202 @@
+import { assumedText } from '../../../../api';
+import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
+import { standsIn } from '../../../../simulation/unix/built-program';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { readAll } from '../../../../simulation/unix/input';
+import { pythonAccess } from '../../../../simulation/unix/log-time';
+import { hostnameOf } from '../../../../simulation/unix/machine';
+import type { HttpAnswer, Process, Program } from '../../../../simulation/unix/process';
+import { forever, onTerminal } from '../../../../simulation/unix/process';
+import { isPythonServer, pythonServer } from '../../../../simulation/unix/programs/file-server';
+import type { HttpRequest } from '../../../../simulation/unix/programs/http';
+import type { Run } from '../../../../simulation/unix/run-command';
+import { ProgramError } from '../runtime/interpreter';
+import { interpreterLibrary } from '../runtime/library';
+import { forgiven } from '../runtime/missing-package';
+import { ProgramHost } from '../runtime/program-host';
+import { programFiles } from './files';
+import { jsonTool } from './json-tool';
+import { Python } from './micropython';
+import { PythonWork } from './work';
+
+/** The words of a command line for Python. */
+export interface PythonCommand {
+  /** The program itself, after `-c`. */
+  readonly code?: string;
+  readonly module?: string;
+  /** A file, or `-` for the input. */
+  readonly file?: string;
+  readonly words: readonly string[];
+  /** It writes at once what it prints. */
+  readonly isUnbuffered: boolean;
+}
+
+/** Reads `python [-u] [-c CODE | -m MODULE | FILE | -] [WORD...]`; undefined for other programs. */
+export function pythonCommand([name = '', ...words]: readonly string[]): PythonCommand | undefined {
+  if (!/(?:^|\/)python(?:[23](?:\.\d+)?)?$/.test(name)) return undefined;
+  let isUnbuffered = false;
+  for (let at = 0; at < words.length; at++) {
+    const word = words[at]!;
+    const rest = words.slice(at + 1);
+    const [, flags = '', option] = /^-([bBdEiIOPqsSuvx]*)([cm]?)$/.exec(word) ?? [];
+    if (word === '-' || !word.startsWith('-')) return { file: word, words: rest, isUnbuffered };
+    isUnbuffered ||= flags.includes('u');
+    if (option === 'c') return { code: rest[0] ?? '', words: rest.slice(1), isUnbuffered };
+    if (option === 'm') return { module: rest[0] ?? '', words: rest.slice(1), isUnbuffered };
+    if (/^-[WX]$/.test(word)) at++;
+  }
+  return { words: [], isUnbuffered };
+}
+
+/** The machine as `_system.py` wants to know it. Python keeps back what a program prints, unless a person looks on or wants it at once. */
+export const surroundings = (process: Process, isUnbuffered: boolean) => ({
+  env: Object.fromEntries(process.env),
+  hostname: hostnameOf(process),
+  user: process.user || 'root',
+  python: process.env.get('PYTHON_VERSION'),
+  pid: process.pid,
+  tty: onTerminal(process, 1),
+  keeps: !isUnbuffered && !process.env.get('PYTHONUNBUFFERED') && !onTerminal(process, 1),
+});
+
+/** The path of the program; undefined where that is a line of code or the input. */
+export function programPath({ fs }: Process, { code, file, module }: PythonCommand, cwd: string): string | undefined {
+  if (module === undefined)
+    return code === undefined && file !== '-' && file !== undefined ? normalizePath(file, cwd) : undefined;
+  const path = normalizePath(module.replaceAll('.', '/'), cwd);
+  return fs.isFolder(path) ? `${path}/__main__.py` : `${path}.py`;
+}
+
+const reasonOf = (why: string): string =>
+  why
+    .trim()
+    .split('\n')
+    .at(-1)!
+    .replace(/^Unknown(?:: )?/, '');
+
+/** A program that can't be run says why, and fails. One that computes without an end goes on as it would elsewhere. */
+export function* failing(process: Process, why: string): Run {
+  const reason = reasonOf(why);
+  // Python's own words say enough.
+  const isTold = why.startsWith('Traceback') && !why.includes('Unknown');
+  if (!isTold) standsIn(process);
+  process.stderr(isTold ? why : `python: the simulation can't run this program: ${reason}\n`);
+  if (reason.includes('computes for longer')) yield forever;
+  return 1;
+}
+
+/** A server closes the connection without a word. */
+export const noAnswer: HttpAnswer = { status: 502, headers: {}, body: '', raw: '' };
+
+/** The answer that a program gives. */
+export function givenAnswer({ status, headers, spellings, body }: Readonly<Record<string, unknown>>): HttpAnswer {
+  const texts = Object.entries(Object(headers)).map(([name, text]) => [name, String(text)]);
+  if (body === null) return noAnswer;
+  const names = Array.isArray(spellings) ? spellings.map(String) : undefined;
+  return { status: Number(status), headers: Object.fromEntries(texts), spellings: names, body: String(body) };
+}
+
+function* run(process: Process, command: PythonCommand): Run {
+  const { code, module } = command;
+  const { fs } = process;
+  const name = process.argv[0] ?? 'python';
+  const path = programPath(process, command, process.cwd);
+  const isInput = code === undefined && path === undefined;
+  const hasPrompt = isInput && process.tty === true && !process.outside && onTerminal(process, 0);
+  const plain = hasPrompt ? '' : (code ?? (isInput ? yield* readAll(process) : fs.read(path!)));
+  if (plain === undefined) {
+    const isFolder = fs.isFolder(path!);
+    const why = isFolder
+      ? `can't find '__main__' module in '${path}'`
+      : `can't open file '${path}': [Errno 2] No such file or directory`;
+    process.stderr(`${name}: ${module === undefined ? why : `No module named ${module}`}\n`);
+    return module === undefined && !isFolder ? 2 : 1;
+  }
+  if (plain.trimEnd() === assumedText) process.guesses?.('a script', true);
+  const title = path ?? (isInput ? '<stdin>' : '<string>');
+  const file = path ?? `/${title}`;
+  const input = !isInput && /\b(?:stdin|input)\b/.test(plain) ? yield* readAll(process) : '';
+  const argv = [code === undefined ? (command.file ?? path ?? '-') : '-c', ...command.words];
+  const folder = path === undefined ? process.cwd : path.replace(/\/[^/]*$/, '') || '/';
+  const program = {
+    ...surroundings(process, command.isUnbuffered),
+    file,
+    title,
+    plain,
+    argv,
+    folder,
+    input,
+    hasPrompt,
+  };
+  let port: number | undefined;
+  let logs = false;
+  let asked: HttpRequest | undefined;
+  let reply: HttpAnswer | undefined;
+  let lacking = '';
+  noteUnchecked(process.sim, 'language', 'Python');
+  const host = new ProgramHost(process, program, (kind, given, value) => {
+    if (kind === 'port') {
+      port = Number(given[0]);
+      logs = given[2] === true;
+    } else if (kind === 'request') return { client: '127.0.0.1', ...asked, python: 'Python/3.13.3', server: '' };
+    else if (kind === 'access' && asked?.isProbe) return true;
+    else if (kind === 'lacks') lacking = String(value);
+    else if (kind === 'answer') reply ??= givenAnswer(given);
+    else return work.answerTo(kind, value);
+    return true;
+  });
+  const work = new PythonWork(host, () => port !== undefined);
+  let stop: (() => void) | undefined;
+  try {
+    const python = new Python(
+      interpreterLibrary().python,
+      host,
+      [[file, plain], ...programFiles(process, folder, file)],
+      file,
+    );
+    python.start();
+    const answer = (request: HttpRequest): HttpAnswer => {
+      asked = request;
+      reply = undefined;
+      host.waited = 0;
+      try {
+        if (work.status === undefined) work.answer(python);
+      } catch (error) {
+        if (!(error instanceof ProgramError)) throw error;
+        if (work.status === undefined) {
+          standsIn(process);
+          reply ??= {
+            status: 200,
+            headers: {},
+            body: `# The simulation can't run this page: ${reasonOf(error.message)}\n`,
+          };
+        }
+      }
+      const sent = reply ?? noAnswer;
+      if (!request.isProbe && !logs && sent !== noAnswer)
+        process.stderr(pythonAccess(process.sim.now, request, sent.status));
+      return sent;
+    };
+    const status = yield* work.follow(python, false, () => {
+      if (port !== undefined) stop ??= process.listen?.(port, answer);
+    });
+    process.stderr(work.failure ?? '');
+    return work.isDoubtful ? forgiven(process) : (status ?? 0);
+  } catch (error) {
+    if (!(error instanceof ProgramError)) throw error;
+    return yield* failing(process, lacking || error.message);
+  } finally {
+    stop?.();
+    host.subscribers.close();
+  }
+}
+
+/** The program for a command line of Python; undefined for other programs, and for files that only the image's makers know. */
+export function pythonProgram(process: Process): Program | undefined {
+  if (isPythonServer(process.argv)) return pythonServer;
+  const command = pythonCommand(process.argv);
+  if (!command) return undefined;
+  if (command.module === 'json.tool') return jsonTool;
+  const path = process.hasUnlistedFiles ? programPath(process, command, process.cwd) : undefined;
+  return path === undefined || process.fs.exists(path) ? (process) => run(process, command) : undefined;
+}

@@ -1,0 +1,27 @@
+import { messageOf } from '../../../../api/errors';
+import { shellLibrary } from '../../../../simulation/unix/library/library';
+import { ProgramError } from '../runtime/interpreter';
+
+/** An expression, made ready. Throws a `ProgramError` for one that the engine refuses, as those that look ahead. */
+function compiled(expression: string, marks: number) {
+  try {
+    return shellLibrary().RE2JS.compile(expression, marks);
+  } catch (error) {
+    throw new ProgramError(`the regular expression ${expression}: ${messageOf(error)}`);
+  }
+}
+
+/** All matches of a regular expression: the text before each, its groups, and where it begins. The last one is the text behind them. */
+export function matchesOf(expression: string, flags: string, text: string): readonly (readonly unknown[])[] {
+  const { RE2JS } = shellLibrary();
+  const marks = (flags.includes('i') ? RE2JS.CASE_INSENSITIVE : 0) | (flags.includes('s') ? RE2JS.DOTALL : 0);
+  const matcher = compiled(flags.includes('m') ? `(?m)${expression}` : expression, marks).matcher(text);
+  const found: unknown[][] = [];
+  let end = 0;
+  while (matcher.find()) {
+    const groups = Array.from({ length: matcher.groupCount() + 1 }, (_, index) => matcher.group(index));
+    found.push([text.slice(end, matcher.start()), groups, matcher.start()]);
+    end = matcher.end();
+  }
+  return [...found, [text.slice(end)]];
+}

@@ -1,0 +1,242 @@
+import { millisecond, second } from '../../../../simulation/runtime';
+import type { Wait } from '../../../../simulation/unix/process';
+import { either, sleep } from '../../../../simulation/unix/process';
+import { connect } from '../../../../simulation/unix/programs/connection';
+import { signalled } from '../../../../simulation/unix/programs/kill';
+import type { Run } from '../../../../simulation/unix/run-command';
+import type { Interpreter } from '../runtime/interpreter';
+import { interpreterLibrary } from '../runtime/library';
+import type { Command } from '../runtime/program-commands';
+import { Commands, ran } from '../runtime/program-commands';
+import type { ProgramHost } from '../runtime/program-host';
+import { linesBefore } from './calls';
+import { statementsOf } from './prompt';
+import { givenLine } from './text';
+
+/** Errors that a program may have because the simulation's Python is smaller than the real one. */
+const doubtful =
+  /^(?:ImportError|SyntaxError|NotImplementedError|MemoryError)\b|^AttributeError: (?:module |'(?:str|match|type|module)')|^TypeError: (?:extra keyword|function)|^OSError: \d+$/;
+
+const words: readonly (readonly [RegExp, string])[] = [
+  [/^ImportError: no module named (.*)/, 'ModuleNotFoundError: No module named $1'],
+  [/^(NameError: .*) isn't defined/, '$1 is not defined'],
+  [/^ZeroDivisionError: divide by zero/, 'ZeroDivisionError: division by zero'],
+  [/^IndexError: (list|tuple) index out of range/, 'IndexError: $1 index out of range'],
+  [/^ValueError: invalid syntax for integer with base/, 'ValueError: invalid literal for int() with base'],
+  [/^ValueError: syntax error in JSON/, 'json.decoder.JSONDecodeError: Expecting value: line 1 column 1 (char 0)'],
+  [
+    /^TypeError: unsupported types for __(\w+)__: (.*), (.*)/,
+    'TypeError: unsupported operand type(s) for $1: $2 and $3',
+  ],
+  [/^(\w+): ?$/, '$1'],
+];
+
+const [notPermitted, noSuchProcess] = [1, 3];
+
+/** Whether a parser of the whole language finds a mistake, too. */
+function hasMistake(source: string): boolean {
+  const cursor = interpreterLibrary().pythonParser.parse(source).cursor();
+  while (cursor.next()) if (cursor.type.isError) return true;
+  return false;
+}
+
+/** Follows a program in Python through its waits to its end. */
+export class PythonWork {
+  /** Its exit code, once it ended. */
+  status: number | undefined;
+  /** Words for the error that ended it; undefined where it ended otherwise. */
+  failure: string | undefined;
+  /** The error may be one of the simulation alone. */
+  isDoubtful = false;
+  #wait: readonly [kind: string, value: unknown] | undefined;
+  #came: unknown = null;
+  #isTooLarge = false;
+  /** Signals that the program does something with. */
+  #heard: readonly unknown[] = [];
+  readonly #signals: number[] = [];
+  #wake: (() => void) | undefined;
+  /** It waits for nothing but time or requests. */
+  #isIdle = false;
+  #isAsked = false;
+  /** Files whose own level has become a function, so their lines have other numbers. */
+  readonly #moved = new Set<unknown>();
+  readonly #commands: Commands;
+
+  /** `serves`: the program waits for requests, and goes on without an end. */
+  constructor(
+    readonly host: ProgramHost,
+    readonly serves: () => boolean,
+  ) {
+    this.#commands = new Commands(host.process);
+    host.subscribers.onMessage = () => this.#isIdle && this.#wake?.();
+  }
+
+  get isIdle(): boolean {
+    return this.#isIdle;
+  }
+
+  /** Answers what `_program.py` asks; undefined for other questions. */
+  answerTo(kind: string, value: unknown): unknown {
+    switch (kind) {
+      case 'clock':
+        return this.host.process.sim.now / second + this.host.slept / 1_000;
+      case 'serves':
+        return this.serves();
+      case 'wait':
+        this.#wait = value as readonly [string, unknown];
+        return true;
+      case 'came': {
+        const came = this.#came;
+        this.#came = null;
+        return came ?? 'nothing';
+      }
+      case 'start':
+        return this.#commands.start(Object(value) as Command);
+      case 'job':
+        return this.#commands.result(Number(value)) ?? false;
+      case 'signal job':
+        this.#commands.signal(Number(Object(value)[0]), Number(Object(value)[1]));
+        return true;
+      case 'hears':
+        this.#heard = Array.isArray(value) ? value : [];
+        return true;
+      case 'exit':
+        this.status ??= Number(value) & 0xff;
+        return this.#rouse();
+      case 'moved':
+        this.#moved.add(value);
+        return true;
+      case 'thread':
+        return this.#rouse();
+      case 'raise':
+        this.#signals.push(Number(value));
+        return this.#rouse();
+      case 'kill': {
+        const { process } = this.host;
+        const entry = process.processes.get(Number(Object(value)[0]));
+        if (!entry) return noSuchProcess;
+        if (!signalled(process, entry, 0)) return notPermitted;
+        process.sim.after(0, () => signalled(process, entry, Number(Object(value)[1])));
+        return 0;
+      }
+      case 'failed':
+        ({
+          text: this.failure,
+          isDoubtful: this.isDoubtful,
+          isTooLarge: this.#isTooLarge,
+        } = this.#words(String(value)));
+        return true;
+      case 'traceback':
+        return this.#words(String(value));
+      default:
+        return undefined;
+    }
+  }
+
+  /** Lets the program go on behind the present request, which has given it something to do. */
+  #rouse(): true {
+    if (this.#isAsked) this.host.process.sim.after(0, () => this.#isIdle && this.#wake?.());
+    return true;
+  }
+
+  /** Lets the program answer a request. Where it sleeps meanwhile, its client waits and its threads don't. */
+  answer(python: Interpreter): void {
+    const before = [this.host.slept, this.#isAsked] as const;
+    this.#isAsked = true;
+    try {
+      python.answer();
+    } finally {
+      [this.host.slept, this.#isAsked] = before;
+    }
+  }
+
+  /**
+   * Waits and goes on as the program wants it, and gives its exit code. With `staysToHear` a server that only waits for requests
+   * still hears the signals that it handles. `rests` is called before each wait.
+   */
+  *follow(python: Interpreter, staysToHear = false, rests?: () => void): Run<number | undefined> {
+    const { host } = this;
+    const { process } = host;
+    process.signals.handler = (number) => {
+      if (number !== 2 && !this.#heard.includes(number)) return false;
+      this.#signals.push(number);
+      this.#wake?.();
+      return true;
+    };
+    const signal: Wait = (resume) => {
+      this.#wake = resume;
+      return () => {
+        this.#wake = undefined;
+      };
+    };
+    const statement = statementsOf(process);
+    for (;;) {
+      const wait = this.#wait;
+      this.#wait = undefined;
+      this.#commands.goOn();
+      if (host.slept > 0) yield sleep(process.sim, host.slept * millisecond);
+      host.slept = 0;
+      host.waited = 0;
+      // The kernel ends a program that needs more than its container may have.
+      if (this.#isTooLarge) process.exhaust?.();
+      if (this.status !== undefined) return this.status;
+      rests?.();
+      this.#isIdle = !wait || wait[0] === 'sleep';
+      if (!wait) {
+        if (!staysToHear || !this.serves() || this.#heard.length === 0) process.signals.handler = undefined;
+        if (!this.serves()) return undefined;
+        if (this.#signals.length === 0) yield signal;
+      } else if (wait[0] === 'command') this.#came = yield* ran(process, Object(wait[1]) as Command);
+      else if (wait[0] === 'job')
+        yield either(this.#commands.end(Number(Object(wait[1])[0]), Object(wait[1])[1]), signal);
+      else if (wait[0] === 'statement') this.#came = yield* statement(signal, () => this.#signals.length > 0);
+      else if (wait[0] === 'http') this.#came = yield* host.http(Object(wait[1]));
+      else if (wait[0] === 'port') {
+        const { host: name, port } = Object(wait[1]);
+        this.#came = (yield* connect(process, String(name), Number(port), second)).kind;
+      } else if (this.#signals.length === 0)
+        yield either(sleep(process.sim, Math.max(millisecond, Math.ceil(Number(wait[1]) * second))), signal);
+      if (this.status === undefined) python.goOn(this.#signals.shift());
+    }
+  }
+
+  /** A traceback of MicroPython as Python writes it: without our own modules, and with the lines of the program. `isRaised`: the program made the error itself. */
+  #words(text: string) {
+    const lines = text.trimEnd().split('\n');
+    // A message may have several lines.
+    let last = lines.splice(lines.findIndex((line, at) => at > 0 && !line.startsWith('  '))).join('\n');
+    let isDoubtful = doubtful.test(last);
+    const { file, title = file, plain } = this.host.program as { readonly [name: string]: string | undefined };
+    const source = plain ?? this.host.process.fs.read(file ?? '') ?? '';
+    // Python has the lines of files alone, and from 3.13 on those of `-c`.
+    const isNew = /^3\.(?:1[3-9]|[2-9]\d)/.test(this.host.process.env.get('PYTHON_VERSION') ?? '');
+    let lastLine = '';
+    const places = lines.slice(1).flatMap((line) => {
+      const [, path, number, inner] = /^ {2}File "(.*)", line (\d+)(?:, in (.*))?$/.exec(line) ?? [];
+      const isMoved = this.#moved.has(path === title ? file : path);
+      if (
+        path === undefined ||
+        path.startsWith('/usr/local/lib/python3/') ||
+        !/^[/<]/.test(path) ||
+        (line.endsWith('in <module>') && isMoved)
+      )
+        return [];
+      const own = path === title;
+      const whole = own ? source : (this.host.process.fs.read(path) ?? '');
+      const at = givenLine(whole, Number(number) - (isMoved ? linesBefore : 0));
+      const told = whole.split('\n')[at - 1]?.trim();
+      lastLine = told ?? '';
+      const isUnread = inner === undefined && last.startsWith('SyntaxError');
+      if (isUnread && hasMistake(whole)) isDoubtful = false;
+      return [
+        `  File "${path}", line ${at}${isUnread ? '' : `, in ${inner === '_program' || inner === undefined ? '<module>' : inner}`}`,
+        ...(told && (isUnread || path.startsWith('/') || (isNew && path === '<string>')) ? [`    ${told}`] : []),
+      ];
+    });
+    const isTooLarge = last.startsWith('MemoryError');
+    const isRaised = !isDoubtful && new RegExp(`^(?:.*[:;] *)?raise ${/^\w+/.exec(last)?.[0]}`).test(lastLine);
+    for (const [found, said] of words) last = last.replace(found, said);
+    if (isDoubtful) last += ' (the simulation may lack it)';
+    return { text: [lines[0], ...places, last, ''].join('\n'), isDoubtful, isTooLarge, isRaised };
+  }
+}

@@ -1,0 +1,321 @@
+import { cbc } from '@noble/ciphers/aes.js';
+import { md5, sha1 } from '@noble/hashes/legacy.js';
+import { scrypt } from '@noble/hashes/scrypt.js';
+import { sha256, sha512 } from '@noble/hashes/sha2.js';
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
+import type { DocumentOptions, ParseOptions, SchemaOptions, ToStringOptions } from 'yaml';
+import { parseAllDocuments, stringify } from 'yaml';
+import { messageOf } from '../../../../api/errors';
+import { databaseProtocols } from '../../../../api/lab-http';
+import { Template, TemplateError } from '../../../../formats/template';
+import { hostOf } from '../../../../simulation/network/address';
+import { comesInTime, delayAnswer } from '../../../../simulation/unix/answer-time';
+import { standsIn } from '../../../../simulation/unix/built-program';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { hostnameOf, usualMachine } from '../../../../simulation/unix/machine';
+import { limitOf } from '../../../../simulation/unix/memory';
+import type { Process } from '../../../../simulation/unix/process';
+import { addressesOf, hostAddresses } from '../../../../simulation/unix/programs/dns-client';
+import { databaseQuery, httpRequest } from '../../../../simulation/unix/programs/http';
+import { parseUrl } from '../../../../simulation/unix/programs/http-client';
+import { interfacesOf, routeFor, subnetOf } from '../../../../simulation/unix/programs/interfaces';
+import { KeptConnections } from '../../../../simulation/unix/programs/kept-connections';
+import { bcryptOf } from '../../../../simulation/unix/programs/passwords';
+import type { Run } from '../../../../simulation/unix/run-command';
+import { Sqlite } from '../../servers/sql/sqlite';
+import { matchesOf } from '../python/regexp';
+import type { ProgramWorld } from './interpreter';
+import { ProgramError } from './interpreter';
+import type { Command } from './program-commands';
+import { ranAtOnce } from './program-commands';
+import { ProgramSubscribers } from './program-subscribers';
+
+/** Milliseconds that a program may wait at a time. */
+const patience = 130_000;
+
+/** Bytes of data that a program may surely keep. Filling more would hold the simulation up. */
+const largestHeap = 2 ** 29;
+
+const hashes: Readonly<Record<string, (data: Uint8Array) => Uint8Array>> = { md5, sha1, sha256, sha512 };
+
+/** PyYAML reads YAML 1.1, in which it takes `y` and `n` for texts, and lets a later key win. */
+const likePyYaml: ParseOptions & DocumentOptions & SchemaOptions & ToStringOptions = {
+  version: '1.1',
+  uniqueKeys: false,
+  indentSeq: false,
+  singleQuote: true,
+  customTags: (tags) =>
+    tags.map((tag) =>
+      typeof tag === 'object' && tag.tag.endsWith(':bool') && 'test' in tag && tag.test
+        ? { ...tag, test: new RegExp(`(?=..)${tag.test.source}`) }
+        : tag,
+    ),
+};
+
+const refusals = [
+  ['EACCES', 13, 'Permission denied'],
+  ['EROFS', 30, 'Read-only file system'],
+] as const;
+
+type Given = Readonly<Record<string, unknown>>;
+
+/** The text that a template of Go makes of some data; undefined where it needs more than fields. */
+function filled(text: string, data: unknown): string | undefined {
+  try {
+    return new Template(text, { withoutDocker: true, missing: 'error' }).execute(data);
+  } catch (error) {
+    if (error instanceof TemplateError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Answers what the `modules` of the languages ask, from a process of the simulation. A program may ask by
+ * itself, so nothing is taken for granted.
+ */
+export class ProgramHost implements ProgramWorld {
+  /** Milliseconds that the program has waited, with its looks at the clock. */
+  waited = 0;
+  /** Milliseconds that it slept. */
+  slept = 0;
+  /** The last database that it asked wasn't there. */
+  isRefused = false;
+  readonly subscribers: ProgramSubscribers;
+  /** Milliseconds of its looks at the clock since it last slept. */
+  #looks = 0;
+  /** The connections of each session of `requests`. */
+  readonly #sessions = new Map<unknown, KeptConnections>();
+  /** Databases that it has a connection to. */
+  readonly #connected = new Set<string>();
+  #sqlite: ((question: Given) => object) | undefined;
+
+  /** `program` is what the interpreters' own start wants to know; `more` answers other questions: undefined for unknown ones. */
+  constructor(
+    readonly process: Process,
+    readonly program: Given,
+    readonly more: (kind: string, given: Given, value: unknown) => unknown,
+  ) {
+    this.subscribers = new ProgramSubscribers(process);
+  }
+
+  /** Each look at the clock takes a little, so that a program that waits for it goes on. After many looks it takes more. */
+  readonly now = (): number => {
+    const step = this.waited < 10_000 || this.#looks < 10_000 ? 1 : 10;
+    this.#looks += step;
+    return Math.floor(this.process.sim.now / 1_000) + this.#wait(step);
+  };
+
+  get entropy(): (() => number) | undefined {
+    return this.process.entropy;
+  }
+
+  /** Twice the container's limit, as heaps double when they grow, and the interpreter's own 16 MiB. */
+  get mostBytes(): number {
+    return 2 * Math.min(limitOf(this.process), largestHeap) + 2 ** 24;
+  }
+
+  readonly ask = (kind: string, text: string): string => {
+    const value = JSON.parse(text) as unknown;
+    const given = Object(value) as Given;
+    if (kind === 'lacks' || kind === 'doubts') standsIn(this.process);
+    return JSON.stringify(this.more(kind, given, value) ?? this.#answerTo(kind, given, value) ?? null);
+  };
+
+  #wait(more: number): number {
+    this.waited += more;
+    if (this.waited > patience) throw new ProgramError('it waits too long');
+    return this.waited;
+  }
+
+  #answerTo(kind: string, given: Given, value: unknown): unknown {
+    const { fs, sandbox, machine = usualMachine } = this.process;
+    const path = normalizePath(String(value), this.process.cwd);
+    switch (kind) {
+      case 'program':
+        return this.program;
+      case 'access':
+      case 'print':
+        return this.process[given[0] === 2 ? 'stderr' : 'stdout'](String(given[1]));
+      case 'sleep':
+        this.slept += Math.max(0, Number(value) * 1_000);
+        // A timer comes sooner by the looks at the clock before it.
+        delayAnswer(Number(value) * 1_000 + Math.min(this.#looks, this.waited));
+        this.#looks = 0;
+        return this.#wait(Number(value) * 1_000);
+      case 'machine': {
+        const addresses = (sandbox?.endpoints ?? []).map((one) => hostOf(one.address)).filter(Boolean);
+        const outer = hostOf(sandbox?.gatewayEndpoint?.address ?? '') || addresses[0];
+        return { hostname: hostnameOf(this.process), addresses, outer, cpus: machine.cpus, memory: machine.memory };
+      }
+      case 'addresses':
+        return hostAddresses(this.process, String(value));
+      case 'interfaces':
+        return interfacesOf(this.process).flatMap(({ name, address: cidr, mac }) =>
+          cidr === '' ? [] : [{ name, address: hostOf(cidr), netmask: subnetOf(cidr).mask, mac, cidr }],
+        );
+      case 'at once':
+        return ranAtOnce(this.process, value as Command);
+      case 'template':
+        return filled(String(given[0]), given[1]);
+      case 'source':
+        return routeFor(this.process, String(value))?.source;
+      case 'read':
+        return fs.isFolder(path) ? null : fs.read(path);
+      case 'exists':
+        return fs.exists(path);
+      case 'stat': {
+        const { mode = 0, kind, size = 0, modified = 0 } = fs.stat(path) ?? {};
+        if (!fs.exists(path)) return null;
+        const isFolder = kind === 'folder' || fs.isFolder(path);
+        return { mode: (mode & 0o7777) | (isFolder ? 0x4000 : 0x8000), size, time: modified / 1_000_000 };
+      }
+      case 'list':
+        return fs.list(path);
+      case 'cwd':
+        return this.process.cwd;
+      case 'folder':
+        return this.#refusal(path, () => fs.isFolder(path) || fs.makeFolder(path));
+      case 'enter':
+        this.process.cwd = path;
+        return true;
+      case 'remove':
+        return this.#refusal(path, () => fs.remove(path));
+      case 'write': {
+        const file = normalizePath(String(given[0]), this.process.cwd);
+        return this.#refusal(file, () => fs.write(file, String(given[1])));
+      }
+      case 'mode': {
+        const file = normalizePath(String(given[0]), this.process.cwd);
+        return this.#refusal(file, () => fs.change(file, { mode: Number(given[1]) & 0o7777 }));
+      }
+      case 'denies':
+        return ([1, 2, 4] as const).some(
+          (bit) => Number(given[1]) & bit && fs.denies?.(normalizePath(String(given[0]), this.process.cwd), bit),
+        );
+      case 'page fails':
+        return this.process.stderr(String(value));
+      case 'entropy':
+        return this.entropy && Array.from({ length: Number(value) }, () => this.entropy!() & 0xff);
+      case 'hash':
+        return bytesToHex((hashes[String(given[0])] ?? sha256)(hexToBytes(String(given[1]))));
+      case 'encrypt':
+      case 'decrypt':
+        try {
+          const [key, start, data] = [0, 1, 2].map((at) => hexToBytes(String(given[at])));
+          return bytesToHex(cbc(key!, start!)[kind](data!));
+        } catch (error) {
+          throw new ProgramError(messageOf(error));
+        }
+      // With the costs that Werkzeug chooses.
+      case 'scrypt':
+        return bytesToHex(scrypt(String(given[0]), String(given[1]), { N: 32_768, r: 8, p: 1, dkLen: 64 }));
+      case 'bcrypt':
+        return (
+          /^\$2[aby]\$(?:0[4-9]|1[0-2])\$[./A-Za-z\d]{22}/.test(String(given[1])) &&
+          bcryptOf(String(given[0]), String(given[1]))
+        );
+      case 'yaml': {
+        const all = parseAllDocuments(String(value), likePyYaml);
+        const wrong = all.flatMap(({ errors }) => errors)[0];
+        return wrong ? { wrong: wrong.message } : { documents: all.map((one) => one.toJS() as unknown) };
+      }
+      case 'as yaml':
+        return stringify(given[0], { ...likePyYaml, sortMapEntries: given[1] === true });
+      case 'matches':
+        return matchesOf(String(given[0]), String(given[1]), String(given[2]));
+      case 'server': {
+        const id = Number(Object(given.headers).subscriber);
+        const told = id ? this.subscribers.send(id, () => this.#server(given)) : this.#server(given);
+        this.isRefused = 'failure' in told && !String(given.host).includes('?');
+        return told;
+      }
+      case 'sqlite':
+        this.#sqlite ??= this.process.outside ? undefined : new Sqlite(this.process).ask;
+        return this.#sqlite?.(given) ?? { isUnknown: true };
+      case 'messages':
+        return this.subscribers.messages(Number(value));
+      case 'unsubscribe':
+        return this.subscribers.leave(Number(given[0]), String(given[1]), [given[2]].flat().map(String));
+      case 'hang up':
+        return this.subscribers.close(Number(value));
+      // The status that a server's client gets, for its log.
+      case 'status':
+        return value;
+      case 'is old':
+        return false;
+      case 'doubts':
+      case 'reloads':
+      case 'routed':
+      case 'uses':
+        return true;
+      case 'http':
+        return this.http(given, false).next().value;
+      default:
+        throw new ProgramError(`unknown question: ${kind}`);
+    }
+  }
+
+  /** Changes a file. Gives the system's code, number and words where it refuses that. */
+  #refusal(path: string, change: () => unknown): object | undefined {
+    const { fs, hasUnlistedFiles } = this.process;
+    try {
+      change();
+      return undefined;
+    } catch (error) {
+      const refusal = refusals.find(([, , words]) => messageOf(error).toLowerCase().includes(words.toLowerCase()));
+      if (!refusal) throw error;
+      // The real image may have the folder, and give it to the user.
+      if (hasUnlistedFiles && refusal[0] === 'EACCES' && !fs.isFolder(normalizePath('..', path)))
+        this.ask('doubts', 'null');
+      return refusal;
+    }
+  }
+
+  /** Sends a query to a database. Without its `kind`, the program only tries the port. */
+  #server({ host, port, kind, path, headers, body, idle }: Given): object {
+    const [address] = host === 'localhost' ? ['127.0.0.1'] : hostAddresses(this.process, String(host));
+    if (address === undefined) return { failure: 'unknown' };
+    const texts = Object.fromEntries(Object.entries(Object(headers)).map(([name, text]) => [name, String(text)]));
+    const protocol = databaseProtocols.find((one) => one === kind);
+    const given = { path: String(path), headers: texts, body: String(body) };
+    const request = protocol ? databaseQuery(protocol, given) : httpRequest('/');
+    // A client keeps its connection, and so its task.
+    const place = `${address}:${port}`;
+    const kept = { idle: Number(idle) || 0 };
+    const outcome = this.process.http(address, Number(port), {
+      ...request,
+      kept,
+      isSequel: this.#connected.delete(place),
+    });
+    if (outcome.kind !== 'answer') return { failure: outcome.broken === 'reset' ? 'reset' : 'refused' };
+    this.#connected.add(place);
+    return { type: outcome.headers['content-type'] ?? '', body: outcome.body };
+  }
+
+  /** The answer of a web server, or why there is none. Only a program that may wait reaches servers outside of the swarm. */
+  *http({ method, url, headers, body, session }: Given, mayWait = true): Run<object> {
+    const { process } = this;
+    const target = parseUrl(String(url));
+    const host = target?.host ?? '';
+    const kept = this.#sessions.get(session) ?? new KeptConnections();
+    if (session) this.#sessions.set(session, kept);
+    const open = target && kept.addressOf(target);
+    const [address] = open ? [open] : mayWait ? yield* addressesOf(process, host) : hostAddresses(process, host);
+    if (!target || address === undefined) return { failure: `Failed to resolve '${host || url}'` };
+    const asked = { host, ...Object(headers) };
+    const request = httpRequest(target.path, {
+      method: String(method),
+      headers: asked,
+      body: String(body),
+      isPlain: target.scheme === 'http',
+    });
+    const outcome = mayWait
+      ? yield* kept.ask(process, target, address, request)
+      : process.http(address, target.port, request);
+    if (!mayWait && process.outside && outcome.kind !== 'answer')
+      process.stderr(`# The simulation can't send this request from a machine: run the program in a container\n`);
+    if (mayWait && outcome.kind === 'answer') yield* comesInTime(process, outcome.took);
+    if (outcome.kind === 'answer' && outcome.raw !== undefined) return { failure: `${host} sent no answer in HTTP` };
+    return outcome.kind === 'answer' ? outcome : { failure: `Connection to ${host} refused` };
+  }
+}

@@ -1,0 +1,483 @@
+import type { Container } from '../../../../simulation/daemon/containers/container';
+import type { Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { Backend, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { millisecond } from '../../../../simulation/runtime';
+import { fromBase64 } from '../../../../simulation/runtime/base64';
+import { hashText } from '../../../../simulation/runtime/hash';
+import type { HttpRequest, Process, Program } from '../../../../simulation/unix';
+import { hostAddresses, httpRequest } from '../../../../simulation/unix';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { optionValue } from '../../../../simulation/unix/option-value';
+import { ownCertificate, wantsTls } from '../../../../simulation/unix/programs/http';
+import { statusText } from '../../../../simulation/unix/programs/http-client';
+import { isLoggedIn } from '../../../../simulation/unix/programs/passwords';
+import { passedHeaders, passOn } from '../../common/forward';
+import { ofGo, parsePath, withoutHandshake } from '../../common/http';
+import { Turns } from '../../common/round-robin';
+import { askedHost, askedPath, below, headersOfFile, typeOf } from '../../common/site';
+import { KeepAlive } from '../../common/upstreams';
+import type { CaddySite, Directive } from './caddyfile';
+import { partsOf, readCaddyfiles, unknownDirective } from './caddyfile';
+import { caddyfileOf } from './labels';
+import { fitsHost, fitsStars, meantFor, reachedIn, withMatchers } from './matchers';
+
+/** An answer. `handle_errors` may replace one that is Caddy's own error. */
+type Reply = HttpReply & { readonly isError?: boolean };
+/** A request. Within `handle_errors` it has the status of its error. */
+type Asked = HttpRequest & { readonly error?: number };
+
+const own = { server: 'Caddy' };
+const ofCaddyfile = { 'content-type': 'text/caddyfile' };
+const usualFile = '/etc/caddy/Caddyfile';
+
+/** Settings with which Caddy tries another server, or leaves out one that fails. Without them it answers 502. */
+const avoidsFailures = /^(?:(?:lb_)?try_duration|lb_retries|health_\w+|fail_(?:duration|timeout)|import)$/;
+
+/** Settings that may bring certificates for other names than those of the sites, and lists of names that go on in the next line. */
+const addsNames =
+  /^\s*(?:(?:default|fallback)_sni|on_demand|get_certificate|load|import\s+\S*[./*]\S*|tls[ \t]+\S+[ \t]+[^\s#]\S+)(?!\S)|,\s*$/m;
+const lacksHttp2 = /^\s*(?:protocols(?=.*\bh1\b)|alpn\b)(?!.*\bh2\b)/m;
+
+/** The port at which Caddy is told what to do, on its own machine alone. */
+const adminPort = 2019;
+
+/** Settings of a Caddyfile, also for commands that have none. */
+function settingsOf({ argv, cwd, fs }: Process): string | undefined {
+  if (argv.includes('reverse-proxy'))
+    return `${optionValue(argv, '--from') ?? 'localhost'} {\nreverse_proxy ${optionValue(argv, '--to')}\n}`;
+  if (argv[1] === 'respond') {
+    const text = argv
+      .slice(2)
+      .find((word, at) => !word.startsWith('-') && !/^-(?:[bHls]|-body|-header|-listen|-status)$/.test(argv[at + 1]!));
+    const isStatus = /^\d{3}$/.test(text ?? '');
+    const body = optionValue(argv, '--body', '-b') ?? (isStatus ? '' : (text ?? ''));
+    const status = optionValue(argv, '--status', '-s') ?? (isStatus ? text : 200);
+    return `${optionValue(argv, '--listen', '-l') ?? ':0'} {\nrespond ${JSON.stringify(body)} ${status}\n}`;
+  }
+  if (argv.includes('file-server'))
+    return `${optionValue(argv, '--listen') ?? ':80'} {\nroot * ${optionValue(argv, '--root') ?? cwd}\nfile_server\n}`;
+  const file = optionValue(argv, '--config', '--conf', '-conf') ?? usualFile;
+  return file.endsWith('.json') ? undefined : fs.read(file);
+}
+
+/** A password's hash, which older files have in Base64. */
+function hashOf(text = ''): string {
+  try {
+    return text.startsWith('$') ? text : atob(text);
+  } catch {
+    return '';
+  }
+}
+
+/** A text with the request's values in place of `{host}` and its like. Unknown names stay, as in Caddy. */
+function filled(text: string, request: Asked, hostname: string): string {
+  const { client = '127.0.0.1', error, headers, method, path } = request;
+  const known = new Map(
+    Object.entries({
+      host: askedHost(request),
+      hostport: headers.host ?? '',
+      method,
+      path: askedPath(request),
+      query: path.split(/\?(.*)/s)[1] ?? '',
+      scheme: headers['x-forwarded-proto'],
+      uri: path,
+      remote_host: client,
+      client_ip: client,
+      'system.hostname': hostname,
+      'err.status_code': error?.toString(),
+      'err.status_text': error === undefined ? undefined : statusText(error),
+    }),
+  );
+  return text.replace(/\{([\w.-]+)\}/g, (all, long: string) => {
+    const name = long
+      .replace(/^http\.request\.(?:uri\.)?/, '')
+      .replace('http.error.', 'err.')
+      .replace('remote.host', 'remote_host');
+    if (name.startsWith('query.')) return parsePath(path).query.get(name.slice(6)) ?? '';
+    return name.startsWith('header.') ? (headers[name.slice(7).toLowerCase()] ?? '') : (known.get(name) ?? all);
+  });
+}
+
+/** Headers after lines such as `X-Real-IP {remote_host}` and `-Cookie`. One keeps its value where the new one has a placeholder that isn't known here. */
+function changedHeaders(
+  headers: HttpReply['headers'],
+  fields: readonly (readonly string[])[],
+  fill: (text: string) => string,
+) {
+  const changed = { ...headers };
+  for (const [name = '', value = '', replacement] of fields) {
+    const text = fill(value);
+    if (name.startsWith('-')) delete changed[name.slice(1).toLowerCase()];
+    else if (replacement === undefined && !/\{[\w.-]+\}/.test(text))
+      changed[name.replace(/^\+/, '').toLowerCase()] = text;
+  }
+  return changed;
+}
+
+/** The path after `rewrite`. The query stays unless the new one has its own. */
+const rewritten = (old: string, next: string): string => (next.includes('?') ? next : next + old.replace(/^[^?]*/, ''));
+
+/** The path after a line of `uri`. */
+function changedUri(path: string, [action, text = '', other = '']: readonly string[]): string {
+  if (action === 'strip_suffix')
+    return path.replace(/^[^?]*/, (old) => (text && old.endsWith(text) ? old.slice(0, -text.length) : old));
+  if (action === 'replace') return path.replaceAll(text, () => other);
+  return action === 'strip_prefix' && path.startsWith(text) ? path.slice(text.length).replace(/^\/?/, '/') : path;
+}
+
+/** The servers of `dynamic a NAME PORT`, whose words may stand in a block as well. */
+function dynamicUpstreams(process: Process, { words, block }: Directive): readonly string[] {
+  if (words[0] !== 'dynamic' || words[1] !== 'a') return [];
+  const given = (name: string) => block.find((one) => one.words[0] === name)?.words[1];
+  const [, , name = given('name') ?? '', port = given('port') ?? 80] = words;
+  return hostAddresses(process, name)
+    .toSorted()
+    .map((address) => `${address}:${port}`);
+}
+
+/** An answer without the headers that lines such as `-Server` and `-X-*` name. Caddy's own errors keep theirs. */
+function withoutHeaders(reply: Reply, fields: readonly (readonly string[])[]): Reply {
+  const { isError, headers = {} } = reply;
+  if (isError) return reply;
+  const isGone = (name: string) =>
+    fields.some(([one = '']) => one.startsWith('-') && fitsStars(one.slice(1).toLowerCase(), name));
+  return { ...reply, headers: Object.fromEntries(Object.entries(headers).filter(([name]) => !isGone(name))) };
+}
+
+const fieldsOf = (request: HttpRequest, block: readonly Directive[]): (readonly string[])[] =>
+  meantFor(request, block, 'header').flatMap(({ rest, lines }) => [rest, ...lines.map(({ words }) => words)]);
+
+const readsLabels = ({ argv }: Process): boolean => argv.includes('docker-proxy');
+
+/** Whether this Caddy has settings that are read here. */
+export const hasCaddyfile = (process: Process): boolean => readsLabels(process) || settingsOf(process) !== undefined;
+
+/** Whether a container has the official image, which has no plugins. */
+export const isPlainCaddy = ({ config, definition }: Pick<Container, 'config' | 'definition'>): boolean =>
+  !definition.steps && /^caddy(?:$|[:@])/.test(config.Image ?? '');
+
+/** The reason why such a Caddy doesn't start. */
+export const caddyTrouble = (process: Process): string | undefined =>
+  unknownDirective(optionValue(process.argv, '--config') ?? usualFile, settingsOf(process) ?? '', process.env);
+
+/** Caddy with the Caddyfile that its container has, or with the labels around it. */
+export class Caddy implements Server {
+  readonly #turns = new Turns();
+  #kept: KeepAlive | undefined;
+  /** The settings that it read last. */
+  #text: string | undefined;
+
+  constructor(
+    private readonly process: Process,
+    private readonly neighbours: Neighbours,
+  ) {
+    this.#text = settingsOf(process);
+  }
+
+  /** Since version 2.11, USR1 makes it read its file again. */
+  hears(signal: number): boolean {
+    if (signal === 10) this.#text = settingsOf(this.process);
+    return signal === 10;
+  }
+
+  get #sites(): readonly CaddySite[] {
+    const { process, neighbours } = this;
+    if (process.argv.some((word) => /^(?:--watch|-w)$/.test(word))) this.#text = settingsOf(process);
+    // It reaches a manager's engine through another service, or gets its settings from a controller that does.
+    const isRemote = process.env.has('DOCKER_HOST') || process.env.get('CADDY_DOCKER_MODE') === 'server';
+    if (!readsLabels(process)) return readCaddyfiles([this.#text ?? ''], process.env);
+    const asked = isRemote ? 'a manager' : 'here';
+    const configs = [...(neighbours.swarm(asked)?.all('config') ?? [])].filter(
+      ({ Spec }) => Spec.Labels?.caddy !== undefined,
+    );
+    const labelled = caddyfileOf([...neighbours.services(asked), ...neighbours.containers()]);
+    const base = optionValue(process.argv, '--caddyfile-path') ?? process.env.get('CADDY_DOCKER_CADDYFILE_PATH');
+    const texts = [
+      (base && process.fs.read(normalizePath(base, process.cwd))) || '',
+      ...configs.map(({ Spec }) => new TextDecoder().decode(fromBase64(Spec.Data ?? ''))),
+      `:80 {\n}\n${labelled}`,
+    ];
+    return readCaddyfiles(texts, process.env);
+  }
+
+  listens(port: number, client = '127.0.0.1'): boolean {
+    if (port === adminPort) return client === '127.0.0.1';
+    const all = this.#sites.flatMap(({ addresses }) => addresses);
+    return all.some((one) => one.port === port || (one.isSecure && port === 80));
+  }
+
+  backends(): readonly Backend[] {
+    const declaredAt = optionValue(this.process.argv, '--config') ?? usualFile;
+    const placesIn = ({ words: [name = '', ...rest], block }: Directive): readonly string[] =>
+      /^(?:reverse_proxy|php_fastcgi|forward_auth|to)$/.test(name)
+        ? [...rest, ...block.flatMap(placesIn)]
+        : block.flatMap(placesIn);
+    const places = readsLabels(this.process)
+      ? []
+      : this.#sites.flatMap(({ directives }) => directives.flatMap(placesIn));
+    // Matchers, sockets, placeholders and ranges of ports name no single server.
+    return places
+      .filter((place) => /^(?:https?:\/\/)?[\w.-]+(?::\d+)?$/.test(place))
+      .map(partsOf)
+      .map(({ scheme, host, port }) => ({ host, port: Number(port ?? (scheme === 'https' ? 443 : 80)), declaredAt }));
+  }
+
+  /** Its own authority certifies local names, and sites with `tls internal`. Other certificates aren't known. */
+  certificates(port: number, request: HttpRequest): string {
+    const name = askedHost(request);
+    const site = this.#sites.find(({ addresses }) =>
+      addresses.some((one) => one.isSecure && one.port === port && one.host && fitsHost(one.host, name)),
+    );
+    const text = this.#text ?? '';
+    const isLocal = /(?:^|\.)localhost$|\.(?:internal|local)$|^[\d.]+$/.test(name) || /^\s*local_certs\b/m.test(text);
+    const tls = site?.directives.find(({ words }) => words[0] === 'tls');
+    if (!site || addsNames.test(text) || /^\s*pki\b/m.test(text) || !(tls ? tls.words[1] === 'internal' : isLocal))
+      return '';
+    const from = this.process.sim.now / millisecond;
+    return ownCertificate({ name, issuer: 'Caddy Local Authority - ECC Intermediate', kind: 'EC', from, hours: 12 });
+  }
+
+  answer(port: number, request: HttpRequest): HttpReply {
+    if (port === adminPort && request.path === '/load') {
+      const isJson = request.headers['content-type'] !== ofCaddyfile['content-type'];
+      if (isJson) return { status: 501, body: "# The simulated Caddy doesn't read JSON: send text/caddyfile\n" };
+      this.#text = request.body;
+      return { status: 200, body: '' };
+    }
+    if (port === adminPort) return { status: 200, headers: { 'content-type': 'application/json' }, body: '{}\n' };
+    const sites = this.#sites;
+    const all = sites.flatMap(({ addresses }) => addresses);
+    const text = this.#text ?? '';
+    const isSure = !/^\s*auto_https\s+off/m.test(text) && all.some((one) => one.isSecure && one.port === port);
+    if (isSure && request.isPlain) return ofGo(400, wantsTls);
+    const { tls } = request;
+    // Without a name, Caddy looks for a certificate of its own address.
+    const certifies = ({ host, port: at }: (typeof all)[number]) =>
+      host === '' ? at === port : tls?.name ? fitsHost(host, tls.name) : /^[\d.]+$/.test(host);
+    // Labels may add to a file that isn't read here.
+    const knowsAll = isSure && !addsNames.test(text) && !readsLabels(this.process);
+    if (knowsAll && tls && !all.some(certifies)) return withoutHandshake('internal error');
+    return { ...this.#page(sites, port, request), tls: tls?.hasHttp2 && !lacksHttp2.test(text) ? 'h2' : undefined };
+  }
+
+  #page(sites: readonly CaddySite[], port: number, request: HttpRequest): HttpReply {
+    const host = askedHost(request);
+    const places = sites
+      .flatMap(({ addresses, directives }) => addresses.map((address) => ({ ...address, directives })))
+      .filter((one) => fitsHost(one.host, host))
+      .sort((a, b) => b.host.replace('*', '').length - a.host.replace('*', '').length);
+    const site = places.find((one) => one.port === port);
+    // A site for all names comes after the ways to HTTPS. Without one, all names are led there.
+    const secure = site ? places : sites.flatMap(({ addresses }) => addresses).filter((one) => one.host);
+    const redirects = !/^\s*auto_https\s+(?:off|disable_redirects)/m.test(this.#text ?? '');
+    if (port === 80 && !site?.host && redirects && secure.some(({ isSecure }) => isSecure))
+      return ofGo(308, '', { ...own, connection: 'close', location: `https://${host}${request.path}` });
+    const asked = {
+      ...request,
+      headers: { ...request.headers, 'x-forwarded-proto': site?.isSecure ? 'https' : 'http' },
+    };
+    const { isError, ...reply }: Reply = (site && this.#serve(site.directives, asked)) ?? ofGo(200, '', own);
+    if (!site || !isError) return reply;
+    const handler = site.directives.find(
+      ({ words: [name, ...codes] }) =>
+        name === 'handle_errors' &&
+        (codes.length === 0 || codes.some((code) => fitsStars(code.replace('xx', '*'), String(reply.status)))),
+    );
+    const root = meantFor(request, site.directives, 'root')[0]?.rest[0];
+    const page =
+      handler && this.#serve(withMatchers(handler.block, site.directives), { ...asked, error: reply.status }, root);
+    return page && !page.isError ? page : reply;
+  }
+
+  #serve(block: readonly Directive[], request: Asked, above = '/srv', isRoute = false): Reply | undefined {
+    const reply = this.#act(block, request, above, isRoute);
+    return reply && withoutHeaders(reply, fieldsOf(request, block));
+  }
+
+  /** Directives act in Caddy's own order. In a `route`, `rewrite` and `uri` keep that of the file, and the first answer counts. */
+  #act(block: readonly Directive[], given: Asked, above: string, isRoute: boolean): Reply | undefined {
+    let request = given;
+    const reached = () => (isRoute ? reachedIn(block, request) : block);
+    const all = (...names: readonly string[]) => meantFor(request, reached(), ...names);
+    const fill = (text: string) => filled(text, request, this.process.hostname);
+    const root = meantFor(request, block, 'root')[0]?.rest[0] ?? above;
+    const set = Object.fromEntries(
+      fieldsOf(request, block).flatMap(([name, value]) =>
+        name && value !== undefined ? [[name.replace(/^[+>?]/, '').toLowerCase(), fill(value)]] : [],
+      ),
+    );
+    const reply = (status: number, headers: HttpReply['headers'], body = ''): Reply =>
+      ofGo(status, body, { ...own, ...headers, ...set });
+    const [moved] = all('redir');
+    if (moved) {
+      const [to = '/', code = ''] = moved.rest;
+      const location = fill(to);
+      return reply(code === 'permanent' ? 301 : Number(code) || 302, { location });
+    }
+    const changes = block.map(({ words }) => words[0]!).filter((name) => name === 'rewrite' || name === 'uri');
+    for (const name of isRoute ? new Set(changes) : ['rewrite', 'uri'])
+      for (const { rest } of all(name)) {
+        const path = name === 'uri' ? changedUri(request.path, rest) : rewritten(request.path, fill(rest[0] ?? ''));
+        request = { ...request, path };
+      }
+    for (const { words } of reached().filter((one) => one.words[0] === 'try_files')) {
+      const { fs } = this.process;
+      const isThere = (path: string) =>
+        fs.exists(below(root, path)) && fs.isFolder(below(root, path)) === path.endsWith('/');
+      const found = words
+        .slice(1)
+        .map(fill)
+        .find((one) => /^=\d+$/.test(one) || isThere(one.split('?')[0]!));
+      if (found?.startsWith('=')) return { ...reply(Number(found.slice(1)), {}), isError: true };
+      if (found) request = { ...request, path: rewritten(request.path, found.replace(/^\/?/, '/')) };
+    }
+    for (const { rest, lines } of all('basic_auth', 'basicauth')) {
+      // Version 1 has the password itself behind the user.
+      const isOld = rest.length === 2 && !/^(?:argon2id|[bs]crypt)$/.test(rest[0]!);
+      const users = isOld
+        ? [`${rest[0]}:{PLAIN}${rest[1]}`]
+        : lines.map(({ words }) => `${words[0]}:${hashOf(words[1])}`);
+      if (!isLoggedIn(users, request.headers.authorization))
+        return reply(401, { 'www-authenticate': `Basic realm="${(!isOld && rest[1]) || 'restricted'}"` });
+    }
+    const fields = all('request_header').map(({ rest }) => rest);
+    request = { ...request, headers: changedHeaders(request.headers, fields, fill) };
+    const [inner] = all('handle', 'handle_path', 'route');
+    if (inner) {
+      const isStripped = block.some(({ words }) => words[0] === 'handle_path' && words[1] === inner.matcher);
+      const prefix = isStripped ? inner.matcher.replace(/\/?\*$/, '').length : 0;
+      const keepsOrder = block.some((one) => one.block === inner.lines && one.words[0] === 'route');
+      const found = this.#serve(
+        withMatchers(inner.lines, block),
+        { ...request, path: request.path.slice(prefix).replace(/^(?=$|\?)/, '/') },
+        root,
+        keepsOrder,
+      );
+      if (found) return { ...found, headers: { ...found.headers, ...set } };
+    }
+    const [failure] = all('error');
+    if (failure) return { ...reply(Number(failure.rest.at(-1)) || 500, {}), isError: true };
+    if (all('abort').length > 0) return { status: 200, body: '', raw: '' };
+    const [said] = all('respond');
+    if (said) {
+      const [text = '', status] = /^\d{3}$/.test(said.rest[0] ?? '') ? ['', said.rest[0]] : said.rest;
+      const type = /^\s*(?:\{\s*".*\}|\[.*\])\s*$/s.test(text) ? 'application/json' : 'text/plain; charset=utf-8';
+      return reply(
+        Number(fill(status ?? '')) || (request.error ?? 200),
+        text ? { 'content-type': type } : {},
+        fill(text),
+      );
+    }
+    const [proxy] = all('reverse_proxy', 'proxy');
+    if (proxy) {
+      const more = proxy.lines.flatMap(({ words }) => (words[0] === 'to' ? words.slice(1) : []));
+      const found = proxy.lines.flatMap((line) => dynamicUpstreams(this.process, line));
+      return this.#pass(found.length > 0 ? found : [...proxy.rest, ...more], proxy.lines, request, set);
+    }
+    if (all('file_server', 'root').length === 0) return undefined;
+    const ownRoot = all('file_server')[0]?.lines.find(({ words }) => words[0] === 'root')?.words[1];
+    return this.#file(ownRoot ?? root, request, reply);
+  }
+
+  #pass(
+    upstreams: readonly string[],
+    lines: readonly Directive[],
+    request: HttpRequest,
+    set: Readonly<Record<string, string>>,
+  ): Reply {
+    const goesOn = lines.some(({ words }) => avoidsFailures.test(words[0] ?? ''));
+    const places = upstreams.flatMap((text) => {
+      const { scheme, host, port } = partsOf(text);
+      const [address] = /^[\d.]+$/.test(host) ? [host] : hostAddresses(this.process, host || 'localhost');
+      // A name without an address has its turn, too.
+      const counts = address || (!goesOn && /^[\w.-]+$/.test(host));
+      return counts ? [{ host, address: address ?? '', port: Number(port ?? (scheme === 'https' ? 443 : 80)) }] : [];
+    });
+    const [, policy, ...weights] = lines.find(({ words }) => words[0] === 'lb_policy')?.words ?? [];
+    const shares = places.map((_, at) => (policy === 'weighted_round_robin' ? Number(weights[at] ?? 1) : 1));
+    const byClient = /^(?:client_)?ip_hash$/.test(policy ?? '') ? hashText(request.client ?? '') >>> 0 : undefined;
+    const turn = policy === 'first' ? 0 : (byClient ?? Math.max(0, this.#turns.next(upstreams.join(), shares)));
+    const order = places
+      .map((_, index) => places[(turn + index) % places.length]!)
+      .filter(({ address }, at) => address && (goesOn || at === 0));
+    const forwarded = {
+      'accept-encoding': 'gzip',
+      ...request.headers,
+      via: `${request.tls?.hasHttp2 ? '2.0' : '1.1'} Caddy`,
+      'x-forwarded-for': request.client ?? '127.0.0.1',
+      'x-forwarded-host': request.headers.host ?? '',
+    };
+    const upstream = `${order[0]?.host}:${order[0]?.port}`;
+    const changed = (headers: HttpReply['headers'], name: string) =>
+      changedHeaders(
+        headers,
+        lines.flatMap(({ words }) => (words[0] === name ? [words.slice(1)] : [])),
+        (text) => filled(text.replace('{upstream_hostport}', upstream), request, this.process.hostname),
+      );
+    const failure: Reply = { ...ofGo(502, '', { ...own, ...set }), isError: true };
+    this.#kept ??= new KeepAlive(this.process, {
+      proxy: 'Caddy',
+      idleLimit: 120,
+      setting: 'transport http { keepalive off }',
+    });
+    const closes = lines.some(({ block }) => block?.some(({ words }) => words.join(' ') === 'keepalive off'));
+    return passOn(
+      closes ? this.process : { hostname: this.process.hostname, http: this.#kept.http.bind(this.#kept) },
+      'caddy',
+      order,
+      { ...request, headers: changed(forwarded, 'header_up') },
+      failure,
+      (reply) => ({
+        ...reply,
+        // Go has its own spelling of the names.
+        spellings: undefined,
+        headers: { ...changed(passedHeaders(reply.headers ?? {}), 'header_down'), via: '1.1 Caddy', ...set },
+      }),
+    );
+  }
+
+  #file(
+    root: string,
+    request: Asked,
+    reply: (status: number, headers: HttpReply['headers'], body?: string) => Reply,
+  ): Reply {
+    const { fs } = this.process;
+    const place = below(root, askedPath(request));
+    const file = fs.isFolder(place) ? below(place, 'index.html') : place;
+    const body = fs.read(file);
+    if (body === undefined) return { ...reply(404, {}), isError: true };
+    const vary = 'Accept-Encoding';
+    if (!request.error && !/^(?:GET|HEAD)$/.test(request.method))
+      return { ...reply(405, { allow: 'GET, HEAD', vary }), isError: true };
+    const tag = (modified: number, size: number) => modified.toString(36) + size.toString(36);
+    const type = typeOf(file)
+      .replace('application/javascript', 'text/javascript')
+      .replace(/^text\/.*/, '$&; charset=utf-8');
+    return reply(request.error ?? 200, { ...headersOfFile(this.process, file, tag), 'content-type': type, vary }, body);
+  }
+}
+
+/** `caddy validate`, and `caddy reload` beside the server: sends it the file of `--config`, or the Caddyfile of the current folder. */
+export const caddyCommand =
+  (isPlain: boolean): Program =>
+  (process) => {
+    const { argv, cwd, fs, stderr } = process;
+    const file = optionValue(argv, '--config', '-c');
+    const body = fs.read(normalizePath(file ?? 'Caddyfile', cwd));
+    if (body === undefined) {
+      if (argv[1] === 'validate' && (file === undefined || file === '-' || file === '/dev/stdin')) return 0;
+      const why = `reading config from file: open ${file}: no such file or directory`;
+      stderr(`Error: ${file === undefined ? 'no config file to load' : why}\n`);
+      return 1;
+    }
+    const refusal = isPlain && !file?.endsWith('.json') && unknownDirective(file ?? 'Caddyfile', body, process.env);
+    if (refusal) {
+      stderr(refusal);
+      return 1;
+    }
+    if (argv[1] === 'validate')
+      stderr('# The simulation checks only the names of directives, and takes this file as valid\n');
+    else if (file?.endsWith('.json')) stderr("# The simulated Caddy doesn't read JSON, and keeps its settings\n");
+    else process.http('127.0.0.1', adminPort, httpRequest('/load', { method: 'POST', headers: ofCaddyfile, body }));
+    return 0;
+  };

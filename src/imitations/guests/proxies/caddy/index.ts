@@ -1,0 +1,25 @@
+import { hasUnknownSettings } from '../../../../simulation/daemon/containers/unknown-files';
+import type { FailedStart, Guest, GuestHost } from '../../../../simulation/daemon/guest';
+import { caddyPassword } from '../../../../simulation/unix/programs/passwords';
+import { failsWith, isCustom } from '../../common/start';
+import { Caddy, caddyCommand, caddyTrouble, hasCaddyfile, isPlainCaddy } from './caddy';
+
+const open = ({ process, neighbours }: GuestHost) =>
+  hasCaddyfile(process) ? new Caddy(process, neighbours) : undefined;
+
+function check(host: GuestHost): FailedStart | undefined {
+  const { container, process } = host;
+  if (!isCustom(container)) return undefined;
+  host.keep(open(host));
+  return failsWith(!hasUnknownSettings(container) && isPlainCaddy(container) && caddyTrouble(process));
+}
+
+export const caddy: Guest = {
+  servers: { caddy: { open, check } },
+  shortFlags: { caddy: /^(?:fmt|hash-password|reload|validate)$/ },
+  shortCommand({ argv: [, verb], container, name }) {
+    if (name !== 'caddy') return undefined;
+    if (verb === 'hash-password') return caddyPassword;
+    return verb === 'reload' || verb === 'validate' ? caddyCommand(isPlainCaddy(container)) : undefined;
+  },
+};

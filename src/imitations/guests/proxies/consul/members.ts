@@ -1,0 +1,95 @@
+import { listOf, textOf } from '../../../../formats/json';
+import { alignTabs } from '../../../../formats/tabs';
+import { hostOf } from '../../../../simulation/network/address';
+import { sha256 } from '../../../../simulation/swarm/ca/sha256';
+import type { Process } from '../../../../simulation/unix';
+import { hostAddresses, httpRequest } from '../../../../simulation/unix';
+import { fieldsOf, objectIn } from '../../common/json-file';
+import { flags, isSet, joinNames } from './settings';
+
+/** An agent asks this many addresses at most. */
+const most = 200;
+
+export interface Member {
+  readonly Node: string;
+  readonly Address: string;
+  readonly Server: boolean;
+  readonly Datacenter: string;
+  readonly Build: string;
+}
+
+/** Facts that an agent gives about itself. */
+export function selfOf(process: Process): Member {
+  const { env, hostname, sandbox } = process;
+  const own = ['advertise', 'bind']
+    .flatMap((name) => flags(process, name, `${name}_addr`))
+    .find((one) => /^[1-9][\d.]+$/.test(one));
+  const address = own ?? (sandbox?.endpoints ?? []).map((one) => hostOf(one.address)).find(Boolean) ?? '127.0.0.1';
+  const isAlone = isSet(process, 'dev');
+  return {
+    Node: flags(process, 'node', 'node_name')[0] ?? hostname,
+    Address: isAlone ? '127.0.0.1' : address,
+    Server: isAlone || isSet(process, 'server') || isSet(process, 'bootstrap'),
+    Datacenter: flags(process, 'datacenter')[0] ?? 'dc1',
+    Build: env.get('CONSUL_VERSION') ?? '1.15.4',
+  };
+}
+
+/** Addresses of the agents that it was told to join. */
+export function joinTargets(process: Process): readonly string[] {
+  return joinNames(process).flatMap((name) => {
+    const tasks = hostAddresses(process, `tasks.${name}`);
+    return tasks.length > 0 ? tasks : hostAddresses(process, name);
+  });
+}
+
+/** The body of another agent's answer; undefined where it gives none. */
+export function askAgent(process: Process, address: string, method: string, path: string, body = '') {
+  const outcome = process.http(address, 8_500, httpRequest(path, { method, body }));
+  return outcome.kind === 'answer' && outcome.status === 200 ? outcome.body : undefined;
+}
+
+/** The other agents of a cluster by their addresses: the `known` ones that answer, and those that they know. */
+export function othersOf(process: Process, known: Iterable<string>): ReadonlyMap<string, Member> {
+  const found = new Map<string, Member>();
+  const { Node: own } = selfOf(process);
+  // The loop also visits the addresses that it adds.
+  const addresses = new Set(known);
+  for (const address of addresses) {
+    const { Member: member, Peers: peers } = objectIn(askAgent(process, address, 'GET', '/v1/agent/self'));
+    const { Node, Address, Server, Datacenter, Build } = fieldsOf(member);
+    if (typeof Node !== 'string' || Node === own || [...found.values()].some((one) => one.Node === Node)) continue;
+    const texts = { Address: textOf(Address), Datacenter: textOf(Datacenter), Build: textOf(Build) };
+    found.set(address, { Node, Server: Server === true, ...texts });
+    for (const peer of listOf(peers)) if (addresses.size < most) addresses.add(textOf(peer));
+  }
+  return found;
+}
+
+/** The servers that vote, the leader first; none until the agent has `seen` as many as it waits for, or without most of those. */
+export function votersOf(process: Process, members: readonly Member[], seen: number): readonly Member[] {
+  const servers = members.filter(({ Server }) => Server);
+  const expected = Number(flags(process, 'bootstrap-expect')[0] ?? 1);
+  const isLed = Math.max(seen, servers.length) >= expected && 2 * servers.length > expected;
+  return !isLed ? [] : servers.sort((a, b) => (a.Address < b.Address ? -1 : 1));
+}
+
+export const idOf = ({ Node }: Member): string =>
+  sha256(Node).replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
+
+export const tableOf = (rows: readonly (readonly string[])[]): string =>
+  alignTabs(rows.map((row) => `${row.join('\t')}\n`).join(''), { least: 0, padding: 2 });
+
+export function membersText(process: Process, members: readonly Member[]): string {
+  const [major = 1, minor = 0] = selfOf(process).Build.split('.').map(Number);
+  const isNew = major > 1 || minor >= 11;
+  const rows = members.map(({ Node, Address, Server, Datacenter, Build }) => {
+    const kind = Server ? 'server' : 'client';
+    const parts = isNew ? ['default', Server ? '<all>' : '<default>'] : [Server ? '<all>' : '<default>'];
+    return [Node, `${Address}:8301`, 'alive', kind, Build, '2', Datacenter, ...parts];
+  });
+  return tableOf([
+    `Node Address Status Type Build Protocol DC ${isNew ? 'Partition ' : ''}Segment`.split(' '),
+    ...rows,
+  ]);
+}

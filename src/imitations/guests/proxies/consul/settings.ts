@@ -1,0 +1,66 @@
+import type { Process } from '../../../../simulation/unix';
+import { hostAddresses } from '../../../../simulation/unix';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+
+/** The text of an agent's settings in JSON or HCL, without comments. */
+function settingsOf({ argv, cwd, env, fs }: Process): string {
+  const places = ['/consul/config', ...given(argv, 'config-(?:dir|file)')].map((path) => normalizePath(path, cwd));
+  const inside = (path: string) =>
+    fs.list(path).flatMap((name) => (/\.(?:json|hcl)$/.test(name) ? `${path}/${name}` : []));
+  const texts = places.flatMap((path) => (fs.isFolder(path) ? inside(path) : path)).map((path) => fs.read(path));
+  return [env.get('CONSUL_LOCAL_CONFIG'), ...texts].join('\n').replace(/^\s*(?:#|\/\/).*/gm, '');
+}
+
+/** The values of a flag, which may be given more than once. */
+function given(argv: readonly string[], name: string): string[] {
+  return argv.flatMap((word, index) => {
+    const [, value] = new RegExp(`^--?${name}(?:=(.*))?$`).exec(word) ?? [undefined, undefined];
+    if (value !== undefined) return [value];
+    return new RegExp(`^--?${name}$`).test(word) && argv[index + 1] !== undefined ? [argv[index + 1]!] : [];
+  });
+}
+
+/** The values of a flag, and then those of the setting that means the same. */
+export function flags(process: Process, name: string, key = name.replaceAll('-', '_')): string[] {
+  const found = settingsOf(process).matchAll(new RegExp(`\\b${key}"?\\s*[:=]\\s*(\\[[^\\]]*|"[^"]*|\\w+)`, 'g'));
+  return [...given(process.argv, name), ...[...found].flatMap(([, text]) => text!.match(/[^\s",[]+/g) ?? [])];
+}
+
+export const isSet = (process: Process, name: string): boolean =>
+  process.argv.some((word) => new RegExp(`^--?${name}$`).test(word)) || flags(process, name).includes('true');
+
+export const hasUi = (process: Process): boolean => /-dev\b|\bui/.test(process.argv.join(' ') + settingsOf(process));
+
+/** Whether the simulation follows all joins of an agent. Addresses may be those of an author's machines, and `-hcl` isn't read. */
+function followsJoins(process: Process): boolean {
+  const names = joinNames(process);
+  const isFound = (name: string) => /^(?:tasks\.)?[a-z][\w-]*$/i.test(name) && hostAddresses(process, name).length > 0;
+  return names.length > 0 && names.every(isFound) && given(process.argv, 'hcl').length === 0;
+}
+
+/** Whether the agent surely misses servers while it has no leader. It may not see those that leave, or that ask at another address. */
+export function needsOthers(process: Process, seen: number): boolean {
+  const expected = Number(flags(process, 'bootstrap-expect')[0]);
+  if (!(expected > 1) || isSet(process, 'leave_on_terminate')) return false;
+  return (
+    seen >= expected ||
+    (followsJoins(process) && (seen > 1 || flags(process, 'advertise', 'advertise_addr').length === 0))
+  );
+}
+
+/** The hosts that an agent is to join, without their ports. */
+export const joinNames = (process: Process): readonly string[] =>
+  [...flags(process, 'join', 'start_join'), ...flags(process, 'retry-join')].map((one) => one.replace(/:\d+$/, ''));
+
+/** Reads flags as Go does: they end at the first operand. */
+export function goFlags(words: readonly string[]) {
+  const [flags, operands] = [new Map<string, string>(), [...words]];
+  while (/^-./.test(operands[0] ?? '')) {
+    const [name = '', value] = operands.shift()!.replace(/^-+/, '').split(/=(.*)/s);
+    const hasValue = /^(?:datacenter|flags|http-addr|modify-index|separator|status|token)$|-(?:file|cert|key)$/.test(
+      name,
+    );
+    flags.set(name, value ?? (hasValue ? (operands.shift() ?? '') : ''));
+  }
+  return { flags, operands };
+}

@@ -1,0 +1,404 @@
+import type { Backend, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { timestamp } from '../../../../simulation/runtime';
+import { hashText } from '../../../../simulation/runtime/hash';
+import type { HttpRequest, Process, Program } from '../../../../simulation/unix';
+import { hostAddresses } from '../../../../simulation/unix';
+import { clientPort } from '../../../../simulation/unix/capture';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { logTime } from '../../../../simulation/unix/log-time';
+import { base64, givenCookies } from '../../../../simulation/unix/programs/http-client';
+import { passOn } from '../../common/forward';
+import { Turns } from '../../common/round-robin';
+import { askedPath, checkRequest } from '../../common/site';
+import type { Line, Section } from './rules';
+import { cookiesOf, exported, isWithin, linesOf, Passage, page, unauthorized, withHeader, wordAfter } from './rules';
+import { Addresses, serversOf, slotsOf } from './servers';
+import type { Row } from './statistics';
+import { metrics, statistics } from './statistics';
+
+/** A server with the words of its line, and of `default-server`. */
+interface Checked {
+  readonly address: string;
+  readonly port: number;
+  readonly options: readonly string[];
+  /** Its name no longer leads to its address. */
+  readonly isStale: boolean;
+}
+
+const isOut = (status: string): boolean => /^(?:DOWN|MAINT)/.test(status);
+
+const usualFile = '/usr/local/etc/haproxy/haproxy.cfg';
+const kinds =
+  /^(global|defaults|frontend|backend|listen|resolvers|userlist|peers|program|cache|mailers|http-errors|ring|crt-store|fcgi-app|log-forward|log-profile|traces|acme)$/;
+
+/** First words of the lines of a proxy, in any version. */
+const keywords =
+  /^(?:acl|appsession|backlog|balance|bind(?:-process)?|block|capture|cli\w+(?:-\w+)?|compression|contimeout|cookie|crt|declare|default[-_]\w+|description|disabled|dispatch|dynamic-cookie-key|email-alert|enabled|error[\w-]+|external-check|filter|force-[\w-]+|fullconn|grace|guid|hash-[\w-]+|http-[\w-]+|id|ignore-persist|load-server-state-from-file|log(?:-[\w-]+)?|max[\w-]+|mode|monitor(?:-\w+)?|no|option|persist|quic-initial|rate-limit|redirect|redisp\w*|re[qt][\w-]+|rsp\w+|server(?:-[\w-]+)?|source|srv[\w-]+|ssl-f-use|stats|stick(?:-table)?|tcp-\w+|timeout|transparent|unique-id-\w+|use[-_][\w-]+|\.\w+)$/;
+const isProxy = ({ kind }: Section) => /^(?:defaults|frontend|backend|listen)$/.test(kind);
+
+/** The file that its flags name. */
+export function haproxyFile(argv: readonly string[]): string {
+  return argv[argv.indexOf('-f') + 1 || -1] ?? usualFile;
+}
+
+function sectionsOf(text: string): readonly Section[] {
+  const sections: { kind: string; name: string; lines: Line[] }[] = [];
+  for (const [index, line] of text.split('\n').entries()) {
+    const words = (line.match(/"[^"]*"|'[^']*'|(?:\\.|[^\s#])+|#.*/g) ?? [])
+      .filter((word) => !word.startsWith('#'))
+      .map((word) => word.replace(/^(["'])(.*)\1$/, '$2').replace(/\\([ #\\'"])/g, '$1'));
+    const [kind = '', name = ''] = words;
+    if (kinds.test(kind)) sections.push({ kind, name, lines: [] });
+    else if (kind !== '') sections.at(-1)?.lines.push({ words, number: index + 1 });
+  }
+  return sections;
+}
+
+/** Whether the level of a `log` line is above that of requests. */
+const hidesRequests = (words: readonly string[]): boolean =>
+  words.some((word) => /^(?:emerg|alert|crit|err|warning|notice)$/.test(word)) && !words.includes('info');
+
+const unavailable = page(503, 'Service Unavailable', 'No server is available to handle this request.');
+
+const closed: HttpReply = { status: 200, body: '', raw: '' };
+
+/** The headers that a server gets: without the proxy's own cookie, or its prefix. `manner`: the words behind the cookie's name. */
+function withoutCookie(request: HttpRequest, name: string, manner: readonly string[]): HttpRequest['headers'] {
+  const { cookie: _, ...others } = request.headers;
+  const cookie = cookiesOf(request)
+    .filter(([key]) => key !== name || !manner.includes('indirect'))
+    .map(
+      ([key, value = '']) => `${key}=${key === name && manner.includes('prefix') ? value.replace(/^.*?~/, '') : value}`,
+    )
+    .join('; ');
+  return cookie ? { ...others, cookie } : others;
+}
+
+/** The headers of an answer with the cookie of its server. `isHeld`: the client has it already. */
+function withCookie(
+  headers: HttpRequest['headers'],
+  name: string,
+  value: string,
+  manner: readonly string[],
+  isHeld: boolean,
+): HttpRequest['headers'] {
+  const given = givenCookies(headers['set-cookie']);
+  const isOwn = (text: string) => text.startsWith(`${name}=`);
+  const marks = ['HttpOnly', 'Secure'].filter((mark) => manner.includes(mark.toLowerCase()));
+  const inserted = isHeld && manner.includes('indirect') ? [] : [[`${name}=${value}`, 'path=/', ...marks].join('; ')];
+  const changed = (text: string) =>
+    text.replace(/=([^;]*)/, (_, old) => (manner.includes('prefix') ? `=${value}~${old}` : `=${value}`));
+  const all = manner.includes('insert')
+    ? [...given.filter((text) => !isOwn(text)), ...inserted]
+    : given.map((text) => (isOwn(text) ? changed(text) : text));
+  return all.length > 0 ? { ...headers, 'set-cookie': all.join(', ') } : headers;
+}
+
+/** HAProxy with the file that its container has: frontends by port, rules, and servers in turn. */
+export class Haproxy implements Server {
+  #sections: readonly Section[] = [];
+  #text: string | undefined;
+  readonly #turns = new Turns();
+  readonly #addresses = new Addresses();
+  /** Requests so far, by `PROXY/SERVER`. */
+  readonly #counts = new Map<string, number>();
+  readonly #told = new Set<string>();
+
+  /** `make` gives the file of an image that writes its own, as it is now. */
+  constructor(
+    private readonly process: Process,
+    private readonly image = '',
+    private readonly make?: () => string,
+  ) {
+    this.#read(process.fs.read(normalizePath(haproxyFile(process.argv), process.cwd)) ?? '');
+  }
+
+  #read(text = this.#text): void {
+    if (text !== this.#text) this.#sections = sectionsOf(text ?? '');
+    this.#text = text;
+  }
+
+  /** Why it doesn't start: no file, a mistake in it, or a server whose name has no address yet. */
+  get trouble(): string | undefined {
+    const { argv, fs } = this.process;
+    const file = haproxyFile(argv);
+    const alert = '[ALERT]    (1) : config : ';
+    const path = normalizePath(file, this.process.cwd);
+    if (fs.read(path) === undefined)
+      return fs.stat(path)?.kind === 'file'
+        ? `${alert}Could not open configuration file ${file} : Permission denied\n`
+        : `${alert}Cannot open configuration file/directory ${file} : No such file or directory\n`;
+    const mistakes = this.#mistakes(file).map((text) => `${alert}${text}\n`);
+    if (mistakes.length > 0) return `${mistakes.join('')}${alert}Fatal errors found in configuration.\n`;
+    const lost = this.#sections.flatMap((section) =>
+      serversOf(section).flatMap(({ name, host, line }) => {
+        const later = /\bnone\b|\d\./.test(wordAfter(this.#optionsOf(section, line.words), 'init-addr') ?? '');
+        const isKnown = later || /^[\d.]*$/.test(host) || hostAddresses(this.process, host).length > 0;
+        const place = `'server ${section.name}/${name}'`;
+        return isKnown ? [] : [`${alert}[${file}:${line.number}] : ${place} : could not resolve address '${host}'.\n`];
+      }),
+    );
+    return lost.length > 0 ? `${lost.join('')}${alert}Failed to initialize server(s) addr.\n` : undefined;
+  }
+
+  /** Looks the names of its servers up, as HAProxy does at its start. */
+  findServers(): void {
+    for (const section of this.#sections) this.#places(section, false);
+  }
+
+  #mistakes(file: string): string[] {
+    const lines = (this.process.fs.read(normalizePath(file, this.process.cwd)) ?? '').split('\n');
+    const isBackend = (name = '') =>
+      this.#sections.some((one) => one.name === name && /^(?:backend|listen)$/.test(one.kind));
+    // Further files may have the backends.
+    const isAlone = !this.#hasMoreFiles;
+    const found = this.#sections.filter(isProxy).flatMap(({ kind, name, lines }) =>
+      lines.flatMap(({ words: [word = '', value = ''], number }) => {
+        if (!keywords.test(word)) return `parsing [${file}:${number}] : unknown keyword '${word}' in '${kind}' section`;
+        const isLost = /^(?:default|use)_backend$/.test(word) && isAlone && !/[%$]/.test(value) && !isBackend(value);
+        return isLost ? `Proxy '${name}': unable to find required ${word}: '${value}'.` : [];
+      }),
+    );
+    if (lines.at(-1) && /(?:^|\/)haproxy(?:$|@|:(?!1|2\.[0-2]\b))/.test(this.image))
+      found.push(
+        `parsing [${file}:${lines.length}]: Missing LF on last line, file might have been truncated at position ${lines.at(-1)!.length + 1}.`,
+      );
+    return found;
+  }
+
+  get #hasMoreFiles(): boolean {
+    return this.process.argv.filter((word) => word === '-f').length > 1;
+  }
+
+  #listening(port: number): Section | undefined {
+    return this.#sections.find(({ lines }) =>
+      lines.some(
+        ({ words: [word, place = ''] }) => word === 'bind' && place.split(',').some((one) => one.endsWith(`:${port}`)),
+      ),
+    );
+  }
+
+  listens(port: number): boolean {
+    this.#read(this.make?.());
+    return this.#listening(port) !== undefined;
+  }
+
+  backends(): readonly Backend[] {
+    // A file that the image writes itself isn't the user's configuration.
+    const slots = this.make ? [] : this.#sections.flatMap((section) => this.#places(section, false));
+    return slots.flatMap(({ host, port, line, address, options, isTemplate }) => {
+      const isKept = address !== '' && !options.includes('resolvers');
+      const kept = isKept ? { addresses: [address], setting: 'server … resolvers docker' } : undefined;
+      const hasPort = /:\d+$/.test(line.words[isTemplate ? 3 : 2] ?? '');
+      const declaredAt = `${haproxyFile(this.process.argv)}:${line.number}`;
+      return options.includes('disabled') ? [] : [{ host, port: hasPort ? port : undefined, declaredAt, kept }];
+    });
+  }
+
+  /** The last line with these first words, in a section or in the defaults before it. */
+  #setting(section: Section, ...start: readonly string[]): readonly string[] | undefined {
+    const lines = this.#withDefaults(section);
+    const begins = (words: readonly string[]) => start.every((word, at) => words[at] === word);
+    const found = lines.findLast(({ words }) => begins(words[0] === 'no' ? words.slice(1) : words))?.words;
+    return found?.[0] === 'no' ? undefined : found?.slice(start.length);
+  }
+
+  #withDefaults(section: Section): Section['lines'] {
+    const before = this.#sections.slice(0, this.#sections.indexOf(section));
+    return [...(before.findLast(({ kind }) => kind === 'defaults')?.lines ?? []), ...section.lines];
+  }
+
+  /** A server's own words, then those of each `default-server`, the nearest first. */
+  #optionsOf(section: Section, own: readonly string[]): readonly string[] {
+    const lines = this.#withDefaults(section).filter(({ words }) => words[0] === 'default-server');
+    return [...own, ...lines.toReversed().flatMap(({ words }) => words.slice(1))];
+  }
+
+  /** Without `mode http` it passes bytes on, and no rule sees them. Further files may have the mode. */
+  #readsHttp(section: Section): boolean {
+    const mode = this.#setting(section, 'mode')?.[0];
+    return mode === undefined ? this.#hasMoreFiles : mode !== 'tcp';
+  }
+
+  answer(port: number, request: HttpRequest): HttpReply {
+    const { env, stderr } = this.process;
+    const frontend = this.#listening(port);
+    if (!frontend) return { status: 400, body: '' };
+    const passage = new Passage(request, this.#sections, env, (what) => {
+      if (!this.#told.has(what)) stderr(`[WARNING]  (1) : the simulation doesn't know '${what}': it has no effect\n`);
+      this.#told.add(what);
+    });
+    const reply = this.#route(port, frontend, passage);
+    if (!request.isProbe) this.#note(frontend, request, passage.facts, reply);
+    // From version 2 on it writes all names in lower case.
+    const isOld = this.make !== undefined || env.get('HAPROXY_VERSION')?.startsWith('1.');
+    if (isOld || !this.#readsHttp(frontend)) return reply;
+    return { ...reply, spellings: [...Object.keys(reply.headers ?? {}), 'date', 'content-length', 'content-type'] };
+  }
+
+  /** Counts a request, and writes its line where the log goes to the container's output. */
+  #note(frontend: Section, request: HttpRequest, facts: Passage['facts'], { status, body }: HttpReply): void {
+    const [backend = frontend.name, server = '<NOSRV>'] = [facts.get('be_name'), facts.get('srv_name')];
+    for (const key of [`${frontend.name}/FRONTEND`, `${backend}/BACKEND`, `${backend}/${server}`])
+      this.#counts.set(key, (this.#counts.get(key) ?? 0) + 1);
+    const own = this.#setting(frontend, 'log');
+    const logs =
+      own?.[0] === 'global'
+        ? this.#sections.flatMap((one) => (one.kind === 'global' ? linesOf(one, 'log') : []))
+        : [own ?? []];
+    const log = logs.find((words) => /^(?:stdout|stderr|fd@[12])$/.test(words[0] ?? '') && !hidesRequests(words));
+    if (!log || !this.#setting(frontend, 'option', 'httplog') || this.#setting(frontend, 'log-format')) return;
+    const { sim, stdout, stderr } = this.process;
+    const { client = '127.0.0.1', method, path } = request;
+    const time = `${logTime(sim.now).slice(0, 20)}${timestamp(sim.now).slice(19).replace('Z', '.').padEnd(4, '0').slice(0, 4)}`;
+    const way = `${frontend.name} ${backend}/${server} 0/0/0/0/0 ${status} ${body.length}`;
+    (/1|out/.test(log[0]!) ? stdout : stderr)(
+      `${client}:${clientPort(sim.now)} [${time}] ${way} - - ---- 1/1/0/0/0 0/0 "${method} ${path} HTTP/1.1"\n`,
+    );
+  }
+
+  #route(port: number, frontend: Section, passage: Passage): HttpReply {
+    const { hostname } = this.process;
+    const { request } = passage;
+    const isSecure = linesOf(frontend, 'bind').some((words) => words[0]?.endsWith(`:${port}`) && words.includes('ssl'));
+    const facts = { dst_port: port, ssl_fc: Number(isSecure), fe_name: frontend.name, hostname };
+    for (const [name, value] of Object.entries(facts)) passage.facts.set(name, String(value));
+    if (this.#setting(frontend, 'monitor-uri')?.[0] === askedPath(request)) return page(200, 'OK', 'Service ready.');
+    const early = this.#enter(frontend, passage);
+    if (early) return early;
+    const [name = frontend.name] =
+      linesOf(frontend, 'use_backend').find((words) => passage.holds(words, frontend)) ??
+      this.#setting(frontend, 'default_backend') ??
+      [];
+    const backend = this.#sections.find((one) => /^(?:backend|listen)$/.test(one.kind) && one.name === name);
+    passage.facts.set('be_name', name);
+    if (!backend) return this.#readsHttp(frontend) ? unavailable : closed;
+    return (backend !== frontend && this.#enter(backend, passage)) || this.#pass(frontend, backend, passage);
+  }
+
+  /** The answer of a section's own rules or statistics; undefined where the request goes on. */
+  #enter(section: Section, passage: Passage): HttpReply | undefined {
+    const reply = this.#readsHttp(section) ? passage.enter(section) : undefined;
+    if (reply === exported) return metrics(passage.request.isProbe ? [] : this.#rows());
+    const { path, headers } = passage.request;
+    const place = this.#setting(section, 'stats', 'uri')?.[0];
+    if (reply || !(place ?? this.#setting(section, 'stats', 'enable')) || !path.startsWith(place ?? '/haproxy?stats'))
+      return reply;
+    const logins = linesOf(section, 'stats').filter(([word]) => word === 'auth');
+    if (logins.length > 0 && !logins.some(([, login = '']) => headers.authorization === `Basic ${base64(login)}`))
+      return unauthorized(this.#setting(section, 'stats', 'realm')?.[0] ?? 'HAProxy Statistics');
+    passage.facts.set('srv_name', '<STATS>');
+    return statistics(path, passage.request.isProbe ? [] : this.#rows());
+  }
+
+  /** The servers of a backend, each with its address, which may be empty, and the value of its cookie. */
+  #places(backend: Section, isDynamic: boolean) {
+    const slots = slotsOf(backend, (words) => this.#optionsOf(backend, words));
+    return this.#addresses.of(this.process, backend.name, slots).map((server, index) => {
+      const { address, line, options } = server;
+      const halves = [1, 2].map((half) => hashText(`${half} ${address}:${server.port}`) >>> 0);
+      const hash = isDynamic ? halves.map((half) => half.toString(16).padStart(8, '0')).join('') : undefined;
+      const weight = Number(wordAfter(options, 'weight') ?? 1) || 0;
+      const cookie = wordAfter(line.words, 'cookie') ?? hash;
+      const id = wordAfter(line.words, 'id') ?? String(index + 1);
+      return { ...server, id, port: server.port ?? 80, cookie, weight };
+    });
+  }
+
+  /** A server's health check, made when its result is needed. One by TCP alone is made only where `isShown` or the address is stale: a request finds that out. */
+  #status(backend: Section, { address, port, options, isStale }: Checked, isShown = isStale): string {
+    if (options.includes('disabled')) return 'MAINT';
+    if (!address) return isStale && options.includes('check') ? 'DOWN' : 'MAINT (resolution)';
+    if (!options.includes('check')) return 'no check';
+    // A check at another port mostly asks a helper that isn't simulated, such as Patroni: the server's own port counts then.
+    const isOwn = (Number(wordAfter(options, 'port')) || port) === port;
+    const check = isOwn ? this.#setting(backend, 'option', 'httpchk') : undefined;
+    if (!check && !isShown) return 'UP';
+    const sent = this.#setting(backend, 'http-check', 'send') ?? [];
+    const path = wordAfter(sent, 'uri') ?? check?.find((word) => word.startsWith('/')) ?? '/';
+    const outcome = this.process.http(address, port, checkRequest(path, address));
+    if (outcome.kind !== 'answer') return 'DOWN';
+    const [kind, wanted = ''] = this.#setting(backend, 'http-check', 'expect') ?? [];
+    // A server passes where the simulation doesn't know its pages or the expectation.
+    if (!check || outcome.assumed || (kind && (kind !== 'status' || !/^\d+$/.test(wanted)))) return 'UP';
+    return (kind ? outcome.status === Number(wanted) : outcome.status < 400) ? 'UP' : 'DOWN';
+  }
+
+  #pass(frontend: Section, backend: Section, passage: Passage): HttpReply {
+    const { request } = passage;
+    const { client = '127.0.0.1' } = request;
+    const sections = [...new Set([backend, frontend])].filter((one) => this.#readsHttp(one));
+    const [cookie, ...manner] = (sections.includes(backend) && this.#setting(backend, 'cookie')) || [];
+    const places = this.#places(backend, manner.includes('dynamic')).filter(
+      // A check that leads to this proxy starts no further checks.
+      (one) =>
+        request.isProbe ? one.address && !one.options.includes('disabled') : !isOut(this.#status(backend, one)),
+    );
+    const [, sent] = cookiesOf(request).find(([name]) => name === cookie) ?? [];
+    const held = places.find((one) => sent && one.cookie === (manner.includes('prefix') ? sent.split('~')[0] : sent));
+    const first = places.filter(({ isBackup, weight }) => !isBackup && weight > 0);
+    const bySource =
+      this.#setting(backend, 'balance')?.[0] === 'source' || this.#setting(backend, 'stick', 'on', 'src') !== undefined;
+    const weights = first.map(({ weight }) => weight);
+    const turn = bySource || held ? Number(client.split('.').at(-1)) || 0 : this.#turns.next(backend.name, weights);
+    const order = first.map((_, index) => first[(turn + index) % first.length]!);
+    const all = [...new Set([...(held ? [held] : []), ...order, ...places.filter(({ isBackup }) => isBackup)])];
+    // A server without a check counts as up: its failure ends the request, unless HAProxy may try another of its rank.
+    const last = all.findIndex(({ options }) => !options.includes('check'));
+    const tried = all.filter(
+      ({ isBackup }, at) => last < 0 || at <= last || (this.#redispatches(backend) && isBackup === all[last]!.isBackup),
+    );
+    let headers = cookie === undefined ? request.headers : withoutCookie(request, cookie, manner);
+    const forwarding = sections.map((one) => this.#setting(one, 'option', 'forwardfor')).find(Boolean);
+    if (forwarding) {
+      const name = wordAfter(forwarding, 'header')?.toLowerCase() ?? 'x-forwarded-for';
+      const except = wordAfter(forwarding, 'except');
+      if (!(except && isWithin(client, except)) && !(forwarding.includes('if-none') && headers[name]))
+        headers = withHeader(headers, name, client);
+    }
+    const failure = sections.length > 0 ? unavailable : closed;
+    return passOn(this.process, 'haproxy', tried, { ...request, headers }, failure, (given, server) => {
+      passage.facts.set('srv_name', server.name).set('srv_id', server.id);
+      const { connection: _, ...others } = given.headers ?? {};
+      const passed = sections.length > 0 ? { ...given, headers: others } : given;
+      const reply = sections.reduce((one, section) => passage.leave(section, one), passed);
+      if (cookie === undefined || server.cookie === undefined) return reply;
+      return { ...reply, headers: withCookie(reply.headers ?? {}, cookie, server.cookie, manner, server === held) };
+    });
+  }
+
+  /** Whether a failed connection is tried at another server. Further files may ask for that. */
+  #redispatches(backend: Section): boolean {
+    const option = this.#setting(backend, 'option', 'redispatch') ?? this.#setting(backend, 'redispatch');
+    return (option ? option[0] !== '0' : this.#hasMoreFiles) && this.#setting(backend, 'retries')?.[0] !== '0';
+  }
+
+  #rows(): Row[] {
+    return this.#sections.flatMap((section) => {
+      const { kind, name: proxy } = section;
+      const row = (name: string, status: string, weight?: number): Row => {
+        const requests = this.#counts.get(`${proxy}/${name}`) ?? 0;
+        return { proxy, name, status, requests, ...(weight !== undefined && { weight }) };
+      };
+      const front = /^(?:frontend|listen)$/.test(kind) ? [row('FRONTEND', 'OPEN')] : [];
+      if (!/^(?:backend|listen)$/.test(kind)) return front;
+      const servers = this.#places(section, false).map((one) =>
+        row(one.name, this.#status(section, one, true), one.weight),
+      );
+      const isDown = serversOf(section).length > 0 && servers.every(({ status }) => isOut(status));
+      return [...front, ...servers, row('BACKEND', isDown ? 'DOWN' : 'UP')];
+    });
+  }
+}
+
+/** `haproxy -c -f FILE`; undefined for other commands. Since version 2.9 it is silent about a good file without `-V`. */
+export function haproxyCheck(argv: readonly string[], image: string): Program | undefined {
+  if (!/(?:^|\/)haproxy$/.test(argv[0] ?? '') || !argv.includes('-c')) return undefined;
+  return (process) => {
+    // The server of a health check has started with its file.
+    const trouble = process.isProbe ? undefined : new Haproxy(process, image).trouble;
+    if (trouble) process.stderr(trouble);
+    else if (argv.includes('-V') || /:(?:1|2\.[0-8]\b)/.test(image)) process.stdout('Configuration file is valid\n');
+    return trouble ? 1 : 0;
+  };
+}

@@ -1,0 +1,28 @@
+import { hasUnknownSettings } from '../../../../simulation/daemon/containers/unknown-files';
+import type { Guest, GuestHost } from '../../../../simulation/daemon/guest';
+import { failsWith, isCustom } from '../../common/start';
+import { Haproxy, haproxyCheck } from './haproxy';
+
+/** Reads the configuration and looks its servers up. Gives its mistake. */
+function read(host: GuestHost): string | undefined {
+  if (hasUnknownSettings(host.container)) return undefined;
+  const site = new Haproxy(host.process, host.image);
+  const { trouble } = site;
+  if (trouble) return trouble;
+  site.findServers();
+  host.keep(site);
+  return undefined;
+}
+
+export const haproxy: Guest = {
+  servers: {
+    haproxy: {
+      open: ({ process }) => new Haproxy(process),
+      check: (host) => failsWith(isCustom(host.container) && read(host)),
+      reload: { signals: [1, 12], read },
+    },
+  },
+  shortFlags: { haproxy: /^-(?:c|v+|h)$/ },
+  shortCommand: ({ argv, container }) =>
+    hasUnknownSettings(container) ? undefined : haproxyCheck(argv, container.config.Image ?? ''),
+};

@@ -1,0 +1,271 @@
+import type { HttpReply } from '../../../../simulation/daemon/guest';
+import { overlaps } from '../../../../simulation/network/ipam';
+import type { HttpRequest } from '../../../../simulation/unix';
+import { isLoggedIn } from '../../../../simulation/unix/programs/passwords';
+import { parsePath } from '../../common/http';
+import { askedPath } from '../../common/site';
+
+export interface Line {
+  readonly words: readonly string[];
+  readonly number: number;
+}
+
+export interface Section {
+  readonly kind: string;
+  readonly name: string;
+  readonly lines: readonly Line[];
+}
+
+type Headers = Readonly<Record<string, string>>;
+
+/** The words behind `keyword` in each line that begins with it. */
+export const linesOf = ({ lines }: Pick<Section, 'lines'>, keyword: string): string[][] =>
+  lines.flatMap(({ words: [first, ...rest] }) => (first === keyword ? [rest] : []));
+
+export const wordAfter = (words: readonly string[], word: string): string | undefined =>
+  words[words.indexOf(word) + 1 || -1];
+
+export const isWithin = (address: string, network: string): boolean =>
+  overlaps(network.includes('/') ? network : `${network}/32`, `${address}/32`);
+
+export const page = (status: number, title: string, text: string, more: Headers = {}): HttpReply => ({
+  status,
+  headers: { 'cache-control': 'no-cache', 'content-type': 'text/html', ...more },
+  spellings: ['WWW-Authenticate'],
+  body: `<html><body><h1>${status} ${title}</h1>\n${text}\n</body></html>\n`,
+});
+
+export const unauthorized = (realm: string): HttpReply =>
+  page(401, 'Unauthorized', 'You need a valid user and password to access this content.', {
+    'www-authenticate': `Basic realm="${realm}"`,
+  });
+
+/** Stands for the page of metrics, which the server fills in. */
+export const exported: HttpReply = { status: 200, body: '' };
+
+export const withHeader = (headers: Headers, name: string, value: string): Headers => ({
+  ...headers,
+  [name]: headers[name] === undefined ? value : `${headers[name]}, ${value}`,
+});
+
+export const cookiesOf = ({ headers }: HttpRequest): string[][] =>
+  (headers.cookie ?? '').split(/; */).flatMap((pair) => (pair ? [pair.split(/=(.*)/s, 2)] : []));
+
+/** Conditions that HAProxy has by itself. */
+const builtIn: Readonly<Record<string, string>> = {
+  TRUE: 'always_true',
+  HTTP: 'always_true',
+  FALSE: 'always_false',
+  LOCALHOST: 'src 127.0.0.0/8',
+  METH_GET: 'method GET HEAD',
+};
+/** Variables of formats, as the samples that they stand for. */
+const short: Readonly<Record<string, string>> = {
+  ci: 'src',
+  fp: 'dst_port',
+  f: 'fe_name',
+  b: 'be_name',
+  s: 'srv_name',
+  H: 'hostname',
+  HM: 'method',
+  HP: 'path',
+  HU: 'url',
+  ST: 'status',
+};
+
+export function patternOf(text: string): RegExp {
+  try {
+    return new RegExp(text);
+  } catch {
+    return /(?!)/;
+  }
+}
+
+/** A request on its way through HAProxy's rules. `ignores` hears of each rule or sample that isn't simulated. */
+export class Passage {
+  /** Samples that don't come from the request, such as `dst_port`. */
+  readonly facts = new Map([
+    ['always_true', '1'],
+    ['always_false', '0'],
+  ]);
+  #reply: HttpReply | undefined;
+
+  constructor(
+    public request: HttpRequest,
+    private readonly sections: readonly Section[],
+    private readonly env: ReadonlyMap<string, string>,
+    private readonly ignores: (what: string) => void,
+  ) {}
+
+  /** The value of a sample such as `req.hdr(host),lower`. */
+  #sample(text: string): string {
+    const [, name = '', argument = '', rest = ''] = /^(?:req\.)?([\w.]*)(?:\(([^)]*)\))?(.*)/.exec(text)!;
+    const { request } = this;
+    const header = (headers: Headers = {}) => headers[argument.toLowerCase()] ?? '';
+    const samples: Readonly<Record<string, () => string | undefined>> = {
+      hdr: () => header(this.#reply?.headers ?? request.headers),
+      fhdr: () => header(request.headers),
+      'res.hdr': () => header(this.#reply?.headers),
+      cook: () => cookiesOf(request).find(([key]) => key === argument)?.[1],
+      method: () => request.method,
+      path: () => askedPath(request),
+      url: () => request.path,
+      'capture.req.uri': () => request.path,
+      base: () => request.headers.host + askedPath(request),
+      query: () => request.path.split('?')[1],
+      url_param: () => parsePath(request.path).query.get(argument),
+      src: () => request.client ?? '127.0.0.1',
+      status: () => String(this.#reply?.status),
+      str: () => argument,
+      env: () => this.env.get(argument),
+      http_auth: () => {
+        const users = this.sections.filter((one) => one.name === argument).flatMap((one) => linesOf(one, 'user'));
+        const lines = users.map(([user, kind, secret]) => `${user}:${kind === 'password' ? '' : '{PLAIN}'}${secret}`);
+        if (lines.some((line) => /:\$[56]\$/.test(line))) this.ignores('passwords with SHA-2');
+        return String(Number(isLoggedIn(lines, request.headers.authorization)));
+      },
+    };
+    let value = Object.hasOwn(samples, name) ? (samples[name]!() ?? '') : this.facts.get(name);
+    if (value === undefined) this.ignores(name);
+    for (const [, converter, number, sign = ''] of rest.matchAll(/,(\w+)(?:\((?:(\d+),(.))?[^)]*\))?/g)) {
+      if (converter === 'lower') value = value?.toLowerCase();
+      else if (converter === 'field') value = value?.split(sign)[Number(number) - 1];
+      else this.ignores(converter!);
+    }
+    return value ?? '';
+  }
+
+  /** A text with samples in it, as `%[src]` and `%ci`. */
+  #filled(format = ''): string {
+    return format.replace(/%(?:\[([^\]]*)\]|([A-Za-z]+)|%)/g, (_, sample?: string, letters?: string) =>
+      (sample ?? letters) ? this.#sample(sample ?? short[letters!] ?? letters!) : '%',
+    );
+  }
+
+  /** `hdr(host) -i example.com`, `path_beg /api`: what is asked, how it is compared, and with which values. */
+  #fits([what = '', ...rest]: readonly string[]): boolean {
+    const ending = /^[\w.]+?_(beg|end|reg|dom|sub|dir)\b/.exec(what)?.[1];
+    const sign = ending ?? wordAfter(rest, '-m');
+    const value = this.#sample(ending ? what.replace(`_${ending}`, '') : what);
+    const values = rest.filter((word, index) => !word.startsWith('-') && rest[index - 1] !== '-m');
+    if (rest.includes('-f')) this.ignores('-f');
+    if (values.length === 0) return value !== '' && (sign === 'found' || value !== '0');
+    const isSmall = rest.includes('-i');
+    const [own, others] = isSmall ? [value.toLowerCase(), values.map((one) => one.toLowerCase())] : [value, values];
+    return others.some((one) => {
+      if (what === 'src') return isWithin(own, one);
+      if (sign === 'beg') return own.startsWith(one);
+      if (sign === 'end') return own.endsWith(one);
+      if (sign === 'sub') return own.includes(one);
+      if (sign === 'dom') return `.${own.replace(/:\d+$/, '')}.`.includes(`.${one}.`);
+      if (sign === 'dir') return `${own}/`.includes(`/${one.replace(/^\/|\/$/g, '')}/`);
+      return sign === 'reg' ? patternOf(one).test(own) : own === one;
+    });
+  }
+
+  /** Conditions behind `if` or `unless`: names of `acl` lines or `{ ... }`, all of which must hold, with `||` between groups. */
+  holds(words: readonly string[], section: Section): boolean {
+    const at = words.findIndex((word) => word === 'if' || word === 'unless');
+    if (at < 0) return true;
+    const text = words.slice(at + 1).join(' ');
+    const found = text.split(/ (?:\|\||or) /i).some((group) =>
+      (group.match(/!?\s*\{[^}]*\}|(?:! )?\S+/g) ?? []).every((one) => {
+        const name = one.replace(/^[!\s]+/, '');
+        const own = name.startsWith('{') ? name.slice(1, -1) : (builtIn[name] ?? name.replace(/^METH_/, 'method '));
+        const named = linesOf(section, 'acl').flatMap(([acl, ...test]) => (acl === name ? [test] : []));
+        const tests = named.length > 0 ? named : [own.trim().split(/\s+/)];
+        return tests.some((test) => this.#fits(test)) !== one.startsWith('!');
+      }),
+    );
+    return found === (words[at] === 'if');
+  }
+
+  /** The headers after a rule; undefined for a rule that isn't about them. */
+  #headers(headers: Headers, [action, given = '', first = '', second]: readonly string[]): Headers | undefined {
+    const name = given.toLowerCase();
+    const { [name]: old, ...others } = headers;
+    if (action === 'set-header') return { ...others, [name]: this.#filled(first) };
+    if (action === 'add-header') return withHeader(headers, name, this.#filled(first));
+    if (action === 'del-header') return others;
+    if (action !== 'replace-header' && action !== 'replace-value') return undefined;
+    return old === undefined ? headers : { ...headers, [name]: this.#replaced(old, first, second) };
+  }
+
+  /** The replacement takes the place of the whole text. */
+  #replaced(text: string, pattern: string, replacement = ''): string {
+    const found = patternOf(pattern).exec(text);
+    return found ? this.#filled(replacement).replace(/\\(\d)/g, (_, at) => found[at] ?? '') : text;
+  }
+
+  /** Applies a section's `http-request` rules, then its `redirect` lines. Gives the answer of a rule that ends the request. */
+  enter(section: Section): HttpReply | undefined {
+    for (const words of linesOf(section, 'http-request')) {
+      if (!this.holds(words, section)) continue;
+      if (words[0] === 'allow') break;
+      const reply = this.#apply(words, section);
+      if (reply) return reply;
+    }
+    for (const words of this.#oldRules(section, 'req')) if (this.holds(words, section)) this.#apply(words, section);
+    const moved = linesOf(section, 'redirect').find((words) => this.holds(words, section));
+    return moved && this.#apply(['redirect', ...moved], section);
+  }
+
+  /** The lines `reqadd` or `rspadd` of version 1, as rules of today. */
+  #oldRules({ lines }: Section, start: 'req' | 'rsp'): string[][] {
+    return lines.flatMap(({ words: [word = '', header = '', ...condition] }) => {
+      if (word === `${start}add`) return [['add-header', ...header.split(/:\s*(.*)/, 2), ...condition]];
+      if (word.startsWith(start)) this.ignores(word);
+      return [];
+    });
+  }
+
+  #apply(words: readonly string[], section: Section): HttpReply | undefined {
+    const { request } = this;
+    const [action = '', first = '', second = ''] = words;
+    const after = (word: string) => wordAfter(words, word);
+    const path = askedPath(request);
+    const query = request.path.slice(path.length);
+    const headers = this.#headers(request.headers, words);
+    if (headers) this.request = { ...request, headers };
+    else if (action === 'set-path') this.request = { ...request, path: this.#filled(first) + query };
+    else if (action === 'replace-path')
+      this.request = { ...request, path: this.#replaced(path, first, second) + query };
+    else if (action === 'use-service' && first === 'prometheus-exporter') return exported;
+    else if (action === 'auth') return unauthorized(after('realm') ?? section.name);
+    else if (action === 'deny')
+      return {
+        ...page(403, 'Forbidden', 'Request forbidden by administrative rules.'),
+        ...(Number(after('deny_status')) && { status: Number(after('deny_status')), body: '' }),
+        ...(after('deny_status') === '429' &&
+          page(429, 'Too Many Requests', 'You have sent too many requests in a given amount of time.')),
+      };
+    else if (action === 'return')
+      return {
+        status: Number(after('status') ?? 200),
+        headers: { 'content-type': after('content-type') ?? 'text/plain' },
+        body: after('string') ?? this.#filled(after('lf-string')),
+      };
+    else if (action === 'redirect') {
+      const value = this.#filled(second);
+      const start = first === 'scheme' ? `${value}://${request.headers.host ?? ''}` : value.replace(/^\/$/, '');
+      const location = first === 'location' ? value : start + request.path;
+      const status = Number(after('code')) || 302;
+      const isLasting = status === 301 || status === 308;
+      return { status, headers: { location, ...(!isLasting && { 'cache-control': 'no-cache' }) }, body: '' };
+    } else if (!/^(?:capture|set-log-level)$/.test(action)) this.ignores(`http-request ${action}`);
+    return undefined;
+  }
+
+  /** A server's answer after a section's `http-response` rules. */
+  leave(section: Section, reply: HttpReply): HttpReply {
+    this.#reply = reply;
+    for (const words of [...linesOf(section, 'http-response'), ...this.#oldRules(section, 'rsp')]) {
+      if (!this.holds(words, section)) continue;
+      const headers = this.#headers(this.#reply.headers ?? {}, words);
+      const spellings: string[] = [...(this.#reply.spellings ?? []), words[1] ?? ''];
+      if (headers) this.#reply = { ...this.#reply, headers, spellings };
+      else this.ignores(`http-response ${words[0]}`);
+    }
+    return this.#reply;
+  }
+}

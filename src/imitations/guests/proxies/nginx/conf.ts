@@ -1,0 +1,187 @@
+import type { Files } from '../../../../simulation/unix/files';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import directives from './directives.json';
+
+/** A line of nginx's configuration, with what stands in its braces. */
+export interface Directive {
+  readonly name: string;
+  readonly args: readonly string[];
+  readonly block: readonly Directive[] | undefined;
+  readonly file: string;
+  readonly line: number;
+}
+
+type Readable = Pick<Files, 'isFolder' | 'list' | 'read'>;
+
+/** The directives of a name in a block. */
+export const all = (block: readonly Directive[] | undefined, name: string): readonly Directive[] =>
+  (block ?? []).filter((one) => one.name === name);
+
+/** What nginx says of a configuration with which it does not start. */
+export class ConfigurationError extends Error {
+  constructor(why: string, { file, line }: { readonly file: string; readonly line: number }) {
+    super(`${why} in ${file}${file === commandLine ? '' : `:${line}`}`);
+  }
+}
+
+/** Stands for the file of the directives of `-g`. */
+export const commandLine = 'command line';
+
+interface Token {
+  readonly text: string;
+  readonly line: number;
+  /** It was in quotes, so it is no sign. */
+  readonly quoted: boolean;
+}
+
+const signs: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
+
+/** The blocks in which directives may stand, with the letters that they have in the table: `http` as `h`, a server of it as `s`. */
+const blocks: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  m: { events: 'e', http: 'h', mail: 'M', stream: 'H' },
+  h: { server: 's', upstream: 'u' },
+  s: { if: 'i', location: 'l' },
+  l: { if: 'j', limit_except: 'x', location: 'l' },
+  H: { server: 'S', upstream: 'U' },
+  M: { server: 'R' },
+};
+
+/** By name: the blocks of a directive, and the arguments that it takes: numbers, `+` for one or more, `f` for on or off. */
+let known: ReadonlyMap<string, readonly (readonly [places: string, takes: string])[]> | undefined;
+
+function rulesOf(name: string) {
+  if (!known) {
+    const all = new Map<string, (readonly [string, string])[]>();
+    for (const [rule, names] of Object.entries(directives)) {
+      const [places = '', takes = ''] = rule.split(' ');
+      for (const one of names.split(' ')) all.set(one, [...(all.get(one) ?? []), [places, takes]]);
+    }
+    known = all;
+  }
+  return known.get(name);
+}
+
+function takesAsMany(takes: string, count: number): boolean {
+  if (takes.includes('*')) return true;
+  if (takes.includes('+')) return count >= takes.split('+').length - 1;
+  return takes.includes('f') ? count === 1 : takes.includes(String(count));
+}
+
+/** Why nginx refuses a directive at its place, in the order in which it looks. */
+function faultOf(name: string, args: readonly string[], opens: boolean, place: string): string | undefined {
+  const rules = rulesOf(name);
+  if (!rules) return `unknown directive "${name}"`;
+  const [, takes] = rules.find(([places]) => places === '*' || places.includes(place)) ?? [];
+  if (takes === undefined) return `"${name}" directive is not allowed here`;
+  if (opens && !takes.includes('{')) return `directive "${name}" is not terminated by ";"`;
+  if (!opens && takes.includes('{')) return `directive "${name}" has no opening "{"`;
+  if (!takesAsMany(takes, args.length)) return `invalid number of arguments in "${name}" directive`;
+  if (takes.includes('f') && !/^(?:on|off)$/i.test(args[0]!))
+    return `invalid value "${args[0]}" in "${name}" directive, it must be "on" or "off"`;
+  return undefined;
+}
+
+interface Reading {
+  /** The letter of the block that the file is included in; the main one when absent. */
+  readonly place?: string | undefined;
+  /** Whether a directive may be one of a module that was added to nginx. */
+  readonly isAdded?: (name: string) => boolean;
+  readonly depth?: number;
+}
+
+function* tokens(text: string): Generator<Token> {
+  let line = 1;
+  const pattern =
+    /(\s+)|(#[^\n]*)|"((?:[^"\\]|\\[\s\S])*)"|'((?:[^'\\]|\\[\s\S])*)'|([{};])|((?:[^\s;{\\]|\\[\s\S]|(?<=\$)\{)+)/g;
+  for (const [all, , comment, double, single, sign, word] of text.matchAll(pattern)) {
+    const quoted = double ?? single;
+    if (quoted !== undefined)
+      yield { text: quoted.replace(/\\(["'\\nrt])/g, (_, sign: string) => signs[sign] ?? sign), line, quoted: true };
+    else if (comment === undefined && (sign ?? word) !== undefined)
+      yield { text: (sign ?? word)!, line, quoted: false };
+    line += all.split('\n').length - 1;
+  }
+}
+
+/** The directives of a file, with those that it includes. Throws ConfigurationError. */
+export function readConfiguration(
+  files: Readable,
+  file: string,
+  { place: first = 'm', isAdded = () => false, depth = 0 }: Reading = {},
+): readonly Directive[] {
+  const text = files.read(file);
+  if (text === undefined) throw new Error(`open() "${file}" failed (2: No such file or directory)`);
+  const all = [...tokens(text)];
+  let at = 0;
+  // Blocks such as `map` and `types` have lines of their own kind, and no letter.
+  const block = (inside: boolean, letter: string | undefined): Directive[] => {
+    const directives: Directive[] = [];
+    let words: Token[] = [];
+    for (; ; at++) {
+      const token = all[at];
+      const place = { file, line: token?.line ?? text.split('\n').length };
+      if (!token) {
+        if (words.length > 0 && file === commandLine)
+          throw new ConfigurationError('unexpected end of parameter, expecting ";"', place);
+        if (words.length > 0 || inside)
+          throw new ConfigurationError(
+            `unexpected end of file, expecting ${words.length > 0 ? '";" or "}"' : '"}"'}`,
+            place,
+          );
+        return directives;
+      }
+      const isSign = !token.quoted && /^[{};]$/.test(token.text);
+      if (!isSign) {
+        words.push(token);
+        continue;
+      }
+      if (token.text === '}') {
+        if (words.length > 0 || !inside) throw new ConfigurationError('unexpected "}"', place);
+        return directives;
+      }
+      const [name, ...args] = words;
+      if (!name) throw new ConfigurationError(`unexpected "${token.text}"`, place);
+      words = [];
+      const directive = { name: name.text, args: args.map((one) => one.text), file, line: token.line };
+      const opens = token.text === '{';
+      const isOwn = letter !== undefined && (rulesOf(name.text) !== undefined || !isAdded(name.text));
+      const fault = isOwn ? faultOf(name.text, directive.args, opens, letter) : undefined;
+      if (fault !== undefined) throw new ConfigurationError(fault, place);
+      if (opens) {
+        at++;
+        directives.push({ ...directive, block: block(true, letter && blocks[letter]?.[name.text]) });
+      } else if (name.text === 'include' && depth < 10) {
+        const paths = included(files, directive.args[0] ?? '');
+        // The line stays for a file that isn't here.
+        if (paths.length === 0 && !directive.args[0]?.includes('*'))
+          directives.push({ ...directive, block: undefined });
+        for (const path of paths)
+          directives.push(...readConfiguration(files, path, { place: letter ?? '', isAdded, depth: depth + 1 }));
+      } else directives.push({ ...directive, block: undefined });
+    }
+  };
+  return block(false, first || undefined);
+}
+
+/** The files that `include` means: a name with `*` may mean none. */
+function included(files: Readable, pattern: string): readonly string[] {
+  const path = normalizePath(pattern, '/etc/nginx');
+  // What is not there was left out of the image, and holds nothing that matters here.
+  if (!path.includes('*')) return files.read(path) === undefined ? [] : [path];
+  const folder = path.slice(0, path.lastIndexOf('/'));
+  const test = new RegExp(
+    `^${path
+      .slice(folder.length + 1)
+      .replace(/[.+?^${}()|[\]\\]/g, '\\$&')
+      .replaceAll('*', '.*')}$`,
+  );
+  if (!files.isFolder(folder)) return [];
+  return files
+    .list(folder)
+    .filter((name) => test.test(name))
+    .map((name) => `${folder}/${name}`);
+}
+
+/** The value of an argument `NAME=VALUE`. */
+export const valueIn = (args: readonly string[], name: string): string =>
+  args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';

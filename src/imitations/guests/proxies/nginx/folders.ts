@@ -1,0 +1,34 @@
+import type { Process } from '../../../../simulation/unix';
+import { isAssumed } from '../../common/json-file';
+import { logError } from './log';
+import type { Question } from './request';
+
+/**
+ * Makes the folder for the bodies of requests, and looks whether the file with the process's number can be written. Throws the reason
+ * for the first that fails. `/var/cache/nginx` belongs to root in the image, and a Dockerfile may give it to another user.
+ */
+export function checkFolders(
+  { user, fs }: Process,
+  givenFolder: string | undefined,
+  pidFile: string | undefined,
+): void {
+  const folder = givenFolder ?? '/var/cache/nginx/client_temp';
+  const isReadOnly = (path: string) => path.startsWith('/') && fs.isReadOnly?.(path.replace(/^\/var\/run\//, '/run/'));
+  if (!fs.isFolder(folder) && isReadOnly(folder))
+    throw new Error(`mkdir() "${folder}" failed (30: Read-only file system)`);
+  try {
+    if (!/^(?:root|0)?(?::|$)/.test(user) && !givenFolder && !fs.isFolder(folder)) fs.makeFolder(folder);
+  } catch (error) {
+    throw new Error(`mkdir() "${folder}" failed (13: ${(error as Error).message})`);
+  }
+  const file = pidFile ?? '/run/nginx.pid';
+  if (!file.startsWith('/dev/') && isReadOnly(file))
+    throw new Error(`open() "${file}" failed (30: Read-only file system)`);
+}
+
+/** The value of `$realpath_root`. It is empty where nginx's own container lacks the folder, and the log says so. */
+export function realRoot(process: Process, question: Question, root: string): string {
+  if (root.includes('$') || process.fs.exists(root) || isAssumed(process, root)) return root;
+  logError(process, question, `realpath() "${root}" failed (2: No such file or directory)`, undefined, 'crit');
+  return '';
+}

@@ -1,0 +1,113 @@
+import { endServer } from '../../../../simulation/daemon/containers/background-server';
+import { usualArgv } from '../../../../simulation/daemon/containers/configuration';
+import type { Container } from '../../../../simulation/daemon/containers/container';
+import { unwrapped } from '../../../../simulation/daemon/containers/entry-scripts';
+import { isOneOfMany } from '../../../../simulation/daemon/containers/main-process';
+import { hasUnknownSettings } from '../../../../simulation/daemon/containers/unknown-files';
+import { notFoundLine } from '../../../../simulation/daemon/containers/wrapped-failure';
+import type { FailedStart, Guest, GuestHost, GuestServer, Start } from '../../../../simulation/daemon/guest';
+import { installedServer } from '../../../../simulation/daemon/images/catalogue/packages';
+import type { Program } from '../../../../simulation/unix';
+import { isCustom, isOfficial, rootLacks } from '../../common/start';
+import { isNginxCommand, nginxCommand } from './command';
+import { ConfigurationError } from './conf';
+import { afterStartScripts, runStartScripts } from './entry-script';
+import { emergency } from './log';
+import { configurationOf, leavesDaemon, Nginx } from './nginx';
+import { isQuiet, nginxStartLog } from './start';
+
+/** Reads the configuration, and gives its mistake. With `keeps`, later changes of the files wait for a reload. */
+function read(host: GuestHost, keeps = true): string | undefined {
+  const { argv, container, process } = host;
+  const isUnknown = hasUnknownSettings(container);
+  try {
+    const site = new Nginx(process, argv);
+    if (!isUnknown) site.checkSurroundings();
+    if (site.upstreams.hasAddresses || (keeps && !isUnknown)) host.keep(site);
+    return undefined;
+  } catch (error) {
+    // A machine that is assumed has all files that aren't here. Mistakes in those that are stay mistakes.
+    const isElsewhere =
+      !configurationOf(process.argv).startsWith('/etc/nginx/') && container.mounts.some(({ assumed }) => assumed);
+    if ((isUnknown || isElsewhere) && !(error instanceof ConfigurationError)) return undefined;
+    return emergency(process, error);
+  }
+}
+
+function check(host: GuestHost, start: Start): FailedStart | undefined {
+  const { container, process } = host;
+  const { argv, definition } = container;
+  const said = (argv !== usualArgv(definition) || isCustom(container)) && read(host, !isOneOfMany(container));
+  if (said) return { said };
+  if (isOfficial(host, start, 'nginx') && rootLacks(host, 'CHOWN'))
+    return { said: 'nginx: [emerg] chown("/var/cache/nginx/client_temp", 101) failed (1: Operation not permitted)\n' };
+  // The image's script takes a flag for a program.
+  const [script, flag = ''] = argv;
+  if (definition.name === 'nginx' && script === '/docker-entrypoint.sh' && flag.startsWith('-'))
+    return definition.base === 'alpine'
+      ? { said: `${script}: exec: line 47: illegal option ${flag.slice(0, 2)}\n`, code: 2 }
+      : { said: `${notFoundLine(container, flag)}\n`, code: 127 };
+  // Without `daemon off;` the command ends, and its container with it.
+  const leaves = leavesDaemon(unwrapped(definition, process.argv), process) && !hasUnknownSettings(container);
+  return leaves ? { said: '', code: 0 } : undefined;
+}
+
+const server: GuestServer = {
+  open({ process, argv }) {
+    try {
+      return new Nginx(process, argv);
+    } catch {
+      return undefined;
+    }
+  },
+  prepare: ({ container, process, argv }) => runStartScripts(container, process, argv),
+  check,
+  log(usual, { container, process }, part) {
+    if (part === 'logs') return usual && nginxStartLog(usual, container, process);
+    return part === 'stopLogs' && isQuiet(container, process) ? '' : usual;
+  },
+  reload: { signals: [1], read },
+  beforeExec: read,
+  portTaken: (port) =>
+    `nginx: [emerg] bind() to 0.0.0.0:${port} failed (98: Address already in use)\nnginx: [emerg] still could not bind()\n`,
+  writesRealFiles: true,
+};
+
+function commandIn(container: Container, signalFirst: (number: number) => void): Program | undefined {
+  const { builds, definition, extraTools, shellServers } = container;
+  const isInstalled = !builds && (definition.servers?.nginx ?? installedServer('nginx', extraTools));
+  if (!isInstalled && !definition.behaviour.site?.startsWith('nginx')) return undefined;
+  const started = shellServers?.find(({ behaviour }) => behaviour.site === 'nginx');
+  return nginxCommand(
+    (number) => (started?.isBehind || started?.end ? endServer(container, started) : signalFirst(number)),
+    () => {
+      (started ?? container).site = undefined;
+    },
+  );
+}
+
+/** The usual configuration gives nginx two workers, as its log says. */
+function nginxWorkers({ files, definition }: Container): number {
+  const settings = files ? files.read('/etc/nginx/nginx.conf') : definition.files?.['/etc/nginx/nginx.conf'];
+  const given = /^\s*worker_processes\s+(\w+)/m.exec(String(settings))?.[1] ?? 1;
+  return Math.min(Number(given) || 2, 64);
+}
+
+export const nginx: Guest = {
+  servers: { nginx: server },
+  isProgram: isNginxCommand,
+  daemonizes: leavesDaemon,
+  command({ argv, container, first, name, process, signalFirst }) {
+    const program = isNginxCommand(argv) ? commandIn(container, signalFirst) : undefined;
+    if (!program || !first || container.builds || name !== 'nginx') return program;
+    return afterStartScripts(container, program, argv === process.argv ? undefined : argv);
+  },
+  titles: (program, argv, container) =>
+    program === 'nginx'
+      ? {
+          own: ['nginx:', 'master', 'process', ...argv],
+          children: Array(nginxWorkers(container)).fill('nginx: worker process'),
+          user: 'nginx',
+        }
+      : undefined,
+};

@@ -1,0 +1,362 @@
+import { percentDecoded } from '../../../../formats/percent';
+import type { Backend, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { usualPorts } from '../../../../simulation/daemon/images/catalogue/programs';
+import type { HttpRequest, Process } from '../../../../simulation/unix';
+import { httpRequest } from '../../../../simulation/unix';
+import { withoutHandshake } from '../../common/http';
+import { askedHost, below, headersOfFile, isOfRootAlone, typeOf } from '../../common/site';
+import { fastcgi } from '../../languages/php/server';
+import { Access } from './access';
+import type { Directive } from './conf';
+import { all, commandLine, readConfiguration } from './conf';
+import { checkFolders, realRoot } from './folders';
+import { isOpenTo, listensForHttp2, mayHaveIPv6, serversAt } from './listen';
+import { locationOf, runRewrites } from './locations';
+import { logAnswer, logError } from './log';
+import { checkHttp } from './mistakes';
+import type { Question, Scope } from './request';
+import { expanded, expression, inherited, remember, setting } from './request';
+import { fixedPages, ownNames, page, plainRequest, withHeaders } from './response';
+import { Upstreams } from './upstreams';
+
+/** The file that `nginx -c` names, or the usual one. */
+export const configurationOf = (argv: readonly string[]): string =>
+  /(?:^|[ /])nginx (?:[^&|]* )?-c (\/[^\s;$]+)(?: |$)/.exec(argv.join(' '))?.[1] ?? '/etc/nginx/nginx.conf';
+
+/** Whether a command starts nginx in the background, and ends. */
+export function leavesDaemon(argv: readonly string[], process: Process): boolean {
+  const inFront = /\bdaemon\s+["']?off/;
+  if (!/(?:^|\/)nginx$/.test(argv[0] ?? '') || inFront.test(argv.join(' '))) return false;
+  const text = process.fs.read(configurationOf(argv))?.replace(/#.*/g, '');
+  // Files that it includes in front of `events` may have the directive.
+  return (
+    text !== undefined &&
+    !inFront.test(text) &&
+    !/^\s*include\s+(?!\S*modules)/m.test(text.split(/\b(?:events|http)\s*\{/)[0]!)
+  );
+}
+
+/** Rewrites that lead to others must end. */
+const mostTurns = 10;
+
+/** Directives that change real answers, and none here. The log says so when a request meets one. */
+const ignored = /^(?:limit_(?:conn|rate)|proxy_cache|real_ip_header|mirror|\w+_by_lua\w*)$/;
+
+/** nginx as its configuration has it: servers, locations, files, proxies, answers and logs. */
+export class Nginx implements Server {
+  readonly upstreams: Upstreams;
+  readonly #http: readonly Directive[];
+  readonly #stream: readonly Directive[];
+  readonly #pidFile: string | undefined;
+  readonly #isExtended: boolean;
+  readonly #access: Access;
+  readonly #told = new Set<string>();
+
+  /** Throws what nginx says when it can't start. */
+  constructor(
+    private readonly process: Process,
+    argv = process.argv,
+  ) {
+    const mainFile = configurationOf(argv);
+    const text = process.fs.read(mainFile) ?? '';
+    // Modules bring directives of their own: those that a file loads, and those that OpenResty has.
+    this.#isExtended = /^\s*load_module\s/m.test(text) || process.fs.exists('/usr/bin/openresty');
+    const global = argv.includes('-g') ? argv[argv.indexOf('-g') + 1] : undefined;
+    if (global && /[ ;]/.test(global) && global !== 'daemon off;')
+      readConfiguration({ read: () => global, isFolder: () => false, list: () => [] }, commandLine, {
+        isAdded: () => this.#isExtended,
+      });
+    const main = readConfiguration(process.fs, mainFile, { isAdded: () => this.#isExtended });
+    this.#access = new Access(process);
+    if (all(main, 'events').length === 0) throw new Error('no "events" section in configuration');
+    const inside = (name: string) => all(main, name).flatMap(({ block }) => block ?? []);
+    this.#http = inside('http');
+    this.#stream = inside('stream');
+    this.upstreams = new Upstreams(process, [...this.#http, ...this.#stream]);
+    this.#pidFile = /\bpid +([^\s;]+)/.exec(argv.join(' '))?.[1] ?? all(main, 'pid')[0]?.args[0];
+  }
+
+  /** Checks its settings, and opens certificates, addresses of upstreams and folders, as nginx does when it starts. Throws for the first mistake. */
+  checkSurroundings(): void {
+    checkHttp(this.#http, this.#isExtended);
+    this.upstreams.checkHosts();
+    this.#checkCertificates();
+    checkFolders(this.process, all(this.#http, 'client_body_temp_path')[0]?.args[0], this.#pidFile);
+  }
+
+  #checkCertificates(): void {
+    const { fs, machine } = this.process;
+    const isMounted = (path: string) => machine?.mounts.some(({ target }) => path.startsWith(`${target}/`)) ?? false;
+    for (const server of all(this.#http, 'server')) {
+      for (const one of all(server.block, 'ssl_certificate')) {
+        const [path = ''] = one.args;
+        if (!path.startsWith('/') || path.includes('$') || fs.exists(path) || isMounted(path)) continue;
+        throw new Error(`cannot load certificate "${path}": BIO_new_file() failed (No such file or directory)`);
+      }
+    }
+  }
+
+  listens(port: number, client = '127.0.0.1'): boolean {
+    return [...this.#servers(port), ...serversAt(port, this.#stream)].some((server) => isOpenTo(client, server));
+  }
+
+  backends(): readonly Backend[] {
+    return this.upstreams.backends();
+  }
+
+  lacksIPv6(port: number): boolean {
+    return this.#servers(port).length > 0 && !this.#servers(port).some(mayHaveIPv6);
+  }
+
+  #servers(port: number): readonly Directive[] {
+    return serversAt(port, this.#http);
+  }
+
+  /** The server whose name a request asks for, else the default one of the port. */
+  #server(port: number, host: string): Directive {
+    const servers = this.#servers(port);
+    const names = (one: Directive) => all(one.block, 'server_name').flatMap(({ args }) => args);
+    const fits = (test: (name: string) => boolean) => servers.find((one) => names(one).some(test));
+    return (
+      fits((name) => name.toLowerCase() === host) ??
+      fits(
+        (name) =>
+          (name.startsWith('*.') && host.endsWith(name.slice(1))) ||
+          (name.startsWith('.') && `.${host}`.endsWith(name)),
+      ) ??
+      fits((name) => name.endsWith('.*') && host.startsWith(name.slice(0, -1))) ??
+      fits((name) => name.startsWith('~') && (expression(name.slice(1))?.test(host) ?? false)) ??
+      servers.find(({ block }) => all(block, 'listen').some(({ args }) => args.includes('default_server'))) ??
+      servers[0]!
+    );
+  }
+
+  speaksTls(port: number): boolean | undefined {
+    const servers = this.#servers(port);
+    const isSecure = ({ args }: Directive) => args.includes('ssl') && args[0]?.split(':').at(-1) === String(port);
+    // A server of `stream` passes on what its client speaks.
+    if (servers.length === 0) return undefined;
+    return servers.some(
+      ({ block = [] }) => all(block, 'listen').some(isSecure) || setting([block, this.#http], 'ssl')?.[0] === 'on',
+    );
+  }
+
+  /** Whether a switch is on in the server whose name a client gives when it starts TLS. */
+  #isOn(name: string, port: number, host: string): boolean {
+    return setting([this.#server(port, host).block ?? [], this.#http], name)?.[0] === 'on';
+  }
+
+  certificateFile(port: number, request: HttpRequest): string | undefined {
+    if (!this.speaksTls(port) || this.#isOn('ssl_reject_handshake', port, askedHost(request))) return undefined;
+    const [path] = setting([this.#server(port, askedHost(request)).block ?? [], this.#http], 'ssl_certificate') ?? [];
+    return path?.replace(/^(?!\/)/, '/etc/nginx/');
+  }
+
+  answer(port: number, request: HttpRequest): HttpReply {
+    const [stream] = serversAt(port, this.#stream);
+    if (stream) return this.upstreams.passOn(stream, request);
+    const offer = this.speaksTls(port) ? request.tls : undefined;
+    if (offer && this.#isOn('ssl_reject_handshake', port, offer.name)) return withoutHandshake('unrecognized name');
+    const isHttp2 =
+      offer?.hasHttp2 &&
+      (this.#isOn('http2', port, offer.name) || this.#servers(port).some((one) => listensForHttp2(port, one)));
+    const tls = isHttp2 ? 'h2' : undefined;
+    const host = askedHost(request);
+    const [uri = '/', args = ''] = request.path.split(/\?(.*)/s);
+    const server = this.#server(port, host);
+    const isRefused = request.isPlain && this.speaksTls(port);
+    const question: Question = {
+      port,
+      scheme: this.speaksTls(port) && !isRefused ? 'https' : 'http',
+      protocol: isHttp2 ? 'HTTP/2.0' : 'HTTP/1.1',
+      request,
+      server,
+      http: this.#http,
+      uri: percentDecoded(uri).replace(/\/+/g, '/'),
+      args,
+      variables: new Map(),
+      hops: [],
+    };
+    const patterns = all(server.block, 'server_name').flatMap(({ args }) => args.filter((one) => one.startsWith('~')));
+    const match = patterns.map((one) => expression(one.slice(1))?.exec(host)).find(Boolean);
+    if (match) remember(match, question);
+    const isTold = setting([server.block ?? [], this.#http], 'server_tokens')?.[0] !== 'off';
+    const version = isTold && this.process.env.get('NGINX_VERSION');
+    const name = version ? `nginx/${version}` : 'nginx';
+    question.scope = [server.block ?? [], this.#http];
+    const given = isRefused ? this.#finished(question, question.scope, plainRequest, 0) : this.#respond(question, 0);
+    const found = given.status === plainRequest.status ? { ...given, status: 400 } : given;
+    const reply = { ...found, body: found.body.replace('<hr><center>nginx<', `<hr><center>${name}<`) };
+    logAnswer(this.process, question, reply.status === 444 ? { ...reply, body: '' } : reply);
+    if (reply.status === 444) return { status: 200, body: '', raw: '', tls };
+    const { 'last-modified': modified, location, ...others } = reply.headers ?? {};
+    // Paths become addresses with the port that nginx itself listens on, which may be another one than the published.
+    const isAbsolute = setting(question.scope ?? [], 'absolute_redirect')?.[0] !== 'off';
+    const { scheme } = question;
+    const own =
+      isAbsolute &&
+      location?.startsWith('/') &&
+      `${scheme}://${host}${port === (usualPorts[scheme] ?? 80) ? '' : `:${port}`}${location}`;
+    const length = others['transfer-encoding'] ? 'transfer-encoding' : 'content-length';
+    const headers = {
+      server: name,
+      date: '',
+      ...(reply.status !== 204 && reply.status !== 304 && { 'content-type': '', [length]: '' }),
+      ...(modified && { 'last-modified': modified }),
+      ...(own && { location: own }),
+      connection: isRefused ? 'close' : 'keep-alive',
+      ...(location && !own && { location }),
+      ...others,
+    };
+    return { ...reply, headers, spellings: [...(reply.spellings ?? []), ...ownNames], tls, hops: question.hops };
+  }
+
+  /** `named`: a location with `@` that takes the request over. */
+  #respond(question: Question, turn: number, named?: string): HttpReply {
+    const { server, uri } = question;
+    const outer = [server.block ?? [], this.#http];
+    question.scope = outer;
+    const early = named ? undefined : runRewrites(this.process, question, server.block ?? []);
+    if (early && early !== 'again') return this.#finished(question, outer, early, turn);
+    const locations = all(server.block, 'location');
+    const blocks = named
+      ? locations.filter(({ args }) => args[0] === named)
+      : [...locationOf(question, server.block ?? [])].reverse();
+    const [location] = blocks;
+    if (named && !location) return page(500);
+    // A proxy for `/api/` leads `/api` there.
+    const proxy = locations.find(({ args, block }) => args.at(-1) === `${uri}/` && all(block, 'proxy_pass').length > 0);
+    if (proxy && !named && location?.args.at(-1) !== uri)
+      return page(301, `${uri}/${question.args && `?${question.args}`}`);
+    // A location inherits from those around it. An `if` that holds comes before all of them.
+    const scope = [...blocks.map(({ block }) => block ?? []), ...outer];
+    question.scope = scope;
+    if (turn === 0 && question.uri === uri && all(location?.block, 'internal').length > 0)
+      return this.#finished(question, scope, page(404), turn);
+    const done = location && runRewrites(this.process, question, location.block ?? []);
+    if (done === 'again') return turn < mostTurns ? this.#respond(question, turn + 1) : page(500);
+    for (const { name, args } of question.request.isProbe ? [] : scope.flat()) {
+      if (!ignored.test(name) || args[0] === 'off' || this.#told.has(name)) continue;
+      this.#told.add(name);
+      this.process.stderr(`# The simulation ignores the directive "${name}"\n`);
+    }
+    const own = question.scope;
+    const ask = (path: string) => {
+      const request = { ...question.request, method: 'GET', body: '' };
+      return this.#respond(
+        { ...question, request, uri: path, variables: new Map(question.variables), isPart: true },
+        1,
+      );
+    };
+    const refusal = done || question.isPart ? undefined : this.#access.refusal(question, own, ask);
+    const reply = done ?? refusal ?? this.#content(question, location, own, turn);
+    // A location that took the request over has finished the answer.
+    return question.scope === own ? this.#finished(question, own, reply, turn) : reply;
+  }
+
+  /** An answer with its headers, or the page that `error_page` puts in its place. */
+  #finished(question: Question, scope: Scope, found: HttpReply, turn: number): HttpReply {
+    const reply = found.status === 200 && question.status ? { ...found, status: question.status } : found;
+    const pages = inherited(scope, 'error_page');
+    const { args = [] } = pages.find(({ args }) => args.slice(0, -1).includes(String(reply.status))) ?? {};
+    const isTaken = question.isPassed
+      ? setting(scope, 'proxy_intercept_errors')?.[0] === 'on'
+      : reply.body.includes('<center>nginx');
+    if (args.length === 0 || !isTaken || turn >= mostTurns) return withHeaders(this.process, question, scope, reply);
+    const target = expanded(args.at(-1)!, question, this.process);
+    const given = args.find((word) => word.startsWith('='))?.slice(1);
+    if (!/^[/@]/.test(target)) return page(/^30[1378]$/.test(given ?? '') ? Number(given) : 302, target);
+    const [named, uri] = target.startsWith('@') ? [target, question.uri] : [undefined, target];
+    const request = named ? question.request : { ...question.request, method: 'GET', body: '' };
+    const status = given === '' ? undefined : Number(given ?? reply.status);
+    return this.#respond({ ...question, request, uri, status }, mostTurns, named);
+  }
+
+  #content(question: Question, location: Directive | undefined, scope: Scope, turn: number): HttpReply {
+    const inside = scope.slice(0, scope.indexOf(location?.block ?? []) + 1);
+    const pass = all(inside.flat(), 'proxy_pass')[0];
+    if (pass) return this.upstreams.proxy(question, location!, pass, scope);
+    const fixed = location?.block?.find(({ name }) => fixedPages.has(name));
+    if (fixed) return fixedPages.get(fixed.name)!;
+    const toPhp = all(location?.block, 'fastcgi_pass')[0];
+    if (toPhp) return this.#askPhp(question, toPhp, scope);
+    const toUwsgi = all(location?.block, 'uwsgi_pass')[0]?.args[0];
+    if (toUwsgi) return this.upstreams.passTo(question, 'uwsgi', toUwsgi.replace(/^uwsgi:\/\//, ''), question.request);
+    const attempts = setting(scope, 'try_files');
+    if (!attempts) return this.#file(question, location, scope, turn);
+    for (const attempt of attempts.slice(0, -1)) {
+      const uri = expanded(attempt, question, this.process);
+      const place = this.#place(uri, location, scope);
+      const isThere = uri.endsWith('/') ? this.process.fs.isFolder(place) : this.process.fs.read(place) !== undefined;
+      // nginx takes the slash for a mark, and not for a part of the path.
+      const found = attempt.endsWith('/') ? uri.slice(0, -1) || '/' : uri;
+      if (isThere) return this.#file(Object.assign(question, { uri: found }), location, scope, turn);
+    }
+    const last = expanded(attempts.at(-1) ?? '=404', question, this.process);
+    if (last.startsWith('=')) return page(Number(last.slice(1)) || 404);
+    if (turn >= mostTurns) return page(500);
+    if (last.startsWith('@')) return this.#respond(question, turn + 1, last);
+    const [uri, args = ''] = last.split(/\?(.*)/s);
+    return this.#respond(Object.assign(question, { uri, args }), turn + 1);
+  }
+
+  #place(uri: string, location: Directive | undefined, scope: Scope): string {
+    const alias = all(location?.block, 'alias')[0]?.args[0];
+    if (alias !== undefined) return below(alias, uri.slice(location!.args.at(-1)!.length));
+    return below(setting(scope, 'root')?.[0] ?? '/etc/nginx/html', uri);
+  }
+
+  /** A page of PHP-FPM, by FastCGI. */
+  #askPhp(question: Question, pass: Directive, scope: Scope): HttpReply {
+    const { request, uri } = question;
+    const root = setting(scope, 'root')?.[0] ?? '/etc/nginx/html';
+    const own = scope.flatMap((block) => all(block, 'fastcgi_param')).find(({ args }) => args[0] === 'SCRIPT_FILENAME');
+    const name = own?.args[1] ?? '$document_root$fastcgi_script_name';
+    const file = expanded(name, question, this.process, {
+      document_root: root,
+      realpath_root: name.includes('realpath_root') ? realRoot(this.process, question, root) : root,
+      fastcgi_script_name: uri.endsWith('/') ? uri + (setting(scope, 'fastcgi_index')?.[0] ?? '') : uri,
+    });
+    const headers = { ...request.headers, [fastcgi.file]: file, [fastcgi.client]: request.client ?? '127.0.0.1' };
+    const asked = httpRequest(request.path, { method: request.method, headers, body: request.body });
+    return this.upstreams.passTo(question, 'fastcgi', pass.args[0] ?? '', asked);
+  }
+
+  #file(question: Question, location: Directive | undefined, scope: Scope, turn: number): HttpReply {
+    const { fs } = this.process;
+    const { uri } = question;
+    const place = this.#place(uri, location, scope);
+    if (fs.isFolder(place) && !uri.endsWith('/')) return page(301, `${uri}/`);
+    const indexes = uri.endsWith('/') ? (setting(scope, 'index') ?? ['index.html']) : [];
+    const files = uri.endsWith('/') ? indexes.map((name) => below(place, name)) : [place];
+    const file = files.find((one) => fs.read(one) !== undefined);
+    const index = uri.endsWith('/') && file !== undefined ? indexes[files.indexOf(file)] : undefined;
+    if (index !== undefined && turn < mostTurns)
+      return this.#respond(Object.assign(question, { uri: uri + index }), turn + 1);
+    const { method } = question.request;
+    if (!/^(?:GET|HEAD)$/.test(method) && (file !== undefined || method !== 'POST')) return page(405);
+    if (file !== undefined && isOfRootAlone(this.process, file, configurationOf(this.process.argv))) {
+      logError(this.process, question, `open() "${file}" failed (13: Permission denied)`);
+      return page(403);
+    }
+    if (file !== undefined) {
+      const type = typeOf(file, setting(scope, 'default_type')?.[0] ?? 'text/plain');
+      const tag = (modified: number, size: number) => `${Math.floor(modified / 1e6).toString(16)}-${size.toString(16)}`;
+      const headers: Record<string, string> = { 'content-type': type, ...headersOfFile(this.process, file, tag) };
+      const isKnown = !question.status && question.request.headers['if-none-match'] === headers.etag;
+      return { status: isKnown ? 304 : 200, headers, spellings: ['ETag'], body: isKnown ? '' : fs.read(file)! };
+    }
+    if (uri.endsWith('/') && fs.isFolder(place)) {
+      if (setting(scope, 'autoindex')?.[0] === 'on') {
+        const lines = fs.list(place).map((name) => `<a href="${name}">${name}</a>\n`);
+        const body = `<html>\r\n<head><title>Index of ${uri}</title></head>\r\n<body>\r\n<h1>Index of ${uri}</h1><hr><pre><a href="../">../</a>\r\n${lines.join('')}</pre><hr></body>\r\n</html>\r\n`;
+        return { status: 200, headers: { 'content-type': 'text/html' }, body };
+      }
+      logError(this.process, question, `directory index of "${place}/" is forbidden`);
+      return page(403);
+    }
+    const failure = uri.endsWith('/') ? `"${files[0]}" is not found` : `open() "${files[0]}" failed`;
+    logError(this.process, question, `${failure} (2: No such file or directory)`);
+    return page(404);
+  }
+}

@@ -1,0 +1,205 @@
+import type { HttpReply } from '../../../../simulation/daemon/guest';
+import { hostOf } from '../../../../simulation/network/address';
+import { overlaps } from '../../../../simulation/network/ipam';
+import { hashText } from '../../../../simulation/runtime/hash';
+import type { HttpRequest, Process } from '../../../../simulation/unix';
+import { clientPort } from '../../../../simulation/unix/capture';
+import { logTime } from '../../../../simulation/unix/log-time';
+import { chance } from '../../../../simulation/unix/programs/chance';
+import { askedHost } from '../../common/site';
+import type { Directive } from './conf';
+import { all } from './conf';
+
+/** Blocks of directives, from the inside out. */
+export type Scope = readonly (readonly Directive[])[];
+
+/** One request on its way through the configuration. */
+export interface Question {
+  readonly port: number;
+  readonly scheme: 'http' | 'https';
+  readonly protocol: 'HTTP/1.1' | 'HTTP/2.0';
+  readonly request: HttpRequest;
+  readonly server: Directive;
+  readonly http: readonly Directive[];
+  /** nginx asks itself, to decide on another request. */
+  readonly isPart?: boolean;
+  /** The status of the failure for which it gets a page of `error_page`. */
+  readonly status?: number | undefined;
+  /** Another server has answered it. */
+  isPassed?: boolean;
+  /** The blocks that it is in now. */
+  scope?: Scope;
+  /** The path without its query, as rewrites left it. */
+  uri: string;
+  args: string;
+  readonly variables: Map<string, string>;
+  readonly hops: string[];
+}
+
+export function expression(text: string, ignoreCase = false): RegExp | undefined {
+  try {
+    return new RegExp(text.replace(/\(\?<(\w+)>/g, '(?<$1>').replace(/\(\?P</g, '(?<'), ignoreCase ? 'i' : '');
+  } catch {
+    return undefined;
+  }
+}
+
+/** The arguments of a directive where it is said first, from the inside out. */
+export function setting(scope: Scope, name: string): readonly string[] | undefined {
+  for (const block of scope) {
+    const found = all(block, name)[0];
+    if (found) return found.args;
+  }
+  return undefined;
+}
+
+/** The directives of a name in the innermost block that has any. */
+export const inherited = (scope: Scope, name: string): readonly Directive[] =>
+  scope.map((block) => all(block, name)).find(({ length }) => length > 0) ?? [];
+
+/** The value of `split_clients` for a text. The hash is the simulation's own, so a given text may get another one than in nginx. */
+function shareOf({ block = [] }: Directive, text: string): string {
+  let left = (hashText(text) % 10_000) / 100;
+  for (const { name, args } of block) {
+    left -= Number.parseFloat(name);
+    if (name === '*' || left < 0) return args[0] ?? '';
+  }
+  return '';
+}
+
+/** The value of `geo` for an address: that of the smallest network that has it. */
+function placeOf({ block = [] }: Directive, address: string): string {
+  const networks = block
+    .filter(({ name }) => /^[\d.]+(?:\/\d+)?$/.test(name) && /^[\d.]+$/.test(address))
+    .map(({ name, args }) => ({ network: name.includes('/') ? name : `${name}/32`, args }))
+    .filter(({ network }) => overlaps(network, `${address}/32`))
+    .sort((a, b) => Number(b.network.split('/')[1]) - Number(a.network.split('/')[1]));
+  return (networks[0] ?? all(block, 'default')[0])?.args[0] ?? '';
+}
+
+/** A text with the values of its variables, also of those that `map`, `geo` and `split_clients` make; unknown ones are empty. */
+export function expanded(
+  text: string,
+  question: Question,
+  process: Process,
+  more: Readonly<Record<string, string>> = {},
+): string {
+  return text.replace(/\$(?:\{(\w+)\}|(\d|\w+))/g, (_, braced?: string, plain?: string) => {
+    const name = (braced ?? plain)!;
+    const known = more[name] ?? question.variables.get(name);
+    const map = question.http.find(
+      (one) => /^(?:geo|map|split_clients)$/.test(one.name) && one.args.at(-1) === `$${name}`,
+    );
+    if (known !== undefined || !map) return known ?? variable(name, question, process);
+    const inner = { ...more, [name]: '' };
+    const value = expanded(map.args.at(-2) ?? '$remote_addr', question, process, inner);
+    if (map.name !== 'map') return (map.name === 'geo' ? placeOf : shareOf)(map, value);
+    const fits = ({ name: key }: Directive) => {
+      const match = key.startsWith('~') && expression(key.replace(/^~\*?/, ''), key[1] === '*')?.exec(value);
+      if (match) remember(match, question);
+      return match;
+    };
+    const line = all(map.block, value)[0] ?? map.block?.find(fits) ?? all(map.block, 'default')[0];
+    return expanded(line?.args[0] ?? '', question, process, inner);
+  });
+}
+
+/** `$1` and so on, and groups with names. */
+export function remember(match: RegExpExecArray, { variables }: Question): void {
+  for (const [index, text = ''] of match.entries()) variables.set(String(index), text);
+  for (const [name, text = ''] of Object.entries(match.groups ?? {})) variables.set(name, text);
+}
+
+/** Sets the variables `$upstream_…` after a server was asked. Address and status list all servers that were. */
+export function noteUpstream(
+  { variables }: Question,
+  address: string,
+  { status, headers = {} }: Pick<HttpReply, 'status' | 'headers'>,
+): void {
+  for (const [name, value] of Object.entries({ upstream_addr: address, upstream_status: status }))
+    variables.set(name, [variables.get(name) ?? [], value].flat().join(', '));
+  for (const [name, value] of Object.entries(headers))
+    variables.set(`upstream_http_${name.replaceAll('-', '_')}`, value);
+}
+
+/** The name in a header `Authorization`, whether or not its password is right. */
+function userOf(authorization = ''): string {
+  const [, text = ''] = /^Basic ((?:[\da-z+/]{4})*(?:[\da-z+/]{2}==|[\da-z+/]{3}=)?)$/i.exec(authorization) ?? [];
+  return atob(text).split(':')[0]!;
+}
+
+/** The value of a variable that nginx itself sets; empty for an unknown one. */
+export function variable(
+  name: string,
+  { request, port, protocol, scheme, uri, args, server, scope }: Question,
+  process: Process,
+): string {
+  const { method, path, headers, client = '127.0.0.1' } = request;
+  const host = askedHost(request);
+  const { 'x-forwarded-for': forwarded } = headers;
+  switch (name) {
+    case 'host':
+      return host || (all(server.block, 'server_name')[0]?.args[0] ?? '');
+    case 'uri':
+    case 'document_uri':
+      return uri;
+    case 'request_uri':
+      return path;
+    case 'args':
+    case 'query_string':
+      return args;
+    case 'is_args':
+      return args === '' ? '' : '?';
+    case 'request':
+      return `${method} ${path} ${protocol}`;
+    case 'request_method':
+      return method;
+    case 'scheme':
+      return scheme;
+    case 'https':
+      return scheme === 'https' ? 'on' : '';
+    case 'remote_addr':
+    case 'binary_remote_addr':
+      return client;
+    case 'remote_user':
+      return userOf(headers.authorization);
+    case 'proxy_add_x_forwarded_for':
+      return forwarded ? `${forwarded}, ${client}` : client;
+    case 'server_port':
+      return String(port);
+    case 'server_name':
+      return all(server.block, 'server_name')[0]?.args[0] ?? '';
+    case 'server_addr': {
+      const ends = process.sandbox?.endpoints.filter((one) => one.address !== '') ?? [];
+      const near = client.startsWith('127.') ? undefined : ends.find((one) => overlaps(one.address, `${client}/32`));
+      return client.startsWith('127.') ? '127.0.0.1' : hostOf((near ?? ends[0])?.address ?? '');
+    }
+    case 'request_id': {
+      const next = chance(process.sim.now, port);
+      return Array.from({ length: 16 }, () => (next() & 0xff).toString(16).padStart(2, '0')).join('');
+    }
+    case 'document_root':
+      return setting(scope ?? [], 'root')?.[0] ?? '/etc/nginx/html';
+    case 'hostname':
+      return process.hostname;
+    case 'server_protocol':
+      return protocol;
+    case 'http2':
+      return protocol === 'HTTP/2.0' ? 'h2' : '';
+    case 'time_local':
+      return logTime(process.sim.now);
+    case 'time_iso8601':
+      return `${process.sim.timestamp.slice(0, 19)}+00:00`;
+    case 'msec':
+      return (process.sim.now / 1e6).toFixed(3);
+    case 'remote_port':
+      return String(clientPort(process.sim.now));
+    case 'nginx_version':
+      return process.env.get('NGINX_VERSION') ?? '';
+  }
+  if (name.startsWith('http_')) return headers[name.slice(5).replaceAll('_', '-')] ?? '';
+  if (name.startsWith('cookie_'))
+    return new RegExp(`(?:^|; *)${name.slice(7)}=([^;]*)`).exec(headers.cookie ?? '')?.[1] ?? '';
+  if (name.startsWith('arg_')) return new RegExp(`(?:^|&)${name.slice(4)}=([^&]*)`).exec(args)?.[1] ?? '';
+  return '';
+}

@@ -1,0 +1,33 @@
+import type { Container } from '../../../../simulation/daemon/containers/container';
+import type { Process } from '../../../../simulation/unix';
+
+const site = '/etc/nginx/conf.d/default.conf';
+const ipv6 = '10-listen-on-ipv6-by-default.sh: info: ';
+
+/** The words of the image's script about the default site, where a mount or a config brings another one. */
+function aboutSite({ mounts, task }: Container, process: Process): readonly string[] | undefined {
+  const mount = mounts.find(({ type, target }) => type === 'bind' && `${site}/`.startsWith(`${target}/`));
+  if (mount?.assumed || !(mount || task?.files?.has(site))) return undefined;
+  if (process.fs.read(site) === undefined) return [`${site} is not a file or does not exist`];
+  if (!mount || mount.readOnly) return [`can not modify ${site} (read-only file system?)`];
+  return [`Getting the checksum of ${site}`, `${site} differs from the packaged version`];
+}
+
+/** Whether a build, a mount or a config brings a main file that doesn't ask for notices. */
+export function isQuiet({ definition, mounts, task }: Container, process: Process): boolean {
+  const text = (definition.steps || task?.files || mounts.length > 0) && process.fs.read('/etc/nginx/nginx.conf');
+  return Boolean(text) && !/\berror_log\s+\S+\s+(?:debug|info|notice)\b/.test(`${text} ${process.argv}`);
+}
+
+/** The log of nginx's start. The image's script writes its part only where it starts nginx itself. */
+export function nginxStartLog(whole: string, container: Container, process: Process): string {
+  const own =
+    container.definition.base === 'alpine'
+      ? whole.replace(/gcc \S+ \(Debian \S+\)/, 'gcc 14.2.0 (Alpine 14.2.0)')
+      : whole;
+  const usual = isQuiet(container, process) ? own.replace(/^(\{\{stderr\}\})?.*\[notice\].*\n/gm, '$1') : own;
+  if (!process.argv[0]?.endsWith('docker-entrypoint.sh'))
+    return usual.replace(/^(?:\/docker-entrypoint|10-listen).*\n/gm, '');
+  const lines = aboutSite(container, process)?.map((line) => `${ipv6}${line}\n`);
+  return lines ? usual.replace(/(?:^10-listen.*\n)+/m, lines.join('')) : usual;
+}

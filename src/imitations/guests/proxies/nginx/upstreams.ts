@@ -1,0 +1,261 @@
+import type { Backend, HttpReply } from '../../../../simulation/daemon/guest';
+import { millisecond, second } from '../../../../simulation/runtime';
+import { hashText } from '../../../../simulation/runtime/hash';
+import type { HttpRequest, Process } from '../../../../simulation/unix';
+import { hostAddresses, httpRequest } from '../../../../simulation/unix';
+import { delayAnswer } from '../../../../simulation/unix/answer-time';
+import {
+  errorNumbers,
+  failureText,
+  failureWithin,
+  kernelTimeout,
+} from '../../../../simulation/unix/programs/connection';
+import { passedHeaders } from '../../common/forward';
+import { Turns } from '../../common/round-robin';
+import { KeepAlive, noteCachedAddress } from '../../common/upstreams';
+import type { Directive } from './conf';
+import { all, ConfigurationError, valueIn } from './conf';
+import { Failures, timeIn } from './failures';
+import { keepAliveTerms, keepsAlive, resolving } from './keep-alive';
+import { logError, refuseUrl } from './log';
+import type { Question, Scope } from './request';
+import { expanded, inherited, noteUpstream, setting } from './request';
+import { page } from './response';
+import { throughSocket } from './socket';
+
+const connectTimeout = 60 * second;
+
+const usualPorts: Readonly<Record<string, number>> = { https: 443, fastcgi: 9000 };
+
+const placeOf = (scheme: string, authority: string): string =>
+  (/:\d+$/.test(authority) ? authority : `${authority}:${usualPorts[scheme] ?? 80}`).toLowerCase();
+
+/** The servers behind nginx: their addresses, their turns, and the requests that it passes on to them. */
+export class Upstreams {
+  readonly #kept: KeepAlive;
+  readonly #turns = new Turns();
+  readonly #failures = new Failures();
+  /** The server that has the latest connection of each stream. */
+  readonly #connected = new Map<string, { readonly address: string; readonly port: number }>();
+  /** The addresses that the names in its files had when it read them. */
+  readonly #found = new Map<string, readonly string[]>();
+
+  /** Each `HOST:PORT` that a location names without a variable. A variable with that value gets the same addresses (DISC-115). */
+  readonly #fixed = new Set<string>();
+
+  /** `directives`: those within `http` and `stream`. */
+  constructor(
+    private readonly process: Process,
+    private readonly directives: readonly Directive[],
+  ) {
+    this.#kept = new KeepAlive(process, keepAliveTerms);
+    this.#noteFixed(directives);
+  }
+
+  #noteFixed(block: readonly Directive[], isLocation = false): void {
+    for (const { name, args, block: inner } of block) {
+      if (inner) this.#noteFixed(inner, isLocation || name === 'location');
+      const [, scheme = 'http', authority] = /^(?:(https?):\/\/)?([^/]+)/.exec(args[0] ?? '') ?? [];
+      if (isLocation && name.endsWith('_pass') && authority && !args[0]!.includes('$'))
+        this.#fixed.add(placeOf(scheme, authority));
+    }
+  }
+
+  /** It has looked names up, which a server that is opened later would find at other addresses. */
+  get hasAddresses(): boolean {
+    return this.#found.size > 0;
+  }
+
+  /** nginx looks a name up once, and keeps all its addresses until it reads its files again. */
+  #addressesOf(host: string): readonly string[] {
+    if (/^[\d.]+$/.test(host)) return [host];
+    const addresses = this.#found.get(host) ?? hostAddresses(this.process, host);
+    if (addresses.length > 0) this.#found.set(host, addresses);
+    return addresses;
+  }
+
+  /** Hosts of upstreams must have an address when nginx starts. */
+  checkHosts(): void {
+    const check = (directive: Directive, text: string): void => {
+      const [, host = '', port] = /^(?:https?:\/\/)?([^:/;]*)(?::(\d+))?/i.exec(text) ?? [];
+      // Other names with dots are of the world, and there.
+      if (!/^(?:tasks\.)?[\w-]+$/.test(host) || /^\d+$/.test(host) || text.includes('$') || host === 'unix') return;
+      const namesUpstream = directive.name !== 'server' && this.#upstream(host);
+      if (namesUpstream && port)
+        throw new ConfigurationError(`upstream "${host}" may not have port ${port}`, directive);
+      if (namesUpstream || host === 'localhost' || directive.args.includes('resolve')) return;
+      if (this.#addressesOf(host).length > 0) return;
+      throw new ConfigurationError(
+        `host not found in upstream "${directive.name === 'server' ? text : host}"`,
+        directive,
+      );
+    };
+    const walk = (block: readonly Directive[]): void => {
+      for (const one of block) {
+        if (/^(?:proxy|fastcgi)_pass$/.test(one.name)) check(one, one.args[0] ?? '');
+        if (one.name === 'upstream') for (const server of all(one.block, 'server')) check(server, server.args[0] ?? '');
+        else if (one.block) walk(one.block);
+      }
+    };
+    walk(this.directives);
+  }
+
+  /** Lists the servers of each `proxy_pass` and its like. `outer` holds the directives of the enclosing blocks. */
+  backends(block = this.directives, outer: readonly Directive[] = []): Backend[] {
+    const scope = [...outer, ...block.filter(({ name }) => name === 'set' || name === 'resolver')];
+    return block.flatMap((directive) => {
+      const { name, args, block: inner } = directive;
+      if (inner) return this.backends(inner, scope);
+      if (!/^(?:proxy|fastcgi|grpc|uwsgi)_pass$/.test(name)) return [];
+      const [written = ''] = args;
+      const url = written.replace(
+        /\$\{?(\w+)\}?/g,
+        (whole, variable) => all(scope, 'set').findLast((set) => set.args[0] === `$${variable}`)?.args[1] ?? whole,
+      );
+      const [, scheme = '', authority] =
+        /^(?:(\w+):\/\/)?([\w.-]+(?::\d+)?)(?:$|\/|\$(?:request_)?uri)/.exec(url) ?? [];
+      if (!authority) return [];
+      const group = this.#upstream(authority);
+      const isLookedUp = !group && written.includes('$') && !this.#fixed.has(placeOf(scheme, authority));
+      const servers = group ? all(group.block, 'server') : [{ ...directive, args: [authority] }];
+      return servers.flatMap(({ args: [place = '', ...options], file, line }): Backend[] => {
+        const [host = '', given] = place.split(':');
+        if (host === 'unix' || options.includes('down')) return [];
+        const port = Number(given) || (group ? 80 : (usualPorts[scheme] ?? 80));
+        const addresses = isLookedUp || options.includes('resolve') ? undefined : this.#found.get(host);
+        const lacksResolver = isLookedUp && !/^[\d.]+$/.test(host) && all(scope, 'resolver').length === 0;
+        const error = lacksResolver ? `no resolver defined to resolve ${host}` : undefined;
+        const kept = addresses && { addresses, setting: resolving(host, port) };
+        return [{ host, port, declaredAt: `${file}:${line}`, kept, error }];
+      });
+    });
+  }
+
+  /** A server of `stream` passes bytes on as they are, to databases as well. */
+  passOn({ block }: Directive, request: HttpRequest): HttpReply {
+    const authority = all(block, 'proxy_pass')[0]?.args[0] ?? '';
+    const open = request.isSequel && this.#connected.get(authority);
+    for (const { address, port } of open ? [open] : this.#backends(authority, 0, () => request.client ?? '')) {
+      const outcome = address === undefined ? undefined : this.process.http(address, port, request);
+      if (address === undefined || outcome?.kind !== 'answer') continue;
+      this.#connected.set(authority, { address, port });
+      return outcome;
+    }
+    return { status: 200, body: '', raw: '' };
+  }
+
+  #upstream(name: string): Directive | undefined {
+    return all(this.directives, 'upstream').find(({ args }) => args[0] === name);
+  }
+
+  proxy(question: Question, location: Directive, pass: Directive, scope: Scope): HttpReply {
+    const url = expanded(pass.args[0] ?? '', question, this.process).replace(/\/\/unix:[^:]*:?/, '//unix');
+    const [, scheme = 'http', authority = '', path] = /^(https?):\/\/([^/?]+)(.*)$/.exec(url) ?? [];
+    if (authority === '') return page(refuseUrl(this.process, question, url));
+    const { request, uri, args } = question;
+    const prefix = location.args[0]!.startsWith('~') ? '' : location.args.at(-1)!;
+    const query = args === '' ? '' : `?${args}`;
+    const hasVariables = (pass.args[0] ?? '').includes('$');
+    const host = authority.replace(/:\d+$/, '');
+    const isLookedUp = hasVariables && !this.#fixed.has(placeOf(scheme, authority));
+    if (isLookedUp && !/^[\d.]+$/.test(host) && !this.#upstream(host) && !setting(scope, 'resolver')) {
+      logError(this.process, question, `no resolver defined to resolve ${host}`);
+      return page(502);
+    }
+    const rest = (from: number) => encodeURI(uri.slice(from)) + query;
+    const target = !path ? rest(0) : hasVariables ? path : path + rest(prefix.length);
+    const { upgrade: _, ...given } = request.headers;
+    const headers: Record<string, string> = { ...given, host: authority, connection: 'close' };
+    for (const {
+      args: [name = '', value = ''],
+    } of inherited(scope, 'proxy_set_header')) {
+      const text = expanded(value, question, this.process, { proxy_host: authority });
+      if (text === '') delete headers[name.toLowerCase()];
+      else headers[name.toLowerCase()] = text;
+    }
+    const sent = httpRequest(target, { method: request.method, headers, body: request.body, isProbe: request.isProbe });
+    const reply = this.passTo(question, scheme, authority, sent, isLookedUp);
+    const passed = { ...reply.headers };
+    for (const { args } of all(scope.flat(), 'proxy_hide_header')) delete passed[args[0]!.toLowerCase()];
+    const [from = 'default', to = ''] = setting(scope, 'proxy_redirect') ?? [];
+    const [old, next] =
+      from !== 'default' ? [from, expanded(to, question, this.process)] : path ? [url, prefix] : [`${url}/`, '/'];
+    if (passed.location?.startsWith(old)) passed.location = next + passed.location.slice(old.length);
+    return { ...reply, headers: passed };
+  }
+
+  /** The answer of the first that answers for an authority. */
+  passTo(question: Question, scheme: string, authority: string, sent: HttpRequest, isVariable = false): HttpReply {
+    const { hops } = question;
+    const me = `nginx on ${this.process.hostname}`;
+    const fill = (key: string) => expanded(key, question, this.process);
+    const servers = this.#backends(authority, usualPorts[scheme] ?? 80, fill, isVariable);
+    if (servers.length === 0) logError(this.process, question, 'no live upstreams while connecting to upstream');
+    const keeps = keepsAlive(this.#upstream(authority), setting(question.scope ?? [], 'proxy_http_version')?.[0], sent);
+    const patience =
+      timeIn(setting(question.scope ?? [], `${scheme === 'fastcgi' ? scheme : 'proxy'}_connect_timeout`)?.[0]) ??
+      connectTimeout;
+    let status = 502;
+    for (const { host, address, port } of servers) {
+      if (host === 'unix') return throughSocket(this.process, scheme, sent, hops);
+      if (address === undefined) {
+        logError(this.process, question, `${host} could not be resolved (3: Host not found)`);
+        hops.push(`${me}: ${host} does not resolve`);
+        continue;
+      }
+      hops.push(`${me}: passes it on to ${host} at ${address}, port ${port}`);
+      noteCachedAddress(this.process, 'nginx', host, address, resolving(host, port));
+      const outcome = (keeps ? this.#kept : this.process).http(address, port, {
+        ...sent,
+        isConfigured: true,
+        isPlain: scheme === 'http',
+      });
+      hops.push(...outcome.hops);
+      this.#failures.note(authority, { address, port }, outcome.kind !== 'answer', this.process.sim.now);
+      if (outcome.kind === 'answer') {
+        noteUpstream(question, `${address}:${port}`, outcome);
+        question.isPassed = true;
+        const { server: _, date: __, ...rest } = passedHeaders(outcome.headers);
+        return { status: outcome.status, headers: rest, spellings: outcome.spellings, body: outcome.body };
+      }
+      const [failure, took] = failureWithin(outcome, Math.min(patience, kernelTimeout));
+      status = failure === 'timeout' ? 504 : 502;
+      noteUpstream(question, `${address}:${port}`, { status });
+      if (outcome.kind === 'unreachable' && outcome.broken) {
+        logError(this.process, question, 'upstream timed out (110: Connection timed out) while reading upstream');
+        return page(504);
+      }
+      delayAnswer(took / millisecond);
+      const what = failure === 'timeout' ? 'upstream timed out' : 'connect() failed';
+      const why = `${errorNumbers[failure]}: ${failureText(this.process, failure)}`;
+      const place = `upstream: "${scheme}://${address}:${port}${scheme === 'fastcgi' ? '' : sent.path}"`;
+      logError(this.process, question, `${what} (${why}) while connecting to upstream`, place);
+    }
+    return page(status);
+  }
+
+  /** The servers for an authority in turn. Each address of a name is a server of its own. */
+  #backends(authority: string, usual: number, fill: (key: string) => string, isVariable = false) {
+    const upstream = this.#upstream(authority);
+    const lines = upstream ? all(upstream.block, 'server').map(({ args }) => args) : [[authority]];
+    const listed = lines.flatMap((args) => {
+      const [host = '', port] = (args[0] ?? '').split(':');
+      // Names from variables are looked up for each request.
+      const isKept = upstream ? !args.includes('resolve') : !isVariable || /^[\d.]+$/.test(host);
+      const found = isKept ? this.#addressesOf(host) : hostAddresses(this.process, host).toSorted();
+      const addresses = args.includes('down') ? [] : found.length > 0 ? found : [undefined];
+      return addresses.map((address) => ({ host, address, port: Number(port) || usual, args }));
+    });
+    // A server that has no other beside it, or that a variable names, is asked each time.
+    const isCounted = listed.length > 1 && (upstream !== undefined || !isVariable);
+    const servers = listed.filter((one) => !isCounted || !this.#failures.isOut(authority, one, this.process.sim.now));
+    const usuals = servers.filter(({ args }) => !args.includes('backup'));
+    const weights = usuals.map(({ args }) => Math.max(1, Math.floor(Number(valueIn(args, 'weight'))) || 1));
+    const key = all(upstream?.block, 'ip_hash').length > 0 ? '$remote_addr' : all(upstream?.block, 'hash')[0]?.args[0];
+    const shares = key ? usuals.flatMap((one, at) => Array<typeof one>(Math.min(100, weights[at]!)).fill(one)) : [];
+    const first = key
+      ? shares[(hashText(fill(key)) >>> 0) % shares.length]
+      : usuals[this.#turns.next(authority, weights)];
+    return [...new Set([...(first ? [first] : []), ...usuals, ...servers])];
+  }
+}

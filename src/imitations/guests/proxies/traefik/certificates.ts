@@ -1,0 +1,62 @@
+import { millisecond } from '../../../../simulation/runtime';
+import { hashText } from '../../../../simulation/runtime/hash';
+import type { Process } from '../../../../simulation/unix';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { certificatesIn, otherCertificates, ownCertificate } from '../../../../simulation/unix/programs/http';
+import { routesInFiles } from './files';
+import type { Routes } from './routes';
+import type { Setup } from './setup';
+import { has, isOn } from './setup';
+
+/** No public authority gives a certificate for such a name. */
+const isPrivate = /\.(?:example|internal|invalid|lan|local|localhost|test)$|^[^.]*$|^[\d.]+$/;
+
+const day = 24 * 3_600_000;
+
+/** The certificate that Let's Encrypt gives for a name. It lasts 90 days, and Traefik renews it after 60. */
+function fetched(name: string, start: number, now: number): string {
+  const from = now - ((now - start) % (60 * day)) - day / 24;
+  const issuer = "/C=US/O=Let's Encrypt/CN=R12";
+  return ownCertificate({ name, subject: name, issuer, isPublic: true, kind: 'RSA', from, hours: 90 * 24 });
+}
+
+/** Whether a router asks a resolver for a certificate of just this name. */
+function asksFor(host: string, options: Setup['options'], { routers }: Routes): boolean {
+  const asking = routers.filter(({ rule, tls }) => tls && rule.includes(`\`${host}\``));
+  const keys = [options, ...asking.map((one) => one.options)].flatMap((one) => [...one.keys()]);
+  const names = (part: string) => keys.some((key) => key.includes(`tls.${part}`));
+  return asking.length > 0 && names('certresolver') && !names('domains');
+}
+
+/**
+ * The certificates in Traefik's files, and behind them a resolver's or its default one. The text is empty where its choice for a name
+ * isn't known: a resolver may have fetched another one, a server behind it may show its own, or some of its files can't be read.
+ */
+export function certificatesOf(process: Process, setup: Setup, host: string, ofHttp: Routes, ofTcp: Routes): string {
+  const { isKnown, isRead, options, version } = setup;
+  const settings = [...options];
+  const hasOwnAuthority = settings.some(([key, value]) => key.endsWith('.caserver') && !value.includes('letsencrypt'));
+  const isResolved = has(options, 'certificatesresolvers') && (hasOwnAuthority || !isPrivate.test(host));
+  const isStaging = settings.some(([key, value]) => key.endsWith('.caserver') && value.includes('staging'));
+  const hasOnlyFlags = version >= 200 && !isRead && has(options, 'entrypoints') && !has(options, 'configfile');
+  const files = routesInFiles(process, options).map(({ labels }) => Object.entries(labels));
+  const isUnknown =
+    !(isKnown || hasOnlyFlags) ||
+    (isResolved && (hasOwnAuthority || isStaging || !asksFor(host, options, ofHttp))) ||
+    settings.some(([key]) => /^providers\.(?!docker|file|providersthrottle|swarm)/.test(key)) ||
+    (has(options, 'providers.file') && (files.length === 0 || files.some((labels) => labels[0]?.[0] === 'traefik'))) ||
+    ofTcp.routers.some((router) => isOn(router.options, 'tls.passthrough'));
+  const given = (kind: RegExp) =>
+    files
+      .flat()
+      .flatMap(([key, value]) =>
+        kind.test(key) ? certificatesIn(process.fs.read(normalizePath(value, process.cwd)) ?? value) : [],
+      );
+  const from = (process.processes.get(1)?.started ?? 0) / millisecond;
+  const name = `${(hashText(process.hostname) >>> 0).toString(16)}.traefik.default`;
+  const made = ownCertificate({ name, subject: 'TRAEFIK DEFAULT CERT', kind: 'RSA', from, hours: 365 * 24 });
+  const [usual = made] = given(/\.default\.defaultcertificate\.certfile$/i);
+  const last = isResolved ? fetched(host, from, process.sim.now / millisecond) : usual;
+  const all = [...given(/^traefik\.tls\.certificates\.\d+\.certfile$/i), last];
+  return isUnknown || all.includes('') ? '' : all.join(otherCertificates);
+}

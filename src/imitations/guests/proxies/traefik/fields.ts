@@ -1,0 +1,83 @@
+// The names in Traefik's labels for HTTP. A name counts if any release of versions 2 and 3 has it.
+import { headerName } from '../../../../simulation/unix/programs/http-client';
+
+/** Each group with its fields. Marks: `[]` a list, `?` true or false, `#` a number, `{}` headers, `*` a group that isn't looked into. */
+const table = `http: routers services middlewares models* serversTransports*
+  routers: entryPoints[] middlewares[] service rule ruleSyntax priority# tls observability* parentRefs[]
+  tls: options certResolver domains*
+  services: loadBalancer middlewares[] failover* highestRandomWeight* mirroring* weighted*
+  loadBalancer: sticky server strategy healthCheck passiveHealthCheck* passHostHeader? responseForwarding* serversTransport
+  server: port scheme url weight# preservePath?
+  sticky: cookie
+  cookie: name secure? httpOnly? sameSite maxAge# path domain
+  healthCheck: scheme mode path method status# port# interval unhealthyInterval timeout hostname followRedirects? headers{}
+  middlewares: addPrefix basicAuth buffering chain circuitBreaker compress contentType* digestAuth encodedCharacters* errors forwardAuth
+    grpcWeb* headers inFlightReq ipAllowList ipWhiteList passTLSClientCert* plugin* rateLimit redirectRegex redirectScheme replacePath
+    replacePathRegex retry stripPrefix stripPrefixRegex
+  addPrefix: prefix
+  basicAuth, digestAuth: users[] usersFile realm removeHeader? headerField
+  buffering: maxRequestBodyBytes# memRequestBodyBytes# maxResponseBodyBytes# memResponseBodyBytes# retryExpression
+  chain: middlewares[]
+  circuitBreaker: expression checkPeriod fallbackDuration recoveryDuration responseCode#
+  compress: excludedContentTypes[] includedContentTypes[] minResponseBodyBytes# encodings[] defaultEncoding
+  errors: status[] statusRewrites* service query errorRequestHeaders[]
+  forwardAuth: address tls* trustForwardHeader? authResponseHeaders[] authResponseHeadersRegex authRequestHeaders[] maxResponseBodySize#
+    addAuthCookiesToResponse[] headerField forwardBody? maxBodySize# preserveLocationHeader? preserveRequestMethod? authSigninURL
+  headers: customRequestHeaders{} customResponseHeaders{} accessControlAllowCredentials? accessControlAllowHeaders[]
+    accessControlAllowMethods[] accessControlAllowOrigin accessControlAllowOriginList[] accessControlAllowOriginListRegex[]
+    accessControlExposeHeaders[] accessControlMaxAge# addVaryHeader? allowedHosts[] hostsProxyHeaders[] sslProxyHeaders{} stsSeconds#
+    stsIncludeSubdomains? stsPreload? forceSTSHeader? frameDeny? customFrameOptionsValue contentTypeNosniff? browserXssFilter?
+    customBrowserXSSValue contentSecurityPolicy contentSecurityPolicyReportOnly publicKey referrerPolicy permissionsPolicy isDevelopment?
+    featurePolicy sslRedirect? sslTemporaryRedirect? sslHost sslForceHost?
+  inFlightReq: amount# sourceCriterion*
+  ipAllowList, ipWhiteList: sourceRange[] ipStrategy* rejectStatusCode#
+  rateLimit: average# period burst# sourceCriterion* redis*
+  redirectRegex: regex replacement permanent?
+  redirectScheme: scheme port permanent?
+  replacePath: path
+  replacePathRegex: regex replacement
+  retry: attempts# timeout initialInterval maxRequestBodyBytes# status[] disableRetryOnNetworkError? retryNonIdempotentMethod?
+  stripPrefix: prefixes[] forceSlash?
+  stripPrefixRegex: regex[]`;
+
+const groups = new Map(
+  table.split(/\n {2}(?=\w)/).flatMap((line) => {
+    const [names, words] = line.split(': ');
+    const fields = [...words!.matchAll(/(\w+)(\S*)/g)].map(([, name, mark]) => ({ name: name!, mark }));
+    return names!.split(', ').map((name) => [name, fields] as const);
+  }),
+);
+
+export const listOf = (text = ''): string[] => text.split(',').flatMap((one) => one.trim() || []);
+
+/** The complaint about a label's name. Traefik then takes none of the service's labels. */
+export function faultOfLabel(label: string): string | undefined {
+  const [, kind, rest = ''] = /^traefik\.http\.([^.]+)\.[^.]+\.(.+)/i.exec(label) ?? [];
+  let group = 'http';
+  for (const part of kind ? [kind, ...rest.replace(/\[\d+\]/g, '').split('.')] : []) {
+    const field = groups.get(group)?.find(({ name }) => name.toLowerCase() === part.toLowerCase());
+    if (!field) return `field not found, node: ${part}`;
+    if (field.mark === '*' || field.mark === '{}') return undefined;
+    group = field.mark ? '' : field.name;
+  }
+  const needsFields =
+    groups.has(group) && !['compress', 'cookie', 'http', 'loadBalancer', 'sticky', 'tls'].includes(group);
+  return needsFields ? `${group} cannot be a standalone element` : undefined;
+}
+
+/** The given settings of a group as the API shows them. `options` has their names in small letters, behind `prefix`. */
+export function shownFields(group: string, options: ReadonlyMap<string, string>, prefix = ''): Record<string, unknown> {
+  const shown = groups.get(group)!.flatMap(({ name, mark }): [string, unknown][] => {
+    const key = prefix + name.toLowerCase();
+    const value = options.get(key);
+    const inner = [...options].filter(([one]) => one.startsWith(`${key}.`));
+    if (mark === '*' || (value === undefined && inner.length === 0)) return [];
+    if (mark === '{}')
+      return [[name, Object.fromEntries(inner.map(([one, text]) => [headerName(one.slice(key.length + 1)), text]))]];
+    if (mark === '[]') return [[name, listOf(value)]];
+    if (mark) return [[name, mark === '#' ? Number(value) : value?.toLowerCase() === 'true']];
+    if (!groups.has(name)) return [[name, value]];
+    return value === 'false' ? [] : [[name, shownFields(name, options, `${key}.`)]];
+  });
+  return Object.fromEntries(shown);
+}

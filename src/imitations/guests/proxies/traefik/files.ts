@@ -1,0 +1,73 @@
+import { parse as parseToml } from 'smol-toml';
+import { parse } from 'yaml';
+import { isAtOrBelow } from '../../../../formats/paths';
+import type { Process } from '../../../../simulation/unix';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { filledFile } from './rule';
+
+const isRead = /\.(?:ya?ml|toml)$/;
+
+type Value = readonly [name: string, value: string];
+
+/** A file's values as flags and labels name them: `{api: {insecure: true}}` is `api.insecure`. Words of a list are joined. */
+function named(value: unknown, name = ''): readonly Value[] {
+  if (Array.isArray(value) && value.every((one) => typeof one !== 'object')) return [[name, value.join(',')]];
+  const inner = typeof value === 'object' && value !== null ? Object.entries(value) : [];
+  if (inner.length === 0) return [[name, String(value === null || typeof value === 'object' ? true : value)]];
+  return inner.flatMap(([key, one]) => named(one, name === '' ? key : `${name}.${key}`));
+}
+
+function readSettings({ fs }: Process, path: string, text = fs.read(path) ?? ''): unknown {
+  try {
+    return path.endsWith('.toml') ? parseToml(text.trimStart(), { integersAsBigInt: 'asNeeded' }) : parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Traefik's settings in its own file; undefined without a file that is read here. */
+export function settingsFile(process: Process, given: string | undefined): readonly Value[] | undefined {
+  const path = settingsPath(process, given);
+  const read = path === undefined ? undefined : readSettings(process, path);
+  return read ? named(read) : undefined;
+}
+
+/** The path of that file, where it is there. */
+export function settingsPath(process: Process, given: string | undefined): string | undefined {
+  const usual = ['/etc/traefik', ''].flatMap((folder) =>
+    ['toml', 'yml', 'yaml'].map((end) => `${folder}/traefik.${end}`),
+  );
+  return (given === undefined ? usual : [given]).find((one) => isRead.test(one) && process.fs.exists(one));
+}
+
+/** The error of the file provider when its folder is missing. Versions 2.9 and 2.10 first try to watch that. */
+export function folderFault(
+  { cwd, fs, machine }: Process,
+  options: ReadonlyMap<string, string>,
+  version: number,
+): Readonly<Record<string, string>> | undefined {
+  const folder = options.get('providers.file.directory');
+  if (!folder || fs.exists(normalizePath(folder, cwd))) return undefined;
+  // The simulation doesn't know the files of such a mount.
+  if (machine?.mounts.some(({ assumed, target }) => assumed && isAtOrBelow(normalizePath(folder, cwd), target)))
+    return undefined;
+  const isWatch = (version === 209 || version === 210) && options.get('providers.file.watch') !== 'false';
+  const error = `${isWatch ? 'error adding file watcher' : `unable to read directory ${folder}: open ${folder}`}: no such file or directory`;
+  const message = 'Cannot start the provider *file.Provider';
+  return version < 300 ? { message: `${message}: ${error}` } : { message, error };
+}
+
+/** The settings in files of the file provider, as labels. With `word`, it reads only the files that have it. */
+export function routesInFiles(process: Process, options: ReadonlyMap<string, string>, word?: RegExp) {
+  const [folder, file] = ['directory', 'filename']
+    .map((key) => options.get(`providers.file.${key}`))
+    .map((path) => path && normalizePath(path, process.cwd));
+  const inFolder = folder && process.fs.isFolder(folder) ? process.fs.list(folder) : [];
+  const paths = file ? [file] : inFolder.filter((name) => isRead.test(name)).map((name) => `${folder}/${name}`);
+  return paths.flatMap((path) => {
+    const text = process.fs.read(path) ?? '';
+    if (word && !word.test(text)) return [];
+    const settings = readSettings(process, path, filledFile(text, process.env));
+    return { name: path, labels: Object.fromEntries(named(settings ?? '', 'traefik')) };
+  });
+}

@@ -1,0 +1,61 @@
+// The labels of Traefik 1, as those of later versions.
+import type { Labelled } from '../../../../simulation/daemon/containers/neighbours';
+
+/** Labels of a frontend, each with the kind and the label of its middleware. */
+const ofMiddleware = {
+  'redirect.entrypoint': ['redirect', 'redirectscheme.scheme'],
+  'auth.basic': ['auth', 'basicauth.users'],
+  'auth.basic.users': ['auth', 'basicauth.users'],
+  'auth.basic.usersfile': ['auth', 'basicauth.usersfile'],
+  'whitelist.sourcerange': ['list', 'ipwhitelist.sourcerange'],
+} as const;
+
+/**
+ * Adds a router for each frontend of a service: one for each segment, as in `traefik.admin.frontend.rule`, or else one for the whole.
+ * A segment has the service's other labels, too. `ruleOf` translates a rule.
+ */
+export function withFrontends(
+  given: Labelled['labels'],
+  name: string,
+  ruleOf: (rule: string) => string,
+): Labelled['labels'] {
+  const labels = new Map(Object.entries(given).map(([key, value]) => [key.toLowerCase(), value]));
+  const keys = [...labels.keys()];
+  if (keys.some((key) => key.startsWith('traefik.http.')) || !keys.some((key) => key.includes('.frontend.')))
+    return given;
+  const segments = new Set(keys.flatMap((key) => /^traefik\.([^.]+)\.(?:frontend\.|port$)/.exec(key)?.[1] ?? []));
+  const added: Record<string, string> = {};
+  for (const segment of segments.size > 0 ? segments : ['']) {
+    const label = (key: string) => labels.get(`traefik.${segment}.${key}`) ?? labels.get(`traefik.${key}`);
+    const own = segment === '' ? name : `${name}-${segment}`;
+    const set = (kind: string, key: string, value: string | undefined, owner = own): void => {
+      if (value !== undefined) added[`traefik.http.${kind}.${owner}.${key}`] = value;
+    };
+    const rule = label('frontend.rule');
+    const middlewares = new Set<string>();
+    const use = (kind: string, key: string, value: string | undefined): void => {
+      set('middlewares', key, value, `${kind}-${own}`);
+      if (value !== undefined) middlewares.add(`${kind}-${own}`);
+    };
+    for (const [old, [kind, key]] of Object.entries(ofMiddleware)) {
+      const value = label(`frontend.${old}`);
+      use(kind, key, value && kind === 'redirect' ? 'https' : value);
+    }
+    use('strip', 'stripprefix.prefixes', /PathPrefixStrip:([^;]+)/.exec(rule ?? '')?.[1]);
+    for (const key of ['entrypoints', 'priority']) set('routers', key, label(`frontend.${key}`));
+    set('routers', 'rule', rule && ruleOf(rule));
+    set('routers', 'firstrule', rule);
+    set('routers', 'middlewares', [...middlewares].join());
+    // Services that name one backend share its requests.
+    const backend =
+      label('backend')
+        ?.replace(/\W/g, '-')
+        .concat(segment && `-${segment}`) ?? own;
+    set('routers', 'service', backend);
+    set('services', 'loadbalancer.passhostheader', 'true', backend);
+    set('services', 'loadbalancer.server.port', label('port'), backend);
+    const sticks = label('backend.loadbalancer.stickiness') ?? label('backend.loadbalancer.sticky') ?? '';
+    if (/^true$/i.test(sticks)) set('services', 'loadbalancer.sticky.cookie', 'true', backend);
+  }
+  return { ...given, ...added };
+}

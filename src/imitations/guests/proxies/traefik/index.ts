@@ -1,0 +1,47 @@
+import type { Guest, GuestServer } from '../../../../simulation/daemon/guest';
+import { millisecond } from '../../../../simulation/runtime';
+import { failsWith } from '../../common/start';
+import type { Tool } from '../../common/tools';
+import { outsideBuilds, serverTool } from '../../common/tools';
+import { settingsPath } from './files';
+import { Traefik } from './traefik';
+import { traefikVersion } from './version';
+
+const server: GuestServer = {
+  open: ({ process, neighbours, image }) => new Traefik(process, neighbours, image),
+  check({ container, process, neighbours }) {
+    const { hasSwarmMode, trouble, warning } = new Traefik(process, neighbours);
+    if (warning && !trouble) process.stdout(warning);
+    // The versions that refuse the flag refuse it in a file, too.
+    const refusal = container.definition.refuses?.find(({ any }) => any?.includes('providers.docker.swarmmode'));
+    return failsWith(hasSwarmMode && refusal ? refusal.log.replace('FLAG', 'FILE') : trouble);
+  },
+  log(usual, { container, process, neighbours, image }, part) {
+    if (part !== 'logs') return usual;
+    const file = settingsPath(process, /--configfile[= ](\S+)/i.exec(process.argv.join(' '))?.[1]);
+    const site = new Traefik(process, neighbours, image);
+    const more = site.startLines + site.refusalLines + (container.definition.anyTool ? '' : site.folderLine);
+    return (file === undefined ? usual : usual.replace('from flags.', () => `from file: ${file}`)) + more;
+  },
+};
+
+const tool: Tool = {
+  port: 8_080,
+  time: 20 * millisecond,
+  refusal: () => ({
+    err: 'Error calling healthcheck: Head "http://:8080/ping": dial tcp :8080: connect: connection refused\n',
+    code: 1,
+  }),
+};
+
+export const traefik: Guest = {
+  servers: { traefik: server },
+  shortCommand: ({ argv, container }) => traefikVersion(container.definition, container.config.Image ?? '', argv),
+  command: outsideBuilds(
+    (command, { behaviour }) =>
+      behaviour.site === 'traefik' &&
+      command.name === 'traefik' &&
+      command.argv[1] === 'healthcheck' &&
+      serverTool(tool, command),
+  ),
+};

@@ -1,0 +1,224 @@
+import { formatDuration } from '../../../../formats/duration';
+import type { HttpReply } from '../../../../simulation/daemon/guest';
+import { second } from '../../../../simulation/runtime';
+import type { HttpRequest, Process } from '../../../../simulation/unix';
+import { hostAddresses } from '../../../../simulation/unix';
+import { byteLength, parseUrl, statusText } from '../../../../simulation/unix/programs/http-client';
+import { basicAccount, isLoggedIn } from '../../../../simulation/unix/programs/passwords';
+import { passedHeaders } from '../../common/forward';
+import { ofGo } from '../../common/http';
+import { askedHost } from '../../common/site';
+import { listOf } from './fields';
+import { isFrom, pattern } from './rule';
+import type { Options } from './setup';
+import { isOn } from './setup';
+
+/** A request on its way through the middlewares. */
+export interface Passage {
+  readonly request: HttpRequest & { path: string; readonly headers: Record<string, string> };
+  /** The name with which the client has tried to log in. */
+  user?: string | undefined;
+  /** Headers for the answer; an empty one is taken away. */
+  readonly added: Record<string, string>;
+  readonly isSecure: boolean;
+  /** The answer's `Vary` gets `Origin` behind its own names. */
+  variesByOrigin?: boolean;
+}
+
+/** An answer that has only the words of its status. */
+export const plain = (status: number, headers?: Record<string, string>): HttpReply =>
+  ofGo(status, statusText(status), headers);
+
+export const redirect = ({ method }: HttpRequest, location: string, isPermanent: boolean): HttpReply =>
+  plain(method === 'GET' ? (isPermanent ? 301 : 302) : isPermanent ? 308 : 307, { location });
+
+export function urlWith(request: HttpRequest, scheme: string, port = ''): string {
+  const isUsual = port === '' || port === (scheme === 'https' ? '443' : '80');
+  return `${scheme}://${askedHost(request)}${isUsual ? '' : `:${port}`}${request.path}`;
+}
+
+/** Settings of `headers`, with the header of each and its value for `true`. */
+const securing: Readonly<Record<string, readonly [header: string, value?: string]>> = {
+  framedeny: ['x-frame-options', 'DENY'],
+  customframeoptionsvalue: ['x-frame-options'],
+  browserxssfilter: ['x-xss-protection', '1; mode=block'],
+  contenttypenosniff: ['x-content-type-options', 'nosniff'],
+  contentsecuritypolicy: ['content-security-policy'],
+  contentsecuritypolicyreportonly: ['content-security-policy-report-only'],
+  referrerpolicy: ['referrer-policy'],
+  permissionspolicy: ['permissions-policy'],
+  featurepolicy: ['feature-policy'],
+};
+
+function replaced(text: string, options: Options, kind: string): string {
+  const wanted = options.has(`${kind}.regex`) && pattern(options.get(`${kind}.regex`)!);
+  return wanted
+    ? text.replace(wanted, (options.get(`${kind}.replacement`) ?? '').replace(/\$\{(\d)\}/g, '$$0$1'))
+    : text;
+}
+
+function setHeaders(options: Options, { request: { headers }, added, isSecure }: Passage): void {
+  for (const [key, value] of options) {
+    const [, kind, name] = /^headers\.custom(request|response)headers\.(.+)$/.exec(key) ?? [];
+    if (name && kind === 'request') headers[name] = value;
+    // An answer meets the first middleware last.
+    else if (name) added[name] ??= value;
+  }
+  for (const [key, [name, usual]] of Object.entries(securing)) {
+    const value = options.get(`headers.${key}`);
+    if (value && value !== 'false') added[name] = usual ?? value;
+  }
+  const age = options.get('headers.stsseconds');
+  const more = `${isOn(options, 'headers.stsincludesubdomains') ? '; includeSubDomains' : ''}${isOn(options, 'headers.stspreload') ? '; preload' : ''}`;
+  if (age && (isSecure || isOn(options, 'headers.forcestsheader')))
+    added['strict-transport-security'] = `max-age=${age}${more}`;
+}
+
+/** Adds the headers of CORS to the answer. Traefik answers a browser's preflight itself. */
+function shareAcrossOrigins(options: Options, passage: Passage): HttpReply | undefined {
+  const { request } = passage;
+  const isGiven = ([key, value]: readonly [string, string]) =>
+    /^headers\.(?:accesscontrol|addvaryheader)/.test(key) && !/^(?:false|0|)$/i.test(value);
+  if (![...options].some(isGiven)) return undefined;
+  const list = (name: string) => listOf(options.get(`headers.accesscontrol${name}`));
+  const { origin = '', 'access-control-request-method': wanted } = request.headers;
+  const isPreflight = request.method === 'OPTIONS' && origin && wanted;
+  const all = {
+    'allow-credentials': isOn(options, 'headers.accesscontrolallowcredentials') && 'true',
+    'allow-origin':
+      [...list('alloworiginlist'), ...list('alloworigin')].find((one) => one === '*' || one === origin) ??
+      (list('alloworiginlistregex').some((one) => pattern(one)?.test(origin)) && origin),
+    'allow-headers': isPreflight && list('allowheaders').join(),
+    'allow-methods': isPreflight && list('allowmethods').join(),
+    'max-age': isPreflight && (list('maxage')[0] ?? '0'),
+    'expose-headers': !isPreflight && list('exposeheaders').join(),
+  };
+  for (const [name, value] of Object.entries(all)) if (value) passage.added[`access-control-${name}`] = value;
+  if (isPreflight) return ofGo(200, '');
+  passage.variesByOrigin ||= isOn(options, 'headers.addvaryheader');
+  return undefined;
+}
+
+/** Asks the server of `forwardAuth`, whose refusal is the answer. */
+function askedForLeave(process: Process, options: Options, { request }: Passage): HttpReply | undefined {
+  const server = parseUrl(options.get('forwardauth.address') ?? '');
+  const [address] = server ? hostAddresses(process, server.host) : [];
+  if (!server || !address) return ofGo(500, '');
+  const { method, path, headers } = request;
+  const outcome = process.http(address, server.port, {
+    ...{ method: 'GET', path: server.path, body: '', isConfigured: true },
+    headers: { ...headers, host: server.authority, 'x-forwarded-method': method, 'x-forwarded-uri': path },
+  });
+  if (outcome.kind !== 'answer') return ofGo(500, '');
+  if (outcome.status >= 300)
+    return { status: outcome.status, headers: passedHeaders(outcome.headers), body: outcome.body };
+  for (const name of listOf(options.get('forwardauth.authresponseheaders')?.toLowerCase()))
+    headers[name] = outcome.headers[name] ?? '';
+  return undefined;
+}
+
+function changePath(options: Options, { request }: Passage): void {
+  let [path = '', query = ''] = request.path.split(/(\?.*)/s);
+  const prefixes = [
+    ...listOf(options.get('stripprefix.prefixes')),
+    ...listOf(options.get('stripprefixregex.regex')).flatMap((one) => pattern(one)?.exec(path)?.[0] || []),
+  ];
+  const prefix = prefixes.find((one) => path.startsWith(one));
+  if (prefix) {
+    path = path.slice(prefix.length).replace(/^\/?/, '/');
+    request.headers['x-forwarded-prefix'] = prefix;
+  }
+  const other = options.get('replacepath.path') ?? replaced(path, options, 'replacepathregex');
+  if (other !== path) request.headers['x-replaced-path'] = path;
+  request.path = (options.get('addprefix.prefix') ?? '') + other + query;
+}
+
+const simulated =
+  /^(?:addprefix|basicauth|buffering|errors|headers|ip(?:allow|white)list|ratelimit|redirect|replacepath|retry|stripprefix)/;
+
+/** The middlewares of one Traefik. */
+export class Middlewares {
+  /** By middleware and client: when all of its burst is free again. */
+  readonly #rested = new Map<string, number>();
+  readonly #told = new Set<string>();
+
+  constructor(
+    private readonly process: Process,
+    private readonly version: number,
+  ) {}
+
+  /** Changes a request, or answers it. */
+  apply(name: string, options: Options, passage: Passage): HttpReply | undefined {
+    const { request } = passage;
+    const [key = ''] = options.keys();
+    // A server with TLS is most often one outside the swarm, whose answer isn't known.
+    if (options.get('forwardauth.address')?.startsWith('http:')) return askedForLeave(this.process, options, passage);
+    if (!simulated.test(key) && !this.#told.has(name)) {
+      this.#told.add(name);
+      this.process.stderr(`# The middleware ${name} (${key.split('.')[0]}) has no effect in the simulation\n`);
+    }
+    const preflight = shareAcrossOrigins(options, passage);
+    if (preflight) return preflight;
+    const isSecure = passage.isSecure || request.headers['x-forwarded-proto'] === 'https';
+    if (this.version < 300 && isOn(options, 'headers.sslredirect') && !isSecure) {
+      const [status, location] = [
+        isOn(options, 'headers.ssltemporaryredirect') ? 307 : 301,
+        `https://${options.get('headers.sslhost') ?? request.headers.host}${request.path}`,
+      ];
+      return ofGo(status, `<a href="${location}">${statusText(status)}</a>.\n\n`, {
+        'content-type': 'text/html; charset=utf-8',
+        location,
+      });
+    }
+    setHeaders(options, passage);
+    const scheme = options.get('redirectscheme.scheme');
+    const asked = (scheme ? isSecure : passage.isSecure) ? 'https' : 'http';
+    const url = `${asked}://${request.headers.host}${request.path}`;
+    const port = options.get('redirectscheme.port');
+    const next = scheme ? urlWith(request, scheme, port) : replaced(url, options, 'redirectregex');
+    if (next !== url && !(scheme === asked && /^(?:443)?$/.test(port ?? '')))
+      return redirect(
+        request,
+        next,
+        isOn(options, 'redirectscheme.permanent') || isOn(options, 'redirectregex.permanent'),
+      );
+    changePath(options, passage);
+    return this.#refusal(name, key, options, passage);
+  }
+
+  #refusal(name: string, key: string, options: Options, passage: Passage): HttpReply | undefined {
+    const { process } = this;
+    const { request } = passage;
+    if (byteLength(request.body) > (Number(options.get('buffering.maxrequestbodybytes')) || Number.POSITIVE_INFINITY))
+      return plain(413);
+    if (key.startsWith('basicauth.')) {
+      const file = options.get('basicauth.usersfile');
+      const users = [...listOf(options.get('basicauth.users')), ...((file && process.fs.read(file)) ?? '').split('\n')];
+      passage.user = basicAccount(request.headers.authorization ?? '')?.[0] || undefined;
+      if (isLoggedIn(users, request.headers.authorization)) {
+        const field = options.get('basicauth.headerfield');
+        if (field) request.headers[field.toLowerCase()] = passage.user ?? '';
+        if (isOn(options, 'basicauth.removeheader')) delete request.headers.authorization;
+        return undefined;
+      }
+      const realm = `Basic realm="${options.get('basicauth.realm') ?? 'traefik'}"`;
+      return ofGo(401, '401 Unauthorized\n', { 'content-type': 'text/plain', 'www-authenticate': realm });
+    }
+    const ranges = listOf(options.get('ipallowlist.sourcerange') ?? options.get('ipwhitelist.sourcerange'));
+    if (ranges.length > 0 && !ranges.some((range) => isFrom(request, range))) return plain(403);
+    const average = Number(options.get('ratelimit.average'));
+    if (!(average > 0)) return undefined;
+    const [, count = 1, unit = 's'] = /^(\d+)([smh])?$/.exec(options.get('ratelimit.period') ?? '') ?? [];
+    const pause = (Number(count) * 60 ** 'smh'.indexOf(unit) * second) / average;
+    const { now } = process.sim;
+    const rested = Math.max(now, this.#rested.get(name + request.client) ?? 0) + pause;
+    const wait = rested - now - Number(options.get('ratelimit.burst') ?? 1) * pause;
+    if (wait > 1)
+      return plain(429, {
+        'retry-after': String(Math.ceil(wait / second)),
+        'x-retry-in': formatDuration(Math.round(wait * 1_000)),
+      });
+    this.#rested.set(name + request.client, rested);
+    return undefined;
+  }
+}

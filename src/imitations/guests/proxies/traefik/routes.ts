@@ -1,0 +1,386 @@
+// Routers, middlewares and services of Traefik, from labels and files.
+
+import { proxyPasses } from '../../../../api';
+import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import { hostOf } from '../../../../simulation/network/address';
+import type { Process } from '../../../../simulation/unix';
+import { hostAddresses } from '../../../../simulation/unix';
+import { checkRequest } from '../../common/site';
+import { faultOfLabel, listOf } from './fields';
+import { routesInFiles } from './files';
+import { withFrontends } from './frontends';
+import type { Rule, Syntax } from './rule';
+import { defaultRule, meetsConstraints, normalized, ofVersion1, readRule, serviceName } from './rule';
+import type { Options, Setup } from './setup';
+import { has, isOn, ownLabels } from './setup';
+import type { Host } from './tasks';
+import { hostsInSwarm } from './tasks';
+import { apiRefusal, refusesMixedLabels } from './version';
+
+export type Protocol = 'http' | 'tcp';
+
+/** All names end in that of their provider, as `web@docker`. */
+export interface Router {
+  readonly name: string;
+  readonly rule: string;
+  /** The rule as a label of version 1 has it. */
+  readonly firstRule?: string | undefined;
+  /** Its test of a request, or the complaint about its rule. */
+  readonly fits: Rule | string;
+  readonly options: Options;
+  readonly priority: number;
+  readonly entryPoints: readonly string[];
+  readonly middlewares: readonly string[];
+  readonly tls: boolean;
+  readonly service: string;
+}
+
+export interface Service {
+  readonly options: Options;
+  readonly urls: readonly string[];
+  readonly hosts?: readonly Host[];
+  /** Its tasks run, and have no address that Traefik could use. */
+  readonly isOutOfReach?: boolean;
+}
+
+export interface Routes {
+  readonly protocol: Protocol;
+  readonly routers: readonly Router[];
+  readonly middlewares: ReadonlyMap<string, Options>;
+  readonly services: ReadonlyMap<string, Service>;
+  /** The errors of its log about labels that it leaves out. */
+  readonly complaints: readonly Complaint[];
+}
+
+/** An error in Traefik's log. Version 3 has some as a `message`, and others as a field. */
+export type Complaint = Readonly<Record<string, string>>;
+
+/** A name without a provider means one of the provider that uses it. */
+export const qualified = (name: string, user: string): string =>
+  name.includes('@') ? name : name + user.slice(user.lastIndexOf('@'));
+
+/** The routers, middlewares or services that labels define, whose names Traefik reads in any case. */
+function groupsOf(
+  protocol: Protocol,
+  labels: Labelled['labels'],
+  kind: string,
+  provider: string,
+): Map<string, Map<string, string>> {
+  const found = new Map<string, Map<string, string>>();
+  for (const [label, value] of Object.entries(labels)) {
+    const [, own, name, key = ''] = /^traefik\.(\w+\.\w+)\.([^.]+)\.(.+)/i.exec(label) ?? [];
+    if (own?.toLowerCase() !== `${protocol}.${kind}`) continue;
+    found.set(name + provider, (found.get(name + provider) ?? new Map()).set(key.toLowerCase(), value));
+  }
+  return found;
+}
+
+/** One address of a container: in the network that is `wanted` if it has that, else in one that Traefik shares if there is one. */
+function addressOf(process: Process, neighbours: Neighbours, name: string, wanted?: string): readonly string[] {
+  const endpoints = wanted ? neighbours.settings().find((one) => one.name === name)?.endpoints : [];
+  const { address } = endpoints?.find(({ networkName }) => networkName === wanted) ?? {};
+  if (address) return [hostOf(address)];
+  return [
+    ...hostAddresses(process, name).filter((one) => neighbours.addressesOf(name).includes(one)),
+    ...neighbours.addressesOf(name),
+  ].slice(0, 1);
+}
+
+/** Whether there is an engine at a TCP address, and no proxy before it refuses one of these paths. */
+function mayRead(process: Process, endpoint: string, paths: readonly string[]): boolean {
+  const [, host, port = 2375] = /^(?:http|tcp):\/\/([^:/]+)(?::(\d+))?/.exec(endpoint) ?? [];
+  const [address] = host === undefined ? [] : hostAddresses(process, host);
+  if (address === undefined) return false;
+  const outcome = process.http(address, Number(port), checkRequest('/_ping', address));
+  const proxy = outcome.kind === 'answer' ? outcome.proxy : undefined;
+  return !proxy || paths.every((path) => proxyPasses(proxy, 'GET', path));
+}
+
+/** The beginning of the labels that choose a service's network and balancer. */
+export const labelPrefix = ({ version }: Setup): string => `traefik.${version > 302 ? 'swarm' : 'docker'}`;
+
+type Provider = '@docker' | '@swarm';
+
+/** The services or containers that a provider sees: a swarm's services from a manager, or the containers of its node. */
+function seenBy(process: Process, neighbours: Neighbours, provider: Provider, setting: (name: string) => string) {
+  const isSwarm = provider === '@swarm' || /^true$/i.test(setting('swarmmode'));
+  const isRemote = mayRead(process, setting('endpoint'), isSwarm ? ['/services', '/networks'] : ['/containers/json']);
+  const asked = isRemote ? 'a manager' : 'here';
+  const isOpen = isRemote || process.machine?.mounts.some(({ target }) => target.endsWith('docker.sock'));
+  const seen = !isOpen ? [] : isSwarm ? neighbours.services(asked) : neighbours.containers();
+  return { seen, store: isSwarm ? neighbours.swarm(asked) : undefined };
+}
+
+/** A definition as a text that two services have in common if they mean the same. A service's servers don't count. */
+const meaningOf = (options: Options): string =>
+  [...options]
+    .map(([key, value]) => `${key}=${listOf(value.toLowerCase())}`)
+    .filter((one) => !/^loadbalancer\.(?:server\.|passhostheader=true)|(?<!passhostheader)=false$/.test(one))
+    .sort()
+    .join();
+
+/** Gathers the definitions of all providers. */
+class Gathered {
+  readonly routers = new Map<string, Router>();
+  readonly middlewares = new Map<string, Options>();
+  readonly services = new Map<string, Service>();
+  readonly complaints: Complaint[] = [];
+  /** By kind and name, the meanings that services and containers have given it. */
+  readonly #meanings = new Map<string, Map<string, string>>();
+
+  constructor(
+    private readonly setup: Setup,
+    private readonly protocol: Protocol,
+  ) {}
+
+  groups(labels: Labelled['labels'], kind: string, provider: string) {
+    return groupsOf(this.protocol, labels, kind, provider);
+  }
+
+  #note(kind: string, name: string, owner: string, meaning: string): void {
+    const key = `${kind} ${name}`;
+    if (this.setup.isKnown) this.#meanings.set(key, (this.#meanings.get(key) ?? new Map()).set(owner, meaning));
+  }
+
+  addService(name: string, owner: string, service: Service): void {
+    this.#note('Service', name, owner, meaningOf(service.options));
+    this.services.set(name, service);
+  }
+
+  /** Adds the middlewares and routers of some labels. `usual` has what a router gets that lacks a rule or a service. */
+  add(
+    labels: Labelled['labels'],
+    provider: string,
+    usual = { owner: '', rule: '', service: '' },
+    own = this.groups(labels, 'routers', provider),
+  ): void {
+    const { options: settings, isKnown, syntax, version } = this.setup;
+    const isTcp = this.protocol === 'tcp';
+    const all = [...this.setup.entryPoints.keys()].filter((one) => one !== 'traefik').sort();
+    const preferred = all.filter((one) => isOn(settings, `entrypoints.${one.toLowerCase()}.asdefault`));
+    for (const [name, options] of this.groups(labels, 'middlewares', provider)) {
+      this.#note('Middleware', name, usual.owner, meaningOf(options));
+      this.middlewares.set(name, options);
+    }
+    for (const [name, options] of own) {
+      const rule = options.get('rule') || (isTcp ? '' : usual.rule);
+      if (isTcp && rule === '') continue;
+      const named = listOf(isKnown ? options.get('entrypoints') : options.get('entrypoints')?.toLowerCase());
+      const form = /^v[23]$/.exec(options.get('rulesyntax') ?? '')?.[0] as Syntax | undefined;
+      const known = {
+        rule,
+        priority: Number(options.get('priority')) || (isTcp && rule === 'HostSNI(`*`)' ? -1 : rule.length),
+        entryPoints: [named, preferred].find((list) => list.length > 0) ?? all,
+        middlewares: listOf(options.get('middlewares')).map((one) => qualified(one, name)),
+        tls: has(options, 'tls'),
+        service: qualified(options.get('service')?.trim() || usual.service, name),
+      };
+      this.#note('Router', name, usual.owner, JSON.stringify(known));
+      const fits = readRule(rule, form ?? syntax, version);
+      this.routers.set(name, { ...known, name, options, fits, firstRule: options.get('firstrule') });
+    }
+  }
+
+  /** Traefik drops a name that has several meanings. */
+  dropConflicts(): void {
+    const lists = { Router: this.routers, Middleware: this.middlewares, Service: this.services };
+    const { version } = this.setup;
+    for (const [key, meanings] of this.#meanings) {
+      if (new Set(meanings.values()).size === 1) continue;
+      const [, kind, full, name, providerName] = /^(\w+) ((.*)@(.*))$/s.exec(key)!;
+      lists[kind as keyof typeof lists].delete(full!);
+      const what = version < 307 ? kind : `HTTP ${kind!.toLowerCase()}`;
+      const owners = version < 300 ? ` in [${[...meanings.keys()].sort().join(' ')}]` : '';
+      const message = `${what} defined multiple times with different configurations${owners}`;
+      this.complaints.push({ message, providerName: providerName!, [`${kind!.toLowerCase()}Name`]: name! });
+    }
+  }
+}
+
+/** An entry point with TLS or middlewares gives them to its routers. A router with several entry points gets a copy for it. */
+function atEntryPoints(router: Router, { options }: Setup): Router[] {
+  const copies = router.entryPoints.flatMap((entryPoint) => {
+    const prefix = `entrypoints.${entryPoint.toLowerCase()}.http.`;
+    const first = listOf(options.get(`${prefix}middlewares`)).map((one) => qualified(one, router.name));
+    const secures = has(options, `${prefix}tls`);
+    if (first.length === 0 && !secures) return [];
+    const ofTls = [...options].filter(([key]) => !router.tls && key.startsWith(`${prefix}tls`));
+    return {
+      ...router,
+      name: router.entryPoints.length > 1 ? `${entryPoint}-${router.name}` : router.name,
+      options: new Map([...router.options, ...ofTls.map(([key, value]) => [key.slice(prefix.length), value] as const)]),
+      entryPoints: [entryPoint],
+      middlewares: [...first, ...router.middlewares],
+      tls: router.tls || secures,
+    };
+  });
+  const entryPoints = router.entryPoints.filter((one) => !copies.some((copy) => copy.entryPoints[0] === one));
+  return entryPoints.length > 0 ? [{ ...router, entryPoints }, ...copies] : copies;
+}
+
+/** Adds the routes in the labels of the services or containers that a provider sees. */
+function addLabelled(
+  process: Process,
+  neighbours: Neighbours,
+  setup: Setup,
+  protocol: Protocol,
+  engine: Provider,
+  found: Gathered,
+): void {
+  const { options: settings, isKnown, version } = setup;
+  const [isTcp, providerName] = [protocol === 'tcp', engine.slice(1)];
+  const setting = (name: string) =>
+    settings.get(`providers.${providerName}.${name}`) ?? settings.get(`docker.${name}`) ?? '';
+  if (apiRefusal(setup.image, neighbours.minApiVersion)) return;
+  const [, amount, unit = ''] =
+    /^([\d.]+)(m?s|m|h)?$/.exec(setting('refreshseconds') || setting('swarmmoderefreshseconds')) ?? [];
+  const seconds = Number(amount) * ({ ms: 0.001, m: 60, h: 3_600 }[unit] ?? 1) || 15;
+  const { seen, store } = seenBy(process, neighbours, engine, setting);
+  for (const { name, labels: written, port: exposed, runs, isUnwell } of seen) {
+    const usual = normalized(serviceName(name, written));
+    const labels = isKnown ? written : withFrontends(written, usual, ofVersion1);
+    const label = (wanted: string) =>
+      Object.entries(labels).find(([one]) => one.toLowerCase() === `traefik.${wanted}`)?.[1];
+    const ofFirst = (wanted: string) => (isKnown ? undefined : label(wanted));
+    const isFor = (kind: RegExp) => Object.keys(labels).some((one) => kind.test(one));
+    const isMixed = engine === '@swarm' && isFor(/^traefik\.docker\./) && isFor(/^traefik\.swarm\./);
+    if (isMixed && refusesMixedLabels(setup.image)) {
+      const error = 'both Docker and Swarm labels are defined';
+      found.complaints.push({ message: `Skip container ${name}`, error, providerName });
+      continue;
+    }
+    if (!/^(?:1|t|true|)$/i.test(label('enable') ?? setting('exposedbydefault'))) continue;
+    if (!meetsConstraints(written, settings.get(`providers.${providerName}.constraints`))) continue;
+    const isHttp = !isFor(/^traefik\.(?:tcp|udp)\.(?:routers|services)\./i);
+    // Labels for TCP or UDP alone give no router for HTTP.
+    if (isTcp ? !isFor(/^traefik\.tcp\./i) : !isHttp && !isFor(/^traefik\.http\./i)) continue;
+    const extra = (key: string) => (engine === '@swarm' && label(`swarm.${key}`)) || label(`docker.${key}`);
+    const network = extra('network') || setting('network') || undefined;
+    const isVirtual = /^true$/i.test(extra('lbswarm') ?? ofFirst('backend.loadbalancer.swarm') ?? '');
+    let hosts: readonly Host[] = [];
+    if (store) hosts = hostsInSwarm(process, store, name, { network, isVirtual, seconds, prefix: labelPrefix(setup) });
+    else if (!isUnwell) hosts = addressOf(process, neighbours, name, network).map((address) => ({ address }));
+    const isOutOfReach = hosts.length === 0 && !isUnwell && (runs?.() ?? true);
+    if (hosts.length === 0 && !isOutOfReach && setting('allowemptyservices') !== 'true') continue;
+    const own = usual + engine;
+    const named = found.groups(labels, 'services', engine);
+    const sticks = /^true$/i.test(
+      ofFirst('backend.loadbalancer.stickiness') ?? ofFirst('backend.loadbalancer.sticky') ?? '',
+    );
+    if (named.size === 0) named.set(own, new Map(sticks ? [['loadbalancer.sticky.cookie', 'true']] : []));
+    const portOf = (options: Options) => Number(options.get('loadbalancer.server.port') ?? ofFirst('port') ?? exposed);
+    const [lacking] =
+      [...named].find(([, options]) => Number.isNaN(portOf(options)) && !options.has('loadbalancer.server.url')) ?? [];
+    const error =
+      (isKnown && Object.keys(labels).sort().map(faultOfLabel).find(Boolean)) ||
+      (lacking && (isHttp || isTcp) && `service "${lacking.replace(engine, '')}" error: port is missing`);
+    if (error) {
+      // Version 1 skips a service without a port, and logs that below the level of errors.
+      if (version >= 200) found.complaints.push({ error, container: usual, providerName });
+      continue;
+    }
+    for (const [service, options] of named) {
+      const port = portOf(options);
+      const scheme = isTcp ? '' : `${options.get('loadbalancer.server.scheme') ?? 'http'}://`;
+      // Containers with the same name of a service share its requests.
+      const urls = [
+        ...(found.services.get(service)?.urls ?? []),
+        ...hosts.map((host) => `${scheme}${host.address}:${port}`),
+      ];
+      const url = options.get('loadbalancer.server.url');
+      if (url) found.addService(service, name, { options, urls: [url] });
+      else if (port > 0)
+        found.addService(service, name, {
+          options,
+          urls,
+          isOutOfReach,
+          hosts: [...(found.services.get(service)?.hosts ?? []), ...hosts],
+        });
+    }
+    const given = found.groups(labels, 'routers', engine);
+    const isUnclear = isKnown && named.size > 1;
+    if (given.size === 0 && !isUnclear) given.set(own, new Map());
+    for (const [router, options] of isUnclear ? given : []) {
+      if (options.get('service')) continue;
+      given.delete(router);
+      const [routerName = '', ...names] = [router, ...[...named.keys()].sort()].map((one) => one.replace(engine, ''));
+      const message =
+        version < 301
+          ? 'Could not define the service name for the router: too many services'
+          : `Router ${routerName} cannot be linked automatically with multiple Services: ["${names.join('" "')}"]`;
+      found.complaints.push({ message, providerName, routerName });
+    }
+    const rule = defaultRule(setting('defaultrule') || undefined, setting('domain') || undefined, name, labels);
+    found.add(labels, engine, { owner: name, rule, service: [...named.keys()][0]! }, given);
+  }
+}
+
+/** The routes that Traefik makes for itself, and those of its files and providers. */
+export function routesOf(process: Process, neighbours: Neighbours, setup: Setup, protocol: Protocol): Routes {
+  const found = new Gathered(setup, protocol);
+  found.add(ownLabels(setup), '@internal');
+  for (const { labels } of routesInFiles(process, setup.options)) {
+    for (const [name, options] of found.groups(labels, 'services', '@file')) {
+      const urls = [...options].flatMap(([key, url]) =>
+        /^loadbalancer\.servers\.\d+\.(?:url|address)$/.test(key) ? url : [],
+      );
+      found.services.set(name, { options, urls });
+    }
+    found.add(labels, '@file');
+  }
+  for (const engine of ['@docker', '@swarm'] as const)
+    if (setup.isKnown ? has(setup.options, `providers.${engine.slice(1)}`) : engine === '@docker')
+      addLabelled(process, neighbours, setup, protocol, engine, found);
+  found.dropConflicts();
+  const routers = [...found.routers.values()].flatMap((one) => (protocol === 'http' ? atEntryPoints(one, setup) : one));
+  const { middlewares, services, complaints } = found;
+  return { protocol, routers: routers.sort((a, b) => b.priority - a.priority), middlewares, services, complaints };
+}
+
+/** Middlewares with those of chains in their places. A chain that leads to itself stays. */
+export function unchained(routes: Routes, names: readonly string[], above: readonly string[] = []): string[] {
+  return names.flatMap((name) => {
+    const inner = listOf(routes.middlewares.get(name)?.get('chain.middlewares')).map((one) => qualified(one, name));
+    return inner.length === 0 || above.includes(name) ? name : unchained(routes, inner, [...above, name]);
+  });
+}
+
+/** The fault of a rule for TCP, which knows few matchers, and a host's name only from TLS. */
+function faultOfTcpRule({ rule, tls }: Router): string | undefined {
+  const calls = [...rule.matchAll(/(\w+)\(([`"]).*?\2\s*\)/g)];
+  const unknown = calls.find(([, name = '']) => !/^(?:alpn|clientip|hostsni(?:regexp)?)$/i.test(name));
+  if (unknown || calls.length === 0) return `error while parsing rule ${rule}`;
+  const namesHost = calls.some(([call]) => /^hostsni\((?!.\*.\))/i.test(call));
+  return namesHost && !tls
+    ? `invalid rule: ${JSON.stringify(rule)} , has HostSNI matcher, but no TLS on router`
+    : undefined;
+}
+
+/** Why Traefik leaves a router out; undefined for one that works. */
+export function faultOf(
+  router: Router,
+  routes: Routes,
+  { fs }: Process,
+  { options, isKnown }: Setup,
+): string | undefined {
+  const ofRule = routes.protocol === 'tcp' ? faultOfTcpRule(router) : typeof router.fits === 'string' && router.fits;
+  if (ofRule) return ofRule;
+  for (const name of unchained(routes, router.middlewares)) {
+    const options = routes.middlewares.get(name);
+    if (!options) return `middleware "${name}" does not exist`;
+    if (new Set([...options.keys()].map((key) => key.split('.')[0])).size > 1)
+      return 'cannot create middleware: multi-types middleware not supported, consider declaring two different pieces of middleware instead';
+    const user = listOf(options.get('basicauth.users')).find((one) => one.split(':').length !== 2);
+    if (user) return `error parsing BasicUser: ${user}`;
+    const file = options.get('basicauth.usersfile');
+    if (file && fs.read(file) === undefined) return `open ${file}: no such file or directory`;
+  }
+  if (router.service.endsWith('@internal')) {
+    if (/^(?:api|dashboard)@/.test(router.service) && isKnown && !has(options, 'api'))
+      return `${router.service.replace(/@.*/, '')} is not enabled`;
+    return /^(?:acme-http|api|dashboard|noop|ping|prometheus|rest)@/.test(router.service)
+      ? undefined
+      : `unknown internal service ${router.service}`;
+  }
+  return routes.services.has(router.service) ? undefined : `the service "${router.service}" does not exist`;
+}

@@ -1,0 +1,234 @@
+import type { TemplateFunction } from '../../../../formats/template';
+import { Template } from '../../../../formats/template';
+import { overlaps } from '../../../../simulation/network/ipam';
+import type { HttpRequest } from '../../../../simulation/unix';
+import { askedHost, askedPath } from '../../common/site';
+
+export type Rule = (request: HttpRequest) => boolean;
+
+/** The forms of rules in versions 2 and 3. */
+export type Syntax = 'v2' | 'v3';
+
+/** A regular expression of Go; undefined for a wrong one. */
+export function pattern(text: string): RegExp | undefined {
+  try {
+    return new RegExp(text.replace('(?i)', ''), text.includes('(?i)') ? 'i' : '');
+  } catch {
+    return undefined;
+  }
+}
+
+/** Before version 3, a host or a path may have `{name}` and `{name:pattern}` in it. `stop` ends the text of the first form. */
+const ofTemplate = (text: string, stop: string): string =>
+  text.replace(/\{\w*(?::((?:[^{}]|\{[^}]*\})*))?\}|[^\w/-]/g, (part, own = `[^${stop}]+`) =>
+    part.length > 1 ? `(?:${own})` : `\\${part}`,
+  );
+
+/** Whether a client has an address, or one of a range. */
+export const isFrom = ({ client = '127.0.0.1' }: HttpRequest, range: string): boolean =>
+  range === client || overlaps(range, `${client}/32`);
+
+const parameter = ({ path }: HttpRequest, name: string) => new URLSearchParams(path.split('?')[1]).get(name);
+const fitsPattern = (text: string | null | undefined, value = ''): boolean =>
+  typeof text === 'string' && pattern(value)?.test(text) === true;
+const headerFits = ({ headers }: HttpRequest, name: string, value?: string): boolean =>
+  fitsPattern(headers[name.toLowerCase()], value);
+
+type Matchers<Subject> = Readonly<Record<string, (subject: Subject, value: string, second?: string) => boolean>>;
+
+const hasHost = (request: HttpRequest, value: string) => askedHost(request).replace(/\.$/, '') === value.toLowerCase();
+const hasHeader = ({ headers }: HttpRequest, name: string, value?: string) => headers[name.toLowerCase()] === value;
+
+const ofThird: Matchers<HttpRequest> = {
+  host: hasHost,
+  hostregexp: (request, value) => fitsPattern(askedHost(request), value),
+  path: (request, value) => askedPath(request) === value,
+  pathprefix: (request, value) => askedPath(request).startsWith(value),
+  pathregexp: (request, value) => fitsPattern(askedPath(request), value),
+  method: ({ method }, value) => method === value.toUpperCase(),
+  header: hasHeader,
+  headerregexp: headerFits,
+  query: (request, name, value) => parameter(request, name) === (value ?? ''),
+  queryregexp: (request, name, value) => fitsPattern(parameter(request, name), value),
+  clientip: isFrom,
+};
+const ofSecond: Matchers<HttpRequest> = {
+  host: hasHost,
+  hostheader: hasHost,
+  hostregexp: (request, value) => fitsPattern(askedHost(request), `(?i)^${ofTemplate(value, '.')}$`),
+  path: (request, value) => fitsPattern(askedPath(request), `^${ofTemplate(value, '/')}$`),
+  pathprefix: (request, value) => fitsPattern(askedPath(request), `^${ofTemplate(value, '/')}`),
+  method: ofThird.method!,
+  headers: hasHeader,
+  headersregexp: headerFits,
+  query: (request, ...pairs) =>
+    pairs.every((pair) => {
+      const [name = '', value] = pair?.split('=') ?? [];
+      return !pair || fitsPattern(parameter(request, name), value ? `^${ofTemplate(value, '&')}$` : '');
+    }),
+  clientip: isFrom,
+};
+/** Since 3.7, `*` stands for the first part of a host's name. */
+const withWildcards: Matchers<HttpRequest> = {
+  ...ofThird,
+  host: (request, value) =>
+    hasHost(
+      request,
+      value.replace(/^\*(?=\.)/, () => askedHost(request).split('.')[0]!),
+    ),
+};
+/** Matchers whose second word belongs to the first. */
+const pairs = /^(?:header|label|query)/;
+
+/** A rule is well formed, and one of its matchers refuses its values. */
+class WrongValues extends Error {}
+
+/** Reads ``Host(`a.test`) && (PathPrefix(`/x`) || !Method(`GET`))``, or gives Traefik's complaint. Without a `syntax`, both count. */
+export function readRule(text: string, syntax?: Syntax, version = 211): Rule | string {
+  const read = (form: Syntax) =>
+    readCondition(text, form === 'v2' ? ofSecond : version < 307 ? ofThird : withWildcards, form === 'v2');
+  const rule = read(syntax ?? 'v2');
+  const other = syntax ? undefined : read('v3');
+  if (typeof rule === 'function')
+    return typeof other === 'function' ? (request) => rule(request) || other(request) : rule;
+  if (typeof other === 'function') return other;
+  const [step, why] = [rule instanceof WrongValues ? 'adding' : 'parsing', rule.message && `: ${rule.message}`];
+  return version < 305
+    ? `error while ${step} rule ${text}${why}`
+    : `error while parsing rule ${text}: ${step} rule ${text}${why}`;
+}
+
+type Labels = Readonly<Record<string, string>>;
+
+const ofLabels: Matchers<Labels> = {
+  label: (labels, name, value) => (labels[name] ?? '') === value,
+  labelregex: (labels, name, value) => fitsPattern(labels[name] ?? '', value),
+};
+
+/** Whether labels meet a provider's constraints, as ``Label(`a`, `b`)``. A text that isn't read here leaves nothing out. */
+export function meetsConstraints(labels: Labels, text = ''): boolean {
+  const test = text === '' || /"[^"]*\\/.test(text) ? undefined : readCondition(text, ofLabels, true);
+  return typeof test !== 'function' || test(labels);
+}
+
+/** Since version 3 a matcher takes one value. An error has no message where Go's words for it aren't known here. */
+function readCondition<Subject>(text: string, known: Matchers<Subject>, takesLists: boolean) {
+  type Test = (subject: Subject) => boolean;
+  const tokens = text.match(/&&|\|\||[()!,]|`[^`]*`|"[^"]*"|'[^']*'|\w+/g) ?? [];
+  let at = 0;
+  const either = (): Test => {
+    let left = both();
+    while (tokens[at] === '||') {
+      at++;
+      const [one, other] = [left, both()];
+      left = (request) => one(request) || other(request);
+    }
+    return left;
+  };
+  const both = (): Test => {
+    let left = single();
+    while (tokens[at] === '&&') {
+      at++;
+      const [one, other] = [left, single()];
+      left = (request) => one(request) && other(request);
+    }
+    return left;
+  };
+  const single = (): Test => {
+    const token = tokens[at++];
+    if (token === '!') {
+      const inner = single();
+      return (request) => !inner(request);
+    }
+    if (token === '(') {
+      const inner = either();
+      if (tokens[at++] !== ')') throw new Error();
+      return inner;
+    }
+    const name = token?.toLowerCase() ?? '';
+    const test = Object.hasOwn(known, name) ? known[name] : undefined;
+    if (tokens[at++] !== '(') throw new Error();
+    if (!test) throw new Error(`unsupported function: ${token}`);
+    const values: string[] = [];
+    for (; at < tokens.length && tokens[at] !== ')'; at++)
+      if (/^[`"]/.test(tokens[at]!)) values.push(tokens[at]!.slice(1, -1));
+      else if (tokens[at] !== ',')
+        throw new Error(/^'.{2,}'$/.test(tokens[at]!) ? `1:${text.indexOf("'") + 1}: illegal rune literal` : '');
+    at++;
+    if (pairs.test(name)) return (request) => test(request, values[0] ?? '', values[1]);
+    const refuse = (why: string) => new WrongValues(`error while adding rule ${token}: ${why}`);
+    if (values.length !== 1 && !takesLists)
+      throw refuse(`unexpected number of parameters; got ${values.length}, expected one of [1]`);
+    if (values.includes(''))
+      throw new WrongValues(`error while checking rule ${token}: empty args for matcher ${token}, []`);
+    if (/^path(?:prefix)?$/.test(name) && !takesLists && !values[0]!.startsWith('/'))
+      throw refuse(`path "${values[0]}" does not start with a '/'`);
+    return (request) => values.some((value) => test(request, value));
+  };
+  try {
+    const rule = either();
+    return at === tokens.length ? rule : new Error();
+  } catch (error) {
+    return error as Error;
+  }
+}
+
+/** `Host:a.test,b.test;PathPrefix:/x` of version 1, in the form of later ones. */
+export function ofVersion1(text: string): string {
+  return text
+    .split(';')
+    .map((part) => {
+      const [, name = '', values = ''] = /^\s*(\w+?)(?:Strip)?\s*:\s*(.*)$/.exec(part) ?? [];
+      return `${name}(${values.split(',').map((value) => `\`${value.trim()}\``)})`;
+    })
+    .join(' && ');
+}
+
+/** A name as routers, hosts and services have it. */
+export const normalized = (name: string): string => name.replace(/[^a-zA-Z0-9]+/g, '-');
+
+const ofTexts = (run: (...texts: string[]) => string, count = 2): TemplateFunction => ({
+  parameters: Array<'string'>(count).fill('string'),
+  more: false,
+  run: (...values) => run(...(values as string[])),
+});
+const functions = {
+  normalize: ofTexts(normalized, 1),
+  trimPrefix: ofTexts((prefix, text) => (text.startsWith(prefix) ? text.slice(prefix.length) : text)),
+  trimSuffix: ofTexts((suffix, text) => (text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text)),
+  replace: ofTexts((old, fresh, text) => text.replaceAll(old, fresh), 3),
+};
+
+/** A file of the file provider is a template. It stays as it is where it needs more than these functions. */
+export function filledFile(text: string, env: ReadonlyMap<string, string>): string {
+  const more = { env: ofTexts((name) => env.get(name) ?? '', 1), default: ofTexts((usual, given) => given || usual) };
+  try {
+    return text.includes('{{') ? new Template(text, { functions: { ...functions, ...more } }).execute({}) : text;
+  } catch {
+    return text;
+  }
+}
+
+/** The name of a container's service. Compose's containers share one, which is made of their service and project. */
+export function serviceName(name: string, labels: Readonly<Record<string, string>>, joint = '-'): string {
+  const parts = ['service', 'project'].map((part) => labels[`com.docker.compose.${part}`]);
+  return parts.every(Boolean) ? parts.map((part) => normalized(part!)).join(joint) : name;
+}
+
+/** The rule of a service without one: its name, in the domain of version 1 or in the template of later ones. */
+export function defaultRule(
+  template: string | undefined,
+  usualDomain: string | undefined,
+  name: string,
+  labels: Readonly<Record<string, string>>,
+): string {
+  const domain = labels['traefik.domain'] ?? usualDomain;
+  const host = serviceName(normalized(name), labels, domain ? '.' : '-');
+  if (template === undefined) return `Host(\`${host}${domain ? `.${domain}` : ''}\`)`;
+  try {
+    const data = { Name: serviceName(name, labels), ContainerName: name, ServiceName: name, Labels: labels };
+    return new Template(template, { functions }).execute(data);
+  } catch {
+    return '';
+  }
+}

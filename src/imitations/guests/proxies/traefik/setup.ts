@@ -1,0 +1,142 @@
+// The settings with which a Traefik starts.
+import type { Process } from '../../../../simulation/unix';
+import { settingsFile } from './files';
+import type { Syntax } from './rule';
+import { normalized } from './rule';
+import { releaseOf } from './version';
+
+/** Settings by their names in small letters. */
+export type Options = ReadonlyMap<string, string>;
+
+/** Whether there is a setting, or a group of that name. */
+export const has = (options: Options, name: string): boolean =>
+  options.get(name) !== 'false' && [...options.keys()].some((key) => key === name || key.startsWith(`${name}.`));
+
+export const isOn = (options: Options, name: string): boolean => /^(?:1|t|true)$/i.test(options.get(name) ?? '');
+
+export interface Setup {
+  readonly options: Options;
+  /** They came from a file that could be read. */
+  readonly isRead: boolean;
+  /** They are those of version 2 or 3, and name providers. Other settings may stand in a file that only the image's makers have. */
+  readonly isKnown: boolean;
+  readonly image: string;
+  /** 211 stands for 2.11. */
+  readonly version: number;
+  /** The form of rules; undefined where both forms count. */
+  readonly syntax: Syntax | undefined;
+  /** Ports by the names of their entry points. */
+  readonly entryPoints: ReadonlyMap<string, number>;
+}
+
+function givenSettings({ argv, env }: Process): (readonly [string, string])[] {
+  // Version 1 skips blanks before a flag, which a backslash at a line's end leaves in a stack file.
+  const words = argv.some((word) => /^\s*--docker\b/.test(word)) ? argv.map((word) => word.trimStart()) : argv;
+  const flags = words.flatMap((word) => {
+    const [, name, value = 'true'] = /^--?([\w.[\]-]+)(?:=(.*))?$/s.exec(word) ?? [];
+    // Version 1: `--entrypoints='Name:https Address::443 TLS'`.
+    const entryPoint = /^entrypoints$/i.test(name ?? '') && /\bname:(\S+)/i.exec(value)?.[1];
+    const parts = entryPoint ? value.split(/\s+/).map((part) => part.split(/:(.*)/s)) : [[name, value]];
+    return parts.flatMap(([key, one = 'true']) =>
+      key ? [[entryPoint ? `${name}.${entryPoint}.${key}` : key, one] as const] : [],
+    );
+  });
+  const variables = [...env].filter(([name]) => name.startsWith('TRAEFIK_'));
+  return [
+    ...flags,
+    ...variables.map(([name, value]) => [name.slice(8).toLowerCase().replaceAll('_', '.'), value] as const),
+  ];
+}
+
+/** The version by the settings and the image's tag; undefined where neither shows it. */
+function versionOf(options: Options, image: string): number | undefined {
+  const [major = 0, minor = 0] = releaseOf(image).version.split('.').map(Number);
+  const tagged = /(?:^|\/)traefik(?::v?\d|:latest|@|$)/.test(image) ? major * 100 + minor : 0;
+  if (has(options, 'docker')) return 107;
+  if (has(options, 'providers.swarm')) return major === 3 ? 300 + minor : 304;
+  if (options.has('providers.docker.swarmmode')) return major === 2 ? 200 + minor : 211;
+  return tagged >= (has(options, 'providers') ? 200 : 100) ? tagged : undefined;
+}
+
+/** The entry point of one of its own pages; undefined where it makes no router for that. */
+function placeOf(options: Options, page: 'api' | 'metrics.prometheus' | 'ping'): string | undefined {
+  if (page === 'api') return isOn(options, 'api.insecure') ? 'traefik' : undefined;
+  return has(options, page) && !isOn(options, `${page}.manualrouting`)
+    ? (options.get(`${page}.entrypoint`) ?? 'traefik')
+    : undefined;
+}
+
+export function setupOf(process: Process, image: string): Setup {
+  const given = givenSettings(process);
+  const inFile = settingsFile(process, given.findLast(([name]) => /^configfile$/i.test(name))?.[1]);
+  const both = [...(inFile ?? []), ...given];
+  // Beside a file, versions after the first ignore their flags.
+  const written = inFile && !both.some(([name]) => /^docker(?:$|\.)/i.test(name)) ? inFile : both;
+  const options = new Map(written.map(([name, value]) => [name.toLowerCase(), value]));
+  const version = versionOf(options, image);
+  const isKnown = has(options, 'providers') && version !== 107;
+  const entryPoints = new Map<string, number>();
+  for (const [name, value] of written) {
+    const [, entryPoint] = /^entrypoints\.([^.]+)\.address$/i.exec(name) ?? [];
+    if (entryPoint) entryPoints.set(isKnown ? entryPoint : entryPoint.toLowerCase(), Number(/:(\d+)/.exec(value)?.[1]));
+  }
+  if ([...entryPoints.keys()].every((name) => name === 'traefik')) entryPoints.set('http', 80);
+  const isNeeded =
+    !isKnown ||
+    isOn(options, 'providers.rest.insecure') ||
+    (['api', 'metrics.prometheus', 'ping'] as const).some((page) => placeOf(options, page) === 'traefik');
+  if (isNeeded && !entryPoints.has('traefik')) entryPoints.set('traefik', 8_080);
+  const isOld = (version ?? 0) < 300 || options.get('core.defaultrulesyntax') === 'v2';
+  const syntax = (version ?? 0) < 200 ? undefined : isOld ? 'v2' : 'v3';
+  return { image, options, isRead: inFile !== undefined, isKnown, version: version ?? 211, syntax, entryPoints };
+}
+
+/** The routers and middlewares that Traefik makes for itself, as labels. */
+export function ownLabels({ options, entryPoints, version }: Setup): Record<string, string> {
+  const labels: Record<string, string> = {};
+  const set = (owner: string, fields: Readonly<Record<string, string | undefined>>) => {
+    for (const [key, value] of Object.entries(fields)) if (value) labels[`traefik.http.${owner}.${key}`] = value;
+  };
+  const route = (name: string, entrypoints: string | undefined, path: string, more = {}) => {
+    const priority = String(2 ** 53 - (path === '/' ? 2 : 1));
+    if (entrypoints)
+      set(`routers.${name}`, {
+        entrypoints,
+        rule: `PathPrefix(\`${path}\`)`,
+        service: `${name}@internal`,
+        priority,
+        ...more,
+      });
+  };
+  if (version < 200) return labels;
+  route('api', placeOf(options, 'api'), '/api');
+  route('ping', placeOf(options, 'ping'), '/ping');
+  route('prometheus', placeOf(options, 'metrics.prometheus'), '/metrics');
+  const challenged = [...options].flatMap(([key, value]) => (key.endsWith('.httpchallenge.entrypoint') ? value : []));
+  route('acme-http', [...new Set(challenged)].join(), '/.well-known/acme-challenge/');
+  if (placeOf(options, 'api') && options.get('api.dashboard') !== 'false') {
+    route('dashboard', 'traefik', '/', { middlewares: 'dashboard_redirect,dashboard_stripprefix' });
+    const regex = String.raw`^(http:\/\/(\[[\w:.]+\]|[\w\._-]+)(:\d+)?)\/$`;
+    set('middlewares.dashboard_redirect.redirectregex', { regex, replacement: `\${1}/dashboard/`, permanent: 'true' });
+    set('middlewares.dashboard_stripprefix.stripprefix', { prefixes: '/dashboard/,/dashboard' });
+  }
+  for (const entryPoint of entryPoints.keys()) {
+    const own = (key: string) =>
+      options.get(`entrypoints.${entryPoint.toLowerCase()}.http.redirections.entrypoint.${key}`);
+    const to = own('to') ?? '';
+    const port = entryPoints.get(to) ?? /^:(\d+)$/.exec(to)?.[1];
+    if (port === undefined) continue;
+    const name = normalized(`${entryPoint}-to-${to}`);
+    route(name, entryPoint, '/', {
+      ...{
+        service: 'noop@internal',
+        middlewares: `redirect-${name}`,
+        ...(own('priority') && { priority: own('priority') }),
+      },
+      ...(version < 300 ? { rule: 'HostRegexp(`{host:.+}`)' } : { rule: 'HostRegexp(`^.+$`)', rulesyntax: 'v3' }),
+    });
+    const [scheme = 'https', permanent = 'true'] = [own('scheme'), own('permanent')];
+    set(`middlewares.redirect-${name}.redirectscheme`, { scheme, port: String(port), permanent });
+  }
+  return labels;
+}

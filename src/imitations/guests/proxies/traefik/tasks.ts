@@ -1,0 +1,108 @@
+// Traefik's list of a swarm's tasks, and the address that it takes of each.
+import type { Trouble } from '../../../../api';
+import { hostOf } from '../../../../simulation/network/address';
+import type { Micros } from '../../../../simulation/runtime';
+import { parseTimestamp, second } from '../../../../simulation/runtime';
+import { hashText } from '../../../../simulation/runtime/hash';
+import type { StoredService, StoredTask } from '../../../../simulation/swarm/objects';
+import type { Store } from '../../../../simulation/swarm/store';
+import type { Process } from '../../../../simulation/unix';
+
+/** The address of a server, and the reason why requests to it fail. */
+export interface Host {
+  readonly address: string;
+  readonly trouble?: Trouble | undefined;
+  /** The trouble with another address that Traefik may choose instead. */
+  readonly risk?: Trouble | undefined;
+}
+
+export interface Discovery {
+  readonly network: string | undefined;
+  readonly isVirtual: boolean;
+  /** Seconds between two listings. */
+  readonly seconds: number;
+  /** The beginning of its labels for these settings. */
+  readonly prefix: string;
+}
+
+const serves = ({ Status, DesiredState }: StoredTask): boolean =>
+  Status.State === 'running' && DesiredState === 'running';
+const changedAt = ({ Status }: StoredTask): Micros => parseTimestamp(Status.Timestamp);
+const slotOf = ({ Slot, NodeID }: StoredTask) => Slot ?? NodeID;
+
+/** Whether a task ran at an earlier time, and was meant to. */
+function servedAt(time: Micros, task: StoredTask, all: readonly StoredTask[]): boolean {
+  const { Status, CreatedAt, UpdatedAt } = task;
+  if (Status.State === 'running') return changedAt(task) <= time && (serves(task) || parseTimestamp(UpdatedAt) > time);
+  if (Status.State !== 'shutdown' || changedAt(task) <= time || parseTimestamp(CreatedAt) > time) return false;
+  // The managers dismissed it when they made its successor, or with start-first when that one ran.
+  const next = all.find((one) => slotOf(one) === slotOf(task) && one.CreatedAt > CreatedAt);
+  return (
+    !next ||
+    (serves(next) && changedAt(next) < changedAt(task) ? changedAt(next) : parseTimestamp(next.CreatedAt)) > time
+  );
+}
+
+/** The last listing of each Traefik. It is worked out at a request, as an idle swarm has no events. */
+const listings = new WeakMap<Process, { readonly time: Micros; readonly tasks: Map<string, readonly StoredTask[]> }>();
+
+/** The tasks of the listing at `time`. New tasks count at once, unless a listed one has left since. */
+function listedAt(time: Micros, process: Process, store: Store, { ID }: StoredService): readonly StoredTask[] {
+  if (listings.get(process)?.time !== time) listings.set(process, { time, tasks: new Map() });
+  const { tasks } = listings.get(process)!;
+  const all = [...store.tasksOfService(ID).values()];
+  const listed = tasks.get(ID) ?? all.filter((task) => servedAt(time, task, all));
+  const present = all.filter(serves);
+  const ids = new Set(present.map((task) => task.ID));
+  const isCurrent = listed.every((task) => ids.has(task.ID));
+  // A service that had no task in the listing gets its first one now.
+  tasks.set(ID, listed.length > 0 ? listed : present);
+  return isCurrent ? present : listed;
+}
+
+/** The servers of a service: its virtual IP, or its tasks. */
+export function hostsInSwarm(process: Process, store: Store, name: string, discovery: Discovery): readonly Host[] {
+  const { network: wanted, isVirtual, seconds, prefix } = discovery;
+  const service = store.named('service', name);
+  if (!service) return [];
+  const { now } = process.sim;
+  const time = now - ((now - (process.processes.get(1)?.started ?? 0)) % Math.ceil(seconds * second));
+  const own = new Set(process.sandbox?.endpoints.map(({ networkID }) => networkID));
+  const choose = (owner: string, addresses: readonly (readonly [networkID: string, address?: string])[]): Host[] => {
+    const all = addresses.flatMap(([id, address]) => {
+      const { Name = '', Ingress } = store.get('network', id)?.Spec ?? {};
+      return address && !Ingress ? [{ network: Name, address: hostOf(address), isShared: own.has(id) }] : [];
+    });
+    // Without a label that fits, it takes the first of a map of Go, whose order differs each time.
+    const named = all.find(({ network }) => network === wanted);
+    const chosen = named ?? all[(hashText(`${time} ${owner}`) >>> 8) % all.length];
+    if (!chosen) return [];
+    const far = named ? (named.isShared ? undefined : named) : all.find(({ isShared }) => !isShared);
+    const troubleOn = ({ network }: typeof chosen): Trouble => {
+      const setting = `${prefix}.network=${all.find((one) => one.isShared)?.network ?? network}`;
+      return { kind: 'wrong-network', proxy: 'Traefik', service: name, network, setting };
+    };
+    const { address, isShared } = chosen;
+    return [{ address, trouble: isShared ? undefined : troubleOn(chosen), risk: far && troubleOn(far) }];
+  };
+  const virtual = isVirtual ? (service.Endpoint.VirtualIPs ?? []) : [];
+  if (virtual.length > 0)
+    return choose(
+      service.ID,
+      virtual.map(({ NetworkID, Addr }) => [NetworkID, Addr]),
+    );
+  const outdated = ({ address }: Host): Host => ({
+    address,
+    trouble: { kind: 'outdated-task-list', proxy: 'Traefik', address, seconds, setting: `${prefix}.lbswarm=true` },
+  });
+  return listedAt(time, process, store, service)
+    .flatMap(({ ID, NetworksAttachments = [] }) => {
+      const hosts = choose(
+        ID,
+        NetworksAttachments.map(({ Network, Addresses }) => [Network.ID, Addresses?.[0]]),
+      );
+      const task = store.get('task', ID);
+      return task && serves(task) ? hosts : hosts.map((host) => (host.trouble ? host : outdated(host)));
+    })
+    .sort((a, b) => (a.address < b.address ? -1 : 1));
+}

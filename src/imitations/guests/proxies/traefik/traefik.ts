@@ -1,0 +1,473 @@
+import { sha1 } from '@noble/hashes/legacy.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { noteTroubles } from '../../../../simulation/network/troubles';
+import { timestamp } from '../../../../simulation/runtime';
+import type { HttpRequest, Process } from '../../../../simulation/unix';
+import { hostAddresses } from '../../../../simulation/unix';
+import { parseUrl } from '../../../../simulation/unix/programs/http-client';
+import { passedHeaders } from '../../common/forward';
+import { goError, json, ofGo, parsePath } from '../../common/http';
+import { Turns } from '../../common/round-robin';
+import { askedHost, checkRequest } from '../../common/site';
+import type { ToolReply } from '../../common/tools';
+import { toolAnswer, toolRequest } from '../../common/tools';
+import { KeepAlive } from '../../common/upstreams';
+import { apiPage, providersPage } from './api';
+import { certificatesOf } from './certificates';
+import { listOf } from './fields';
+import { folderFault, routesInFiles } from './files';
+import { labelRoutes } from './label-routes';
+import type { Way } from './log';
+import { isAmong, TraefikLog } from './log';
+import type { Passage } from './middlewares';
+import { Middlewares, plain, redirect, urlWith } from './middlewares';
+import type { Protocol, Router, Routes, Service } from './routes';
+import { faultOf, labelPrefix, qualified, routesOf, unchained } from './routes';
+import { isFrom } from './rule';
+import type { Options, Setup } from './setup';
+import { has, isOn, setupOf } from './setup';
+import { apiRefusal, releaseOf, startLines } from './version';
+
+/** The settings of an entry point and of the providers for Docker, in versions 2 and 3. */
+const fields =
+  /^(?:address|allow\w+|asdefault|enablehttp3|forwardedheaders|http[23]?|observability|proxyprotocol|reuseport|transport|udp|constraints|defaultrule|endpoint|exposedbydefault|httpclienttimeout|network|password|refreshseconds|swarmmode\w*|tls|usebindportip|username|watch)$/;
+
+/** An answer, which may be that of a server behind Traefik. */
+type Reply = HttpReply & { readonly isPassed?: boolean };
+
+const notFound = goError(404, '404 page not found');
+const hashOf = (hash: (bytes: Uint8Array) => Uint8Array, text: string, length: number) =>
+  bytesToHex(hash(utf8ToBytes(text))).slice(0, length);
+const withoutEmpty = (headers: Readonly<Record<string, string>>, given = headers) =>
+  Object.fromEntries(Object.entries(headers).filter(([name]) => given[name] !== ''));
+
+/** The words behind the value of a sticky cookie. */
+function marksOf(options: Options): string {
+  const own = (name: string) => options.get(`loadbalancer.sticky.cookie.${name}`);
+  const marks = [
+    `Path=${own('path') ?? '/'}`,
+    own('domain') && `Domain=${own('domain')!.replace(/^\./, '')}`,
+    Number(own('maxage')) && `Max-Age=${Math.max(0, Number(own('maxage')))}`,
+    ...['HttpOnly', 'Secure'].filter((mark) => isOn(options, `loadbalancer.sticky.cookie.${mark.toLowerCase()}`)),
+    ...['Lax', 'None', 'Strict'].flatMap((one) => (own('samesite') === one.toLowerCase() ? `SameSite=${one}` : [])),
+  ];
+  return marks.filter(Boolean).join('; ');
+}
+
+/** Go writes headers by the alphabet. Those that it adds itself come last, as the length does in HTTP/2. */
+function inOrder(headers: Readonly<Record<string, string>>, last: readonly string[]): Record<string, string> {
+  const rank = (name: string) => (last.includes(name) ? `~${last.indexOf(name)}` : name);
+  return Object.fromEntries(Object.entries(headers).sort(([a], [b]) => (rank(a) < rank(b) ? -1 : 1)));
+}
+
+/** Traefik: routes by the labels of services and containers, as it reads them through the engine's socket. */
+export class Traefik implements Server {
+  readonly #setup: Setup;
+  readonly #options: Options;
+  readonly #turns = new Map<string, number>();
+  readonly #shares = new Turns();
+  readonly #middlewares: Middlewares;
+  readonly #log: TraefikLog;
+  readonly #servers: KeepAlive;
+
+  constructor(
+    private readonly process: Process,
+    private readonly neighbours: Neighbours,
+    private readonly image = '',
+  ) {
+    this.#setup = setupOf(process, image);
+    this.#options = this.#setup.options;
+    this.#middlewares = new Middlewares(process, this.#setup.version);
+    const setting = `${labelPrefix(this.#setup)}.lbswarm=false`;
+    this.#servers = new KeepAlive(process, { proxy: 'Traefik', idleLimit: 90, setting });
+    this.#log = new TraefikLog(process, this.#setup);
+  }
+
+  #has(name: string): boolean {
+    return has(this.#options, name);
+  }
+
+  /** The routes of the moment. Their faults go to the log. */
+  #routes(protocol: Protocol): Routes {
+    const routes = routesOf(this.process, this.neighbours, this.#setup, protocol);
+    for (const complaint of routes.complaints) this.#log.error(complaint);
+    for (const router of this.#setup.version < 200 ? [] : routes.routers) this.#complain(router, routes);
+    return routes;
+  }
+
+  #complain(router: Router, routes: Routes): void {
+    const { entryPoints, isKnown, version } = this.#setup;
+    const { name: routerName, options } = router;
+    const error = faultOf(router, routes, this.process, this.#setup);
+    for (const entryPointName of router.entryPoints) {
+      const message = version < 300 ? `entryPoint "${entryPointName}" doesn't exist` : "EntryPoint doesn't exist";
+      if (isKnown && !entryPoints.has(entryPointName)) this.#log.error({ message, entryPointName, routerName });
+      else if (error) this.#log.error({ error, entryPointName, routerName });
+    }
+    if (!isKnown) return;
+    if (!router.entryPoints.some((one) => entryPoints.has(one)))
+      this.#log.error({ message: `${version < 300 ? 'no' : 'No'} valid entryPoint for this router`, routerName });
+    const certificateResolver = options.get('tls.certresolver');
+    if (!certificateResolver || this.#has(`certificatesresolvers.${certificateResolver.toLowerCase()}`)) return;
+    const message = `Router uses a ${version < 301 ? 'non-existent' : 'nonexistent'} certificate resolver`;
+    this.#log.error(
+      version < 300
+        ? { message: `the router ${routerName} uses a non-existent resolver: ${certificateResolver}` }
+        : { message, certificateResolver, routerName },
+    );
+  }
+
+  /** Why a version after the first doesn't start: a misspelt setting, or an address that it can't listen on. */
+  get trouble(): string | undefined {
+    const addresses = new Set<string>();
+    for (const [name, value] of this.#has('providers') ? this.#options : []) {
+      const [, entryPoint, field] = /^(?:entrypoints\.([^.]+)|providers\.(?:docker|swarm))\.([^.]+)/.exec(name) ?? [];
+      if (field && !fields.test(field))
+        return `command traefik error: failed to decode configuration: field not found, node: ${field}\n`;
+      if (field !== 'address' || !/\d/.test(value)) continue;
+      const why = addresses.has(value)
+        ? ` ${value}: bind: address already in use`
+        : !value.includes(':') && `: address ${value}: missing port in address`;
+      if (why)
+        return `command traefik error: error while building entryPoint ${entryPoint}: building listener: error opening listener: listen tcp${why}\n`;
+      addresses.add(value);
+    }
+    return undefined;
+  }
+
+  /** The line of its log when it asks a worker's engine for services. */
+  get warning(): string | undefined {
+    const options = this.#options;
+    const wantsServices =
+      this.#has('providers.swarm') || isOn(options, 'providers.docker.swarmmode') || isOn(options, 'docker.swarmmode');
+    const isRemote = [...options].some(
+      ([name, value]) => /(?:docker|swarm)\.endpoint$/.test(name) && !value.startsWith('unix:'),
+    );
+    if (!wantsServices || isRemote || !this.process.fs.exists('/var/run/docker.sock') || this.neighbours.swarm('here'))
+      return undefined;
+    return 'level=error msg="Failed to list services for docker swarm mode, error Error response from daemon: This node is not a swarm manager."\n';
+  }
+
+  /** The lines of its start that `--log.level=INFO` adds. */
+  get startLines(): string {
+    const option = (name: string) => this.#options.get(`log.${name}`);
+    const isWanted = /^(?:debug|info|trace)$/i.test(option('level') ?? '') && option('filepath') === undefined;
+    const providers = ['file', 'docker', 'swarm'].filter((one) => this.#has(`providers.${one}`));
+    return isWanted ? startLines(this.image, providers, option('format') === 'json') : '';
+  }
+
+  /** The line of its start about a missing folder of the file provider. */
+  get folderLine(): string {
+    const fault = !this.#options.has('log.filepath') && folderFault(this.process, this.#options, this.#setup.version);
+    const line = fault && this.#log.errorLine(fault, '{{time %Y-%m-%dT%H:%M:%SZ}}');
+    return line ? `${line}\n` : '';
+  }
+
+  /** The lines of its start when the engine refuses its version of the API. */
+  get refusalLines(): string {
+    const error = apiRefusal(this.image, this.neighbours.minApiVersion);
+    if (!error || this.#options.has('log.filepath')) return '';
+    const failed = 'Failed to retrieve information of the docker client and server host';
+    const message = this.#setup.version < 300 ? `${failed}: ${error}` : failed;
+    return ['docker', 'swarm']
+      .filter((one) => this.#has(`providers.${one}`) || this.#has(one))
+      .flatMap(
+        (providerName) => this.#log.errorLine({ message, error, providerName }, '{{time %Y-%m-%dT%H:%M:%SZ}}') ?? [],
+      )
+      .map((line) => `${line}\n`)
+      .join('');
+  }
+
+  get hasSwarmMode(): boolean {
+    return this.#options.has('providers.docker.swarmmode');
+  }
+
+  listens(port: number): boolean {
+    // Its settings may stand in a file that only its makers can read: then its usual ports count.
+    if (port === 443 && this.#options.size === 0) return true;
+    // `traefik healthcheck` always asks at 8080 here.
+    return [...this.#setup.entryPoints.values()].includes(port) || (port === 8_080 && this.#has('ping'));
+  }
+
+  labelRoutes() {
+    return labelRoutes(this.process, this.neighbours, this.#setup);
+  }
+
+  speaksTls(port: number): boolean {
+    const secures = ([name, own]: readonly [string, number]) =>
+      own === port && this.#has(`entrypoints.${name.toLowerCase()}.http.tls`);
+    return port % 1_000 === 443 || [...this.#setup.entryPoints].some(secures);
+  }
+
+  certificates(port: number, request: HttpRequest): string {
+    return this.speaksTls(port)
+      ? certificatesOf(this.process, this.#setup, askedHost(request), this.#routes('http'), this.#routes('tcp'))
+      : '';
+  }
+
+  /** Settings of its own page for health checks; a file that can't be read may turn it on. */
+  get #pings(): boolean {
+    const { argv, fs } = this.process;
+    const inFile =
+      !this.#setup.isRead && (argv.some((word) => /^--configfile/i.test(word)) || fs.isFolder('/etc/traefik'));
+    return this.#options.size === 0 || inFile || this.#has('ping');
+  }
+
+  /** `traefik healthcheck` reads the settings anew: it needs `--ping`, too. */
+  #health(argv: readonly string[]): ToolReply {
+    const isAsked = [...argv, ...this.process.env.keys()].some((word) => /^(?:--ping|TRAEFIK_PING)\b/.test(word));
+    if (!isAsked && !(this.#setup.isRead && this.#pings))
+      return { err: 'Please enable `ping` to use health check.\n', code: 1 };
+    return this.#pings
+      ? { out: 'OK: http://:8080/ping\n' }
+      : { out: 'Bad healthcheck status: 404 Not Found\n', code: 1 };
+  }
+
+  answer(port: number, request: HttpRequest): HttpReply {
+    const tool = toolRequest(request);
+    if (tool) return toolAnswer(this.#health(tool));
+    const [entryPoint = 'traefik'] = [...this.#setup.entryPoints].find(([, one]) => one === port) ?? [];
+    const isHttp2 = request.tls?.hasHttp2 && this.#offersHttp2;
+    const way: Way = { entryPoint, protocol: isHttp2 ? 'HTTP/2.0' : 'HTTP/1.1', hops: [] };
+    const reply = this.#ownPage(request, way) ?? this.#route(port, request, way);
+    if (!request.isProbe) this.#log.request(request, reply, way);
+    const hasLength = !reply.headers || !('date' in reply.headers);
+    const headers: Record<string, string> = { date: '', ...(hasLength && { 'content-length': '' }), ...reply.headers };
+    // Before version 3, Go guesses the type of a body that has none.
+    const isGuessed = this.#setup.version < 300 && reply.body !== '' && !('content-type' in headers);
+    if (isGuessed) headers['content-type'] = 'text/plain; charset=utf-8';
+    const own = isHttp2 ? ['content-length', 'date'] : ['date', 'content-length'];
+    const last = reply.isPassed ? [isHttp2 ? 'content-length' : 'transfer-encoding'] : own;
+    if (isGuessed && !isHttp2) last.push('content-type');
+    const { status, body } = reply;
+    return { status, body, headers: inOrder(headers, last), hops: way.hops, tls: isHttp2 ? 'h2' : undefined };
+  }
+
+  get #offersHttp2(): boolean {
+    return routesInFiles(this.process, this.#options, /alpnProtocols/i).every(({ labels }) =>
+      listOf(labels['traefik.tls.options.default.alpnProtocols'] || 'h2').includes('h2'),
+    );
+  }
+
+  /** Its pages for health checks and metrics, and its API, each at the entry point of its settings. */
+  #ownPage(request: HttpRequest, way: Way): Reply | undefined {
+    const { path } = parsePath(request.path);
+    const isFirst = this.#setup.version < 200;
+    const isHere = (page: string) =>
+      (this.#options.get(`${page}.entrypoint`) ?? 'traefik').toLowerCase() === way.entryPoint.toLowerCase();
+    // Since version 2 `--api` alone shows it to those that a router leads there.
+    const isOpen = isOn(this.#options, 'api.insecure') || (isFirst && (this.#has('api') || this.#has('web')));
+    let name: string;
+    if (path === '/ping' && this.#pings && isHere('ping')) name = 'ping@internal';
+    else if (path === '/metrics' && this.#has('metrics.prometheus') && isHere('metrics.prometheus'))
+      name = 'prometheus@internal';
+    else if (way.entryPoint === 'traefik' && isOpen && (isFirst || path.startsWith('/api'))) name = 'api@internal';
+    else return undefined;
+    if (!isFirst) way.router = name;
+    return this.#ownService(name, request);
+  }
+
+  #ownService(name: string, request: HttpRequest): HttpReply {
+    const { path } = parsePath(request.path);
+    if (name === 'ping@internal') return plain(200);
+    if (name === 'noop@internal') return ofGo(418, '');
+    if (name === 'prometheus@internal')
+      return ofGo(200, this.#log.metrics, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' });
+    if (name === 'api@internal' && path.startsWith('/api')) return this.#api(request);
+    const html = { 'content-type': 'text/html; charset=utf-8' };
+    if (!/^(?:api|dashboard)@/.test(name) || this.#options.get('api.dashboard') === 'false') return notFound;
+    if (
+      name === 'api@internal' &&
+      request.method !== 'GET' &&
+      /^\/(?:$|dashboard\/)/.test(path) &&
+      this.#setup.version >= 200
+    )
+      return ofGo(405, '');
+    const location = '/dashboard/';
+    if (name === 'api@internal' && path === '/')
+      return this.#setup.version < 300
+        ? ofGo(302, `<a href="${location}">Found</a>.\n\n`, { ...html, location })
+        : ofGo(302, '', { location });
+    const title = this.#setup.version < 305 ? 'Traefik' : 'Traefik Proxy';
+    const isPage = name === 'api@internal' ? path.startsWith('/dashboard/') : path === '/';
+    return isPage
+      ? ofGo(200, `<!DOCTYPE html><html><head><title>${title}</title></head><body></body></html>\n`, html)
+      : notFound;
+  }
+
+  #api(request: HttpRequest): HttpReply {
+    const { path } = parsePath(request.path);
+    if (request.method !== 'GET') return ofGo(405, '');
+    if (path === '/api/version') {
+      const { version: Version, codename: Codename } = releaseOf(this.image);
+      return json(200, { Version, Codename, startDate: timestamp(this.process.processes.get(1)?.started ?? 0) });
+    }
+    const routes = this.#routes('http');
+    const usual = (this.#options.get('defaultentrypoints') ?? 'http').split(',');
+    // The files of version 1 aren't read for routes.
+    const ofFirst = this.#has('docker') && !this.#has('file') && providersPage(path, routes, usual);
+    if (ofFirst) return ofFirst;
+    return apiPage(request.path, routes, this.#routes('tcp'), {
+      setup: this.#setup,
+      faultOf: (router, own) => faultOf(router, own, this.process, this.#setup),
+      isUp: (service, url) => this.#isUp(service, url),
+    });
+  }
+
+  #route(port: number, request: HttpRequest, way: Way): Reply {
+    const own = (name: string) => this.#options.get(`entrypoints.${way.entryPoint.toLowerCase()}.${name}`);
+    if (own('redirect.entrypoint')) return redirect(request, urlWith(request, 'https'), false);
+    const mayBeSecure = this.speaksTls(port);
+    const isSecure = mayBeSecure && !request.isPlain;
+    // Routers of version 1 don't tell whether they speak TLS.
+    const takesAll = mayBeSecure && (this.#has('docker') || this.#options.size === 0);
+    const routes = this.#routes('http');
+    const router = routes.routers.find(
+      (one) =>
+        one.entryPoints.includes(way.entryPoint) &&
+        (takesAll || one.tls === isSecure) &&
+        typeof one.fits !== 'string' &&
+        one.fits(request) &&
+        !faultOf(one, routes, this.process, this.#setup),
+    );
+    const { host = '' } = request.headers;
+    const me = this.process.hostname;
+    if (!router) {
+      way.hops.push(`traefik on ${me}: no router fits ${host.replace(/:\d+$/, '')}${request.path}`);
+      return notFound;
+    }
+    way.router = router.name;
+    const { client = '127.0.0.1' } = request;
+    const trusts =
+      own('forwardedheaders.insecure') === 'true' ||
+      listOf(own('forwardedheaders.trustedips')).some((one) => isFrom(request, one));
+    const forwarded = {
+      'x-forwarded-host': host,
+      'x-forwarded-port': /:(\d+)$/.exec(host)?.[1] ?? (isSecure ? '443' : '80'),
+      'x-forwarded-proto': isSecure ? 'https' : 'http',
+      'x-real-ip': client,
+    };
+    const before = trusts && request.headers['x-forwarded-for'];
+    const headers = {
+      'accept-encoding': 'gzip',
+      ...(trusts ? { ...forwarded, ...request.headers } : { ...request.headers, ...forwarded }),
+      'x-forwarded-for': before ? `${before}, ${client}` : client,
+      'x-forwarded-server': me,
+    };
+    const passage: Passage = { request: { ...request, headers }, added: {}, isSecure };
+    const passed: string[] = [];
+    let reply: Reply | undefined;
+    for (const name of unchained(routes, router.middlewares)) {
+      reply = this.#middlewares.apply(name, routes.middlewares.get(name)!, passage);
+      if (reply) break;
+      passed.push(name);
+    }
+    way.user = passage.user;
+    const setting = (name: string, key: string) => routes.middlewares.get(name)!.get(key);
+    const attempts = Math.max(1, ...passed.map((name) => Number(setting(name, 'retry.attempts')) || 1));
+    reply ??= this.#serve(router.service, routes, passage, way, Math.min(attempts, 20));
+    const { status } = reply;
+    const pages = passed.findLast((name) => isAmong(status, setting(name, 'errors.status')));
+    const source = pages && qualified(setting(pages, 'errors.service') ?? '', pages);
+    if (source && routes.services.has(source)) {
+      const path = (setting(pages, 'errors.query') ?? '').replace(/^\/?/, '/').replaceAll('{status}', String(status));
+      const asked = { ...passage, request: { ...passage.request, method: 'GET', path, body: '' } };
+      reply = { ...this.#serve(source, routes, asked, { ...way }), status };
+    }
+    const vary = passage.added.vary ?? reply.headers?.vary;
+    if (passage.variesByOrigin) passage.added.vary = vary && vary !== 'Origin' ? `${vary},Origin` : 'Origin';
+    return { ...reply, headers: withoutEmpty({ ...reply.headers, ...passage.added }, passage.added) };
+  }
+
+  /** The service's health check, made when its result is needed. */
+  #isUp({ options }: Service, url: string): boolean {
+    const path = options.get('loadbalancer.healthcheck.path');
+    const server = parseUrl(url);
+    if (path === undefined || !server) return true;
+    const port = Number(options.get('loadbalancer.healthcheck.port') ?? server.port);
+    const outcome = this.process.http(server.host, port, checkRequest(path, server.authority));
+    return outcome.kind === 'answer' && outcome.status < 400;
+  }
+
+  /** The service whose turn it is among those of a weighted one; empty where none has a weight. Traefik needs all of them to exist. */
+  #chosen(name: string, { services }: Routes): string {
+    const { options } = services.get(name)!;
+    if (!has(options, 'weighted') || has(options, 'weighted.sticky')) return name;
+    const keys = [...options.keys()].filter((key) => /^weighted\.services\.\d+\.name$/.test(key));
+    const names = keys.map((key) => qualified(options.get(key)!, name));
+    const weights = keys.map((key) => Number(options.get(key.replace(/name$/, 'weight')) ?? 1));
+    return names.find((one) => !services.has(one)) ?? names[this.#shares.next(name, weights)] ?? '';
+  }
+
+  get #noServer(): HttpReply {
+    return this.#setup.version < 300 ? plain(503) : goError(503, 'no available server');
+  }
+
+  /** Passes a request on to a service. With several `attempts`, the next server gets it where one can't be reached. */
+  #serve(wanted: string, routes: Routes, passage: Passage, way: Way, attempts = 1): Reply {
+    const { added, request } = passage;
+    way.service = wanted;
+    if (wanted.endsWith('@internal')) return this.#ownService(wanted, request);
+    const name = this.#chosen(wanted, routes);
+    const service = routes.services.get(name);
+    if (!service) return name ? notFound : this.#noServer;
+    way.service = name;
+    const { options } = service;
+    if (['weighted', 'mirroring', 'failover'].some((kind) => has(options, kind)))
+      return goError(
+        501,
+        "# The simulated Traefik doesn't know mirroring, failover, and weighted services within others or with cookies",
+      );
+    const urls = service.urls.filter((url) => this.#isUp(service, url));
+    const sticky = 'loadbalancer.sticky.cookie';
+    const cookie =
+      has(options, 'loadbalancer.sticky') &&
+      has(options, sticky) &&
+      (options.get(`${sticky}.name`) ?? `_${hashOf(sha1, `_TRAEFIK_BACKEND_${name}`, 5)}`);
+    const pairOf = (url: string) => `${cookie}=${this.#setup.version < 205 ? url : hashOf(sha256, url, 16)}`;
+    const held = urls.find((url) => cookie && request.headers.cookie?.includes(pairOf(url)));
+    const turn = this.#turns.get(name) ?? 0;
+    if (!held) this.#turns.set(name, turn + 1);
+    const weightOf = (url: string) => options.get(`loadbalancer.servers.${service.urls.indexOf(url)}.weight`) ?? 1;
+    const weights = urls.map((url) => Number(weightOf(url)));
+    const next = () => (weights.every((one) => one === 1) ? turn % urls.length : this.#shares.next(name, weights));
+    const url = held ?? urls[next()] ?? '';
+    const server = parseUrl(url);
+    const { hops } = way;
+    const place = `traefik on ${this.process.hostname}: router ${way.router?.replace(/@.*/, '')}, service ${name.replace(/@.*/, '')}`;
+    if (!server) {
+      hops.push(`${place} has no server that it reaches`);
+      // It knows the tasks of a service that shares no network with it, and waits for them in vain.
+      return service.isOutOfReach ? plain(504) : this.#noServer;
+    }
+    way.url = url;
+    const [address = server.host] = hostAddresses(this.process, server.host);
+    if (options.get('loadbalancer.passhostheader') === 'false') request.headers.host = server.authority;
+    hops.push(`${place}, ${address} port ${server.port}`);
+    const outcome = this.#servers.http(address, server.port, {
+      ...request,
+      headers: withoutEmpty(request.headers),
+      isPlain: undefined,
+      tls: undefined,
+    });
+    hops.push(...outcome.hops);
+    if (outcome.kind !== 'answer') noteTroubles(() => service.hosts?.find((one) => one.address === address)?.trouble);
+    if (outcome.kind !== 'answer' && attempts > 1) return this.#serve(wanted, routes, passage, way, attempts - 1);
+    if (outcome.kind !== 'answer') return plain(outcome.kind === 'refused' || outcome.cause ? 502 : 504);
+    if (cookie && !held) {
+      const others = outcome.headers['set-cookie'];
+      added['set-cookie'] = `${pairOf(url)}; ${marksOf(options)}${others ? `, ${others}` : ''}`;
+    }
+    // A server that names no date leaves the usual headers to be filled in.
+    const usual = !('date' in outcome.headers) && { 'content-type': 'text/plain; charset=utf-8' };
+    return {
+      status: outcome.status,
+      headers: { ...usual, ...passedHeaders(outcome.headers) },
+      body: outcome.body,
+      isPassed: true,
+    };
+  }
+}

@@ -1,0 +1,210 @@
+import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import type { HttpRequest, Process } from '../../../../simulation/unix';
+import { hostAddresses } from '../../../../simulation/unix';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { logTime } from '../../../../simulation/unix/log-time';
+import { byteLength } from '../../../../simulation/unix/programs/http-client';
+import { passOn } from '../../common/forward';
+import { parsePath, unknownReply } from '../../common/http';
+import { Turns } from '../../common/round-robin';
+import { askedPath, below, headersOfFile, isOfRootAlone, typeOf } from '../../common/site';
+import { Php } from '../../languages/php/server';
+import type { Block } from './conf';
+import { ApacheConf, lastOf, named } from './conf';
+import type { Fallback } from './fallback';
+import { fallbackOf } from './fallback';
+import { behind, foldersTo, moved, page, redirectOf, refusalOf, sections, serverFor, withHeaders } from './rules';
+
+const defaultRoot = '/usr/local/apache2/htdocs';
+
+/** The version of PHP that a system's package brings. */
+export const packagedPhp = '8.2.28';
+export const ofDebian = 'Apache/2.4.62 (Debian)';
+
+/** Apache's `httpd`: the files of its folder, with a line in its log for each request. In images of PHP it also runs simple pages. */
+export class Apache implements Server {
+  readonly #php: Php;
+  readonly #turns = new Turns();
+
+  constructor(private readonly process: Process) {
+    this.#php = new Php(process, 'apache2handler');
+  }
+
+  listens(port: number): boolean {
+    const ports = named(ApacheConf.of(this.process).main, 'listen').map(({ args }) =>
+      Number(args[0]?.replace(/.*:/, '')),
+    );
+    return ports.length === 0 ? port === 80 : ports.includes(port);
+  }
+
+  answer(port: number, request: HttpRequest): HttpReply {
+    const reply = this.#reply(port, request);
+    const { method, path, client = '127.0.0.1' } = request;
+    const size = (method !== 'HEAD' && byteLength(reply.body)) || '-';
+    const time = logTime(this.process.sim.now);
+    const line = `${client} - - [${time}] "${method} ${path} HTTP/1.1" ${reply.status} ${size}\n`;
+    if (request.isProbe) request.check?.log('stdout', line);
+    else this.process.stdout(line);
+    return reply;
+  }
+
+  /** An answer whose header names the version of the image's tag, or of its system's package. */
+  #withVersion(reply: HttpReply): HttpReply {
+    const { env, fs } = this.process;
+    const version = env.get('HTTPD_VERSION');
+    const ofSystem = () =>
+      fs.read('/etc/os-release')?.includes('Ubuntu')
+        ? 'Apache/2.4.58 (Ubuntu)'
+        : (env.has('PHP_VERSION') || fs.exists('/etc/apache2/apache2.conf')) && ofDebian;
+    const server = version ? `Apache/${version} (Unix)` : ofSystem();
+    return server && reply.headers?.server ? { ...reply, headers: { ...reply.headers, server } } : reply;
+  }
+
+  /** The answer of the server that the first fitting `ProxyPass` names; undefined where Apache answers itself. */
+  #passed(conf: ApacheConf, server: Block, request: HttpRequest): (() => HttpReply) | undefined {
+    const inLocations = named(server, '<location').flatMap(({ args, block }) =>
+      named(block, 'proxypass').map((one) => [args[0], ...one.args]),
+    );
+    const rules = [...inLocations.reverse(), ...named(server, 'proxypass').map(({ args }) => args)];
+    const [from = '', to = '!'] = rules.find(([start = '']) => behind(start, askedPath(request)) !== undefined) ?? [];
+    if (to === '!') return undefined;
+    return () => {
+      const [, balancer, rest = ''] = /^(balancer:\/\/[^/]+)(.*)/.exec(to) ?? [];
+      const members = named(server, '<proxy').flatMap(({ args, block }) =>
+        args[0]?.replace(/\/$/, '') === balancer ? named(block, 'balancermember') : [],
+      );
+      const turn = this.#turns.next(
+        to,
+        members.map(({ args }) => Number(/loadfactor=(\d+)/.exec(args.join())?.[1] ?? 1)),
+      );
+      const urls = [...members.slice(turn), ...members.slice(0, turn)].map(
+        ({ args: [url = ''] }) => url.replace(/\/$/, '') + rest,
+      );
+      let reply = unknownReply;
+      // A balancer goes on to its next member where one doesn't answer.
+      for (const url of balancer ? urls : [to]) {
+        const [, authority = '', host, port = '80', before = ''] =
+          /^http:\/\/(([\w.-]+)(?::(\d+))?)(.*)/.exec(url) ?? [];
+        if (host === undefined) return unknownReply;
+        if (conf.isChecked && !conf.has('proxy_http')) return page(500);
+        const places = hostAddresses(this.process, host).map((address) => ({ host, address, port: Number(port) }));
+        const keepsHost = /^on$/i.test(lastOf(server, 'proxypreservehost')[0] ?? '');
+        const headers = {
+          ...request.headers,
+          ...(!keepsHost && { host: authority.replace(/:80$/, '') }),
+          'x-forwarded-for': request.client ?? '127.0.0.1',
+        };
+        const path = `/${before}${request.path.slice(from.length)}`.replace(/^\/\//, '/');
+        const failure = this.#withVersion(
+          places.length === 0 ? page(500, {}, `DNS lookup failure for: ${host}`, 'Proxy Error') : page(503),
+        );
+        reply = passOn(this.process, 'httpd', places, { ...request, path, headers }, failure);
+        if (reply.headers !== failure.headers) break;
+      }
+      return reply;
+    };
+  }
+
+  #reply(port: number, request: HttpRequest): HttpReply {
+    const { process } = this;
+    const { fs, env } = process;
+    const conf = ApacheConf.of(process);
+    const server = serverFor(conf, port, request);
+    const [name = '/', query = ''] = request.path.split(/\?(.*)/);
+    const path = normalizePath(parsePath(name.replaceAll('+', '%2B')).path) + (/.\/$/.test(name) ? '/' : '');
+    const locations = sections(server, '<location', path);
+    const pass = this.#passed(conf, server, request);
+    const php = env.get('PHP_VERSION') ?? (process.hasTool('php') ? packagedPhp : undefined);
+    const usual =
+      php === undefined && fs.isFolder(defaultRoot)
+        ? defaultRoot
+        : (env.get('APACHE_DOCUMENT_ROOT') ?? '/var/www/html');
+    const root = normalizePath(lastOf(server, 'documentroot')[0] ?? usual, '/usr/local/apache2');
+    const alias = named(server, 'alias').find(
+      ({ args }) => args.length > 1 && behind(args[0]!, path) !== undefined,
+    )?.args;
+    const place = below(alias?.[1] ?? root, path.slice(alias?.[0]?.length));
+    const folders = pass ? [] : foldersTo(process, conf, server, place);
+    const outer = [server, ...folders.map(([, block]) => block)];
+    const blocks = [
+      ...outer,
+      ...(pass ? [] : sections(outer.flat(), '<files', path.replace(/.*\//, ''))),
+      ...locations,
+    ];
+    const all = blocks.flat();
+    const early = (pass ? undefined : redirectOf(server, request)) ?? refusalOf(process, blocks, request);
+    if (pass && !early) return withHeaders(all, pass(), false);
+    const other = fs.exists(place)
+      ? undefined
+      : fallbackOf([['', server], ...folders], conf.has('rewrite'), root, place, query);
+    const fallback = other && fs.exists(other.file) ? { ...other, script: other.file.slice(root.length) } : undefined;
+    const own = early ?? redirectOf(all, request) ?? this.#ofFile(all, place, request, php, fallback);
+    return withHeaders(all, this.#withVersion(own), own.status >= 300 && own.status !== 304);
+  }
+
+  #ofFile(
+    all: Block,
+    place: string,
+    request: HttpRequest,
+    php?: string,
+    fallback?: Fallback & { script: string },
+  ): HttpReply {
+    const { method, path } = request;
+    const { fs, env } = this.process;
+    const name = askedPath(request);
+    if (fs.isFolder(place) && !name.endsWith('/')) return moved(301, path.replace(/\?|$/, '/$&'), request);
+    // The systems' packages look for `index.html` first, and PHP's image looks for it last.
+    const usual =
+      php === undefined
+        ? ['index.html']
+        : env.has('PHP_VERSION')
+          ? ['index.php', 'index.html']
+          : ['index.html', 'index.php'];
+    const indexes = [...[...named(all, 'directoryindex')].reverse().flatMap(({ args }) => args), ...usual].map((one) =>
+      below(place, one),
+    );
+    const file = fs.isFolder(place)
+      ? (indexes.find((one) => fs.exists(one)) ?? indexes[0]!)
+      : (fallback?.file ?? place);
+    const body = fs.read(file);
+    const server = php === undefined ? 'Apache/2.4.63 (Unix)' : ofDebian;
+    if (isOfRootAlone(this.process, file)) return page(403);
+    if (php !== undefined && body !== undefined && file.endsWith('.php')) {
+      const own = { date: '', server, 'x-powered-by': `PHP/${php}`, vary: 'Accept-Encoding', 'content-length': '' };
+      const front = fallback && { script: fallback.script, query: fallback.query };
+      const reply = this.#php.answer(file, { ...request, ...front });
+      return { ...reply, headers: { ...own, 'content-type': 'text/html; charset=UTF-8', ...reply.headers } };
+    }
+    const allow = 'POST,OPTIONS,HEAD,GET,TRACE';
+    if (!allow.split(',').includes(method))
+      return page(405, { allow }, `The requested method ${method} is not allowed for this URL.`);
+    if (method === 'OPTIONS')
+      return { status: 200, headers: { date: '', server, allow, 'content-length': '' }, body: '' };
+    if (body !== undefined) {
+      const tag = (modified: number, size: number) => `${size.toString(16)}-${modified.toString(16)}`;
+      const facts = headersOfFile(this.process, file, tag);
+      const { 'if-none-match': etag, 'if-modified-since': since } = request.headers;
+      if (etag ? etag === facts.etag : since === facts['last-modified'])
+        return { status: 304, headers: { date: '', server, ...facts }, spellings: ['ETag'], body: '' };
+      const type = typeOf(file, 'text/plain');
+      const headers = { date: '', server, ...facts, 'content-length': '', 'content-type': type };
+      return { status: 200, headers, spellings: ['ETag'], body };
+    }
+    if (file === place) return page(404);
+    // A list without signs replaces the options above it.
+    const options = named(all, 'options').findLast(({ args }) => args.some((one) => /^[^+-]|indexes/i.test(one)));
+    if (php !== undefined || options?.args.every((one) => !/^\+?(?:indexes|all)$/i.test(one))) return page(403);
+    const names = fs
+      .list(place)
+      .flatMap((one) => (one.startsWith('.') ? [] : fs.isFolder(`${place}/${one}`) ? `${one}/` : one));
+    const links = names.map((one) => `<li><a href="${encodeURI(one)}"> ${one}</a></li>\n`);
+    if (name !== '/') links.unshift(`<li><a href="${name.replace(/[^/]*\/$/, '')}"> Parent Directory</a></li>\n`);
+    const title = `Index of ${name.slice(0, -1) || '/'}`;
+    const list = `<!DOCTYPE HTML PUBLIC "-//W3C//DTD HTML 3.2 Final//EN">\n<html>\n <head>\n  <title>${title}</title>\n </head>\n <body>\n<h1>${title}</h1>\n<ul>${links.join('')}</ul>\n</body></html>\n`;
+    return {
+      status: 200,
+      headers: { date: '', server, 'content-length': '', 'content-type': 'text/html;charset=ISO-8859-1' },
+      body: list,
+    };
+  }
+}

@@ -1,0 +1,169 @@
+// Finds the directives that apply to a request, and what they make of it.
+
+import type { HttpReply } from '../../../../simulation/daemon/guest';
+import type { HttpRequest, Process } from '../../../../simulation/unix';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { statusText } from '../../../../simulation/unix/programs/http-client';
+import { basicAccount, isLoggedIn } from '../../../../simulation/unix/programs/passwords';
+import { askedHost, below } from '../../common/site';
+import { isWithin } from '../../proxies/haproxy/rules';
+import type { ApacheConf, Block, Directive } from './conf';
+import { lastOf, named } from './conf';
+
+const reasons: Readonly<Record<number, string>> = {
+  401: 'This server could not verify that you\nare authorized to access the document\nrequested.',
+  403: "You don't have permission to access this resource.",
+  404: 'The requested URL was not found on this server.',
+  500: 'The server encountered an internal error or\nmisconfiguration and was unable to complete\nyour request.',
+  503: 'The server is temporarily unable to service your\nrequest due to maintenance downtime or capacity\nproblems. Please try again later.',
+};
+
+export function page(status: number, more = {}, why = reasons[status] ?? '', title = statusText(status)): HttpReply {
+  return {
+    status,
+    headers: {
+      date: '',
+      server: 'Apache/2.4.63 (Unix)',
+      ...more,
+      'content-length': '',
+      'content-type': 'text/html; charset=iso-8859-1',
+    },
+    spellings: ['WWW-Authenticate'],
+    body: `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${title}</title>\n</head><body>\n<h1>${title}</h1>\n<p>${why}</p>\n</body></html>\n`,
+  };
+}
+
+export function moved(status: number, to: string, { headers, tls }: HttpRequest): HttpReply {
+  const location = to.startsWith('/') ? `http${tls ? 's' : ''}://${headers.host ?? 'localhost'}${to}` : to;
+  return page(status, { location }, `The document has moved <a href="${location}">here</a>.`);
+}
+
+export function matchOf(pattern: string, text: string): RegExpExecArray | null {
+  try {
+    return new RegExp(pattern.replace(/^\(\?i\)/, ''), pattern.startsWith('(?i)') ? 'i' : '').exec(text);
+  } catch {
+    return null;
+  }
+}
+
+const fits = (wildcard: string, text: string): boolean =>
+  matchOf(`^${wildcard.replaceAll('.', '\\.').replaceAll('*', '.*')}$`, text) !== null;
+
+/** The part of a path behind whole names at its start. */
+export const behind = (start: string, path: string): string | undefined =>
+  path === start || path.startsWith(start.replace(/\/?$/, '/')) ? path.slice(start.length) : undefined;
+
+/** The main directives, and then those of the virtual host with the request's name, or else of the port's first one. */
+export function serverFor({ main }: ApacheConf, port: number, request: HttpRequest): Block {
+  const hosts = named(main, '<virtualhost').filter(({ args }) =>
+    args.some((one) => Number(/:(\d+)$/.exec(one)?.[1] ?? port) === port),
+  );
+  const isAsked = ({ name, args }: Directive) =>
+    /^server(?:name|alias)$/.test(name) &&
+    args.some((one) => fits(one.toLowerCase().replace(/.*\/|:\d+$/g, ''), askedHost(request)));
+  return [...main, ...((hosts.find(({ block }) => block.some(isAsked)) ?? hosts[0])?.block ?? [])];
+}
+
+/** The blocks of the sections `<Location>` or `<Files>` that fit a path or a name. */
+export const sections = (block: Block, kind: '<location' | '<files', text: string): Block[] =>
+  block.flatMap(({ name, args: [first = '', second = first], block }) => {
+    const isPlain = name === kind && (fits(first, text) || behind(first, text) !== undefined);
+    return isPlain || ((name === `${kind}match` || (name === kind && first === '~')) && matchOf(second, text))
+      ? [block]
+      : [];
+  });
+
+/** Each folder on the way to a place, with the directives of its sections, and then with those of its `.htaccess`. */
+export function foldersTo(
+  { env }: Process,
+  conf: ApacheConf,
+  server: Block,
+  place: string,
+): (readonly [string, Block])[] {
+  let allowed = 'None';
+  return place.split('/').flatMap((_, at, names) => {
+    const folder = names.slice(0, at + 1).join('/') || '/';
+    const own = server.flatMap(({ name, args: [first = '', second = first], block }) => {
+      if (name === '<directory' && first !== '~') return fits(normalizePath(first), folder) ? block : [];
+      // Patterns count last, for the whole path.
+      return /^<directory(?:match)?$/.test(name) && at === names.length - 1 && matchOf(second, place) ? block : [];
+    });
+    // PHP's image adds this in a file of its own.
+    const isFree = env.has('PHP_VERSION') && (folder === '/var/www' || folder === env.get('APACHE_DOCUMENT_ROOT'));
+    allowed = isFree ? 'All' : (lastOf(own, 'allowoverride')[0] ?? allowed);
+    const file = /^none$/i.test(allowed) ? [] : conf.accessFile(below(folder, '.htaccess'));
+    // Packages may open other folders in files that aren't read here.
+    return [folder === '/' && !conf.isOfficial ? [] : own, file].map((block) => [folder, block] as const);
+  });
+}
+
+/** Whether a `Require` lets a client in. Conditions that aren't simulated count as `unknown`, so that they never lock one out. */
+function grants({ name, args, block }: Directive, client: string, user?: string, unknown = true): boolean {
+  const inner = block.filter(isRequire).map((one) => grants(one, client, user, unknown !== (name === '<requirenone')));
+  if (name !== 'require')
+    return name === '<requireany' ? inner.includes(true) : !inner.includes(name === '<requirenone');
+  const [kind = '', ...values] = args;
+  if (kind === 'all') return values[0] !== 'denied';
+  if (kind === 'not') return !grants({ name, args: values, block }, client, user, !unknown);
+  if (kind === 'ip')
+    return values.some((one) => {
+      if (/^(?:\d+\.){3}\d+(?:\/\d+)?$/.test(one)) return isWithin(client, one);
+      return /\/\d+\./.test(one) ? unknown : client.startsWith(one);
+    });
+  if (kind === 'local') return client.startsWith('127.');
+  if (!/^(?:valid-user|user|group)$/.test(kind)) return unknown;
+  return user !== undefined && (kind !== 'user' || values.includes(user));
+}
+const isRequire = ({ name }: Directive): boolean => /^<?require/.test(name);
+
+/** The refusal by the last block that has a `Require`. */
+export function refusalOf(
+  { fs }: Process,
+  blocks: readonly Block[],
+  { client = '127.0.0.1', headers }: HttpRequest,
+): HttpReply | undefined {
+  const all = blocks.flat();
+  const rules = blocks.findLast((block) => block.some(isRequire))?.filter(isRequire);
+  const isLetIn = (user?: string) => rules?.some((rule) => grants(rule, client, user)) ?? true;
+  // The conditions of `<If>` aren't simulated.
+  const mayGrant = all.some(({ name, block }) => /^<(?:if|else|elseif)$/.test(name) && block.some(isRequire));
+  if (isLetIn() || mayGrant || /^any$/i.test(lastOf(all, 'satisfy')[0] ?? '')) return undefined;
+  if (!/valid-user|"(?:user|group)"/.test(JSON.stringify(rules))) return page(403);
+  const [file] = lastOf(all, 'authuserfile');
+  const users = file && fs.read(normalizePath(file, '/usr/local/apache2'));
+  const [user] = basicAccount(headers.authorization ?? '') ?? [];
+  if (user && users === undefined) return file ? page(500) : undefined;
+  if (isLoggedIn(users?.split('\n') ?? [], headers.authorization) && isLetIn(user ?? '')) return undefined;
+  return page(401, { 'www-authenticate': `Basic realm="${lastOf(all, 'authname').join(' ')}"` });
+}
+
+/** The answer of the first `Redirect` or `RedirectMatch` that fits. */
+export function redirectOf(block: Block, request: HttpRequest): HttpReply | undefined {
+  const [path = '', query = ''] = request.path.split(/(\?.*)/);
+  for (const { name, args } of block.filter((one) => /^redirect(?:match|permanent)?$/.test(one.name))) {
+    const hasCode = /^(?:\d{3}|permanent|temp|seeother|gone)$/i.test(args[0] ?? '');
+    const [code = '', from = '', to = ''] = hasCode ? args : [name, ...args];
+    const match = name === 'redirectmatch' ? matchOf(from, path) : undefined;
+    const rest = match ? '' : from.startsWith('/') && name !== 'redirectmatch' ? behind(from, path) : undefined;
+    const status = Number(code) || (/permanent/i.test(code) ? 301 : /gone/i.test(code) ? 410 : 302);
+    if (rest !== undefined && status >= 400) return page(status);
+    if (rest !== undefined)
+      return moved(status, to.replace(/\$(\d)/g, (_, at) => match?.[at] ?? '') + rest + query, request);
+  }
+  return undefined;
+}
+
+/** An answer after the directives `Header` that have no condition and no variable. */
+export function withHeaders(block: Block, reply: HttpReply, isError: boolean): HttpReply {
+  const [headers, spellings] = [{ ...reply.headers }, [...(reply.spellings ?? [])]];
+  for (const { args } of named(block, 'header')) {
+    const [action = '', given = '', value = '', condition] = args.slice(args[0] === 'always' ? 1 : 0);
+    const name = given.toLowerCase().replace(/:$/, '');
+    if (condition || value.includes('%') || (isError && args[0] !== 'always')) continue;
+    if (action === 'unset') delete headers[name];
+    else if (/^(?:set|add|append|merge)$/.test(action))
+      headers[name] = action !== 'set' && headers[name] ? `${headers[name]}, ${value}` : value;
+    spellings.push(given);
+  }
+  return { ...reply, headers, spellings };
+}

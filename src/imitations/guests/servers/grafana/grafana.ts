@@ -1,0 +1,188 @@
+import { textOf } from '../../../../formats/json';
+import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { sha256 } from '../../../../simulation/swarm/ca/sha256';
+import type { HttpRequest, Process, Program } from '../../../../simulation/unix';
+import { httpRequest } from '../../../../simulation/unix';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { basicAccount } from '../../../../simulation/unix/programs/passwords';
+import { parsePath, unknownReply } from '../../common/http';
+import { isAssumed, Kept, lowered, objectIn } from '../../common/json-file';
+import { askedPath } from '../../common/site';
+import type { Call } from './api';
+import { badRequest, dashboards, folders, reply, said, search, sources } from './api';
+import type { Data } from './data';
+import { provisionBoards, provisioningOf, provisionSources } from './data';
+
+/** The variable `GF_NAME`, or the file that `GF_NAME__FILE` names. */
+function setting({ env, fs }: Process, name: string): string | undefined {
+  const file = env.get(`GF_${name}__FILE`);
+  return file ? fs.read(file)?.replace(/\n+$/, '') : env.get(`GF_${name}`) || undefined;
+}
+
+const iniOf = (process: Process): string => setting(process, 'PATHS_CONFIG') ?? '/etc/grafana/grafana.ini';
+
+/** Grafana's public address without its last slash, the path in it, and whether Grafana itself serves below that path. */
+function rootOf(process: Process) {
+  const ini =
+    process.fs
+      .read(iniOf(process))
+      ?.split(/^\[/m)
+      .find((part) => part.startsWith('server]')) ?? '';
+  const given = (name: string) =>
+    setting(process, `SERVER_${name.toUpperCase()}`) ??
+    new RegExp(`^[ \\t]*${name} *= *"?([^\\s"]+)`, 'm').exec(ini)?.[1];
+  const usual: Readonly<Record<string, string>> = { protocol: 'http', domain: 'localhost', http_port: '3000' };
+  const url = (given('root_url') ?? '')
+    .replace(/%\((protocol|domain|http_port)\)s/g, (_, name: string) => given(name) ?? usual[name]!)
+    .replace(/\/$/, '');
+  const prefix = /^(?:\w+:\/\/[^/]*)?(\/[\w./-]+)$/.exec(url)?.[1] ?? '';
+  return { url, prefix, isServed: prefix !== '' && isOn(given('serve_from_sub_path')) };
+}
+
+const isOn = (value = ''): boolean => /^(?:true|1|yes|on)$/i.test(value);
+
+const moved = (status: number, location: string, title: string): HttpReply => ({
+  status,
+  headers: { 'content-type': 'text/html; charset=utf-8', location },
+  body: `<a href="${location}">${title}</a>.\n\n`,
+});
+
+const dataFolder = (process: Process): string => normalizePath(setting(process, 'PATHS_DATA') ?? '/var/lib/grafana');
+
+/** The variables name the administrator only while there is no data. */
+const keptOf = (process: Process): Kept<Data> =>
+  new Kept<Data>(process, `${dataFolder(process)}/grafana.simulated`, 8, () => {
+    const login = (setting(process, 'SECURITY_ADMIN_USER') ?? 'admin').toLowerCase();
+    const sum = sha256(setting(process, 'SECURITY_ADMIN_PASSWORD') ?? 'admin');
+    return { login, sum, sources: [], boards: [], lastSource: 0, lastBoard: 0 };
+  });
+
+/** `grafana-cli admin reset-admin-password PASSWORD`. After any other form of it, each password passes. */
+export const resetPassword: Program = (process) => {
+  const [before, password = ''] = process.argv.slice(-2);
+  const { status, body } = keptOf(process).use((data) => {
+    data.sum = before === 'reset-admin-password' && !password.startsWith('-') ? sha256(password) : undefined;
+    return { status: 200, body: 'Admin password changed successfully\n' };
+  });
+  process.stdout(body);
+  return status === 200 ? 0 : 1;
+};
+
+/** Grafana's API as set-up scripts use it. The image's description has its pages and health checks. */
+export class Grafana implements Server {
+  readonly #kept: Kept<Data>;
+  readonly #root: ReturnType<typeof rootOf>;
+  #release: number | undefined;
+  #hasSources = false;
+
+  constructor(private readonly process: Process) {
+    this.#kept = keptOf(process);
+    this.#root = rootOf(process);
+  }
+
+  /** Whether settings that the simulation doesn't read may let others in. */
+  get #isUnsure(): boolean {
+    const { argv, env, fs } = this.process;
+    const ini = iniOf(this.process);
+    const isUnread = ([name, value]: readonly [string, string]) =>
+      /^GF_AUTH_(?!ANONYMOUS_)/.test(name) ||
+      (name.startsWith('GF_SECURITY_ADMIN') &&
+        (name.endsWith('__FILE') ? isAssumed(this.process, value) || !fs.read(value) : /\$[{_]/.test(value)));
+    const hasFile = fs.exists(ini) || isAssumed(this.process, ini);
+    return hasFile || [...env].some(isUnread) || argv.some((word) => /^(?:cfg:|--?config)/.test(word));
+  }
+
+  /** Whether it has data that the simulation can't see. */
+  get #hasOtherData(): boolean {
+    const { process } = this;
+    const database = setting(process, 'DATABASE_URL') ?? setting(process, 'DATABASE_TYPE') ?? 'sqlite';
+    const hasRealFile = process.fs.exists(`${dataFolder(process)}/grafana.db`);
+    return hasRealFile || !database.startsWith('sqlite') || isAssumed(process, provisioningOf(process));
+  }
+
+  withoutPrefix(request: HttpRequest): HttpRequest {
+    const { prefix, isServed } = this.#root;
+    if (!isServed || !request.path.startsWith(prefix)) return request;
+    return { ...request, path: request.path.slice(prefix.length).replace(/^(?!\/)/, '/') };
+  }
+
+  answer(port: number, asked: HttpRequest): HttpReply {
+    const { url, prefix, isServed } = this.#root;
+    const request = this.withoutPrefix(asked);
+    // Since version 10 it leads other paths to its own, except those of the API.
+    if (isServed && request === asked && !/^\/(?:api|robots\.txt)/.test(asked.path) && this.#releaseAt(port) >= 1000)
+      return moved(301, url + asked.path, 'Moved Permanently');
+    if (prefix && askedPath(request) === '/') return moved(302, `${prefix}/login`, 'Found');
+    const { method, headers, body } = request;
+    const { path, query } = parsePath(request.path.replace(/^[^?]*/, (part) => part.replaceAll('+', '%2B')));
+    const route = `${method} ${path.replace(/\/$/, '')}`;
+    const changesAccounts = /^(?:POST|PUT) \/api\/(?:admin\/users|user\/password|users?(?:\/\d+)?$)/.test(route);
+    const isKnown = /^POST \/login$|^GET \/api\/(?:org|user)$| \/api\/(?:datasources|dashboards|folders|search)\b/.test(
+      route,
+    );
+    if (!(isKnown || changesAccounts) || this.#hasOtherData || (headers['x-grafana-org-id'] ?? '1') !== '1')
+      return unknownReply;
+    this.#release ??= this.#releaseAt(port);
+    const given = lowered(/json/i.test(headers['content-type'] ?? '') ? objectIn(body) : {});
+    const call = { route, query, given, release: this.#release, read: (file: string) => this.process.fs.read(file) };
+    return this.#kept.use((data) => {
+      if (!this.#hasSources) provisionSources(this.process, data);
+      this.#hasSources = true;
+      if (route === 'POST /login') return this.#logIn(data, call);
+      const denial = this.#denial(data, call, headers);
+      if (denial || !changesAccounts) return denial ?? this.#serve(data, call);
+      data.sum = undefined;
+      return unknownReply;
+    });
+  }
+
+  /** The description's page of health knows the version, also in an image that was built from Grafana's. */
+  #releaseAt(port: number): number {
+    const health = this.process.http('127.0.0.1', port, httpRequest('/api/health', { isProbe: true }));
+    const [, major = 11, minor = 6] = /"(\d+)\.(\d+)/.exec(health.kind === 'answer' ? health.body : '') ?? [];
+    return Number(major) * 100 + Number(minor);
+  }
+
+  #fits({ login, sum }: Data, user: string, password: string): boolean {
+    const isAdmin = [login, setting(this.process, 'SECURITY_ADMIN_EMAIL') ?? 'admin@localhost'].includes(
+      user.toLowerCase(),
+    );
+    return sum === undefined || (isAdmin && sha256(password) === sum) || this.#isUnsure;
+  }
+
+  #logIn(data: Data, call: Call): HttpReply {
+    const [user, password] = [textOf(call.given.user), textOf(call.given.password)];
+    if (!user || !password) return badRequest(call);
+    if (!this.#fits(data, user, password)) return unauthorized(call, true);
+    const { headers, ...rest } = said(200, 'Logged in', { redirectUrl: `${this.#root.prefix}/` });
+    const session = sha256(`${this.process.hostname} ${this.process.sim.now}`).slice(0, 32);
+    return { ...rest, headers: { ...headers, 'set-cookie': `grafana_session=${session}; Path=/; HttpOnly` } };
+  }
+
+  /** The refusal for a client that surely doesn't get in. Tokens and cookies always pass. */
+  #denial(data: Data, call: Call, { authorization = '', cookie }: HttpRequest['headers']): HttpReply | undefined {
+    const isBasic = /^Basic /i.test(authorization);
+    const [user = '', password = ''] = basicAccount(authorization) ?? [];
+    if (cookie || (isBasic ? this.#fits(data, user, password) : authorization || this.#isUnsure)) return undefined;
+    const isOpen = isOn(setting(this.process, 'AUTH_ANONYMOUS_ENABLED'));
+    if (!isOpen || call.route.includes(' /api/user')) return unauthorized(call, isBasic);
+    const role = setting(this.process, 'AUTH_ANONYMOUS_ORG_ROLE');
+    const mayWrite = role === 'Admin' || (role === 'Editor' && / \/api\/(?:dashboards|folders)/.test(call.route));
+    return mayWrite || call.route.startsWith('GET ') ? undefined : said(403, 'Permission denied');
+  }
+
+  #serve(data: Data, call: Call): HttpReply {
+    const [, , part] = call.route.split('/');
+    if (part === 'org') return reply(200, { id: 1, name: 'Main Org.' });
+    if (part === 'user') return reply(200, { id: 1, login: data.login, orgId: 1, isGrafanaAdmin: true });
+    if (part === 'datasources') return sources(data, call);
+    provisionBoards(this.process, data);
+    return (part === 'folders' ? folders : part === 'search' ? search : dashboards)(data, call);
+  }
+}
+
+function unauthorized({ release }: Call, hasPassword: boolean): HttpReply {
+  const message = hasPassword ? 'Invalid username or password' : 'Unauthorized';
+  const messageId = hasPassword ? 'password-auth.failed' : 'auth.unauthorized';
+  return reply(401, release < 1000 ? { message } : { extra: null, message, messageId, statusCode: 401, traceID: '' });
+}

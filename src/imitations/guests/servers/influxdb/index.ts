@@ -1,0 +1,12 @@
+import type { Guest } from '../../../../simulation/daemon/guest';
+import { outsideBuilds } from '../../common/tools';
+import { influxClient } from './client';
+import { Influxdb } from './influxdb';
+
+export const influxdb: Guest = {
+  servers: { influxdb: { open: ({ process }) => new Influxdb(process) } },
+  command: outsideBuilds(
+    ({ argv, name }, { env }) =>
+      name === 'influx' && env?.some((pair) => pair.startsWith('INFLUXDB_VERSION=1.')) && influxClient(argv),
+  ),
+};

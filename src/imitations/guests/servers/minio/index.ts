@@ -1,0 +1,15 @@
+import type { Guest } from '../../../../simulation/daemon/guest';
+import { failsWith, startLog } from '../../common/start';
+import { mc } from './mc';
+import { minioLog, minioTrouble, openMinio } from './minio';
+
+export const minio: Guest = {
+  servers: {
+    minio: {
+      open: ({ process, argv }) => openMinio(process, argv),
+      check: ({ process }) => failsWith(minioTrouble(process)),
+      log: startLog((usual, { process }) => minioLog(usual, process.argv)),
+    },
+  },
+  programs: { mc },
+};

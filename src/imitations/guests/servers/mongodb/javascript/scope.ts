@@ -1,0 +1,106 @@
+import type { Run } from '../../../../../simulation/unix/run-command';
+import { isPlain, textOf } from './values';
+import { JavaScriptError } from './words';
+
+export type Work = (scope: Scope) => Run<unknown>;
+
+/** Variables of a block, with those around it. */
+export class Scope {
+  readonly #own = new Map<string, unknown>();
+
+  constructor(
+    readonly around?: Scope,
+    /** Steps that the program may still take. */
+    readonly steps: { left: number } = around?.steps ?? { left: 1_000_000 },
+  ) {}
+
+  get(name: string): unknown {
+    if (this.#own.has(name)) return this.#own.get(name);
+    if (!this.around) throw new JavaScriptError(`ReferenceError: ${name} is not defined`);
+    return this.around.get(name);
+  }
+
+  declare(name: string, value: unknown): void {
+    this.#own.set(name, value);
+  }
+
+  set(name: string, value: unknown): void {
+    if (this.#own.has(name) || !this.around) this.#own.set(name, value);
+    else this.around.set(name, value);
+  }
+}
+
+/** The value of an error that a program throws, and the way in which loops and functions end early. */
+export class Thrown extends Error {
+  constructor(readonly value: unknown) {
+    super(
+      isPlain(value) && value.message !== undefined
+        ? `${textOf(value.name ?? 'Error')}: ${textOf(value.message)}`
+        : textOf(value),
+    );
+  }
+}
+export class Left {
+  constructor(
+    readonly kind: 'break' | 'continue' | 'return',
+    readonly value?: unknown,
+  ) {}
+}
+
+export const strengths: readonly (readonly string[])[] = [
+  ['??', '||'],
+  ['&&'],
+  ['===', '!==', '==', '!='],
+  ['<', '>', '<=', '>=', 'in', 'instanceof'],
+  ['+', '-'],
+  ['*', '/', '%'],
+];
+
+const timeOf = (value: unknown) => (isPlain(value) ? Date.parse(String(value.$date)) : (value as number));
+
+export function operated(sign: string, left: unknown, right: unknown): unknown {
+  const [a, b] = [left as number, right as number];
+  switch (sign) {
+    case '+':
+      return typeof left === 'number' && typeof right === 'number' ? a + b : textOf(left) + textOf(right);
+    case '-':
+      return timeOf(a) - timeOf(b);
+    case '*':
+      return a * b;
+    case '/':
+      return a / b;
+    case '%':
+      return a % b;
+    case '<':
+      return a < b;
+    case '>':
+      return a > b;
+    case '<=':
+      return a <= b;
+    case '>=':
+      return a >= b;
+    case '===':
+      return left === right;
+    case '!==':
+      return left !== right;
+    case '==':
+      return (
+        left === right ||
+        (left == null && right == null) ||
+        (left != null && right != null && textOf(left) === textOf(right))
+      );
+    case '!=':
+      return !operated('==', left, right);
+    case 'in':
+      return isPlain(right) && Object.hasOwn(right, textOf(left));
+    default:
+      return false;
+  }
+}
+
+/** Work that takes no time and waits for nothing. */
+export const now = (read: (scope: Scope) => unknown): Work =>
+  // biome-ignore lint/correctness/useYield: it is done as those are that wait.
+  function* (scope) {
+    return read(scope);
+  };

@@ -1,0 +1,97 @@
+import type { Run } from '../../../../../simulation/unix/run-command';
+import { JavaScriptError } from './words';
+
+/** A function of a program, or one that the program is given. */
+export class Callable {
+  constructor(readonly call: (...values: readonly unknown[]) => Run<unknown>) {}
+}
+
+/** A function that takes no time. */
+export const given = (call: (...values: readonly unknown[]) => unknown): Callable =>
+  // biome-ignore lint/correctness/useYield: it is called as those are that wait.
+  new Callable(function* (...values) {
+    return call(...values);
+  });
+
+/** An object whose members are made when they are asked for, as `db.books`. */
+export abstract class Host {
+  abstract get(name: string): unknown;
+}
+
+type Plain = Record<string, unknown>;
+
+export const isPlain = (value: unknown): value is Plain =>
+  typeof value === 'object' &&
+  value !== null &&
+  !Array.isArray(value) &&
+  !(value instanceof Host) &&
+  !(value instanceof Callable);
+
+/** A value as text. */
+export function textOf(value: unknown): string {
+  if (Array.isArray(value)) return value.map((one) => (one == null ? '' : textOf(one))).join(',');
+  if (isPlain(value)) return String(value.$oid ?? value.$date ?? value.message ?? '[object Object]');
+  return value instanceof Callable ? '[Function]' : String(value);
+}
+
+/** Methods of lists that call a function for each item. */
+function eachOf(list: unknown[], name: string): Callable | undefined {
+  const walks: Readonly<Record<string, (results: readonly unknown[]) => unknown>> = {
+    forEach: () => undefined,
+    map: (results) => results,
+    filter: (results) => list.filter((_, at) => results[at]),
+    find: (results) => list.find((_, at) => results[at]),
+    findIndex: (results) => results.findIndex(Boolean),
+    some: (results) => results.some(Boolean),
+    every: (results) => results.every(Boolean),
+    flatMap: (results) => results.flat(),
+  };
+  const end = Object.hasOwn(walks, name) ? walks[name] : undefined;
+  if (!end) return undefined;
+  return new Callable(function* (work) {
+    if (!(work instanceof Callable)) throw new JavaScriptError(`TypeError: ${textOf(work)} is not a function`);
+    const results: unknown[] = [];
+    for (const [at, item] of [...list].entries()) results.push(yield* work.call(item, at, list));
+    return end(results);
+  });
+}
+
+const ofLists = new Set(
+  'push pop shift unshift includes indexOf join slice splice concat reverse sort flat'.split(' '),
+);
+const ofTexts = new Set(
+  'split includes startsWith endsWith toUpperCase toLowerCase trim replace replaceAll slice substring indexOf repeat padStart padEnd charAt concat'.split(
+    ' ',
+  ),
+);
+
+/** Characters of a text that a method makes. */
+const longest = 1_000_000;
+
+/** `value.name`. */
+export function member(value: unknown, name: string): unknown {
+  if (value === undefined || value === null)
+    throw new JavaScriptError(`TypeError: Cannot read properties of ${value} (reading '${name}')`);
+  if (value instanceof Host) return value.get(name);
+  const methods = value as Readonly<Record<string, (...values: readonly unknown[]) => unknown>>;
+  if (Array.isArray(value)) {
+    if (name === 'length' || /^\d+$/.test(name)) return methods[name];
+    return eachOf(value, name) ?? (ofLists.has(name) ? given((...values) => methods[name]!(...values)) : undefined);
+  }
+  if (typeof value === 'string') {
+    if (name === 'length' || /^\d+$/.test(name)) return methods[name];
+    if (ofTexts.has(name))
+      return given((...values) => {
+        if (/^(?:repeat|pad)/.test(name) && !(Number(values[0]) <= longest))
+          throw new JavaScriptError('RangeError: Invalid string length');
+        return methods[name]!(...values);
+      });
+    return name === 'toString' ? given(() => value) : undefined;
+  }
+  if (typeof value === 'number' && name === 'toFixed') return given((digits) => value.toFixed(Number(digits ?? 0)));
+  if (isPlain(value) && Object.hasOwn(value, name)) return value[name];
+  if (isPlain(value) && name === 'hasOwnProperty') return given((key) => Object.hasOwn(value, String(key)));
+  if (isPlain(value) && ['getTime', 'toISOString', 'valueOf'].includes(name) && value.$date !== undefined)
+    return given(() => (name === 'toISOString' ? value.$date : Date.parse(String(value.$date))));
+  return name === 'toString' || name === 'str' ? given(() => textOf(value)) : undefined;
+}

@@ -1,0 +1,151 @@
+// The way from a client's words to a server of MongoDB.
+import { percentDecoded } from '../../../../../formats/percent';
+import { second } from '../../../../../simulation/runtime';
+import { askHttp } from '../../../../../simulation/unix/outside';
+import type { Process } from '../../../../../simulation/unix/process';
+import { sleep } from '../../../../../simulation/unix/process';
+import { connect } from '../../../../../simulation/unix/programs/connection';
+import { addressesOf } from '../../../../../simulation/unix/programs/dns-client';
+import { databaseQuery } from '../../../../../simulation/unix/programs/http';
+import type { Run } from '../../../../../simulation/unix/run-command';
+import { Thrown } from '../javascript/program';
+import type { Ask } from './shell';
+
+interface Wanted {
+  readonly hosts: string[];
+  readonly programs: string[];
+  readonly files: string[];
+  database: string;
+  user: string;
+  password: string;
+  quiet: boolean;
+  /** The database that has the user; undefined where that isn't sure. */
+  source?: string | undefined;
+  /** The server has taken the password. */
+  isIn?: boolean;
+  /** It names a replica set, and wants the primary. */
+  seeksPrimary?: boolean;
+  replicaSet?: string | undefined;
+  /** Its words allow it to read from a secondary. */
+  takesSecondary?: boolean;
+  /** Milliseconds that it looks for its server. */
+  patience?: number;
+}
+
+/** The server, account and programs that a client's words name. `source` has the user where they name no database. */
+export function wantedOf(given: readonly string[], source?: string, database = 'test'): Wanted {
+  const words = given.flatMap((word) => {
+    const [, name, value] = /^(--[\w-]+)=([\s\S]*)$/.exec(word) ?? [];
+    return name === undefined ? [word] : [name, value!];
+  });
+  const wanted: Wanted = { hosts: [], programs: [], files: [], database, user: '', password: '', quiet: false };
+  let [host, port] = ['', ''];
+  const line = words.filter((word) => word.startsWith('mongodb')).join();
+  let named = /[?&]authSource=([^&]+)/i.exec(line)?.[1];
+  while (words.length > 0) {
+    const word = words.shift()!;
+    const url = /^mongodb(?:\+srv)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^/?]*)(?:\/([^?]*))?/.exec(word);
+    if (word === '--eval') wanted.programs.push(words.shift() ?? '');
+    else if (word === '--host' || word === '-h') host = words.shift() ?? '';
+    else if (word === '--port') port = words.shift() ?? '';
+    else if (word === '--username' || word === '-u') wanted.user = words.shift() ?? '';
+    else if (word === '--password' || word === '-p')
+      wanted.password = /^(?:--[a-z]|-u$)/.test(words[0] ?? '') ? '' : (words.shift() ?? '');
+    else if (word === '--authenticationDatabase') named = words.shift() || named;
+    else if (/^--(?:authenticationMechanism|apiVersion|(?:ssl|tls)\w+(?:File|Password))$/.test(word)) words.shift();
+    else if (/^--(?:json|retryWrites)$/.test(word) && /^(?:canonical|false|relaxed|true)$/.test(words[0] ?? ''))
+      words.shift();
+    else if (word === '--quiet') wanted.quiet = true;
+    else if (/^-[up]./.test(word)) wanted[word[1] === 'u' ? 'user' : 'password'] = word.slice(2);
+    else if (url) {
+      const [, user, password, hosts = '', database] = url;
+      wanted.hosts.push(...hosts.split(',').filter(Boolean));
+      if (user) Object.assign(wanted, { user: percentDecoded(user), password: percentDecoded(password ?? '') });
+      if (database) wanted.database = source = database;
+    } else if (word.endsWith('.js')) wanted.files.push(word);
+    else if (!word.startsWith('-')) {
+      const [place = '', database] = word.split('/');
+      if (database !== undefined || place.includes(':')) wanted.hosts.push(place);
+      if (database !== undefined || !place.includes(':'))
+        wanted.database = database || (database === undefined ? place : 'test');
+      if (database || wanted.database === place)
+        source = /^[\w-]+$/.test(wanted.database) ? wanted.database : undefined;
+    }
+  }
+  // A replica set may be in front of its hosts: `rs0/one:27017,two:27017`.
+  if (host !== '') wanted.hosts.push(...host.replace(/^[^/]*\//, '').split(','));
+  if (wanted.hosts.length === 0) wanted.hosts.push('127.0.0.1');
+  for (const [at, one] of wanted.hosts.entries()) if (!one.includes(':')) wanted.hosts[at] = `${one}:${port || 27_017}`;
+  const replicaSet = /^([^/]+)\//.exec(host)?.[1] ?? /[?&]replicaSet=([^&]+)/i.exec(line)?.[1];
+  return {
+    ...wanted,
+    source: named ?? source,
+    replicaSet,
+    seeksPrimary: (wanted.hosts.length > 1 || replicaSet !== undefined) && !/directConnection=true/i.test(line),
+    takesSecondary: /readPreference=(?:secondary|nearest|primaryPreferred)/i.test(line),
+    patience: Number(/serverSelectionTimeoutMS=(\d+)/i.exec(line)?.[1] ?? 30_000),
+  };
+}
+
+/** The first host that answers, or why the last one does not. */
+function* firstOpen(process: Process, hosts: readonly string[]): Run<{ readonly host: string; readonly why?: string }> {
+  let why = '';
+  for (const one of hosts) {
+    const [host = '', port = ''] = one.split(':');
+    const { kind } = yield* connect(process, host, Number(port));
+    if (kind === 'open') return { host: one };
+    why =
+      kind === 'unknown'
+        ? `getaddrinfo ENOTFOUND ${host}`
+        : kind === 'timeout'
+          ? 'connection timed out'
+          : `connect ${{ refused: 'ECONNREFUSED', absent: 'EHOSTUNREACH', unrouted: 'ENETUNREACH' }[kind]} ${one}`;
+  }
+  return { host: hosts[0]!, why };
+}
+
+/** The server that a client takes. It waits for a set's primary, and stays with the first host where it can't reach that one. */
+export function* reached(process: Process, wanted: Wanted): ReturnType<typeof firstOpen> {
+  const first = yield* firstOpen(process, wanted.hosts);
+  if (first.why !== undefined || !wanted.seeksPrimary) return first;
+  const ask = yield* asking(process, first.host, { ...wanted, user: '' }, true);
+  const { replicaSet, takesSecondary, patience = 0 } = wanted;
+  for (let waited = 0; waited <= patience; waited += 1_000) {
+    const { setName, primary, isWritablePrimary, isOtherSet } = yield* ask('admin', { hello: 1, replicaSet });
+    if (primary && !isWritablePrimary) return yield* firstOpen(process, [String(primary), first.host]);
+    if (!isOtherSet && (!setName || isWritablePrimary || takesSecondary)) return first;
+    yield sleep(process.sim, second);
+  }
+  return { host: first.host, why: `Server selection timed out after ${patience} ms` };
+}
+
+/** Gives a function that asks the server at `host:port`, with the account that `wanted` has then. */
+export function* asking(process: Process, host: string, wanted: Wanted, isModern: boolean): Run<Ask> {
+  const [name = '', port = ''] = host.split(':');
+  const [address = name] = yield* addressesOf(process, name);
+  return function* (database, command) {
+    const { user, password, source, isIn } = wanted;
+    const body = JSON.stringify({ database, command, user, password, source, isIn });
+    const outcome = yield* askHttp(process, address, Number(port), databaseQuery('mongo', { body, isSequel: true }));
+    if (outcome.kind !== 'answer') throw new Thrown('MongoNetworkError: connection closed');
+    // Others than MongoDB itself answer what shows that they are there.
+    if (outcome.headers['content-type'] !== 'application/mongo') {
+      const [what = ''] = Object.keys(command);
+      if (/shard|balancer|chunk|^(?:movePrimary|split)$/i.test(what))
+        throw new Thrown(`MongoshUnimplementedError: sharding isn't simulated: ${what} did nothing`);
+      if (!/^(?:count|delete|distinct|find|insert|update)$/.test(what))
+        return { ok: 1, version: process.env.get('MONGO_VERSION') ?? '7.0.16' };
+      throw new Thrown(`MongoshUnimplementedError: the documents of ${host} aren't simulated`);
+    }
+    const reply = JSON.parse(outcome.body) as Record<string, unknown>;
+    wanted.isIn = reply.code !== 18;
+    if (reply.ok === 1) return reply;
+    const { errmsg, codeName, code } = reply;
+    throw new Thrown({
+      name: isModern ? 'MongoServerError' : 'Error',
+      message: errmsg,
+      code,
+      codeName,
+    });
+  };
+}

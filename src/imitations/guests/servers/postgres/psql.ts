@@ -1,0 +1,376 @@
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { isGnu } from '../../../../simulation/unix/gnu';
+import { readAll, readPassword } from '../../../../simulation/unix/input';
+import { readOptions } from '../../../../simulation/unix/options';
+import type { Process, Program } from '../../../../simulation/unix/process';
+import { lacks } from '../../../../simulation/unix/programs/without';
+import type { Run } from '../../../../simulation/unix/run-command';
+import type { SqlAnswer, SqlPlace, SqlResult, SqlValue } from '../sql/client';
+import { askSql, asText, LostConnection, NoServer, runPiped, typedStatement, withCopies } from '../sql/client';
+
+const spec = {
+  flags: 'tAqlwWXa1Cenbx',
+  values: 'hpUdcfvPF',
+  long: {
+    host: 'h',
+    port: 'p',
+    username: 'U',
+    dbname: 'd',
+    command: 'c',
+    file: 'f',
+    'tuples-only': 't',
+    'no-align': 'A',
+    quiet: 'q',
+    list: 'l',
+    'no-password': 'w',
+    password: 'W',
+    'no-psqlrc': 'X',
+    set: 'v',
+    variable: 'v',
+    pset: 'P',
+    'field-separator': 'F',
+    csv: 'C',
+    expanded: 'x',
+    'single-transaction': '1',
+    'echo-all': 'a',
+  },
+};
+
+const textOf = (value: SqlValue): string => (typeof value === 'boolean' ? (value ? 't' : 'f') : String(value ?? ''));
+
+/** Rows in columns, as psql draws them: numbers to the right, names in the middle. */
+function drawn({ title, columns = [], rows = [], numbers, footer, none }: SqlResult, onlyRows: boolean): string {
+  if (rows.length === 0 && none !== undefined) return `${none}\n`;
+  const cells = rows.map((row) => row.map((value) => textOf(value).split('\n')));
+  const widths = columns.map((name, at) =>
+    cells.reduce((most, row) => Math.max(most, ...row[at]!.map((line) => line.length)), name.length),
+  );
+  const isNumber = numbers ?? columns.map((_, at) => rows.some((row) => typeof row[at] === 'number'));
+  const middle = (text: string, width: number): string =>
+    text.padStart(text.length + Math.floor((width - text.length) / 2)).padEnd(width);
+  const lines: string[] = [];
+  if (!onlyRows) {
+    const whole = widths.reduce((sum, width) => sum + width + 3, -1);
+    if (title !== undefined) lines.push(middle(title, whole).trimEnd());
+    lines.push(columns.map((name, at) => ` ${middle(name, widths[at]!)} `).join('|'));
+    lines.push(widths.map((width) => '-'.repeat(width + 2)).join('+'));
+  }
+  for (const row of cells) {
+    const height = Math.max(1, ...row.map((cell) => cell.length));
+    for (let line = 0; line < height; line++) {
+      const parts = row.map((cell, at) => {
+        const text = cell[line] ?? '';
+        const goesOn = cell.length > line + 1;
+        const isLast = at === row.length - 1 && !goesOn;
+        const padded = isNumber[at] ? text.padStart(widths[at]!) : isLast ? text : text.padEnd(widths[at]!);
+        return ` ${padded}${goesOn ? '+' : isLast ? '' : ' '}`;
+      });
+      lines.push(parts.join('|'));
+    }
+  }
+  const count = onlyRows ? [] : (footer ?? [`(${rows.length} row${rows.length === 1 ? '' : 's'})`]);
+  return `${[...lines, ...count].join('\n')}\n\n`;
+}
+
+/** Rows as `\x` draws them: a line for each column. */
+function records({ columns = [], rows = [] }: SqlResult, onlyRows: boolean): string {
+  const left = Math.max(...columns.map((name) => name.length));
+  const right = rows.flat().reduce<number>((most, value) => Math.max(most, textOf(value).length), 0);
+  const rule = `${'-'.repeat(left + 1)}+${'-'.repeat(right + 1)}`;
+  const lines = rows.flatMap((row, number) => {
+    const title = onlyRows ? '' : `-[ RECORD ${number + 1} ]`;
+    const head = onlyRows && number === 0 ? [] : [title + rule.slice(title.length)];
+    return [...head, ...row.map((value, at) => `${columns[at]!.padEnd(left)} | ${textOf(value)}`)];
+  });
+  return `${rows.length > 0 ? lines.join('\n') : '(0 rows)'}\n\n`;
+}
+
+/** A result as the options want it. */
+function shown(result: SqlResult, options: Wanted['options'], isExpanded: boolean): string {
+  const { columns, rows = [], tag } = result;
+  const last = tag === undefined || options.has('q') ? '' : `${tag}\n`;
+  if (!columns) return last;
+  if (!options.has('A') && !options.has('C')) return (isExpanded ? records : drawn)(result, options.has('t')) + last;
+  const cell = (text: string) => (options.has('C') && /[",\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
+  const between = options.has('C') ? ',' : (options.value('F') ?? '|');
+  const lineOf = (row: (typeof rows)[number]) => `${row.map(textOf).map(cell).join(between)}\n`;
+  if (isExpanded) {
+    const parts = rows.map((row) => row.map((value, at) => lineOf([columns[at]!, value])).join(''));
+    return parts.join(options.has('C') ? '' : '\n') + last;
+  }
+  const lines = [...(options.has('t') ? [] : [columns]), ...rows].map(lineOf);
+  if (!options.has('t') && !options.has('C')) lines.push(`(${rows.length} row${rows.length === 1 ? '' : 's'})\n`);
+  return lines.join('') + last;
+}
+
+interface Wanted {
+  readonly place: SqlPlace;
+  readonly options: ReturnType<typeof readOptions>;
+}
+
+/** The password that `~/.pgpass` has for a host, port, database and user. The file must be closed to others. */
+function keptPassword({ cwd, env, fs }: Process, wanted: readonly string[]): string {
+  const path = normalizePath(env.get('PGPASSFILE') ?? `${env.get('HOME')}/.pgpass`, cwd);
+  const text = (fs.stat(path)?.mode ?? 0) & 0o077 ? undefined : fs.read(path);
+  const rows = (text?.split(/\r?\n/) ?? []).map((line) =>
+    line.split(/(?<!\\):/).map((one) => one.replace(/\\(.)/g, '$1')),
+  );
+  return rows.find((row) => wanted.every((one, at) => row[at] === one || row[at] === '*'))?.[4] ?? '';
+}
+
+/** Whom a tool asks by its options. `names` are its operands: the database, and the user. */
+export function wantedOf(
+  process: Process,
+  options = readOptions(process.argv.slice(1), spec),
+  names = options.operands,
+): Wanted {
+  const [first = '', second] = names;
+  const address = [first, options.value('d') ?? ''].find((one) => /^postgres(ql)?:/.test(one));
+  const url =
+    address === undefined
+      ? undefined
+      : /^[^:]*:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/]*)(?::(\d+))?(?:\/([^?]*))?/.exec(address);
+  // `host=db user=app` may stand for the database, too.
+  const given = options.value('d') ?? first;
+  const pair = (key: string) => new RegExp(`(?:^|\\s)${key}='?([^\\s']*)`).exec(given)?.[1];
+  const named = pair('host') ?? options.value('h') ?? (url?.[3] || process.env.get('PGHOST'));
+  const host = named?.startsWith('/') ? undefined : named;
+  const user =
+    pair('user') ?? options.value('U') ?? url?.[1] ?? second ?? process.env.get('PGUSER') ?? (process.user || 'root');
+  const database =
+    (url ? url[5] : given.includes('=') ? pair('dbname') : given) || process.env.get('PGDATABASE') || user;
+  const port = Number(pair('port') ?? options.value('p') ?? url?.[4] ?? process.env.get('PGPORT') ?? 5_432);
+  const headers = {
+    user,
+    database,
+    application: process.argv[0]!.replace(/^.*\//, ''),
+    authorization:
+      pair('password') ??
+      url?.[2] ??
+      process.env.get('PGPASSWORD') ??
+      keptPassword(process, [host ?? 'localhost', `${port}`, database, user]),
+    ...(host === undefined && { socket: 'yes' }),
+  };
+  const keepAlive = Number(/\bkeepalives_idle=(\d+)/.exec(given)?.[1] ?? 0);
+  return { options, place: { keepAlive, host: host ?? '127.0.0.1', port, headers, overSocket: host === undefined } };
+}
+
+export function* guarded(process: Process, { place }: Wanted, work: () => Run): Run {
+  try {
+    return yield* work();
+  } catch (error) {
+    if (!(error instanceof NoServer)) throw error;
+    const hint =
+      error.message === 'Connection refused'
+        ? '\n\tIs the server running on that host and accepting TCP/IP connections?'
+        : '';
+    const tool = process.argv[0]!.replace(/^.*\//, '');
+    if (error instanceof LostConnection && tool === 'psql') {
+      process.stderr(`${error.message}\nconnection to server was lost\n`);
+      return 2;
+    }
+    const { address = place.host } = error;
+    const name = place.overSocket
+      ? 'on socket "/var/run/postgresql/.s.PGSQL.5432"'
+      : `at "${place.host}"${address === place.host ? '' : ` (${address})`}, port ${place.port}`;
+    const why =
+      error.message === 'Unknown host'
+        ? `could not translate host name "${place.host}" to address: ${isGnu(process) ? 'Name or service not known' : 'Name does not resolve'}`
+        : `connection to server ${name} failed: ${error.message}${hint}`;
+    process.stderr(`${tool}: error: ${why}\n`);
+    return tool === 'psql' ? 2 : 1;
+  }
+}
+
+/** The options with those that the settings of `-P` stand for. A setting that none stands for is `wrong`. */
+function withSettings(options: Wanted['options']): Wanted['options'] {
+  const flags = new Map<string, boolean>();
+  const has = (letter: string) => flags.get(letter) ?? options.has(letter);
+  let [wrong, between] = [options.wrong, options.value('F')];
+  for (const setting of options.values.get('P') ?? []) {
+    const [name = '', value] = setting.split(/=(.*)/s);
+    const letter = /^(?:t|tuples_only|x|expanded)$/.test(name) && (name.startsWith('t') ? 't' : 'x');
+    if (letter && /^(?:on|off|true|false|yes|no|[01])$/i.test(value ?? 'on'))
+      flags.set(letter, value === undefined ? !has(letter) : /^(?:on|[ty1])/i.test(value));
+    else if (/^format=(?:aligned|unaligned|csv)$/.test(setting))
+      flags.set('A', value === 'unaligned').set('C', value === 'csv');
+    else if (name === 'fieldsep') between = value ?? between;
+    else if (!name.startsWith('pager')) wrong ??= setting;
+  }
+  return { ...options, wrong, has, value: (letter) => (letter === 'F' ? between : options.value(letter)) };
+}
+
+const help = `You are using psql, the command-line interface to PostgreSQL.
+Type:  \\copyright for distribution terms
+       \\h for help with SQL commands
+       \\? for help with psql commands
+       \\g or terminate with semicolon to execute query
+       \\q to quit
+`;
+
+/** The prompt's sign for the open part of a statement: a quote or a parenthesis. */
+function promptMark(text: string): string {
+  if (text === '') return '=';
+  const code = text.replace(/'[^']*'|"[^"]*"|(\$\w*\$)[\s\S]*?\1|--.*/g, '');
+  return /['"]|\$(?=\w*\$)/.exec(code)?.[0] ?? (code.split('(').length > code.split(')').length ? '(' : '-');
+}
+
+/** `psql -U USER -d DATABASE -c STATEMENTS`, statements from a file or the input, and a prompt on a terminal. */
+export const psql: Program = function* (process) {
+  const wanted = wantedOf(process);
+  const options = withSettings(wanted.options);
+  if (options.wrong !== undefined) return lacks(process, options.wrong);
+  const variables = new Map(options.values.get('v')?.map((one) => one.split(/=(.*)/s) as [string, string]));
+  const stops = () => /^(?:1|on|true)?$/i.test(variables.get('ON_ERROR_STOP') ?? 'off');
+  const [, path] = /search.path=(\S+)/.exec(process.env.get('PGOPTIONS') ?? '') ?? [];
+  const held = JSON.stringify({ variables: { '@@search_path': path } });
+  let place: SqlPlace = { ...wanted.place, headers: { ...wanted.place.headers, held } };
+  let isExpanded = options.has('x');
+  const read = function* (file: string): Run<string | undefined> {
+    const text = /^(?:-|p?stdin)$/i.test(file)
+      ? yield* readAll(process)
+      : process.fs.read(normalizePath(file, process.cwd));
+    if (text === undefined) process.stderr(`psql: error: ${file}: No such file or directory\n`);
+    return text;
+  };
+  /** Asks the server, and tells its errors; `where` names a line of a file. Gives the results, or undefined after an error. */
+  const ask = function* (text: string, stops: string, where = (_line: number) => '', show = true) {
+    const answer = yield* askSql<SqlAnswer>(process, { ...place, headers: { ...place.headers, stops } }, text);
+    place = { ...place, headers: { ...place.headers, held: answer.held ?? '{}' } };
+    const { results, error } = answer;
+    for (const result of error ? [...results, { error: error.message, line: error.line }] : results) {
+      if (result.error !== undefined) process.stderr(`${where(result.line!)}ERROR:  ${result.error}\n`);
+      for (const text of ('notices' in result && result.notices) || [])
+        process.stderr(`${where(result.line!)}${/^(?:INFO|WARNING): /.test(text) ? '' : 'NOTICE:  '}${text}\n`);
+      if ('remark' in result) process.stderr(`# ${result.remark}\n`);
+      if (show) process.stdout(shown(result, options, isExpanded));
+    }
+    return error ? undefined : results;
+  };
+  /** `\copy` has its file on the client's side. */
+  const copy = function* (text: string): Run {
+    const [, what, file, rest] = /^\\?copy\s+([^(].*)\sfrom\s+'?([^\s';]+)'?(.*)$/is.exec(text) ?? [];
+    if (file === undefined) return lacks(process, '\\copy … to');
+    const lines = yield* read(file);
+    return lines !== undefined && (yield* ask(`copy ${what} from stdin ${asText(lines)}${rest}`, 'yes')) ? 0 : 1;
+  };
+  /** Does a command such as `\dt`; gives its status. */
+  const command = function* (text: string): Run {
+    const [, word = '', first = '', rest = ''] = /^\\(\w*)\s*([^\s;]*) *(.*)$/s.exec(text)!;
+    const bare = (said: string) => said.replace(/'([^']*)'/g, '$1');
+    if (word === 'copy') return yield* copy(text);
+    if (word === 'i' || word === 'include') return yield* script(bare(first));
+    if (/^c(?:onnect)?$/.test(word) && first) {
+      const next = { ...place, headers: { ...place.headers, database: first.replaceAll('"', ''), held } };
+      yield* askSql(process, next, '');
+      place = next;
+      if (!options.has('q'))
+        process.stdout(
+          `You are now connected to database "${next.headers.database}" as user "${place.headers.user}".\n`,
+        );
+    } else if (word === 'x') {
+      isExpanded = first === '' ? !isExpanded : first === 'on';
+      const state = first === 'auto' ? 'used automatically' : isExpanded ? 'on' : 'off';
+      if (!options.has('q')) process.stdout(`Expanded display is ${state}.\n`);
+    } else if (word === 'conninfo') {
+      const way = place.overSocket ? 'via socket in "/var/run/postgresql"' : `on host "${place.host}"`;
+      const { database, user } = place.headers;
+      process.stdout(`You are connected to database "${database}" as user "${user}" ${way} at port "${place.port}".\n`);
+    } else if (word === 'echo') process.stdout(`${bare(text.slice(6))}\n`);
+    else if (word === 'set' && !rest.includes('`')) variables.set(first, bare(rest));
+    else if (!/^(?:q|quit|(?:un)?restrict)$/.test(word)) {
+      const found = yield* askSql<SqlResult | null>(process, place, text);
+      if (found) process.stdout(shown(found, options, isExpanded));
+      else process.stderr(`psql: \\${word}: the simulated database doesn't know this command\n`);
+      return found ? 0 : 1;
+    }
+    return 0;
+  };
+  const marks = /::|--.*|:(['"]?)(\w+)\1|'[^']*'|\$(\w*)\$[\s\S]*?\$\3\$|\/\*[\s\S]*?\*\/|"[^"]*"/g;
+  /** `:name`, `:'name'` and `:"name"` outside of quotes. */
+  const filled = (text: string): string =>
+    text.replace(marks, (all, quote = '', name = '') => {
+      const value = variables.get(name);
+      return value === undefined ? all : quote + (quote ? value.replaceAll(quote, quote + quote) : value) + quote;
+    });
+  /** Does statements and commands as they stand in a file; gives 3 when an error stops them. */
+  const lines = function* (text: string, file?: string): Run {
+    let line = 0;
+    const parts = withCopies(text).split(/(^[ \t]*\\.*$|\\gexec\b)/m);
+    for (const [at, given] of parts.entries()) {
+      const [part, before] = [filled(given), line];
+      line += given.split('\n').length - 1;
+      if (/^\s*\\q(?:uit)?\b/.test(part)) break;
+      if (part.trim() === '' || part.trim() === '\\gexec') continue;
+      if (options.has('a') || (options.has('e') && at % 2 === 0)) process.stdout(`${given.trim()}\n`);
+      const where = (own: number) => (file ? `psql:${file}:${before + own}: ` : '');
+      const makes = parts[at + 1]?.trim() === '\\gexec';
+      let results =
+        at % 2 === 1
+          ? (yield* command(part.trim())) === 0 && []
+          : yield* ask(part, stops() ? 'yes' : 'no', where, !makes);
+      if (makes && results) {
+        for (const result of results.slice(0, -1)) process.stdout(shown(result, options, isExpanded));
+        results = yield* ask(results.at(-1)?.rows?.flat().join(';') ?? '', stops() ? 'yes' : 'no', where);
+      }
+      if (!results && stops()) return 3;
+    }
+    return 0;
+  };
+  const script = function* (file: string): Run {
+    const text = yield* read(file);
+    return text === undefined ? 1 : yield* plainScript(text, file.replace(/^-$/, '<stdin>'));
+  };
+  const plainScript = function* (text: string, file?: string): Run {
+    if (!text.startsWith('PGDMP')) return yield* lines(text, file);
+    process.stdout(
+      'The input is a PostgreSQL custom-format dump.\nUse the pg_restore command-line client to restore this dump to a database.\n\n',
+    );
+    return 1;
+  };
+  const isTyped = process.isTerminal?.(0) ?? process.tty;
+  const open = () => ask(options.has('1') ? 'begin' : '', 'yes', undefined, false);
+  const askPassword = function* (prompt: string): Run<void> {
+    place = { ...place, headers: { ...place.headers, authorization: yield* readPassword(process, prompt) } };
+  };
+  return yield* guarded(process, wanted, function* () {
+    const forces = isTyped && options.has('W');
+    if (forces) yield* askPassword('Password: ');
+    try {
+      yield* open();
+    } catch (error) {
+      const lacksPassword = error instanceof NoServer && error.message.startsWith('fe_sendauth');
+      if (!lacksPassword || !isTyped || forces || options.has('w')) throw error;
+      yield* askPassword(`Password for user ${place.headers.user}: `);
+      yield* open();
+    }
+    const jobs = options.has('l') ? [['c', '\\l']] : options.given.filter(([name]) => name === 'c' || name === 'f');
+    if (jobs.length === 0 && isTyped) {
+      const release = process.env.get('PG_VERSION') ?? '17.5';
+      const build = isGnu(process) ? ` (Debian ${release}-1.pgdg120+1)` : '';
+      process.stdout(`psql (${release}${build})\nType "help" for help.\n\n`);
+      for (;;) {
+        const name = place.headers.database;
+        const text = yield* typedStatement(process, (text) => `${name}${promptMark(text)}# `);
+        if (text === undefined || /^(\\q|exit|quit)\b/.test(text)) return 0;
+        if (/^help\s*;?$/i.test(text)) process.stdout(help);
+        else yield* lines(text);
+      }
+    }
+    let status = jobs.length === 0 ? yield* runPiped(process, plainScript) : 0;
+    for (const [name, given = ''] of jobs) {
+      const text = given.trim();
+      if (status !== 0 && stops()) break;
+      if (name === 'c' && (options.has('a') || options.has('e'))) process.stdout(`${text}\n`);
+      if (name === 'f') status = yield* script(text);
+      else if (/^\\|^copy\b.*\bfrom stdin/is.test(text)) status = yield* (text.startsWith('\\') ? command : copy)(text);
+      else if (filled(text) !== text) {
+        // The server gets the text of `-c` as it is.
+        process.stderr('ERROR:  syntax error at or near ":"\n');
+        status = 1;
+      } else status = (yield* ask(text, 'whole')) ? 0 : 1;
+    }
+    if (options.has('1') && status === 0) yield* ask('commit', 'yes', undefined, false);
+    return status;
+  });
+};

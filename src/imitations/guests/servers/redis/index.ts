@@ -1,0 +1,50 @@
+import type { Guest, GuestServer } from '../../../../simulation/daemon/guest';
+import { failsWith, isCustom, isOfficial, rootLacks } from '../../common/start';
+import { redisCli } from './cli';
+import { settingsFileOf } from './files';
+import { protocol } from './protocol';
+import { Redis } from './redis';
+
+const hasSettings = (argv: readonly string[]): boolean => argv.some((word) => /^--|\.conf$/.test(word));
+
+const server: GuestServer = {
+  open: ({ process, argv }) => new Redis(process, argv),
+  works: (process) =>
+    Boolean(
+      process.argv.some((word) => /^--(?:replicaof|slaveof|cluster-enabled)|sentinel/.test(word)) ||
+        settingsFileOf(process.argv) ||
+        (process.argv[0]?.startsWith('/opt/bitnami/') && process.env.has('REDIS_MASTER_HOST')),
+    ),
+  check(host, start) {
+    const { container, process } = host;
+    const mayFail = process.argv.some(
+      (word) => word === '--requirepass' || (word.endsWith('sentinel') && isCustom(container)),
+    );
+    const trouble = mayFail && new Redis(process).trouble;
+    if (trouble || !isOfficial(host, start, 'redis') || !rootLacks(host, 'SETUID', 'SETGID')) return failsWith(trouble);
+    // Redis stays root when a shell starts it, and from version 8 on where it can't change its user.
+    const stays = container.argv.includes('-c') || Number.parseInt(process.env.get('REDIS_VERSION') ?? '', 10) >= 8;
+    return failsWith(!stays && 'error: failed switching to "redis": operation not permitted\n');
+  },
+  // Its settings choose the lines, and a shell gives it another number.
+  log(usual, { process, argv = process.argv }, part) {
+    const { commandPid, pid } = process;
+    const own = part === 'logs' && usual && hasSettings(process.argv) ? new Redis(process).startLog(usual) : usual;
+    const text = pid === commandPid ? own : own.replace(/^1(?=:)|(?<=pid=)1\b/gm, `${pid}`);
+    return hasSettings(argv) ? new Redis(process, argv).logged(text) : text;
+  },
+  end: ({ process, argv }, isAsked) => new Redis(process, argv).files.end(isAsked),
+  runsSideBySide: true,
+};
+
+export const redis: Guest = {
+  servers: { redis: server },
+  programs: { 'keydb-cli': redisCli, 'redis-cli': redisCli, 'valkey-cli': redisCli },
+  protocol,
+  shortFlags: { 'redis-server': /^-[vh]$/, 'valkey-server': /^-[vh]$/ },
+  // A file of settings may name any address.
+  titles: (program, argv) =>
+    program === 'redis-server' && (argv[1] ?? '--').startsWith('--')
+      ? { own: [argv[0]!, `*:${/--port (\d+)/.exec(argv.join(' '))?.[1] ?? 6379}`] }
+      : undefined,
+};

@@ -1,0 +1,418 @@
+import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { identity } from '../../../../simulation/daemon/images/registry';
+import { hostOf } from '../../../../simulation/network/address';
+import { second, timestamp } from '../../../../simulation/runtime';
+import { hashText } from '../../../../simulation/runtime/hash';
+import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
+import type { Process, Program, Wait } from '../../../../simulation/unix';
+import { sleep } from '../../../../simulation/unix';
+import { derive } from '../../../../simulation/unix/derive';
+import type { DatabaseQuery } from '../../../../simulation/unix/programs/http';
+import { interfacesOf } from '../../../../simulation/unix/programs/interfaces';
+import { givenTo } from '../../common/start';
+import { accountFor, isTrusted } from './accounts';
+import { doBlock } from './blocks';
+import { listing } from './catalogue';
+import type { DumpOptions, SqlAnswer, SqlResult } from './client';
+import { constrained } from './constraints';
+import { copy } from './copy';
+import { clusterDump, postgresDump, restored } from './dump';
+import { dataFolder, firstData, trustsAll } from './files';
+import { denial, isClosed, noteGrants, noteRefused } from './grants';
+import { noteMembers } from './members';
+import { mysqlDump } from './mysql-dump';
+import { rowsOf } from './query';
+import type { ServerDialect, Value } from './reader';
+import { Reader, SqlError } from './reader';
+import { binaryLog, follow, replicate } from './replication';
+import { changeSchema, searchPath } from './schemas';
+import { backendPid, positionOf } from './server-tables';
+import type { Session } from './session';
+import {
+  firstPath,
+  keepSetting,
+  postgresSetting,
+  setVariables,
+  showSettings,
+  systemVariables,
+  toldPort,
+} from './settings';
+import { Slots } from './slots';
+import type { Primary } from './standby';
+import { fromPrimary, needReading, primaryOf, promote, receiverLine, Standbys } from './standby';
+import { runStatement } from './statements';
+import type { Data } from './tables';
+import { attributesOf } from './tables';
+import { begin, rollBack, transact } from './transaction';
+
+/** `pg_ctl promote`. */
+export const pgPromote: Program = (process) => {
+  const folder = dataFolder('postgres', process);
+  if (!primaryOf(process, folder)) {
+    process.stderr('pg_ctl: cannot promote server; server is not in standby mode\n');
+    return 1;
+  }
+  promote(process, folder);
+  process.stdout('waiting for server to promote.... done\nserver promoted\n');
+  return 0;
+};
+
+/** A connection between two requests: its client holds this, with the data as an open transaction has changed it. */
+type Held = Partial<Pick<Session, 'variables' | 'transaction' | 'data'>> & { readonly account?: string };
+
+/** PostgreSQL and MySQL with the statements that people type to see whether data stays: tables are kept on the volume. */
+export class Database implements Server {
+  readonly #globals: Record<string, Value> = {};
+  readonly #standbys: Standbys;
+  /** The reason why a standby couldn't keep its primary's tables. */
+  #writeFailure: string | undefined;
+
+  constructor(
+    private readonly process: Process,
+    private readonly dialect: ServerDialect,
+    private readonly argv = process.argv,
+  ) {
+    this.#standbys = new Standbys(process);
+  }
+
+  /** Its process with the server's own words, which differ where a shell has started it. */
+  get #started(): Process {
+    return derive(this.process, { argv: this.argv });
+  }
+
+  get keepAlive(): number | undefined {
+    const [, amount, unit] = /^(\d+) ?(min|h)?/.exec(postgresSetting(this.#started, 'tcp_keepalives_idle') ?? '') ?? [];
+    return Number(amount) * (unit === 'h' ? 3_600 : unit ? 60 : 1) || undefined;
+  }
+
+  get #folder(): string {
+    return dataFolder(this.dialect, this.process);
+  }
+
+  get #file(): string {
+    return `${this.#folder}/tables.json`;
+  }
+
+  get #primary(): Primary | undefined {
+    return this.dialect === 'postgres' ? primaryOf(this.process, this.#folder) : undefined;
+  }
+
+  /** Takes the tables of its primary; false when it has none that answers. */
+  #follow(): boolean {
+    const primary = this.#primary;
+    const text = primary && fromPrimary(this.process, primary);
+    if (text === undefined) return false;
+    try {
+      if (text !== this.process.fs.read(this.#file)) this.process.fs.write(this.#file, text);
+      this.#writeFailure = undefined;
+    } catch (error) {
+      this.#writeFailure = (error as Error).message;
+    }
+    return true;
+  }
+
+  /** A standby looks for its primary for ten minutes, and after that with each request. */
+  *work(): Generator<Wait, undefined, void> {
+    const { fs, sim, stderr } = this.process;
+    const label = `${this.#folder}/backup_label`;
+    try {
+      if (fs.exists(label)) fs.remove(label);
+    } catch {
+      // The next request reports a folder that can't be written.
+    }
+    for (let turn = 0; turn < 120 && this.#primary; turn++) {
+      const isReached = this.#follow();
+      // The log of its start has the first try.
+      if (turn > 0) stderr(receiverLine(this.process, this.#primary, isReached));
+      if (isReached) break;
+      yield sleep(sim, 5 * second);
+    }
+    return undefined;
+  }
+
+  #given(...names: readonly string[]): string {
+    return givenTo(this.process, ...names);
+  }
+
+  /** PostgreSQL leaves its usual port to its own clients, as the scripts of its first start ask there. */
+  listens(port: number, client = '127.0.0.1'): boolean | undefined {
+    const { env, fs } = this.process;
+    const told = toldPort(this.dialect, { argv: this.argv, env, fs });
+    if (port === told) return true;
+    // Files that the simulation doesn't have may name another port.
+    const isSure = this.dialect === 'postgres' && !/config.file|bitnami/.test(this.argv.join());
+    return told && isSure && !client.startsWith('127.') ? false : undefined;
+  }
+
+  #session(data: Data, user: string, database: string, variables: Session['variables'] = {}): Session {
+    const { sim, hostname } = this.process;
+    const now = timestamp(sim.now).slice(0, 26).replace('T', ' ').replace('Z', '');
+    const isMysql = this.dialect === 'mysql';
+    const release = this.#given('PG_VERSION');
+    const maria = this.#given('MARIADB_VERSION');
+    const version = isMysql
+      ? maria
+        ? `${maria}-MariaDB-ubu2404`
+        : this.#given('MYSQL_VERSION') || '8.4.5'
+      : this.process.fs.exists('/etc/alpine-release')
+        ? `PostgreSQL ${release} on x86_64-pc-linux-musl, compiled by gcc (Alpine 14.2.0) 14.2.0, 64-bit`
+        : `PostgreSQL ${release} (Debian ${release}-1.pgdg120+1) on x86_64-pc-linux-gnu, compiled by gcc (Debian 12.2.0-14) 12.2.0, 64-bit`;
+    const time = isMysql ? now.slice(0, 19) : `${now.replace(/\.0*$|(\.\d*?)0+$/, '$1')}+00`;
+    const path = isMysql ? '' : firstPath(this.process, data, user, database);
+    let count = 0;
+    const uuid = (): string => {
+      // Requests of one moment differ in the data that they find.
+      count ||= hashText(JSON.stringify(data));
+      const digits = identity('uuid', `${hostname} ${now} ${count++}`);
+      return digits.replace(/^sha256:(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, '$1-$2-4$3-a$4-$5');
+    };
+    const session: Session = {
+      data,
+      dialect: this.dialect,
+      user,
+      database,
+      variables,
+      skipsGrants: /--(?:skip.grant.tables|init.file)/.test(this.argv.join()),
+      query: (text) => rowsOf(text, session),
+      standbys: () => this.#standbys.tell(),
+      followed: () => (this.#follow() ? this.#primary : undefined),
+      ...(!isMysql && {
+        slots: new Slots(this.process.fs, `${this.#folder}/pg_replslot`, () => this.#standbys.tell()),
+      }),
+      known: {
+        version,
+        now: time,
+        current_timestamp: time,
+        current_date: now.slice(0, 10),
+        current_user: user,
+        database: database || null,
+        current_database: database,
+        pg_backend_pid: backendPid,
+        pg_is_in_recovery: this.#primary !== undefined,
+        ...(isMysql
+          ? { curdate: now.slice(0, 10) }
+          : { session_user: user, pg_reload_conf: true, first_search_path: path, '@@search_path': path }),
+        ...(isMysql && { last_insert_id: 0, ...systemVariables(this.#started, version) }),
+        ...this.#globals,
+        ...variables,
+      },
+    };
+    for (const name of isMysql ? ['uuid'] : ['gen_random_uuid', 'uuid_generate_v4'])
+      Object.defineProperty(session.known, name, { get: uuid });
+    Object.defineProperty(session.known, isMysql ? 'rand' : 'random', {
+      get: () => Number.parseInt(uuid().slice(-12), 16) / 2 ** 48,
+    });
+    if (!isMysql) Object.defineProperty(session.known, 'current_schema', { get: () => searchPath(session)[0] ?? null });
+    for (const name of isMysql ? [] : ['pg_last_wal_receive_lsn', 'pg_last_wal_replay_lsn'])
+      Object.defineProperty(session.known, name, { get: () => (this.#primary ? positionOf(data) : null) });
+    if (!isMysql)
+      Object.defineProperty(session.known, 'pg_current_wal_lsn', {
+        get: () => {
+          if (this.#primary) throw new SqlError('recovery is in progress');
+          return positionOf(data);
+        },
+      });
+    // An empty database has 7.5 MB, and a table two pages at least.
+    for (const [name, tables] of isMysql ? [] : Object.entries(data.databases))
+      Object.defineProperty(session.known, `pg_database_size(${name})`, {
+        get: () => 7_696_867 + 8_192 * (2 * Object.keys(tables).length + (JSON.stringify(tables).length >> 13)),
+      });
+    return session;
+  }
+
+  /** The functions that name both ends of a connection. Tutorials ask them which task answered. */
+  #ends(port: number, client: string, user: string, account: string, overSocket: boolean): Record<string, Value> {
+    const isLocal = client.startsWith('127.');
+    if (this.dialect === 'mysql')
+      return {
+        user: `${user}@${isLocal ? 'localhost' : client}`,
+        current_user: account,
+      };
+    const own = interfacesOf(this.process).map(({ address }) => hostOf(address));
+    const sharing = (count: number) => own.find((one) => one.startsWith(`${client.split('.', count).join('.')}.`));
+    const address = sharing(3) ?? sharing(2) ?? own.at(-1) ?? null;
+    return {
+      inet_server_addr: overSocket ? null : address,
+      inet_server_port: overSocket ? null : port,
+      inet_client_addr: overSocket ? null : client,
+    };
+  }
+
+  /** The account that a password opens, or that needs none. */
+  #account(data: Data, user: string, database: string, password: string, client: string, overSocket: boolean) {
+    const isLocal = client.startsWith('127.');
+    if (this.dialect === 'mysql' && this.argv.includes('--skip-grant-tables')) return `${user}@localhost`;
+    if (this.dialect === 'mysql')
+      return accountFor(data, user, password, overSocket ? 'socket' : isLocal ? 'loopback' : 'afar');
+    if (isLocal || (password !== '' && data.users[user] === password)) return user;
+    const rules = this.process.fs.read(postgresSetting(this.process, 'hba_file') ?? `${this.#folder}/pg_hba.conf`);
+    return (isTrusted(rules ?? '', user, database, client) ?? trustsAll(this.process)) ? user : undefined;
+  }
+
+  /** Why somebody may not come in; undefined for those who may. */
+  #refusal(
+    data: Data,
+    user: string,
+    database: string,
+    password: string,
+    client: string,
+    isIn: boolean,
+  ): string | undefined {
+    const { users, databases } = data;
+    const isLocal = client.startsWith('127.');
+    if (this.dialect === 'mysql') {
+      if (!isIn)
+        return `ERROR 1045 (28000): Access denied for user '${user}'@'${isLocal ? 'localhost' : client}' (using password: ${password === '' ? 'NO' : 'YES'})`;
+      return database === '' || databases[database] ? undefined : `ERROR 1049 (42000): Unknown database '${database}'`;
+    }
+    if (!isIn && password === '') return 'fe_sendauth: no password supplied';
+    if (!isIn) return `FATAL:  password authentication failed for user "${user}"`;
+    if (users[user] === undefined) return `FATAL:  role "${user}" does not exist`;
+    if (!attributesOf(data, user).includes('login')) return `FATAL:  role "${user}" is not permitted to log in`;
+    return databases[database] || database === 'template1'
+      ? undefined
+      : `FATAL:  database "${database}" does not exist`;
+  }
+
+  #ofReplication(reader: Reader, { data, known }: Session): SqlResult | undefined {
+    if (this.dialect === 'mysql') return replicate(reader, data, this.#started, String(known.version));
+    if (reader.take('select pg_promote')) {
+      reader.skipStatement();
+      if (!known.pg_is_in_recovery) throw new SqlError('recovery is not in progress');
+      promote(this.process, this.#folder);
+      known.pg_is_in_recovery = false;
+      return { columns: ['pg_promote'], rows: [[true]] };
+    }
+    if (known.pg_is_in_recovery) needReading(reader);
+    return undefined;
+  }
+
+  /** With `stops` an error ends the text. `whole` also undoes it then, as PostgreSQL does with the statements of one request. */
+  #run(text: string, session: Session, stops: string | undefined): SqlAnswer {
+    noteUnchecked(this.process.sim, 'sql', this.dialect);
+    const results: SqlResult[] = [];
+    const reader = new Reader(text, this.dialect);
+    const lineAt = (at: number) => text.slice(0, at).split('\n').length;
+    const implicit =
+      stops === 'whole' &&
+      /;\s*[^\s;-]/.test(text) &&
+      !session.transaction &&
+      !/\b(?:begin|start transaction)\b/i.test(text);
+    if (implicit) session.transaction = begin(session);
+    const run = (one: Reader): SqlResult =>
+      this.#ofReplication(one, session) ??
+      changeSchema(one, session) ??
+      restored(one, session) ??
+      keepSetting(one, session) ??
+      setVariables(one, session, this.#globals) ??
+      showSettings(one, this.#started, session) ??
+      constrained(one, session, () => copy(one, session, this.process) ?? runStatement(one, session));
+    const told = (all: readonly string[]): SqlResult => {
+      const least = String(session.variables['@@client_min_messages']).toLowerCase();
+      const shown = least === 'error' ? /^INFO: / : least === 'warning' ? /^(?:INFO|WARNING): / : /^/;
+      const notices = all.filter((one) => shown.test(one));
+      return notices.length > 0 ? { notices, line: lineAt(reader.at) } : {};
+    };
+    let error: SqlAnswer['error'];
+    while (!reader.atEnd && !error) {
+      if (reader.take(';')) continue;
+      const { at } = reader;
+      const said: string[] = [];
+      try {
+        const result: SqlResult = transact(reader, session) ?? doBlock(reader, session, run, said) ?? run(reader);
+        reader.needEnd();
+        const { notices = [], ...rest } = result;
+        results.push({ ...rest, ...told([...said, ...notices]) });
+        if (this.dialect === 'mysql') noteGrants(reader.since(at), session);
+        if (this.dialect === 'postgres') noteMembers(reader.since(at), session.data);
+      } catch (thrown) {
+        if (!(thrown instanceof SqlError)) throw thrown;
+        const { message, code } = thrown;
+        reader.skipStatement();
+        if (this.dialect === 'mysql' && message.includes('simulated')) noteRefused(reader.since(at), session);
+        if (said.length > 0) results.push(told(said));
+        const line = lineAt(this.dialect === 'mysql' ? at : reader.at);
+        // A statement that only the simulation lacks doesn't spoil the others.
+        if (session.transaction && this.dialect === 'postgres' && !message.includes('simulated'))
+          session.transaction.failed = true;
+        if (stops === 'yes' || stops === 'whole') error = { message, code, line };
+        else results.push({ error: message, code, line });
+      }
+    }
+    if (implicit && error) rollBack(session);
+    if (implicit || !session.holds) session.transaction = undefined;
+    return { results, ...(error && { error }), database: session.database };
+  }
+
+  answer(): HttpReply {
+    return { status: 400, body: '' };
+  }
+
+  /** The user, the database and the password come as headers; `/dump` and `\dt` ask what is there, `/source` what a replica needs. */
+  query(port: number, { protocol, path, headers, body, client = '127.0.0.1' }: DatabaseQuery): HttpReply | undefined {
+    if (protocol !== 'sql') return undefined;
+    const { fs } = this.process;
+    // Two standbys may name each other.
+    if (path !== '/base') this.#follow();
+    const before = fs.read(this.#file);
+    const held = JSON.parse(headers.held ?? '{}') as Held;
+    const stored = before ?? JSON.stringify(firstData(this.dialect, this.process));
+    const data = held.data ?? (JSON.parse(stored) as Data);
+    const { user = '', database = user, authorization = '', stops } = headers;
+    const reply = (status: number, value: unknown): HttpReply => ({
+      status,
+      headers: { 'content-type': 'application/sql' },
+      body: JSON.stringify(value),
+    });
+    // Each standby comes in, whatever `pg_hba.conf` says.
+    if (this.dialect === 'postgres' && (path === '/base' || path === '/follow')) {
+      this.#standbys.note(headers);
+      return reply(200, data);
+    }
+    if (this.#writeFailure) return reply(403, `FATAL:  could not write "${this.#file}": ${this.#writeFailure}`);
+    const overSocket = headers.socket !== undefined;
+    // A connection stays when its password changes.
+    const account = held.account ?? this.#account(data, user, database, authorization, client, overSocket);
+    const refusal = this.#refusal(data, user, database, authorization, client, account !== undefined);
+    if (refusal !== undefined) return reply(403, refusal);
+    const session = this.#session(data, user, database, held.variables);
+    Object.assign(session.known, this.#ends(port, client, user, account!, overSocket));
+    // A connection keeps its database when it loses its rights there.
+    if (database !== '' && !held.account && isClosed(database, session))
+      return reply(403, `ERROR 1044 (42000): ${denial(database, session)}`);
+    if (headers.application) session.known['@@application_name'] = headers.application;
+    session.transaction = held.transaction;
+    session.holds = headers.held !== undefined;
+    if (path === '/source') {
+      const { users, databases } = data;
+      const log = binaryLog(this.#started, data, String(session.known.version));
+      return log ? reply(200, { users, databases, log }) : reply(403, 'ERROR 1236 (HY000): Binary log is not open');
+    }
+    follow(this.process, data);
+    if (path === '/dump') {
+      const options = JSON.parse(body) as DumpOptions;
+      try {
+        const dump = this.dialect === 'mysql' ? mysqlDump : options.all ? clusterDump : postgresDump;
+        return reply(200, dump(session, options));
+      } catch (error) {
+        if (error instanceof SqlError) return reply(200, { error: error.message });
+        throw error;
+      }
+    }
+    if (body.startsWith('\\')) return reply(200, listing(body.trim(), session) ?? null);
+    const answer = this.#run(body, session, stops);
+    const { transaction, variables } = session;
+    const after = transaction?.base ?? JSON.stringify(data);
+    const base = held.transaction?.base ?? before;
+    if (after !== base && held.transaction && base !== stored)
+      return reply(403, "the simulated database can't commit: another client wrote during the transaction");
+    try {
+      if (after !== base) fs.write(this.#file, after);
+    } catch (error) {
+      return reply(403, `FATAL:  could not write "${this.#file}": ${(error as Error).message}`);
+    }
+    if (after !== base) this.#standbys.tell();
+    const next: Held = { variables, account: account!, ...(transaction && { transaction, data }) };
+    return reply(200, { ...answer, held: JSON.stringify(next) });
+  }
+}

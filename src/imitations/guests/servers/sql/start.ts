@@ -1,0 +1,130 @@
+import type { Container } from '../../../../simulation/daemon/containers/container';
+import { runsOwnEntrypoint } from '../../../../simulation/daemon/containers/main-process';
+import { say, serverLog } from '../../../../simulation/daemon/containers/server-log';
+import type { GuestServer } from '../../../../simulation/daemon/guest';
+import type { Behaviour } from '../../../../simulation/daemon/images/definition';
+import { millisecond } from '../../../../simulation/runtime';
+import type { Process } from '../../../../simulation/unix';
+import type { Run } from '../../../../simulation/unix/run-command';
+import { call, derive } from '../../../../simulation/unix/run-command';
+import { givenTo, isClosed, keepsData } from '../../common/start';
+import { Database } from './database';
+import {
+  dataFolder,
+  firstOwner,
+  generatedPassword,
+  hasDatabase,
+  hasDataLine,
+  keepFirstStart,
+  makeDatabase,
+  otherVersion,
+  unfitFolder,
+} from './files';
+import type { ServerDialect } from './reader';
+import { toldPort } from './settings';
+import { standbyLog } from './standby';
+
+const folder = '/docker-entrypoint-initdb.d';
+
+/** The line of the log that the scripts' own output stands before, or in place of. */
+const places: Readonly<Record<ServerDialect, RegExp>> = {
+  mysql: /^(?=.*Stopping temporary server$)/m,
+  postgres: /^.*ignoring \/docker-entrypoint-initdb.d.*$/m,
+};
+
+/** The lines of MySQL and MariaDB about the database and the user that variables ask for. */
+function madeLines(process: Process): readonly string[] {
+  const [database, user] = ['DATABASE', 'USER'].map((name) => givenTo(process, `MYSQL_${name}`, `MARIADB_${name}`));
+  return [
+    ...(database ? [`Creating database ${database}`] : []),
+    ...(user ? [`Creating user ${user}`] : []),
+    ...(database && user ? [`Giving user ${user} access to schema ${database}`] : []),
+  ];
+}
+
+/** Errors that a real server surely has as well. Others may come from a statement that the simulation has refused or ignored. */
+const sureErrors = /ERROR: {2}(?:database|role) ".*" already exists|^ERROR (?:1007|1046) /;
+
+/** Tells how a new database was made, and runs the scripts that its user gave it. Gives the status with which one of them ends the container. */
+function* makeTables(container: Container, behaviour: Behaviour, dialect: ServerDialect, process: Process): Run {
+  const { fs, sim } = process;
+  const names = fs.isFolder(folder) ? fs.list(folder).filter((name) => /\.(?:sh|sql|sql\.gz)$/.test(name)) : [];
+  if (names.length > 0 || keepsData(container)) keepFirstStart(dialect, process);
+  const stamp =
+    dialect === 'mysql' ? `${sim.timestamp.slice(0, 19).replace('T', ' ')}+00:00 [Note] [Entrypoint]: ` : '';
+  const generated = dialect === 'mysql' && generatedPassword(process);
+  if (generated) process.stdout(`${stamp}GENERATED ROOT PASSWORD: ${generated}\n`);
+  const made = dialect === 'mysql' ? madeLines(process) : [];
+  if (names.length + made.length === 0) {
+    say(container, behaviour, 'firstLogs', process);
+    return 0;
+  }
+  const log = databaseLog(dialect, behaviour.firstLogs ?? '', process);
+  const [before = '', after = ''] = serverLog(container, log, sim.now).split(places[dialect]);
+  process.stdout(before + made.map((line) => `${stamp}${line}\n`).join(''));
+  const { user, password, database } = firstOwner(dialect, process);
+  const variables =
+    dialect === 'mysql'
+      ? { MYSQL_ROOT_PASSWORD: password, MYSQL_PWD: password, MYSQL_DATABASE: database }
+      : { POSTGRES_USER: user, POSTGRES_PASSWORD: password, POSTGRES_DB: database, PGUSER: user, PGDATABASE: database };
+  const env = new Map([...process.env, ...Object.entries(variables)]);
+  const client =
+    dialect === 'postgres' ? 'psql' : `${process.hasTool('mysql') ? 'mysql' : 'mariadb'} -uroot ${database}`;
+  const { madeFrom, name: image } = container.definition;
+  const isOfficial =
+    container.argv[0]?.endsWith('docker-entrypoint.sh') || (madeFrom ?? image) === 'mysql/mysql-server';
+  let firstError: string | undefined;
+  const stderr = (text: string): void => {
+    firstError ??= /^.*(?:ERROR|simulated).*/m.exec(text)?.[0];
+    process.stderr(text);
+  };
+  for (const name of names) {
+    const path = `${folder}/${name}`;
+    const isScript = name.endsWith('.sh');
+    const runs = !isScript || ((fs.stat(path)?.mode ?? 0) & 0o111) !== 0;
+    process.stdout(`${stamp}/usr/local/bin/docker-entrypoint.sh: ${runs ? 'running' : 'sourcing'} ${path}\n`);
+    const input = name.endsWith('.gz') ? `gunzip -c ${path} | ${client}` : `${client} < ${path}`;
+    const status = yield* call(derive(process, { argv: isScript ? ['bash', path] : ['sh', '-c', input], env, stderr }));
+    if (isOfficial && sureErrors.test(firstError ?? '')) {
+      // The image's script stops psql at the first error, unless the file says otherwise. Here psql always goes on.
+      if (status !== 0 || !(isScript || fs.read(path)?.includes('ON_ERROR_STOP'))) return status || 3;
+      firstError = '';
+    }
+    process.stdout('\n\n');
+  }
+  process.stdout(after);
+  return 0;
+}
+
+/** The lines of a database's start with its own port and system. */
+function databaseLog(name: ServerDialect, usual: string, process: Process): string {
+  if (!/5432|3306/.test(usual)) return usual;
+  let text = usual.replace(/\b(?:5432|3306)\b/g, (port) => `${toldPort(name, process) ?? port}`);
+  if (name === 'postgres' && firstOwner(name, process).database !== 'postgres')
+    text = text.replace(/^server started\n/m, '$&CREATE DATABASE\n\n');
+  if (name === 'postgres') text = standbyLog(text, process, dataFolder(name, process));
+  return name === 'postgres' && process.fs.exists('/etc/alpine-release')
+    ? text.replace(/\(Debian .*/, 'on x86_64-pc-linux-musl, compiled by gcc (Alpine 14.2.0) 14.2.0, 64-bit')
+    : text;
+}
+
+/** The parts of a start that PostgreSQL and MySQL share. */
+export const sqlServer = (dialect: ServerDialect) =>
+  ({
+    open: ({ process, argv }) => new Database(process, dialect, argv),
+    hasData: (process) => hasDatabase(dialect, process),
+    check({ container: { definition, mounts }, process }, { byEntryScript, isNew }) {
+      const unfit =
+        isNew && byEntryScript && mounts.some((one) => !one.anonymous) && unfitFolder(definition.name, process);
+      // Not all tags of images that are made from it show the version.
+      const said = unfit || (!isNew && definition.name === 'postgres' && otherVersion(process));
+      return said ? { after: 100 * millisecond, said } : undefined;
+    },
+    begin({ container, process }, { isNew }) {
+      if (isNew) makeDatabase(dialect, process);
+      else if (dialect === 'postgres' && runsOwnEntrypoint(container)) process.stdout(hasDataLine);
+    },
+    initialize: ({ container, process }, { behaviour }) => makeTables(container, behaviour, dialect, process),
+    log: (usual, { process }) => databaseLog(dialect, usual, process),
+    isClosed,
+  }) satisfies GuestServer;

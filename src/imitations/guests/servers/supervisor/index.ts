@@ -1,0 +1,51 @@
+import { startedDaemon } from '../../../../simulation/daemon/containers/commands';
+import type { Guest } from '../../../../simulation/daemon/guest';
+import { derive } from '../../../../simulation/unix/derive';
+import type { Process, Program } from '../../../../simulation/unix/process';
+import { sampleSettings } from '../../../../simulation/unix/programs/package-files';
+import { finish } from '../../../../simulation/unix/run-command';
+import { toolName } from '../../../../simulation/unix/table';
+import { hasSupervisor } from '../../languages/apps/libraries';
+import { supervisorctl } from './control';
+import { supervisord } from './daemon';
+import { findMainFile, SettingsError } from './settings';
+
+const isSupervisord = (command: string): boolean => toolName(command) === 'supervisord';
+
+/** The program of Supervisor that a process names. Undefined for other programs, and where its settings may be among the image's unlisted files. */
+function supervisorProgram(asking: Process): Program | undefined {
+  const [command = '', ...words] = asking.argv;
+  const name = toolName(command);
+  if (name === 'echo_supervisord_conf')
+    return ({ stdout }) => {
+      stdout(
+        `${sampleSettings('/tmp/supervisord.log').replace(';nodaemon', 'nodaemon')};[include]\n;files = relative/directory/*.ini\n`,
+      );
+      return 0;
+    };
+  if (asking.isBuild || (name !== 'supervisord' && name !== 'supervisorctl')) return undefined;
+  const asksVersion = /^(?:-v|--version|version)$/.test(words.join(' '));
+  if (!asksVersion && asking.hasUnlistedFiles && findMainFile(asking) === undefined) return undefined;
+  return function* (process) {
+    if (asksVersion) {
+      process.stdout('4.2.5\n');
+      return 0;
+    }
+    try {
+      return yield* finish(name === 'supervisord' ? supervisord : supervisorctl, process);
+    } catch (error) {
+      if (!(error instanceof SettingsError)) throw error;
+      process.stderr(`Error: ${error.message}\nFor help, use /usr/bin/${name} -h\n`);
+      return 2;
+    }
+  };
+}
+
+export const supervisor: Guest = {
+  isProgram: ([name = ''], image) => isSupervisord(name) && hasSupervisor(image),
+  command({ container: { definition, extraTools }, process, argv: given }) {
+    const argv = startedDaemon(given) === 'supervisor' ? ['supervisord'] : given;
+    const program = hasSupervisor(definition, extraTools) && supervisorProgram(derive(process, { argv }));
+    return program ? (own) => program(derive(own, { argv })) : undefined;
+  },
+};

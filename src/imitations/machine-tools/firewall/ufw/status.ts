@@ -1,0 +1,72 @@
+import type { Process } from '../../../../simulation/unix';
+import type { End, Rule } from './rule';
+
+/** The ports of the profiles that the packages of usual servers bring. */
+const ofPackages = {
+  OpenSSH: '22/tcp',
+  ...{ 'Nginx HTTP': '80/tcp', 'Nginx HTTPS': '443/tcp', 'Nginx Full': '80,443/tcp' },
+  ...{ Apache: '80/tcp', 'Apache Secure': '443/tcp', 'Apache Full': '80,443/tcp' },
+};
+
+/** The ports of the profiles that a script wrote, by their names. */
+export function writtenProfiles({ fs }: Pick<Process, 'fs'>): Map<string, string> {
+  const folder = '/etc/ufw/applications.d';
+  const text = (fs.isFolder(folder) ? fs.list(folder) : []).map((name) => fs.read(`${folder}/${name}`)).join('\n');
+  const sections = [...text.matchAll(/^\[(.*)\]((?:\n(?!\[).*)*)/gm)];
+  return new Map(sections.map(([, name, lines]) => [name!, /^ports *= *(\S+)/m.exec(lines!)?.[1] ?? '']));
+}
+
+const profilesOf = (process: Pick<Process, 'fs'>) =>
+  new Map([...Object.entries(ofPackages), ...writtenProfiles(process)]);
+
+/** A rule with its profile's own spelling. An unknown name stays, as a package may have brought it. */
+export function withKnownProfile(process: Process, rule: Rule): Rule {
+  const app = [...profilesOf(process).keys()].find((name) => name.toLowerCase() === rule.to.app.toLowerCase());
+  return app ? { ...rule, to: { ...rule.to, app } } : rule;
+}
+
+/** A rule with a profile stands for one rule for each entry of its ports. */
+export function withPorts(process: Pick<Process, 'fs'>, rule: Rule): readonly Rule[] {
+  const side = rule.to.app ? 'to' : 'from';
+  const ports = profilesOf(process).get(rule[side].app);
+  if (!ports) return [rule];
+  return ports.split('|').map((entry) => {
+    const [port = '', protocol = ''] = entry.split('/');
+    return { ...rule, protocol, [side]: { ...rule[side], port } };
+  });
+}
+
+/** One end of a rule as its column has it. */
+function cell({ protocol, from, to }: Rule, end: End, card: string, isSix: boolean): string {
+  const [suffix, six] = [protocol && `/${protocol}`, isSix && !end.address ? ' (v6)' : ''];
+  const app = end.app && end.app + six;
+  const hasPorts = from.port + to.port + from.app + to.app !== '';
+  const isOpen = from.address + to.address === '';
+  const port = end.port && `${end.port}${suffix}${app ? ` (${app})` : isOpen ? six : ''}`;
+  const place = `${end.address || 'Anywhere'}${!hasPorts && (end.address || isOpen) ? suffix : ''}${six}`;
+  return `${port || app ? `${end.address} ${port || app}`.trim() : place}${card && ` on ${card}`}`;
+}
+
+/** The table of `ufw status`, in its plain, `numbered` or `verbose` form. */
+export function table(process: Process, lists: Readonly<Record<4 | 6, readonly Rule[]>>, form: string): string {
+  const [isNumbered, isVerbose] = [form === 'numbered', form === 'verbose'];
+  const rules = ([4, 6] as const).flatMap((family) =>
+    lists[family].flatMap((rule) => (isVerbose ? withPorts(process, rule) : rule)).map((rule) => ({ rule, family })),
+  );
+  if (rules.length === 0) return '';
+  const row = (to: string, action: string, from: string) => `${to.padEnd(26)} ${action.padEnd(12)}${from}\n`;
+  const groups = { IN: '', OUT: '', FWD: '' };
+  for (const [at, { rule, family }] of rules.entries()) {
+    const way = rule.isRoute ? 'FWD' : rule.isOut ? 'OUT' : 'IN';
+    const [toCard, fromCard] = rule.isRoute ? [rule.out, rule.in] : [rule.in, rule.out];
+    const notes = [rule.log, isNumbered && rule.isOut && 'out'].filter(Boolean).join(', ');
+    const rest = `${notes && ` (${notes})`}${rule.comment && ` # ${rule.comment}`}`;
+    const action = `${rule.action.toUpperCase()} ${way !== 'IN' || isNumbered || isVerbose ? way : ''}`;
+    const from = cell(rule, rule.from, fromCard, family === 6).padEnd(26);
+    const line = row(cell(rule, rule.to, toCard, family === 6), action, from + rest);
+    groups[isNumbered ? 'IN' : way] += isNumbered ? `[${String(at + 1).padStart(2)}] ${line}` : line;
+  }
+  const front = isNumbered ? '     ' : '';
+  const more = [groups.OUT, groups.FWD].map((lines) => (lines && groups.IN ? `\n${lines}` : lines));
+  return `\n${front}${row('To', 'Action', 'From')}${front}${row('--', '------', '----')}${groups.IN}${more.join('')}\n`;
+}

@@ -1,0 +1,148 @@
+import type { Program } from '../../simulation/unix';
+import { ethtool } from '../../simulation/unix/programs/ethtool';
+import { ifconfig, netstat, route } from '../../simulation/unix/programs/ifconfig';
+import { ip } from '../../simulation/unix/programs/ip';
+import { kill, killall, pgrep, pidof, pkill } from '../../simulation/unix/programs/kill';
+import { ps, top } from '../../simulation/unix/programs/ps';
+import { uptime } from '../../simulation/unix/programs/uptime';
+import { versionProgram } from '../../simulation/unix/programs/versions';
+import { terminalOf } from '../../simulation/unix/shell/redirect';
+import type { MachineTools } from '../../terminal/shell/machine';
+import { withNetns } from '../../terminal/tools/namespaces';
+import { perl } from '../guests/languages/perl';
+import { mc } from '../guests/servers/minio/mc';
+import { go, javaBuilder, npm, pip, withScripts, withStandIns } from './builders';
+import { crontab } from './crontab';
+import { engineProgram, withDockerProcesses } from './docker-processes';
+import { firewallCommand } from './firewall/firewall-cmd';
+import { iptables, iptablesSave } from './firewall/iptables';
+import { restoreFilter, stopOf } from './firewall/packet-filter';
+import { ufw } from './firewall/ufw';
+import { git } from './git';
+import { Repository } from './git/repository';
+import { gpg } from './gpg';
+import { brctl, bridge, ofMachine, withPeers } from './interfaces';
+import { interpreter } from './interpreters';
+import { machineReports } from './machine-reports';
+import { make } from './make';
+import { netplan } from './netplan';
+import { installedProgram } from './packages/installed';
+import {
+  addRepository,
+  aptCache,
+  aptKey,
+  aptMark,
+  lsbRelease,
+  packageManager,
+  rpm,
+  snap,
+} from './packages/package-manager';
+import { exportfs, mount, showmount, umount } from './storage/nfs';
+import { systemFacts, withHardware } from './system-facts';
+import { withSocket } from './systemd/docker-socket';
+import { journalctl, logger } from './systemd/journal';
+import { otherInits } from './systemd/other-inits';
+import {
+  changeOwner,
+  chattr,
+  gpasswd,
+  hostname,
+  hostnamectl,
+  initScript,
+  isAlpine,
+  passwd,
+  powerSwitch,
+  serviceManager,
+  setting,
+  usermod,
+} from './systemd/service-manager';
+import { vagrant } from './vagrant';
+import { whiptail } from './whiptail';
+
+const named = (names: string, program: Program) => Object.fromEntries(names.split(' ').map((name) => [name, program]));
+
+const programs: MachineTools['programs'] = {
+  crontab,
+  git,
+  make,
+  mc,
+  hostname: ofMachine(hostname),
+  ifconfig: ofMachine(ifconfig),
+  ifdown: ofMachine(setting),
+  ifup: ofMachine(setting),
+  ip: withNetns(withPeers(ofMachine(ip))),
+  dockerd: engineProgram,
+  journalctl,
+  logger,
+  netplan,
+  netstat: ofMachine(netstat),
+  route: ofMachine(route),
+  ethtool: ofMachine(ethtool),
+  brctl,
+  bridge,
+  ...Object.fromEntries(
+    Object.entries({ kill, killall, pgrep, pidof, pkill, ps, top: withHardware(top), uptime }).map(
+      ([name, program]) => [name, withDockerProcesses(program)],
+    ),
+  ),
+  systemctl: serviceManager,
+  ...named('reboot poweroff halt shutdown init', powerSwitch),
+  ...named('amazon-linux-extras apt-get apt yum dnf apk pacman zypper', packageManager),
+  ...named(
+    'add-apt-repository apt-add-repository chsh debconf-communicate debconf-set-selections dpkg-reconfigure ip6tables ip6tables-restore ip6tables-save locale-gen localectl loginctl mkfs.ext4 mkfs.xfs mkswap netfilter-persistent ntpdate open setenforce setup-apkrepos swapoff swapon tce-load update-alternatives update-grub update-locale wall xdg-open',
+    setting,
+  ),
+  ...systemFacts,
+  ...machineReports,
+  ...otherInits,
+  '/etc/init.d/docker': initScript,
+  chattr,
+  chgrp: changeOwner,
+  chown: changeOwner,
+  mount,
+  'mount.glusterfs': mount,
+  'mount.nfs': mount,
+  umount,
+  exportfs,
+  showmount,
+  'apt-cache': aptCache,
+  'apt-key': aptKey,
+  'apt-mark': aptMark,
+  gpg,
+  'yum-config-manager': addRepository,
+  rpm,
+  ...named('node python python3', interpreter),
+  ...named('npm pnpm yarn', withScripts(withStandIns(npm))),
+  ...named('pip pip3', pip),
+  ...named('gradle javac mvn', withStandIns(javaBuilder)),
+  go: withStandIns(go),
+  hostnamectl,
+  iptables,
+  'iptables-save': iptablesSave,
+  'iptables-restore': restoreFilter,
+  ufw,
+  'firewall-cmd': firewallCommand,
+  lsb_release: lsbRelease,
+  snap,
+  usermod,
+  vagrant,
+  gpasswd,
+  perl: (process) => (versionProgram(process.argv) ?? perl)(process),
+  passwd,
+  whiptail,
+  dialog: whiptail,
+};
+
+/** The tools that imitate a machine's administration. A shell receives them with its machine. */
+export const machineTools: MachineTools = {
+  programs,
+  wrappers: { docker: withSocket, 'docker-compose': withSocket },
+  installed: installedProgram,
+  // Alpine's commands run on any machine, but a script that looks for them finds them only there.
+  // Boxes need a terminal: without one a script takes its other way.
+  hides: (name, process) =>
+    (/^(?:rc-|setup-apk)/.test(name) && !isAlpine(process.fs)) ||
+    (/^(?:dialog|whiptail)$/.test(name) && !terminalOf(process)),
+  stopOf,
+  cloneOf: (place, process) => Repository.at(place, process)?.folder,
+};

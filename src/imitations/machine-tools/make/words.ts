@@ -1,0 +1,28 @@
+import type { Process } from '../../../simulation/unix';
+import { normalizePath } from '../../../simulation/unix/files/file-system';
+
+export const wordsOf = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '');
+
+/** The files that a pattern with `*` and `?` means, with the folders as they are written. */
+export function filesOf({ fs, cwd }: Process, pattern: string): string[] {
+  let found = [pattern.startsWith('/') ? '/' : ''];
+  for (const part of pattern.split('/').filter((one) => one !== '')) {
+    const isPattern = /[*?[]/.test(part);
+    const fits = new RegExp(
+      `^${part
+        .replace(/[.+^${}()|\\]/g, '\\$&')
+        .replaceAll('*', '.*')
+        .replaceAll('?', '.')}$`,
+    );
+    found = found.flatMap((front) => {
+      const folder = normalizePath(front, cwd);
+      const names = !isPattern
+        ? [part]
+        : fs.isFolder(folder)
+          ? fs.list(folder).filter((name) => fits.test(name) && !name.startsWith('.'))
+          : [];
+      return names.filter((name) => fs.exists(normalizePath(name, folder))).map((name) => `${front}${name}/`);
+    });
+  }
+  return found.map((path) => path.replace(/(?<=.)\/$/, ''));
+}

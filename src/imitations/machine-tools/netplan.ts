@@ -1,0 +1,42 @@
+import { parseDocument, visit } from 'yaml';
+import { addressesFile } from '../../formats/paths';
+import { hostOf } from '../../simulation/network/address';
+import type { Program } from '../../simulation/unix';
+import { hasAddress, isCalled } from '../../terminal/shell/engines';
+import { waitFor } from '../../terminal/shell/wait-for';
+import { isInLogin, keep } from '../../terminal/tools/login';
+import { labOf } from '../../terminal/tools/own-machine';
+
+const folder = '/etc/netplan';
+
+/** The addresses of IPv4 that a file gives to interfaces. Those of name servers have no prefix. */
+function addressesIn(text: string): readonly string[] {
+  const found: string[] = [];
+  visit(parseDocument(text), {
+    Pair(_, { key, value }) {
+      if (`${key}` === 'addresses') found.push(...(`${value}`.match(/(?:\d+\.){3}\d+\/\d+/g) ?? []));
+    },
+  });
+  return found;
+}
+
+/**
+ * `netplan apply` and `try` give a machine its static addresses, beside the one that it has. Outside of a login they change nothing:
+ * a page shows there once what its reader does on each machine.
+ */
+export const netplan: Program = function* (process) {
+  const { argv, fs, hostname } = process;
+  const applies = argv.some((word) => /^(?:apply|try)$/.test(word)) && isInLogin(process) && fs.isFolder(folder);
+  if (!applies) return 0;
+  const machines = yield* waitFor(labOf(process).nodes());
+  if (!machines.some((one) => isCalled(one, hostname))) return 0;
+  const isFree = (address: string) =>
+    !machines.some((one) => (one.Hostname === hostname ? one.Address === address : hasAddress(one, address)));
+  const addresses = fs
+    .list(folder)
+    .flatMap((name) => (name.endsWith('.yaml') ? addressesIn(fs.read(`${folder}/${name}`) ?? '') : []))
+    .filter((one) => isFree(hostOf(one)));
+  fs.write(addressesFile, [...new Set(addresses)].join('\n'));
+  yield* keep(process, hostname);
+  return 0;
+};

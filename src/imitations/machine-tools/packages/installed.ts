@@ -1,0 +1,67 @@
+// Packages that a machine gets with `apt-get install`. Each machine has its own.
+import { askedPackagesFile } from '../../../formats/paths';
+import type { Process, Program } from '../../../simulation/unix';
+import type { Files } from '../../../simulation/unix/files';
+import { bringFiles, clearPlace } from '../../../simulation/unix/programs/package-files';
+import type { Run } from '../../../simulation/unix/run-command';
+import { gluster, glusterPackage } from '../storage/gluster';
+import { startUnit } from '../systemd/units';
+import type { MachinePackage } from './package';
+import { haproxy, nginx, serverPackage } from './web-servers';
+
+/** The packages by the name of their program. */
+const packages: Readonly<Record<string, MachinePackage & { readonly program: Program }>> = {
+  gluster: { ...glusterPackage, program: gluster },
+  haproxy: { ...serverPackage('haproxy'), program: haproxy },
+  nginx: { ...serverPackage('nginx'), program: nginx },
+};
+
+/** This file has the names of the packages that brought a program. */
+const markOf = (program: string): string => `/var/lib/systemd/installed/${program}`;
+
+/** The program of a name or system path, where the machine has its package. */
+export function installedProgram(fs: Files, command: string): Program | undefined {
+  const name = command.replace(/^(?:\/usr)?\/s?bin\//, '').replace(/^glusterfs$/, 'gluster');
+  return Object.hasOwn(packages, name) && fs.exists(markOf(name)) ? packages[name]!.program : undefined;
+}
+
+/** The names and versions of the installed packages. */
+export const installedVersions = (fs: Files): (readonly [string, string])[] =>
+  Object.entries(packages).flatMap(([program, { version }]) =>
+    (fs.read(markOf(program))?.match(/.+/g) ?? []).map((name) => [name, version] as const),
+  );
+
+/** Installs a package, and gives its version; undefined for one that isn't simulated. Only Debian's manager `starts` services. */
+export function* install(process: Process, name: string, starts: boolean): Run<string | undefined> {
+  const [program = '', found] = Object.entries(packages).find(([, { names }]) => names.test(name)) ?? [];
+  if (!found) return undefined;
+  const before = process.fs.read(markOf(program));
+  process.fs.write(markOf(program), `${before ?? ''}${name}\n`);
+  if (before !== undefined) return found.version;
+  bringFiles(process, program, 'debian', true);
+  for (const [unit, settings] of Object.entries(found.units)) {
+    const file = `/etc/systemd/system/${unit}.service`;
+    clearPlace(process.fs, file);
+    process.fs.write(file, `[Service]\n${settings}`);
+    if (starts) yield* startUnit(process, unit);
+  }
+  return found.version;
+}
+
+/** The other packages that a script has asked for, and hasn't removed. */
+export const askedPackages = (fs: Files): readonly string[] => fs.read(askedPackagesFile)?.match(/.+/g) ?? [];
+
+export function notePackages(fs: Files, names: readonly string[], areThere: boolean): void {
+  const others = askedPackages(fs).filter((name) => !names.includes(name));
+  const added = areThere ? names.filter((name) => /^[a-z\d][\w.+-]*$/i.test(name)) : [];
+  fs.write(askedPackagesFile, [...others, ...added].join('\n'));
+}
+
+/** Notes a package that isn't simulated. Scripts go on to write its settings, and to start its service. */
+export function leaveOut({ fs }: Process, name: string): void {
+  if (!/^[a-z][\w.+-]*$/.test(name)) return;
+  fs.write(markOf(`${name}.left-out`), '');
+  if (!fs.exists(`/etc/${name}`)) fs.makeFolder(`/etc/${name}`);
+}
+
+export const isLeftOut = (fs: Files, name: string): boolean => fs.exists(markOf(`${name}.left-out`));

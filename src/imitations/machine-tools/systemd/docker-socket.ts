@@ -1,0 +1,18 @@
+// systemd holds the engine's socket. While it does, a command on the machine starts an engine that was stopped.
+
+import { socketMark } from '../../../formats/paths';
+import type { Process, Program } from '../../../simulation/unix';
+import { call, derive, finish } from '../../../simulation/unix/run-command';
+import { isInLogin } from '../../../terminal/tools/login';
+
+/** Whether a command asks the engine of the machine that it runs on. */
+const isOfOwnEngine = (process: Process): boolean =>
+  !/^(?:-[cHv]|--(?:context|help|host|version)|context$|$)/.test(process.argv[1] ?? '') &&
+  (!process.env.get('DOCKER_HOST') || isInLogin(process));
+
+export const withSocket = (docker: Program): Program =>
+  function* (process) {
+    if (process.fs.exists(socketMark) && isOfOwnEngine(process))
+      yield* call(derive(process, { argv: ['systemctl', 'start', 'docker'] }));
+    return yield* finish(docker, process);
+  };

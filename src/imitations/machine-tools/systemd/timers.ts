@@ -1,0 +1,188 @@
+// Timers of systemd start their services while the shell lives.
+
+import type { Micros } from '../../../simulation/runtime';
+import { minute, second } from '../../../simulation/runtime';
+import type { Process, Program } from '../../../simulation/unix';
+import { sleep } from '../../../simulation/unix';
+import { isDue } from '../../../simulation/unix/programs/cron';
+import { formattedTime } from '../../../simulation/unix/programs/date';
+import type { Run } from '../../../simulation/unix/run-command';
+import { derive } from '../../../simulation/unix/run-command';
+import { startJob } from '../../../simulation/unix/shell/jobs';
+import { bringOver } from '../../../terminal/tools/disks';
+import { keep } from '../../../terminal/tools/login';
+import { ownMachine } from '../../../terminal/tools/own-machine';
+import { activeMark, fileOf, isActive, lastStartOf, nameInLog, note, settings, startUnit, written } from './units';
+
+const day = 24 * 60 * minute;
+
+/** The first letters of systemd's units of time. */
+const spans: readonly (readonly [RegExp, Micros])[] = [
+  [/^(?:M|month)/, 30.44 * day],
+  [/^ms/, second / 1_000],
+  [/^m/, minute],
+  [/^h/, 60 * minute],
+  [/^d/, day],
+  [/^w/, 7 * day],
+];
+
+/** The length of a span such as `1h 30min`. */
+const spanOf = (text: string): Micros =>
+  [...text.matchAll(/([\d.]+) ?([a-z]*)/gi)].reduce(
+    (sum, [, count, unit = '']) => sum + Number(count) * (spans.find(([name]) => name.test(unit))?.[1] ?? second),
+    0,
+  );
+
+const shorthands: Readonly<Record<string, string>> = {
+  minutely: '*:*',
+  hourly: '*:0',
+  daily: '0:0',
+  weekly: 'Mon',
+  monthly: '*-*-1',
+  yearly: '*-1-1',
+};
+
+/** The first time behind `after` that a calendar event such as `Mon..Fri *-*-* 02:00` means, in UTC. */
+function nextOf(event: string, after: Micros): Micros {
+  const text = (shorthands[event] ?? event).replace(/ UTC$/, '').replace(/([a-z]{3})[a-z]*/gi, '$1');
+  const parts =
+    /^(?:((?:mon|tue|wed|thu|fri|sat|sun|[,.-])+)(?: |$))?(?:(?:\*-)?([^\s:-]+)-([^\s:-]+)(?: |$))?(\S+:\S+)?$/i.exec(
+      text,
+    );
+  if (!parts) return Number.POSITIVE_INFINITY;
+  const [, weekdays = '*', months = '*', days = '*', time = '0:0'] = parts;
+  const [hour = '', minutes = '', seconds = '0'] = time.split(':');
+  const fits = (at: Micros, ...fields: string[]) =>
+    isDue(
+      fields.map((field) =>
+        field
+          .replace(/(?:\.\.|-)sun/i, '..7')
+          .replaceAll('..', '-')
+          .replace(/(?<![\d-])(\d+)\//g, '$1-59/'),
+      ),
+      new Date(at / 1_000),
+    );
+  for (let at = after - (after % second) + second; at < after + 400 * day; ) {
+    let step = second;
+    if (!fits(at, '*', '*', days, months, '*') || !fits(at, '*', '*', '*', '*', weekdays)) step = day;
+    else if (!fits(at, '*', hour, '*', '*', '*')) step = 60 * minute;
+    else if (!fits(at, minutes, '*', '*', '*', '*')) step = minute;
+    else if (fits(at, seconds, '*', '*', '*', '*', '*')) return at;
+    at += step - (at % step);
+  }
+  return Number.POSITIVE_INFINITY;
+}
+
+const serviceOf = (process: Process, timer: string): string =>
+  (settings(process, timer, 'Unit').at(-1) ?? timer).replace(/\.(?:service|timer)$/, '');
+
+/** This file has the time at which a timer started its service last. */
+const stampOf = (timer: string): string => `/run/systemd/${timer}.stamp`;
+
+/** The time at which an active timer starts its service next. A time that has passed counts once. */
+function dueAt(process: Process, timer: string): Micros {
+  const since = lastStartOf(process, timer) ?? 0;
+  const stamp = Number(process.fs.read(stampOf(timer)) ?? Number.NEGATIVE_INFINITY);
+  const boot = process.processes.get(1)?.started ?? 0;
+  const ran = lastStartOf(process, serviceOf(process, timer));
+  const bases = { Active: since, Boot: boot, Startup: boot, UnitActive: ran, UnitInactive: ran };
+  const times = Object.entries(bases).flatMap(([name, base]) =>
+    base === undefined ? [] : settings(process, timer, `On${name}Sec`).map((span) => base + spanOf(span)),
+  );
+  const events = settings(process, timer, 'OnCalendar').map((event) => nextOf(event, Math.max(since, stamp)));
+  return Math.min(...[...times, ...events].filter((time) => time > stamp));
+}
+
+/** Whether the whole machine is off, and not only its engine. */
+function* isOff(process: Process): Run<boolean> {
+  const machine = yield* ownMachine(process);
+  return machine?.power === 'off' && !machine.engine;
+}
+
+/** Starts a timer that isn't active. */
+export function startTimer(process: Process, timer: string): void {
+  const { fs, sim } = process;
+  if (isActive(process, timer)) return;
+  const waiting: Program = function* (job) {
+    for (;;) {
+      // Another command may start the service meanwhile, and that sets a time which counts from its start.
+      const pauses = ['Active', 'Inactive'].flatMap((name) => settings(job, timer, `OnUnit${name}Sec`).map(spanOf));
+      yield sleep(sim, Math.max(second, Math.min(60 * minute, ...pauses, dueAt(job, timer) - sim.now)));
+      if (dueAt(job, timer) > sim.now) continue;
+      while (yield* isOff(job)) yield sleep(sim, minute);
+      // A reboot may have ended the timer.
+      yield* keep(job, job.hostname);
+      yield* bringOver(job);
+      if (fs.read(activeMark(timer)) !== `${job.pid}`) return 0;
+      fs.write(stampOf(timer), `${sim.now}`);
+      // The service goes on when its timer is stopped.
+      const service = serviceOf(job, timer);
+      const run: Program = function* (child) {
+        return Number(!(yield* startUnit(child, service)));
+      };
+      const { code, listeners } = startJob(run, job, { argv: [service] });
+      if (code === undefined)
+        yield (resume) => {
+          listeners.push(resume);
+          return () => listeners.pop();
+        };
+    }
+  };
+  note(process, timer, `Started ${nameInLog(process, timer)}.`, true);
+  const { pid } = startJob(waiting, derive(process, { descriptors: new Map(), joinGroup: undefined }), {
+    argv: [timer],
+  });
+  fs.write(activeMark(timer), `${pid}`);
+}
+
+const shownTime = (time: Micros): string => (Number.isFinite(time) ? formattedTime(time, '%a %F %T UTC') : '-');
+
+/** A distance in time as systemd prints it, as `4min 59s left`. */
+function distance(time: Micros, now: Micros): string {
+  if (!Number.isFinite(time)) return '-';
+  const s = Math.floor(Math.abs(time - now) / second);
+  const [min, h, days] = [60, 3_600, 86_400].map((size) => Math.floor(s / size)) as [number, number, number];
+  const forms: readonly (readonly [boolean, string])[] = [
+    [days >= 2, `${days} days`],
+    [h >= 25, `1 day ${h - 24}h`],
+    [h >= 6, `${h}h`],
+    [h >= 1, `${h}h ${min % 60}min`],
+    [min >= 5, `${min}min`],
+    [min >= 1, `${min}min ${s % 60}s`],
+  ];
+  return `${forms.find(([fits]) => fits)?.[1] ?? `${s}s`} ${time > now ? 'left' : 'ago'}`;
+}
+
+/** A time with its distance from now, as `systemctl status` prints it. */
+export const moment = (time: Micros, now: Micros): string => `${shownTime(time)}; ${distance(time, now)}`;
+
+/** The lines that `systemctl status` has for a timer alone. */
+export function triggerLines(process: Process, timer: string): string {
+  const due = isActive(process, timer) ? dueAt(process, timer) : Number.NaN;
+  const when = Number.isFinite(due) ? moment(due, process.sim.now) : 'n/a';
+  return `    Trigger: ${when}\n   Triggers: ● ${fileOf(serviceOf(process, timer))}\n`;
+}
+
+/** `systemctl list-timers`, for the timers that a script wrote and that `fit`. */
+export function listTimers(process: Process, fits: (timer: string) => boolean): void {
+  const { argv, fs, sim, stdout } = process;
+  const isAll = argv.some((word) => /^(?:-a|--all)$/.test(word));
+  const timers = written(process, '.timer').filter((timer) => fits(timer) && isActive(process, timer));
+  const rows = timers.map((timer) => [
+    ...[dueAt(process, timer), Number(fs.read(stampOf(timer)))].flatMap((at) => [shownTime(at), distance(at, sim.now)]),
+    timer,
+    fileOf(serviceOf(process, timer)),
+  ]);
+  const isBare = argv.includes('--no-legend');
+  if (!isBare) rows.unshift(['NEXT', 'LEFT', 'LAST', 'PASSED', 'UNIT', 'ACTIVATES']);
+  const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]!.length));
+  for (const row of rows)
+    stdout(
+      `${row
+        .map((cell, at) => cell.padEnd(widthOf(at)))
+        .join(' ')
+        .trimEnd()}\n`,
+    );
+  if (!isBare)
+    stdout(`\n${timers.length} timers listed.\n${isAll ? '' : 'Pass --all to see loaded but inactive timers, too.\n'}`);
+}

@@ -1,0 +1,323 @@
+import { startMark } from '../../../formats/paths';
+import type { Micros } from '../../../simulation/runtime';
+import { sha256 } from '../../../simulation/swarm/ca/sha256';
+import type { Process, Program } from '../../../simulation/unix';
+import { normalizePath } from '../../../simulation/unix/files/file-system';
+import { addToLog, journalOf, logHead } from '../../../simulation/unix/log-file';
+import type { Run } from '../../../simulation/unix/run-command';
+import { call, derive } from '../../../simulation/unix/run-command';
+import { startJob } from '../../../simulation/unix/shell/jobs';
+import { bootTime } from '../../../terminal/shell/descriptors';
+import { isInLogin, keep } from '../../../terminal/tools/login';
+
+/** Runs the commands of the services that a script wrote for systemd. */
+
+/** While the service is active, this file has the number of its process. */
+export const activeMark = (unit: string): string => `/run/systemd/${unit}.active`;
+
+const invocationOf = (unit: string): string => `/run/systemd/${unit}.invocation`;
+
+export function lastStartOf({ fs }: Process, unit: string): Micros | undefined {
+  const text = fs.read(startMark(unit));
+  return text === undefined ? undefined : Number(text);
+}
+
+/** The time since which an active unit is so. */
+export const activeSince = (process: Process, unit: string): Micros =>
+  Math.max(bootTime(process), lastStartOf(process, unit) ?? 0);
+
+/** This file is there from a service's failure to its next start, or to `reset-failed`. */
+export const failedMark = (unit: string): string => `/run/systemd/${unit}.failed`;
+
+const units = '/etc/systemd/system';
+
+/** `systemctl set-property` puts its drop-ins here. */
+export const controlFolder = `${units}.control`;
+
+/** The units of a kind, such as `.service`, that a script wrote, and the instances of its templates that are active or have failed. */
+export function written({ fs }: Process, kind: string): readonly string[] {
+  const list = (folder: string) => (fs.isFolder(folder) ? fs.list(folder) : []);
+  const instances = list('/run/systemd').flatMap((name) => /^(.+@.+)\.(?:active|failed)$/.exec(name)?.[1] ?? []);
+  const files = list(units).filter((name) => !fs.readLink(`${units}/${name}`));
+  return [...new Set([...files, ...instances.map(fileOf)])].filter((name) => name.endsWith(kind));
+}
+
+/** The name of a unit's file. */
+export const fileOf = (unit: string): string =>
+  /\.(?:mount|path|socket|target|timer)$/.test(unit) ? unit : `${unit}.service`;
+
+/** The name of the template of an instance such as `a@b.timer`; of another unit, its own. */
+const templateOf = (unit: string): string => fileOf(unit).replace(/@.*\./, '@.');
+
+/** The path of the file that a script wrote for a unit, or for its template. */
+export const pathOf = ({ fs }: Process, unit: string): string =>
+  `${units}/${fs.exists(`${units}/${fileOf(unit)}`) ? fileOf(unit) : templateOf(unit)}`;
+
+export const dropInsOf = ({ fs }: Process, unit: string): readonly string[] =>
+  [...new Set([templateOf(unit), fileOf(unit)])]
+    .flatMap((name) => [`${controlFolder}/${name}.d`, `${units}/${name}.d`])
+    .flatMap((folder) => (fs.isFolder(folder) ? fs.list(folder).map((one) => `${folder}/${one}`) : []));
+
+/** A text with the parts of a unit's name in the place of `%i`, `%I`, `%n`, `%N` and `%p`. */
+function withName(text: string, unit: string): string {
+  const [n, N] = [fileOf(unit), fileOf(unit).replace(/\.\w+$/, '')];
+  const [p = '', i = ''] = N.split(/@(.*)/);
+  const I = i.replaceAll('-', '/').replace(/\\x(\w\w)/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
+  const parts: Readonly<Record<string, string>> = { i, I, n, N, p };
+  return text.replace(/%(.)/g, (whole, letter) => parts[letter] ?? whole);
+}
+
+/** The values of a setting in the unit's file and its drop-ins. An empty one drops those before it. */
+export function settings(
+  process: Process,
+  unit: string,
+  name: string,
+  file = pathOf(process, unit),
+): readonly string[] {
+  const text = [file, ...dropInsOf(process, unit)].map((path) => process.fs.read(path) ?? '').join('\n');
+  const lines = text.replace(/\\\n/g, ' ').matchAll(new RegExp(`^[ \\t]*${name} *=(.*)`, 'gm'));
+  const values = [...lines].map(([, value = '']) => withName(value.trim(), unit));
+  return values.slice(values.lastIndexOf('') + 1);
+}
+
+/** The path of a unit's file: the one that a script wrote, else that of its package. */
+export const shownFile = (process: Process, unit: string): string =>
+  process.fs.exists(pathOf(process, unit)) ? pathOf(process, unit) : `/lib/systemd/system/${fileOf(unit)}`;
+
+/** A unit's file and its drop-ins, as `systemctl cat` prints them. */
+export function unitText(process: Process, unit: string): string {
+  const { fs } = process;
+  const files = [shownFile(process, unit), ...dropInsOf(process, unit)];
+  return files.map((path) => `# ${path}\n${fs.read(path) ?? ''}`).join('\n');
+}
+
+export const wordsOf = (line: string): readonly string[] =>
+  (line.match(/(?:"(?:[^"\\]|\\.)*"|'[^']*'|\S)+/g) ?? []).map((word) =>
+    word.replace(/"((?:[^"\\]|\\.)*)"|'([^']*)'/g, (_, double, single) => single ?? double.replace(/\\(["\\])/g, '$1')),
+  );
+
+/** A service gets none of the script's variables. A login has the engine of its machine in DOCKER_HOST, and that stays. */
+export function environment(process: Process, unit: string): Map<string, string> {
+  const { env } = process;
+  const kept = ['HOME', 'DOCKER_CONFIG', ...(isInLogin(process) ? ['DOCKER_HOST'] : [])].filter((name) =>
+    env.has(name),
+  );
+  const files = settings(process, unit, 'EnvironmentFile').map((path) => process.fs.read(path.replace(/^-/, '')) ?? '');
+  const pairs = [
+    'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+    `INVOCATION_ID=${process.fs.read(invocationOf(unit)) ?? ''}`,
+    ...kept.map((name) => `${name}=${env.get(name)}`),
+    ...settings(process, unit, 'Environment').flatMap(wordsOf),
+    ...files.flatMap((text) => text.match(/^\w+=.*/gm) ?? []).map((line) => wordsOf(line).join(' ')),
+  ];
+  return new Map(pairs.map((pair) => pair.split(/=(.*)/s, 2) as [string, string]));
+}
+
+/** A unit as systemd's own lines name it. */
+export const nameInLog = (process: Process, unit: string): string =>
+  [fileOf(unit), descriptionOf(process, unit) ?? []].flat().join(' - ');
+
+/** Writes a line of systemd's own to a unit's journal. With `isStart`, the unit starts now. */
+export function note({ fs, hostname, sim }: Process, unit: string, text: string, isStart = false): void {
+  const end = /[^\n]$/.test(fs.read(journalOf(unit)) ?? '') ? '\n' : '';
+  addToLog(fs, journalOf(unit), `${end}${logHead(sim.now, hostname)} systemd[1]: ${text}\n`);
+  if (isStart) fs.write(startMark(unit), `${sim.now}`);
+}
+
+/** Runs the lines of a setting until one fails. Their output goes to the journal. */
+function* commands(process: Process, unit: string, name: string): Run {
+  const { fs, sim, hostname } = process;
+  const env = environment(process, unit);
+  const cwd = settings(process, unit, 'WorkingDirectory').at(-1)?.replace(/^-/, '') ?? '/';
+  for (const line of settings(process, unit, name)) {
+    const argv = wordsOf(line.replace(/^[-+!]+/, '').replaceAll('%%', '%')).flatMap((word) =>
+      /^\$\w+$/.test(word)
+        ? wordsOf(env.get(word.slice(1)) ?? '')
+        : word.replace(/\$\$|\$\{(\w+)\}/g, (_, variable) => (variable ? (env.get(variable) ?? '') : '$')),
+    );
+    const stdout = (text: string): void => {
+      const known = fs.read(journalOf(unit)) ?? '';
+      const head = `${logHead(sim.now, hostname)} ${argv[0]?.replace(/.*\//, '')}[${process.pid}]: `;
+      const lines = text.replace(/^(?=.)/gm, (_, at) => (at > 0 || !/[^\n]$/.test(known) ? head : ''));
+      addToLog(fs, journalOf(unit), lines);
+    };
+    // The shell's own remarks are for the user.
+    const stderr = (text: string) => (text.startsWith('# ') ? process.stderr : stdout)(text);
+    const status = yield* call(derive(process, { argv, env, cwd, stdout, stderr, isTerminal: () => false }));
+    if (status !== 0 && !line.startsWith('-')) return status;
+  }
+  return 0;
+}
+
+/** Whether a script wrote a timer or a service with a command, and that is active. Undefined for other units. */
+export const isActive = (process: Process, unit: string): boolean | undefined =>
+  settings(process, unit, 'ExecStart').length + settings(process, unit, 'ExecStop').length > 0 ||
+  (unit.endsWith('.timer') && process.fs.exists(pathOf(process, unit)))
+    ? process.fs.exists(activeMark(unit))
+    : undefined;
+
+/** The options of `test` for conditions of a unit. */
+const pathTests = {
+  PathExists: '-e',
+  PathIsDirectory: '-d',
+  PathIsSymbolicLink: '-L',
+  FileNotEmpty: '-s',
+  FileIsExecutable: '-x',
+};
+const conditions = [
+  ...Object.entries(pathTests).map(([name, option]) => [name, 'test', option]),
+  ['PathIsMountPoint', 'mountpoint', '-q'],
+];
+
+/** The reason for which a unit's conditions on paths don't hold. Among those with `|`, one is enough. */
+function* unmetCondition(process: Process, unit: string): Run<string | undefined> {
+  const triggers: boolean[] = [];
+  for (const [name, ...command] of conditions)
+    for (const value of settings(process, unit, `Condition${name}`)) {
+      const [, isTrigger, not, path = ''] = /^(\|?)(!?)(.*)/.exec(value)!;
+      const holds = ((yield* call(derive(process, { argv: [...command, path], stderr: () => {} }))) === 0) === !not;
+      if (isTrigger) triggers.push(holds);
+      else if (!holds) return `of an unmet condition check (Condition${name}=${value})`;
+    }
+  return triggers.length === 0 || triggers.includes(true) ? undefined : 'no trigger condition checks were met';
+}
+
+/** Starts a service; false when it fails. One whose program the shell doesn't have is taken as running. */
+export function* startUnit(process: Process, unit: string): Run<boolean> {
+  const { fs } = process;
+  if (unit.endsWith('.mount')) {
+    const [type, what, where] = ['Type', 'What', 'Where'].map((name) => settings(process, unit, name).at(-1) ?? '');
+    if (!fs.isFolder(where!)) fs.makeFolder(where!);
+    return (yield* call(derive(process, { argv: ['mount', '-t', type!, what!, where!] }))) === 0;
+  }
+  if (isActive(process, unit) !== false) return true;
+  const [file, title] = [fileOf(unit), nameInLog(process, unit)];
+  const unmet = yield* unmetCondition(process, unit);
+  if (unmet) {
+    note(process, unit, `${title} was skipped because ${unmet}.`);
+    return true;
+  }
+  fs.remove(failedMark(unit));
+  fs.write(invocationOf(unit), sha256(`${process.hostname} ${unit} ${process.sim.now}`).slice(0, 32));
+  const remains = /^(?:yes|true|on|1)$/.test(settings(process, unit, 'RemainAfterExit').at(-1) ?? '');
+  const type = settings(process, unit, 'Type').at(-1);
+  let isLacking = false;
+  const passes = (status: number): boolean => {
+    isLacking ||= status === 127;
+    return status === 0 || status === 127;
+  };
+  const isAwaited = type === 'oneshot' || type === 'forking';
+  const fail = (status: number, role: string): false => {
+    const cause = ['', 'FAILURE', 'INVALIDARGUMENT'][status] ?? 'n/a';
+    note(process, unit, `${file}: ${role} process exited, code=exited, status=${status}/${cause}`);
+    note(process, unit, `${file}: Failed with result 'exit-code'.`);
+    if (isAwaited || role !== 'Main') note(process, unit, `Failed to start ${title}.`);
+    fs.write(failedMark(unit), '');
+    return false;
+  };
+  if (isAwaited || settings(process, unit, 'ExecStartPre').length > 0)
+    note(process, unit, `Starting ${title}...`, true);
+  if (!passes(yield* commands(process, unit, 'ExecCondition'))) return true;
+  const prepared = yield* commands(process, unit, 'ExecStartPre');
+  if (!passes(prepared)) return fail(prepared, 'Control');
+  fs.write(activeMark(unit), '');
+  const main: Program = function* (child) {
+    const status = yield* commands(child, unit, 'ExecStart');
+    if (!passes(status)) fail(status, type === 'forking' ? 'Control' : 'Main');
+    else if (remains || isLacking || type === 'forking') return status;
+    else note(process, unit, `${file}: Deactivated successfully.`);
+    fs.remove(activeMark(unit));
+    return status;
+  };
+  if (isAwaited) {
+    if (!passes(yield* main(process) as Run)) return false;
+    note(process, unit, `${type === 'oneshot' ? 'Finished' : 'Started'} ${title}.`);
+  } else {
+    note(process, unit, `Started ${title}.`, true);
+    const { pid, code } = startJob(main, derive(process, { descriptors: new Map(), joinGroup: undefined }), {
+      argv: [unit],
+    });
+    if (code === undefined) fs.write(activeMark(unit), `${pid}`);
+  }
+  const isStarted = passes(yield* commands(process, unit, 'ExecStartPost'));
+  if (isLacking) process.stderr(`# This shell lacks a program of ${unit}.service, and takes the service as running\n`);
+  return isStarted;
+}
+
+export function* stopUnit(process: Process, unit: string): Run<void> {
+  const pid = process.fs.read(activeMark(unit));
+  if (pid === undefined) return;
+  const title = nameInLog(process, unit);
+  if (!unit.endsWith('.timer')) note(process, unit, `Stopping ${title}...`);
+  yield* commands(process, unit, 'ExecStop');
+  const running = process.processes.get(Number(pid));
+  if (running?.argv[0] === unit) running.signal(15);
+  process.fs.remove(activeMark(unit));
+  note(process, unit, `${fileOf(unit)}: Deactivated successfully.`);
+  note(process, unit, `Stopped ${title}.`);
+  yield* keep(process, process.hostname);
+}
+
+/** Lets an active service read its settings again; false when that fails. */
+export function* reloadUnit(process: Process, unit: string): Run<boolean> {
+  return [0, 127].includes(yield* commands(process, unit, 'ExecReload'));
+}
+
+/** The descriptions of the packages' usual services. */
+const titles = new Map(
+  Object.entries({
+    apparmor: 'Load AppArmor profiles',
+    containerd: 'containerd container runtime',
+    cron: 'Regular background program processing daemon',
+    docker: 'Docker Application Container Engine',
+    fail2ban: 'Fail2Ban Service',
+    firewalld: 'firewalld - dynamic firewall daemon',
+    networking: 'Raise network interfaces',
+    'nfs-kernel-server': 'NFS server and services',
+    'nfs-server': 'NFS server and services',
+    rsyslog: 'System Logging Service',
+    ssh: 'OpenBSD Secure Shell server',
+    ufw: 'Uncomplicated firewall',
+  }),
+);
+
+export const titleOf = (process: Process, unit: string): string =>
+  descriptionOf(process, unit) ?? titles.get(unit) ?? fileOf(unit);
+
+/** The word that systemd has for the state of an active unit. */
+export function subStateOf(process: Process, unit: string): string {
+  if (/\.(?:path|timer)$/.test(unit)) return 'waiting';
+  if (unit.endsWith('.mount')) return 'mounted';
+  const usual = /^(?:apparmor|networking|nfs-(?:kernel-)?server|ufw)$/.test(unit) ? 'oneshot' : 'simple';
+  return (settings(process, unit, 'Type').at(-1) ?? usual) === 'oneshot' ? 'exited' : 'running';
+}
+
+const descriptionOf = (process: Process, unit: string): string | undefined =>
+  settings(process, unit, 'Description').at(-1);
+
+/** The links that `systemctl enable` makes for the section `[Install]` of a unit. */
+export const linksOf = (process: Process, unit: string): readonly string[] =>
+  Object.entries({ WantedBy: 'wants', RequiredBy: 'requires' }).flatMap(([name, folder]) =>
+    settings(process, unit, name)
+      .flatMap(wordsOf)
+      .map((target) => `/etc/systemd/system/${target}.${folder}/${fileOf(unit)}`),
+  );
+
+/** The line that systemctl prints when it makes or removes a link to a unit's file. */
+export const linkLine = (link: string, file: string, isMade: boolean): string =>
+  isMade ? `Created symlink ${link} → ${file}.\n` : `Removed "${link}".\n`;
+
+/** Makes or removes those links, and gives the lines that systemctl prints about it. */
+export function linkUnit(process: Process, unit: string, isWanted: boolean): string {
+  const { fs } = process;
+  const file = pathOf(process, unit);
+  let lines = '';
+  for (const link of linksOf(process, unit).filter((one) => fs.exists(one) !== isWanted)) {
+    if (isWanted) {
+      fs.makeFolder(normalizePath('..', link));
+      fs.link(link, file);
+    } else fs.remove(link);
+    lines += linkLine(link, file, isWanted);
+  }
+  return lines;
+}

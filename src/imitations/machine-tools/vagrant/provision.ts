@@ -1,0 +1,188 @@
+// Vagrant's provisioners.
+
+import type { Files } from '../../../simulation/unix/files';
+import { normalizePath } from '../../../simulation/unix/files/file-system';
+import { noInput } from '../../../simulation/unix/process';
+import { copy } from '../../../simulation/unix/programs/copy-sides';
+import { shellQuoted } from '../../../simulation/unix/programs/printf';
+import type { Run } from '../../../simulation/unix/run-command';
+import { derive } from '../../../simulation/unix/run-command';
+import type { Value } from '../../guests/languages/ruby/values';
+import { isTrue, listOf, textOf } from '../../guests/languages/ruby/values';
+import type { Guest } from './guest';
+import { home } from './guest';
+import type { Call, Settings } from './vagrantfile';
+
+/** A machine with the folder of its Vagrantfile, and all machines of that. */
+export interface Place {
+  readonly guest: Guest;
+  readonly folder: string;
+  readonly guests: readonly Guest[];
+}
+
+/** Runs a command on the machine, and shows its lines behind the machine's name. Throws when it fails. */
+function* execute(guest: Guest, command: string, asRoot = true): Run<void> {
+  let rest = '';
+  const stdout = (text: string): void => {
+    const lines = (rest + text).split('\n');
+    rest = lines.pop()!;
+    for (const line of lines) guest.detail(line);
+  };
+  const quiet = derive(guest.process, { stdin: noInput, stdout, stderr: stdout, isTerminal: () => false, tty: false });
+  const status = yield* guest.login([asRoot ? `sudo -E HOME=/root bash -c ${shellQuoted(command)}` : command], quiet);
+  if (rest !== '') guest.detail(rest);
+  if (status !== 0) throw new Error('The SSH command responded with a non-zero exit status.');
+}
+
+/** Vagrant puts double quotes around a value, so the machine's shell expands variables in it. */
+const inQuotes = (value: Value = null): string => `"${textOf(value).replaceAll('"', '\\"')}"`;
+
+function* restart(guest: Guest): Run<void> {
+  yield* guest.power('off');
+  yield* guest.power('on');
+}
+
+/** A machine has this file once a provisioner has installed Docker there. */
+const installedMark = '/var/lib/vagrant-docker';
+
+/** Machines have Docker from the beginning. A script that looks for it before it installs it doesn't find it the first time, and may add its group. */
+function asOnNewMachine(files: Files, script: string): string {
+  const install = script.search(/get\.docker\.com|\bdocker(?:-ce|-engine|\.io)\b/);
+  if (install < 0 || files.exists(installedMark)) return script;
+  files.write(installedMark, '');
+  const before = script
+    .slice(0, install)
+    .replace(/\b(?:command -v|hash|type|which) +docker(?![\w-])/, '$&-not-installed')
+    .replace(/\bgroupadd(?= docker(?![\w-]))/, '$& -f');
+  return before + script.slice(install);
+}
+
+/** Hides Docker from a provisioner and from the scripts of synced folders that it calls. Their files stay as they are. */
+function withCalledScripts(files: Files, script: string): string {
+  const call = /(^[ \t]*(?:sudo )?|[;&] )(?:(?:\/bin\/)?(?:ba)?sh )?(\/[\w./-]+\.sh)(?!\S)/gm;
+  return asOnNewMachine(files, script).replace(call, (all, before: string, path: string) => {
+    const text = files.read(path) ?? '';
+    const changed = asOnNewMachine(files, text);
+    return changed === text || text.includes('BASH_SOURCE') ? all : `${before}bash -c ${shellQuoted(changed)} ${path}`;
+  });
+}
+
+export function* shell({ guest, folder }: Place, settings: Settings): Run<void> {
+  const { values } = settings;
+  const [path, name] = [settings.text('path'), settings.text('name')];
+  const script = settings.text('upload_path') ?? '/tmp/vagrant-shell';
+  const isRemote = /^https?:/.test(path ?? '');
+  const text =
+    path === undefined
+      ? listOf(values.get('inline')).map(textOf).join('\n')
+      : isRemote
+        ? `set -o pipefail; curl -fsSL ${shellQuoted(path)} | bash -s -- "$@"`
+        : guest.process.fs.read(normalizePath(path, folder));
+  if (text === undefined) throw new Error(`Path for shell provisioner does not exist on the host system: ${path}`);
+  if (text !== '') {
+    const args = values.get('args');
+    const words = Array.isArray(args) ? args.map(inQuotes).join(' ') : textOf(args);
+    const env = listOf(values.get('env'))
+      .map(listOf)
+      .map(([key, value]) => `${textOf(key)}=${inQuotes(value)} `);
+    yield* guest.change((files) => files.write(script, withCalledScripts(files, text.replaceAll('\r\n', '\n'))));
+    guest.detail(`Running: ${name === undefined ? (path ?? 'inline script') : `script: ${name}`}`);
+    yield* execute(
+      guest,
+      `chmod +x ${script} && ${env.join('')}${script} ${words}`,
+      values.get('privileged') !== false,
+    );
+  }
+  if (isTrue(values.get('reboot'))) yield* restart(guest);
+}
+
+function* file(place: Place, settings: Settings): Run<void> {
+  const [source = '', destination = ''] = [settings.text('source'), settings.text('destination')];
+  yield* upload(place, source, destination);
+  place.guest.detail(`${source} => ${destination}`);
+}
+
+/** Copies a file or folder to a machine. */
+export function* upload({ guest, folder }: Place, source: string, destination: string): Run<void> {
+  const { fs, env } = guest.process;
+  const from = normalizePath(source.replace(/^~/, env.get('HOME') ?? '~'), folder);
+  if (!fs.exists(from)) throw new Error(`File upload source file ${from} must exist`);
+  const to = normalizePath(destination.replace(/^(?:~|\$HOME)/, home), home);
+  yield* guest.change((files) => {
+    const isInto = !source.endsWith('.') && (destination.endsWith('/') || (!fs.isFolder(from) && files.isFolder(to)));
+    copy({ fs, path: from }, { fs: files, path: isInto ? to + from.slice(from.lastIndexOf('/')) : to });
+  });
+}
+
+/** The command that `run "NAME", image: …` of the provisioner `docker` stands for. */
+function runCommand({ values: [given], settings }: Call): string {
+  const name = textOf(given).replace(/[/:]/g, '-');
+  const isOff = (option: string) => settings.values.get(option) === false;
+  const flags = [
+    isOff('daemonize') ? '' : '-d',
+    isOff('auto_assign_name') ? '' : `--name ${name}`,
+    `--restart=${settings.text('restart') ?? 'always'}`,
+    ...['args', 'image', 'cmd'].map((option) => settings.text(option) ?? (option === 'image' ? textOf(given) : '')),
+  ];
+  return `docker start ${name} > /dev/null 2>&1 || docker run ${flags.join(' ')} > /dev/null`;
+}
+
+function* docker(place: Place, settings: Settings): Run<void> {
+  const { guest } = place;
+  yield* guest.change((files) => files.write(installedMark, ''));
+  const calls = (kind: string) => settings.calls.filter(({ name }) => name === kind);
+  for (const one of calls('post_install_provision')) yield* provisioned(place, one);
+  for (const image of [
+    ...listOf(settings.values.get('images')),
+    ...calls('pull_images').flatMap(({ values }) => values),
+  ])
+    yield* execute(guest, `docker pull ${textOf(image)}`);
+  for (const { values, settings } of calls('build_image'))
+    yield* execute(guest, `docker build ${settings.text('args') ?? ''} ${textOf(values[0])}`);
+  for (const one of calls('run')) yield* execute(guest, runCommand(one));
+}
+
+function* compose({ guest }: Place, { values }: Settings): Run<void> {
+  const files = listOf(values.get('yml')).map((one) => `-f ${inQuotes(one)}`);
+  if (files.length > 0) yield* execute(guest, `docker-compose ${files.join(' ')} up -d`);
+}
+
+/** Writes the names of all machines into one machine's `/etc/hosts`. */
+export function* hosts({ guest, guests }: Place): Run<void> {
+  const lines = guests.flatMap(({ machine, hostname, node }) => {
+    const address = node?.Address ?? machine.addresses[0];
+    return address === undefined
+      ? []
+      : [`${address}\t${[...new Set([machine.hostname ?? hostname, hostname])].join(' ')}\n`];
+  });
+  yield* guest.change((files) => {
+    const text = files.read('/etc/hosts') ?? '';
+    files.write('/etc/hosts', text + lines.filter((line) => !text.includes(line)).join(''));
+  });
+}
+
+const provisioners: Readonly<Record<string, (place: Place, settings: Settings) => Run<void>>> = {
+  shell,
+  file,
+  docker,
+  docker_compose: compose,
+  hosts,
+  hostmanager: hosts,
+  reload: ({ guest }) => restart(guest),
+};
+
+/** The type of a provisioner, and the name that it may have in its place. */
+export const namesOf = ({ values: [first], settings }: Call): readonly [type: string, name: string] => [
+  settings.text('type') ?? textOf(first),
+  textOf(first),
+];
+
+export function* provisioned(place: Place, one: Call): Run<void> {
+  const [type, name] = namesOf(one);
+  place.guest.say(`Running provisioner: ${name === type ? type : `${name} (${type})`}...`);
+  if (Object.hasOwn(provisioners, type)) yield* provisioners[type]!(place, one.settings);
+  else
+    place.guest.process.stderr(
+      `# The provisioner ${type} isn't simulated and is left out: the machine has Docker, and nothing else that it would set up\n`,
+    );
+}

@@ -1,0 +1,178 @@
+// The files, variables and commands that a Vagrantfile reaches: those of the shell.
+import { parse } from 'yaml';
+import type { Address } from '../../../simulation/network/ipam/prefix';
+import { formatAddress, parseAddress } from '../../../simulation/network/ipam/prefix';
+import type { Process } from '../../../simulation/unix';
+import { normalizePath } from '../../../simulation/unix/files/file-system';
+import { Expression } from '../../../simulation/unix/library/expression';
+import type { Hash, RubyObject, RubyWorld, Value } from '../../guests/languages/ruby/values';
+import { fromPlain, listOf, objectOf, textOf } from '../../guests/languages/ruby/values';
+import { compiledOnce } from '../../guests/languages/runtime/interpreter';
+import { interpreterLibrary } from '../../guests/languages/runtime/library';
+
+/** A Vagrantfile needs a command's result. Ruby can't wait here, so the file starts again when the shell has run the command. */
+export class NeedsCommand {
+  constructor(readonly command: string) {}
+}
+
+export interface CommandResult {
+  readonly status: number;
+  readonly output: string;
+}
+
+/** The world of the files of a project. */
+export interface ProjectWorld {
+  readonly process: Process;
+  readonly folder: string;
+  /** The words behind `vagrant`. */
+  readonly words: readonly string[];
+  /** Results of the commands that have run. */
+  readonly results: ReadonlyMap<string, CommandResult>;
+  /** The text that the files print. */
+  readonly printed: string[];
+}
+
+/** An `IPAddr`. Vagrantfiles count their machines' addresses up with it. */
+function addressObject({ family, value }: Address): RubyObject {
+  const after = (count: Value = 1) => addressObject({ family, value: value + BigInt(Number(count)) });
+  return { ...objectOf({ succ: () => after(), '+': ([count]) => after(count) }), asText: formatAddress(family, value) };
+}
+
+/** Runs a file of Ruby, in which `more` names further constants. Throws an error with the line, or a `NeedsCommand`. */
+export function runFile(file: string, project: ProjectWorld, more: Readonly<Record<string, Value>>): void {
+  const { process, folder, results, printed } = project;
+  const { fs, env } = process;
+  const at = (path: Value = '', from = folder) =>
+    normalizePath(textOf(path).replace(/^~(?=\/|$)/, env.get('HOME') ?? '~'), from);
+  const read = ([path]: Value[]): string => {
+    const text = fs.read(at(path));
+    if (text === undefined) throw new Error(`No such file or directory - ${textOf(path)}`);
+    return text.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
+  };
+  const dirname = ([path]: Value[]) => textOf(path).replace(/\/?[^/]*$/, '') || (textOf(path)[0] === '/' ? '/' : '.');
+  const lines = (values: Value[]) =>
+    (values.length > 0 ? values.flatMap(listOf) : ['']).map((one) => textOf(one).replace(/\n?$/, '\n'));
+  const write = ([path, text]: Value[]): number => {
+    fs.write(at(path), textOf(text));
+    return textOf(text).length;
+  };
+  const opened = (path: Value, mode: string): RubyObject => {
+    if (/^w/.test(mode)) fs.write(at(path), '');
+    const add = (texts: Value[]) => write([path, (fs.read(at(path)) ?? '') + texts.map(textOf).join('')]);
+    return objectOf({
+      read: () => read([path]),
+      write: add,
+      print: add,
+      puts: (all) => add(lines(all)),
+      close: () => null,
+    });
+  };
+  const exists = ([path]: Value[]) => fs.exists(at(path));
+  const isFolder = ([path]: Value[]) => fs.isFolder(at(path));
+  const makeFolder = ([path]: Value[]) => {
+    fs.makeFolder(at(path));
+    return 0;
+  };
+  const yaml = ([text]: Value[]) => fromPlain(parse(textOf(text), { version: '1.1' }));
+  const yamlFile = (values: Value[]) => yaml([read(values)]);
+  const result = (values: Value[]): CommandResult => {
+    const command = values.map(textOf).join(' ');
+    const known = results.get(command);
+    if (!known) throw new NeedsCommand(command);
+    return known;
+  };
+  const print = (texts: Value[]) => {
+    printed.push(...texts.map(textOf));
+    return null;
+  };
+  const fail = (values: Value[]) => {
+    throw new Error(textOf(values.at(-1) ?? 'the file ends here'));
+  };
+  const loaded = new Set<string>();
+  const run = (path: string) => {
+    if (loaded.has(path)) return false;
+    loaded.add(path);
+    ruby.run(compiledOnce(ruby.program), path, read([path]), world);
+    return true;
+  };
+  const load = ([path]: Value[]) => run(fs.exists(at(path)) ? at(path) : `${at(path)}.rb`);
+  const readlines = (values: Value[]) => read(values).match(/.*\n|.+/g) ?? [];
+  const files = objectOf({
+    'exist?': exists,
+    'exists?': exists,
+    'file?': (values) => exists(values) && !isFolder(values),
+    'directory?': isFolder,
+    read,
+    readlines,
+    foreach: (values, block) => readlines(values).map((line) => (block ? block(line) : line)),
+    write,
+    open: ([path = '', mode = 'r'], block) => (block ?? ((file) => file))(opened(path, textOf(mode))),
+    join: (parts) => parts.map(textOf).join('/').replace(/\/+/g, '/'),
+    dirname,
+    basename: ([path]) => textOf(path).replace(/^.*\//, ''),
+    expand_path: ([path, from]) => at(path, at(from)),
+    absolute_path: ([path]) => at(path),
+  });
+  const constants: Record<string, Value> = {
+    ARGV: [...project.words],
+    ENV: new Map(env) as Hash,
+    RUBY_PLATFORM: 'x86_64-linux',
+    'RbConfig::CONFIG': new Map([
+      ['host_os', 'linux-gnu'],
+      ['host_cpu', 'x86_64'],
+    ]),
+    // `is_a?` asks a class whether it has a value.
+    Array: objectOf({
+      new: (values) => (values.length === 0 ? [] : fail(["Array.new with a size isn't simulated"])),
+      'has?': ([value]) => Array.isArray(value),
+    }),
+    Hash: objectOf({ new: () => new Map(), 'has?': ([value]) => value instanceof Map }),
+    Integer: objectOf({ 'has?': ([value]) => Number.isInteger(value) }),
+    String: objectOf({ 'has?': ([value]) => typeof value === 'string' }),
+    IPAddr: objectOf({
+      new: ([text]) => {
+        const address = parseAddress(textOf(text));
+        return address ? addressObject(address) : fail([`IPAddr of ${textOf(text)} isn't simulated`]);
+      },
+    }),
+    File: files,
+    IO: files,
+    Dir: objectOf({ pwd: () => folder, home: () => at('~'), 'exist?': isFolder, mkdir: makeFolder }),
+    FileUtils: objectOf({ mkdir_p: makeFolder }),
+    JSON: objectOf({ parse: ([text]) => fromPlain(JSON.parse(textOf(text))) }),
+    YAML: objectOf({ load: yaml, safe_load: yaml, load_file: yamlFile, safe_load_file: yamlFile }),
+  };
+  const world: RubyWorld = {
+    names: new Map(Object.entries({ ...constants, ...more })),
+    kernel: objectOf({
+      // The libraries of Ruby are there, as far as they are simulated.
+      require: (values) => (/^\.{0,2}\//.test(textOf(values[0])) ? load(values) : true),
+      require_relative: load,
+      load,
+      __dir__: () => folder,
+      puts: (values) => print(lines(values)),
+      warn: (values) => print(lines(values)),
+      print,
+      raise: fail,
+      abort: fail,
+      exit: () => fail([]),
+      lambda: (_, block) => block ?? null,
+      proc: (_, block) => block ?? null,
+      Array: ([value]) => listOf(value),
+      Integer: ([value]) =>
+        /^\s*-?\d+\s*$/.test(textOf(value)) ? Number(value) : fail([`invalid value for Integer(): ${value}`]),
+      '`': (values) => result(values).output,
+      system(values) {
+        const { status, output } = result(values);
+        print([output]);
+        return status === 0;
+      },
+    }),
+    regexp(source, ignoreCase) {
+      const expression = Expression.of(`(?m)${source}`, { first: true, ignoreCase });
+      return { send: () => undefined, find: (text, from) => expression.find(text, from) };
+    },
+  };
+  const { ruby } = interpreterLibrary();
+  run(file);
+}

@@ -1,0 +1,117 @@
+// The shell's own machine has copies of the synced folders, and shares them with the machines of Vagrant.
+
+import type { LabFiles, LabFingerprints } from '../../../api';
+import type { EngineClient } from '../../../client/engine-client';
+import { DiskWatch, randomName } from '../../../client/user-files/disk-watch';
+import type { SendRequest } from '../../../client/user-files/user-files';
+import { TooManyFiles, UserFiles } from '../../../client/user-files/user-files';
+import { syncedFile } from '../../../formats/paths';
+import { hasPrint, printOf } from '../../../simulation/daemon/copies';
+import type { Process } from '../../../simulation/unix';
+import type { Files } from '../../../simulation/unix/files';
+import type { Run } from '../../../simulation/unix/run-command';
+import { waitFor } from '../../../terminal/shell/wait-for';
+import { diskOf } from '../../../terminal/tools/disks';
+import { keep } from '../../../terminal/tools/login';
+import { isPast } from '../../../terminal/tools/own-login';
+import { labOf, outsideOf } from '../../../terminal/tools/own-machine';
+
+/** A request ends after so many characters, so that it holds up neither the editor nor the simulation. */
+const mostAtOnce = 500_000;
+
+const textOf = (file: LabFiles[string]): string | undefined =>
+  typeof file === 'string' ? file : file !== null && file !== true && 'text' in file ? file.text : undefined;
+
+/** Whether a version that the shell shows is the real one, and not the `last` copy. The shell also shows the changes of machines. */
+function isUsersChange(real: Files, path: string, file: LabFiles[string], last: string | undefined): boolean {
+  if (file === null) return last !== undefined && !hasPrint(real, path, last);
+  if (last !== undefined && printOf(file) === last) return false;
+  const text = textOf(file);
+  return text === undefined ? hasPrint(real, path, printOf(file)) : real.read(path) === text;
+}
+
+/** Copies the user's changes for one shell. */
+class Copier {
+  readonly #disk = new DiskWatch();
+  readonly #rest: (() => Promise<void>) | undefined;
+  #files: UserFiles | undefined;
+  /** The real files, while the folder that is being copied is among them. */
+  #real: Files | undefined;
+
+  constructor(
+    private readonly process: Process,
+    private readonly host: string,
+  ) {
+    const { turn, needsRests } = process;
+    if (turn && !needsRests) this.#rest = () => new Promise((resolve) => void turn()(() => resolve()));
+  }
+
+  get #client(): EngineClient {
+    return outsideOf(this.process).client(this.process);
+  }
+
+  async copy(source: string, real: Files | undefined): Promise<void> {
+    if (this.#disk.hasChanged(await this.#client.lab.diskMark(this.host, randomName()))) this.#files = undefined;
+    this.#real = real;
+    this.#files ??= new UserFiles(this.process.fs, ['/'], this.#put, {
+      machine: this.host,
+      rest: () => this.#rest?.(),
+    });
+    await this.#files.copy(source);
+  }
+
+  /** Sends only real files that differ from their last copies. Machines may have changed the others, also before this shell began. */
+  readonly #put: SendRequest = async (method, path, body) => {
+    const [real, { transport }] = [this.#real, this.#client];
+    if (!real) return transport.request({ method, path, body });
+    const prints = (await transport.request({ method: 'GET', path: `${path}/copies` })).body as LabFingerprints;
+    let [changes, size]: [[string, LabFiles[string]][], number] = [[], 0];
+    const send = async (): Promise<void> => {
+      if (changes.length === 0) return;
+      const { status } = await transport.request({ method, path: `${path}?copies`, body: Object.fromEntries(changes) });
+      // The past refuses changes. The next command tries them again.
+      if (status >= 400) this.#files = undefined;
+      [changes, size] = [[], 0];
+    };
+    for (const [place, file] of Object.entries(body as LabFiles)) {
+      if (isUsersChange(real, place, file, prints[place])) {
+        changes.push([place, file]);
+        size += textOf(file)?.length ?? 0;
+      }
+      await (size > mostAtOnce ? send() : this.#rest?.());
+    }
+    await send();
+    return { status: 204, body: undefined };
+  };
+}
+
+const copiers = new WeakMap<Process['processes'], Map<string, Copier>>();
+
+/** Brings the user's changes in some folders to the machine `host`. */
+export function* syncFolders(process: Process, host: string, sources: readonly string[]): Run<void> {
+  // The shell must show the latest changes of machines.
+  yield* keep(process, process.hostname);
+  const known = copiers.get(process.processes) ?? new Map<string, Copier>();
+  const copier = known.get(host) ?? new Copier(process, host);
+  copiers.set(process.processes, known.set(host, copier));
+  const { files } = yield* diskOf(process, process.hostname);
+  for (const source of sources) {
+    // Many projects need their folder only to pass a token on.
+    const isCopied = yield* waitFor(
+      copier.copy(source, files.elsewhere?.exists(source) ? files.elsewhere : undefined).then(
+        () => process.fs.exists(source),
+        (error) => {
+          if (!(error instanceof TooManyFiles)) throw error;
+          process.stderr(`# ${source} is too large to copy: the machines share it without your files\n`);
+          return false;
+        },
+      ),
+    );
+    if (!isCopied) yield* waitFor(labOf(process).storeFiles(host, { [source]: true }));
+  }
+  const listed = files.read(syncedFile) ?? '';
+  const missing = sources.filter((source) => !listed.split('\n').includes(source));
+  if (missing.length === 0 || (yield* isPast(process))) return;
+  files.write(syncedFile, `${listed}${missing.join('\n')}\n`);
+  yield* keep(process, process.hostname);
+}

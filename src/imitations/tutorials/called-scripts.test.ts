@@ -1,0 +1,124 @@
+// Scripts of several files and with helper functions, which begin on the machines that their authors had.
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { runShell, scriptFolder } from '../../program/sh/testing/run';
+import { scriptOf } from './machines/called-scripts';
+import { keptHere } from './machines/one-machine';
+
+const { cwd } = scriptFolder();
+
+/** Runs a script beside `steps/init.sh`. */
+function lab(script: string, step = '') {
+  fs.mkdirSync(path.join(cwd, 'steps'), { recursive: true });
+  fs.writeFileSync(path.join(cwd, 'steps/init.sh'), `#!/bin/bash\n${step}`, { mode: 0o755 });
+  fs.writeFileSync(path.join(cwd, 'up.sh'), `#!/bin/bash\nDIR=$PWD\n${script}`);
+  return runShell(cwd, ['up.sh']);
+}
+
+const guarded = (login: string) => `{
+${login} 10.0.0.1 docker node ls &> /dev/null || ${login} 10.0.0.1 docker swarm init
+J=$(${login} 10.0.0.1 docker swarm join-token worker | grep -- --token)
+${login} 10.0.0.2 $J
+} > /dev/null
+${login} 10.0.0.1 docker node ls -q | wc -l`;
+
+it.each([
+  ['"$DIR/steps/init.sh"', guarded('ssh')],
+  ['S=$DIR/steps\nbash "$S/init.sh"', `SSH="ssh -q"\n${guarded('$SSH')}`],
+  ['for step in "$DIR"/steps/*.sh; do . "$step"; done', `on() { ssh "$1" "\${@:2}"; }\n${guarded('on')}`],
+])('a step that asks before it makes its swarm gets fresh machines: %s', async (script, step) => {
+  expect((await lab(script, step)).out).toBe('2\n');
+});
+
+it("an init that the text doesn't show ends the swarm that the script began in, once", async () => {
+  const init = 'docker swarm init > /dev/null; echo $?';
+  const join = 'ssh other docker swarm join --token $(docker swarm join-token -q worker) swarm-1 > /dev/null';
+  const step = 'name=init; steps/$name.sh';
+  expect((await lab(`${step}; ${step}`, `${init}; ${join}; docker node ls -q | wc -l`)).out).toBe('0\n2\n1\n2\n');
+  expect((await lab(`echo a | docker secret create aa - > /dev/null; ${step}`, init)).out).toBe('1\n');
+});
+
+it('only lists that have labels know .Label', async () => {
+  const { out, err } = await lab(`docker volume create --label a=b vv; docker volume ls --format '{{.Label "a"}}'
+    docker node ls --format '{{.Label "a"}}'`);
+  expect(out).toBe('vv\nb\n');
+  expect(err).toContain("can't evaluate field Label in type *node.nodeContext");
+});
+
+const looks = 'docker exec $(docker ps -qf name=app_db) ls';
+
+it.each([
+  [
+    `${looks} || { echo "This node is not a manager"; exit 1; }; git config --global a.b c; ufw allow ssh`,
+    'containers',
+  ],
+  [`${looks}\ndocker node update --label-add db=1 $(hostname)\ndocker swarm join-token worker`, 'containers'],
+  [`${looks}\ncat <<EOF\nAdd a worker: docker swarm join --token T\nEOF`, 'containers'],
+  [`D=\${D:-docker}\nuntil $D ps | grep -q db; do sleep 1; done`, 'containers'],
+  ['docker exec app_db.1.$(docker service ps -q --no-trunc app_db) ls', 'containers'],
+  ['N=$(docker node ls -q)\ndocker node update --label-add a=b "$N"', 'containers'],
+  ['mkdir /srv/html', 'images and files'],
+  [
+    'docker run -dp 5000:5000 registry:2\ndocker build -t localhost:5000/a .\ndocker push localhost:5000/a',
+    'images and files',
+  ],
+  ['mkdir logs', undefined],
+  ['docker service create --replicas 6 nginx\nif docker ps | grep -q nginx; then :; fi', undefined],
+  ['N=$(docker node ls -q)\ndocker node update --availability drain $(tail -1 <<< "$N")', undefined],
+  ['docker build -t me/a .\ndocker push me/a', undefined],
+  [`${looks}\nssh worker1 docker ps`, undefined],
+  [`${looks}\ndocker node update --availability drain $(hostname)`, undefined],
+  [`${looks}\ndocker node ls -q | wc -l`, undefined],
+])('a script shows whether its author has one machine: %j', (lines, kept) => {
+  fs.writeFileSync(path.join(cwd, 's.yml'), 'services:\n  db: {image: nginx, volumes: ["/srv/html:/html"]}\n');
+  fs.writeFileSync(path.join(cwd, 'one.sh'), `#!/bin/bash\ndocker stack deploy -c s.yml app\n${lines}\n`);
+  expect(keptHere(scriptOf(['bash', 'one.sh'], cwd))).toBe(kept);
+});
+
+it('a script that prepares its swarm in the branch with its init begins without one', async () => {
+  const branch = '  docker swarm init\n  docker network create -d overlay proxy\nfi > /dev/null';
+  const script = `if ! docker node ls &> /dev/null; then\n${branch}\ndocker network ls -qf name=proxy | wc -l`;
+  expect((await lab(script)).out).toBe('1\n');
+});
+
+it("Microsoft's images have the user app from .NET 8 on", async () => {
+  const { out } = await lab(`for tag in 8.0 6.0; do
+    docker run -q mcr.microsoft.com/dotnet/aspnet:$tag sh -c 'echo $APP_UID $(id -u app)'; done`);
+  expect(out).toBe('1654 1654\n\n');
+});
+
+it.each([
+  'docker info > /dev/null || exit\n  docker swarm init || true',
+  'docker node ls > /dev/null || exit\n  docker swarm init',
+  'docker info | grep -q "Swarm: active" || docker swarm init\n  docker network create -d overlay nn',
+])('a script that takes any swarm keeps its nodes: %j', async (lines) => {
+  expect((await lab(`main() {\n  ${lines}\n}\nmain > /dev/null; docker node ls -q | wc -l`)).out).toBe('3\n');
+});
+
+it("a lab's short host names resolve before the first login", async () => {
+  expect((await lab('getent hosts m1.lab.internal | wc -l; getent hosts shop1.lab.internal | wc -l')).out).toBe(
+    '1\n0\n',
+  );
+});
+
+it("a called script's task makes its swarm behind a look at the state", async () => {
+  const step = `function make_one {\n  docker swarm init > /dev/null && echo made\n}
+case $1 in\n  manager) make_one ;;\n  status) docker info | grep -q 'Swarm: active' && docker node ls ;;\nesac`;
+  expect((await lab('steps/init.sh status\nsteps/init.sh manager', step)).out).toBe('made\n');
+});
+
+it('a stack finds the images of Compose 2 by their names, on the node that has built them', async () => {
+  const { out } = await lab(`mkdir shop; cd shop; echo 'FROM httpd' > Dockerfile
+    echo 'services: {web: {build: .}}' > docker-compose.yml
+    echo 'services: {a: {image: "shop-web", deploy: {placement: {constraints: [node.hostname == laptop]}}}}' > s.yml
+    docker-compose build > /dev/null; docker stack deploy -c s.yml s > /dev/null; sleep 10
+    docker ps --format '{{.Image}}'; docker info -f '{{.Name}}'`);
+  expect(out).toBe('shop-web:latest\nlaptop\n');
+});
+
+it('docker-compose stays Compose 1 where the files beside it have names of both', async () => {
+  const { out } = await lab(`mkdir both; cd both; echo 'services: {web: {image: httpd}}' > docker-compose.yml
+    echo 'docker logs both-web-1 || docker logs both_web_1' > logs.sh; docker-compose up -d > /dev/null; docker ps --format '{{.Names}}'`);
+  expect(out).toBe('both_web_1\n');
+});

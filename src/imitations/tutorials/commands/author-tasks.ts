@@ -1,0 +1,70 @@
+import { parseHost } from '../../../terminal/docker/hosts';
+import type { HostProcess } from '../../../terminal/host-process';
+import { sayGuess } from '../notes';
+import { isRemoval } from './removals';
+
+/** The container of a service's task, also behind `container:`, and maybe a path in it: `web.1.7k2wfu4gr6yn1pj9h3bt52x46:/etc`, `web.1.<ID>`. */
+const ofTask =
+  /(?<=^|^(?:--\w+=)?container:)([\w.-]+)\.(\d+|[0-9a-z]{25})\.([0-9a-z]{25}|[0-9a-z]{12}|<[^>]+>|x{3,})(?=:|$)/;
+
+/** A manager of the swarm that a command's engine is in, and that engine's node. Workers don't know the tasks. */
+async function managerOf({ engine, env }: HostProcess) {
+  const own = engine(parseHost(env.DOCKER_HOST ?? ''));
+  const { ControlAvailable, NodeID, RemoteManagers } = (await own.system.info()).Swarm;
+  if (!RemoteManagers?.[0]) return undefined;
+  const manager = ControlAvailable ? own : engine(`tcp://${RemoteManagers[0].Addr.replace(/:\d+$/, '')}:2375`);
+  return {
+    manager,
+    here: NodeID,
+    containers: await own.containers.list(),
+    services: await manager.services.list(),
+    tasks: await manager.tasks.list(),
+  };
+}
+
+/**
+ * A command for this swarm's own containers where a script has those of its author, which have the same service and number with
+ * another ID. Where the first one is on another machine, the command goes there, as its author had logged in there.
+ */
+export async function withOwnTask(process: HostProcess): Promise<HostProcess> {
+  const { env } = process;
+  if (!process.args.some((word) => ofTask.test(word))) return process;
+  if (isRemoval(['docker', ...process.args])) return process;
+  const swarm = await managerOf(process).catch(() => undefined);
+  if (!swarm) return process;
+  const { manager, here, containers, services, tasks } = swarm;
+  const args = [...process.args];
+  let place: HostProcess['env'] | undefined;
+  for (const [at, word] of args.entries()) {
+    const [given, name, slot, id] = ofTask.exec(word) ?? [];
+    if (given === undefined) {
+      // A command in a container of this machine stays here: `docker exec db ping web.1.…`.
+      if (
+        !place &&
+        containers.some(({ Id, Names }) => (word.length > 2 && Id.startsWith(word)) || Names.includes(`/${word}`))
+      )
+        place = env;
+      continue;
+    }
+    const service = services.find(({ Spec }) => Spec.Name === name);
+    // A task on a node that is down stays in that state.
+    const running = tasks.filter(
+      ({ ServiceID, Status, DesiredState }) =>
+        ServiceID === service?.ID && Status.State === 'running' && DesiredState === 'running',
+    );
+    // A global service has a node's ID in place of the number.
+    const task = service?.Spec.Mode?.Global
+      ? (running.find(({ NodeID }) => NodeID === here) ?? running[0])
+      : running.find(({ Slot }) => Slot === Number(slot));
+    if (!task?.NodeID || tasks.some(({ ID }) => ID === id)) {
+      place ??= env;
+      continue;
+    }
+    const own = `${name}.${task.Slot || task.NodeID}.${task.ID}`;
+    const { Hostname } = (await manager.nodes.inspect(task.NodeID)).Description;
+    sayGuess({ process }, `# ${given} is a container of the script's author: here it is ${own} on ${Hostname}\n`);
+    args[at] = word.replace(given, own);
+    place ??= task.NodeID === here ? env : { ...env, DOCKER_HOST: `tcp://${Hostname}:2375` };
+  }
+  return { ...process, args, env: place ?? env };
+}

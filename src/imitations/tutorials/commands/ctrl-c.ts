@@ -1,0 +1,157 @@
+import type { Process, Program, Running } from '../../../simulation/unix';
+import { ofMachineMark } from '../../../simulation/unix/gnu';
+import { BrokenPipe, TextQueue } from '../../../simulation/unix/pipe';
+import { engineStream } from '../../../simulation/unix/programs/engine-socket';
+import type { Run } from '../../../simulation/unix/run-command';
+import { derive, finish } from '../../../simulation/unix/run-command';
+import { attached, compose, docker, lineOf, notDetached } from '../../../terminal/shell/docker-lines';
+import type { ShellMachine } from '../../../terminal/shell/machine';
+
+/** Milliseconds after which the shell presses Ctrl-C for most commands that end with nothing else. */
+export const ctrlCDelay = 60_000;
+
+/** Milliseconds after which it is pressed again, for containers that ignore it. */
+const forStubborn = 15_000;
+
+/** `docker exec` with its options and the container, in front of a command that runs there. */
+export const inside = new RegExp(
+  `${docker} (?:container )?exec (?:(?:-[a-z]*[euw]|--(?:detach-keys|env|env-file|user|workdir))[ =]\\S+ |-\\S+ )*\\S+ `,
+);
+
+const following = new RegExp(`${docker} (?:(?:container|service) )?logs (?:.* )?(?:-[a-z]*f|--follow )`);
+
+/** Commands that end only with Ctrl-C, and the milliseconds after which the shell presses it. */
+const endless: readonly (readonly [RegExp, number])[] = [
+  [following, ctrlCDelay],
+  [new RegExp(`${docker} (?:(?:system )?events (?!.*--until)|(?:container )?stats (?!.*--no-stream))`), ctrlCDelay],
+  [new RegExp(`${compose} logs (?:.* )?(?:-[a-z]*f|--follow )`), ctrlCDelay],
+  [new RegExp(`${compose} (?:events|stats(?!.* --no-stream)|watch) `), ctrlCDelay],
+  [/^watch (?:(?:-\S+|[\d.]+) )*(?:-g|--chgexit) /, 10 * ctrlCDelay],
+  [/^(?:ngrep|tcpdump|top|watch) /, ctrlCDelay],
+  [
+    new RegExp(`^curl (?!(?:.* )?(?:-[a-zA-Z]*m|--max-time))(?=.*(?:docker\\.sock|:237[56])).*${engineStream.source}`),
+    ctrlCDelay,
+  ],
+  [/^python3? -m (?:http\.server|SimpleHTTPServer) /, ctrlCDelay],
+  [/^tail (?!.*--pid\b)(?:.* )?(?:-[a-z0-9]*[fF]|--follow)/, ctrlCDelay],
+  [/^ping (?!(?:.* )?-[a-zA-Z]*[cw])/, ctrlCDelay],
+  [
+    new RegExp(`${compose} up (?!(?:.* )?(?:-[a-z]*d|--detach|--wait|--no-start|--abort-on|--exit-code-from))`),
+    10 * ctrlCDelay,
+  ],
+  [
+    new RegExp(`${docker} (?:container )?(?:(?:attach|run) ${notDetached}|${attached})|${compose} run ${notDetached}`),
+    10 * ctrlCDelay,
+  ],
+];
+
+/** Whether `docker exec` passes keys on to a terminal in the container. */
+const hasKeys = (argv: readonly string[]): boolean =>
+  / (?:-(?:it|ti)|-i -t|-t -i) /.test(inside.exec(lineOf(argv))?.[0] ?? '');
+
+function delayFor(argv: readonly string[]): number | undefined {
+  if (!/^(?:curl|docker(?:-compose)?|watch|ngrep|tcpdump|top|tail|ping|python3?)$/.test(argv[0] ?? ''))
+    return undefined;
+  const [exec = ''] = inside.exec(lineOf(argv)) ?? [];
+  const line = lineOf(argv).slice(exec.length);
+  // A program with a terminal may wait for keys, and a script presses none.
+  return endless.find(([pattern]) => pattern.test(line))?.[1] ?? (hasKeys(argv) ? 10 * ctrlCDelay : undefined);
+}
+
+/** A program by its number, among those that run in front of a shell. A script's only command has the shell's place. */
+function inFront(root: Running | undefined, pid: number): Running | undefined {
+  if (root?.process.pid === pid) return root;
+  for (const one of root?.front ?? []) {
+    const found = inFront(one, pid);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** Milliseconds between two looks at containers. */
+const between = 5_000;
+
+/** Waits while containers that a command names seem to end by themselves, for `most` milliseconds. A service's name stands for its tasks. */
+async function awaitPassing(
+  { clock, engine }: Pick<ShellMachine, 'clock' | 'engine'>,
+  words: readonly string[],
+  most: number,
+  signal: AbortSignal,
+): Promise<void> {
+  const named = async () =>
+    (await engine().lab.containers()).filter(({ id, name }) =>
+      words.some((word) => `${name}.`.startsWith(`${word}.`) || (word.length > 2 && id.startsWith(word))),
+    );
+  if (!(await named()).some(({ isPassing }) => isPassing)) return;
+  // A job's next task may be on its way, so one look isn't enough.
+  for (let [waited, misses] = [0, 0]; waited < most && misses < 2 && !signal.aborted; waited += between) {
+    misses = (await named()).some(({ state }) => state === 'running') ? 0 : misses + 1;
+    await clock.sleep(between, signal);
+  }
+}
+
+function trapAll(root: Running | undefined): void {
+  if (!root || root.front.length === 0) return;
+  root.process.signals.trap?.(2);
+  root.front.forEach(trapAll);
+}
+
+/**
+ * Ends a command in front that would go on for ever, as a reader of a tutorial does with Ctrl-C: the commands behind it have
+ * their turn. Where a person is at the machine, that is left to the person.
+ */
+export function withCtrlC(program: Program, machine: ShellMachine, shell: () => Running | undefined): Program {
+  const { clock } = machine;
+  /** Without `delay`, the reader waits for the program until it listens on a port. */
+  function* watched(process: Process, delay: number | undefined): Run {
+    const over = new AbortController();
+    // These commands read no input, and some print a summary at Ctrl-C.
+    const keys = delay === ctrlCDelay && hasKeys(process.argv) ? new TextQueue() : undefined;
+    const after = async (milliseconds: number): Promise<Running | undefined> => {
+      await clock.sleep(milliseconds, over.signal);
+      return over.signal.aborted ? undefined : inFront(shell(), process.pid);
+    };
+    const press = async (): Promise<void> => {
+      let running = await after(delay ?? ctrlCDelay);
+      if (running && following.test(lineOf(process.argv))) {
+        await awaitPassing(machine, process.argv.slice(2), 9 * ctrlCDelay, over.signal).catch(() => {});
+        running = over.signal.aborted ? undefined : running;
+      }
+      // `timeout` ends its command itself.
+      if (!running || process.ctrlCAfter === undefined) return;
+      try {
+        // `nsenter` runs its command with `docker exec`.
+        const words = process.argv.slice(
+          process.argv.includes(ofMachineMark) ? process.argv.indexOf(ofMachineMark) + 2 : 0,
+        );
+        process.stderr(`^C # "${words.join(' ')}" goes on until Ctrl-C is pressed, as here\n`);
+      } catch (error) {
+        if (!(error instanceof BrokenPipe)) throw error;
+      }
+      // The scripts around it go on, unless they have a trap.
+      trapAll(shell());
+      if (keys) keys.write('\x03');
+      else running.typed(2, 'forced');
+      (await after(forStubborn))?.typed(2, 'forced');
+    };
+    const listen: Process['listen'] = function (this: Process, port, answer) {
+      void press();
+      return process.listen!.call(this, port, answer);
+    };
+    if (delay !== undefined) void press();
+    try {
+      return yield* finish(
+        program,
+        derive(process, delay === undefined ? { listen } : { stdin: keys ?? process.stdin }),
+      );
+    } finally {
+      over.abort();
+      keys?.end();
+    }
+  }
+  return (process) => {
+    const delay = delayFor(process.argv);
+    const mayServe = process.listen && /^(?:node|python3?)$/.test(process.argv[0] ?? '');
+    return delay !== undefined || mayServe ? watched(process, delay) : program(process);
+  };
+}

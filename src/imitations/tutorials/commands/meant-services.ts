@@ -1,0 +1,60 @@
+// The service that a page's placeholder or command shows.
+import type { Service } from '../../../api';
+import { isPlaceholder } from '../pages/author-words';
+import { wordsOf } from '../pages/placeholders';
+
+/** The clients that images of servers have. */
+const servers = [
+  [/(?:^|\s)(?:psql|pg_\w+)\b/, /^(?:postgis|postgres|timescaledb)/],
+  [/(?:^|\s)(?:mysql|mariadb)(?:dump|-dump|admin)?(?:\s|$)/, /^(?:mariadb|mysql|percona)/],
+  [/(?:^|\s)mongo(?:sh|dump)?(?:\s|$)/, /^mongo(?:db)?$/],
+  [/(?:^|\s)redis-cli\b/, /^redis$/],
+  [/(?:^|\s)rabbitmqctl\b/, /^rabbitmq$/],
+] as const;
+
+/** The only service that a placeholder names, or whose image it names: `<web-container-id>`. */
+export function namedBy(word: string, services: readonly Service[]): Service | undefined {
+  const said = isPlaceholder(word) ? wordsOf(word).filter((one) => !/^(?:container|id|name|service)$/.test(one)) : [];
+  const only = (nameOf: (service: Service) => string) => {
+    const found = services.filter((one) => wordsOf(nameOf(one)).some((part) => said.includes(part)));
+    return found.length === 1 ? found[0] : undefined;
+  };
+  const spelled = (text: string) => ` ${wordsOf(text).join(' ')} `;
+  const isIn = (text: string, { Spec }: Service) => spelled(text).includes(spelled(Spec.Name));
+  // `<shop_web-container>` has the whole names of `shop_web` and `web`, and means the longer one.
+  const whole = services.filter((one) => isIn(word, one) && wordsOf(one.Spec.Name).some((part) => said.includes(part)));
+  const [longest, second] = whole.filter(({ Spec }) => whole.every((other) => isIn(Spec.Name, other)));
+  const rest = said.filter((one) => !wordsOf(longest?.Spec.Name ?? '').includes(one));
+  const namesMore = services.some(({ Spec }) => wordsOf(Spec.Name).some((part) => rest.includes(part)));
+  return (
+    (second || namesMore ? undefined : longest) ??
+    only(({ Spec }) => Spec.Name) ??
+    only(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Image?.split(':')[0] ?? '')
+  );
+}
+
+/** The only service whose image has a server's client that a command names, or is the image that an update gives it. */
+export function ofImageIn(command: readonly string[], services: readonly Service[]): Service | undefined {
+  const nameOf = (image = '') => /([^/:@]*)(?::[^/]*)?$/.exec(image.replace(/@.*/, ''))![1]!;
+  const line = command.join(' ');
+  const next = /--image[ =](\S+)/.exec(line)?.[1];
+  const server = servers.find(([client]) => client.test(line))?.[1];
+  const found = services.filter(({ Spec }) => {
+    const name = nameOf(Spec.TaskTemplate.ContainerSpec?.Image);
+    return next ? name === nameOf(next) : server?.test(name);
+  });
+  return found.length === 1 ? found[0] : undefined;
+}
+
+/** Whether a command in a container asks for a service by its name, as `curl web:8080` does. */
+export const isAskedFor = ({ Spec: { Name } }: Service, command: readonly string[]): boolean =>
+  command.slice(1).some((word) => /^(?:\w+:\/\/|tasks\.)?([\w-]+)(?:$|[:/])/.exec(word)?.[1] === Name);
+
+/** The only service that has all secrets which some commands read. */
+export function ofSecretsIn(commands: string, services: readonly Service[]): Service | undefined {
+  const read = commands.match(/\/run\/secrets\/[\w.-]+/g) ?? [];
+  const has = ({ Spec }: Service, path: string) =>
+    Spec.TaskTemplate.ContainerSpec?.Secrets?.some(({ File }) => [path, path.split('/').at(-1)].includes(File?.Name));
+  const found = services.filter((one) => read.length > 0 && read.every((path) => has(one, path)));
+  return found.length === 1 ? found[0] : undefined;
+}

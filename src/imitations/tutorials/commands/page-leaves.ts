@@ -1,0 +1,73 @@
+// `docker swarm leave` as pages write it: in the manager's shell, although a worker is meant.
+
+import type { EngineClient } from '../../../client/engine-client';
+import type { Process, Program } from '../../../simulation/unix';
+import type { Run } from '../../../simulation/unix/run-command';
+import { derive, finish } from '../../../simulation/unix/run-command';
+import { waitFor } from '../../../terminal/shell/wait-for';
+import { sayGuess } from '../notes';
+import { travels } from '../pages/machine-remarks';
+import { ofManager } from '../pages/step-machines';
+
+const anyWorker = '<worker>';
+
+/** For each `docker swarm leave` of a page, the nodes that the page removes next. */
+function leaversIn(page: string, countsForced: boolean): (readonly string[])[] {
+  const remarked = page.replace(/^([ \t]*#.*)\n(.*swarm leave .*)/gm, '$2 $1');
+  const lines = remarked.match(/^[ \t]*(?:\$ )?(?:sudo )?docker (?!(?:node (?:ls|list)|info|ps)\b).*/gm) ?? [];
+  const removed = (line = '') =>
+    /docker node (?:rm|remove)((?: +(?:\w[\w.-]*|<[^>]*>))+)/.exec(line)?.[1]?.match(/<.*?>|\S+/g) ?? [];
+  const isLeave = (line = '') => /docker swarm leave(?: +(?:-f|--force))?\s*(?:#|$)/.test(line);
+  const isForced = (line = '') => isLeave(line) && /leave +-/.test(line);
+  return lines.flatMap((line, at) => {
+    if (!isLeave(line) || (isForced(line) && !countsForced)) return [];
+    if (isForced(line) && /#.*(?:leader|manager|master)/i.test(line)) return [[]];
+    const [next = '', names] = [lines[at + 1], removed(lines[at + 1])];
+    // The last one of several machines is the manager. A manager's command shows that it has stayed.
+    return [names.length === 0 && isForced(line) && (isForced(next) || ofManager.test(next)) ? [anyWorker] : names];
+  });
+}
+
+/** Runs a page's `docker swarm leave` on the machines that it means. `nodeFor` gives the node that a word of `docker node rm` means. */
+export function onLeavers(
+  page: string,
+  engine: (host: string | undefined) => EngineClient,
+  nodeFor: (client: EngineClient, word: string) => Promise<string>,
+) {
+  const staysHere = !travels.test(page);
+  const leavers = leaversIn(page, staysHere);
+
+  /** On a manager, the command is meant for each worker that the page removes next. */
+  async function leaving({ env }: Process): Promise<readonly string[]> {
+    const client = engine(env.get('DOCKER_HOST'));
+    const names: string[] = [];
+    for (const word of leavers.shift() ?? []) {
+      const meant =
+        word === anyWorker ? await client.nodes.list() : [await client.nodes.inspect(await nodeFor(client, word))];
+      // A machine that the page has removed by force still has to leave.
+      const machines = word === anyWorker ? await client.lab.nodes() : [];
+      const removed = machines.find(({ ID, power }) => ID && power === 'on' && meant.every((one) => one.ID !== ID));
+      const worker = meant.find(({ Spec, Status }) => Spec.Role === 'worker' && Status.State === 'ready');
+      const name = removed?.Hostname ?? worker?.Description.Hostname;
+      if (name) names.push(name);
+    }
+    return [...new Set(names)];
+  }
+
+  return function* (program: Program, process: Process): Run {
+    if (process.argv.length > 3 && !staysHere) return yield* finish(program, process);
+    const names = yield* waitFor(leaving(process).catch(() => []));
+    let status = names.length === 0 ? yield* finish(program, process) : 0;
+    for (const name of names) {
+      sayGuess(
+        process,
+        process.argv.length > 3
+          ? `# The page goes on with this manager: ${name} leaves instead\n`
+          : `# A manager doesn't leave without --force: ${name}, which is removed next, leaves instead\n`,
+      );
+      const env = new Map(process.env).set('DOCKER_HOST', `tcp://${name}:2375`);
+      status = (yield* finish(program, derive(process, { env }))) || status;
+    }
+    return status;
+  };
+}

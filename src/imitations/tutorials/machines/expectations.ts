@@ -1,0 +1,59 @@
+import { ubuntuFor } from '../../../terminal/machine/ubuntu';
+import { withSourcesIn } from './called-scripts';
+import type { Expected, Given } from './expected';
+import { keptIn, soughtIn, workersIn } from './named-nodes';
+import {
+  dismissesOthers,
+  fittedTo,
+  lacksWorkers,
+  letsOthersJoin,
+  needsInit,
+  registryAddress,
+  returnAddress,
+} from './own-swarm';
+import { withMachinesOf, withOwnAddress } from './page-machines';
+import { standsBeside } from './side-servers';
+import { builtIn, pulledIn, startsRegistry } from './unbuilt-images';
+
+/** The machines that a script expects, and a note for its reader. `page` is its text where it was copied from a page. */
+export function expectedBy(script: string, page: string, given: Given): Expected & { readonly note?: string } {
+  const joinsOthers = letsOthersJoin(script);
+  const fitted = withMachinesOf(
+    page,
+    fittedTo(script, {
+      ...given,
+      workers: workersIn(script, page),
+      isBeside: (names) => standsBeside(names, script),
+      sought: soughtIn(script),
+      kept: keptIn(script),
+      builds: [...builtIn(page), ...pulledIn(page || script)],
+      hasRegistry: startsRegistry(script),
+      withSources: withSourcesIn(script),
+      joinsOwn: page === '' ? joinsOthers : /\bnode\.hostname ?==[\s\S]*\bswarm join /.test(page),
+      joinsByLogin: joinsOthers || /^ssh \S+\n(?:(?!exit$).*\n){0,20}?.*\bswarm join /m.test(script),
+      tokenHosts:
+        page.match(/(?<=\bssh .{0,80}[ @]|\bssh )[\d.]{7,15}(?= ["']?(?:sudo )?docker swarm join-token)/g) ?? [],
+      dismissesOthers: dismissesOthers(script),
+      ubuntu: ubuntuFor(script),
+      ...(given.isOpen && page === '' && needsInit(script) && { mayInit: { lacksWorkers: lacksWorkers(script) } }),
+      hasInnerNodes: /\bdocker run .*\bdind\b/.test(script),
+    }),
+  );
+  return withOwnAddress(registryAddress(script) ?? returnAddress(script), fitted);
+}
+
+/** Sentences for all differences between the machines that the user has asked for and those that the script gets. */
+export function notesOn(given: Given, { swarm, machine }: Expected, note: string | undefined): readonly string[] {
+  const nodes = typeof swarm.nodes === 'number' || swarm.nodes === given.swarm.nodes ? [] : swarm.nodes;
+  const fitted = nodes
+    .filter(({ name, address }) => address || (name && !note?.includes(name)))
+    .map(({ name, address }) => [name, address].filter(Boolean).join(' at '));
+  return [
+    note ??
+      (swarm.init !== given.swarm.init &&
+        'This script makes its swarm elsewhere: the usual machines begin without one'),
+    fitted.length > 0 && `The machines have names and addresses that fit this script: ${fitted.join(', ')}`,
+    swarm.cpus !== undefined &&
+      `This script stays on ${machine}, which gets ${swarm.cpus} processors and ${swarm.memoryGiB} GiB`,
+  ].flatMap((line) => line || []);
+}

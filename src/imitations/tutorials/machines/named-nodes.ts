@@ -1,0 +1,299 @@
+import type { Node, ServiceSpec } from '../../../api';
+import type { EngineClient } from '../../../client/engine-client';
+import type { UserFiles } from '../../../client/user-files/user-files';
+import { hasServiceSpec, routeOf } from '../../../client/user-files/user-files';
+import { closest } from '../../../formats/spelling';
+import type { Constraint } from '../../../simulation/swarm/constraint';
+import { nodeMatches, parseConstraints } from '../../../simulation/swarm/constraint';
+import { isCalled } from '../../../terminal/shell/engines';
+import { callsMachineTool } from '../pages/machine-calls';
+import { remarkedWorkers } from '../pages/machine-remarks';
+import { withoutPrompts } from '../pages/prompts';
+import { roleByName } from '../pages/roles';
+import { nodeRow } from '../pages/step-machines';
+import { isOnlyHere } from './unbuilt-images';
+
+/** Names that tutorials' machines have: `worker1`, `prod-db-2`, `swarm-manager`, `node-b`, `ip-10-0-0-7`. IDs have digits among their letters. */
+const usual =
+  /^(?:(?=[a-z])(?:(?:[a-z]*\d{0,3}|k[038]s)[._-])*[a-z]*\d{1,3}|(?:[a-z]+[_-])*(?:manager|master|leader|worker|slave)(?:\d*[_-](?:host|node|server|vm)|[_-]?(?:one|two|three))?|(?:[a-z]+[_-])+[a-e]|(?:manager|node|worker)[a-e])$/i;
+
+/** The domain behind such a name in a cloud or a company: `.ec2.internal`. */
+export const domain =
+  /(?:\.[a-z][\w-]*)*\.(?:com|example|home|internal|lab|lan|local|localdomain|net|org|test|[a-z]{2})$/;
+
+/** Tells that a script's machine was made when it first named it. */
+export const newMachine = (host: string): string => `# ${host} is a new machine of the simulation, with Docker\n`;
+
+/** The names that nodes begin with. */
+const unnamed = /^swarm-[1-9]\d*$/;
+
+/** Seconds within which a swarm knows a node by its new name. */
+const longest = 30;
+
+/** Names of nodes in a request: the one that it looks at, or those of a service's constraints. */
+function namesIn(method: string, path: string, body: unknown): readonly string[] {
+  const route = routeOf(path);
+  const asked = method === 'GET' ? /^\/nodes\/([^/]+)$/.exec(route)?.[1] : undefined;
+  if (asked !== undefined) return [asked];
+  return constrained(method, path, body, /\bnode\.hostname ?== ?([\w.-]+)/g);
+}
+
+/** The names in the constraints of one `form` that a request gives a service. */
+function constrained(method: string, path: string, body: unknown, form: RegExp): readonly string[] {
+  if (method !== 'POST' || !hasServiceSpec(routeOf(path))) return [];
+  return [...JSON.stringify(body ?? '').matchAll(form)].map(([, name]) => name!);
+}
+
+/** The constraints of a service, without those on a node's name. The engine refuses a service with a malformed one. */
+function otherConstraints(service: Partial<ServiceSpec> | undefined): readonly Constraint[] {
+  try {
+    const all = parseConstraints(service?.TaskTemplate?.Placement?.Constraints ?? []);
+    return all.filter(({ key }) => key.toLowerCase() !== 'node.hostname');
+  } catch {
+    return [];
+  }
+}
+
+/** The role that constraints ask for. */
+function roleIn(constraints: readonly Constraint[]): 'manager' | 'worker' | undefined {
+  const found = constraints.find(({ key, value }) => /^node\.role (?:manager|worker)$/i.test(`${key} ${value}`));
+  return found && (/^m/i.test(found.value) === (found.operator === '==') ? 'manager' : 'worker');
+}
+
+/** The names and addresses that a script puts into variables for workers, as in `WORKER_IPS=(10.0.0.2 10.0.0.3)`. */
+const assignedWorkers = (script: string): readonly string[] =>
+  [...script.matchAll(/\b\w*(?:worker|slave)\w*=(?:\([^)]*|"[^"\n]*|'[^'\n]*|\S+)/gi)].flatMap(
+    ([text]) => text.replace(/^\w+=|\$\{?\w+(?::?-)?|\w+@/g, ' ').match(/\w[\w.-]*/g) ?? [],
+  );
+
+/** Words that stand for no machine. */
+const isOther = /^(?:active|drain|pause|self|worker|manager)$|exist|node|name|such|missing|unknown|(?:^|-)id$/;
+
+/** Names with which a stack shows a task that finds no node, and a node's ID in the place of its name. */
+const isNoMachine =
+  /\b(?:bad|no|none|not)\b|^[_.-]|bogus|disabled|dummy|fake|ghost|impossible|invalid|never|nowhere|wrong|^\w{12}$(?<=\d.*)|^\w{25}$/i;
+
+/** Unusual names that several commands of a script have for a node, or that a page labels or promotes. A wrong name comes once. */
+function repeated(script: string, isPage: boolean): readonly string[] {
+  const commands = script
+    .replace(/(?<=\bdocker node ).*/g, (rest) => rest.replace(/(["'`]).*?\1|\$\(.*\)/g, '_'))
+    .matchAll(/\bdocker node (?:inspect|promote|ps|update) ([^|;&<>#\n]*)(?:$|#|\|(?!\|))/gm);
+  const names = [...commands]
+    .flatMap((one) => (isPage && / --label-add| promote /.test(one[0]) ? [one, one] : [one]))
+    .flatMap(([, words]) =>
+      words!.replace(/(?<!\S)(?:-f|--(?:availability|filter|format|label-\w+|role)) +\S+/g, '').split(/\s+/),
+    )
+    .filter((word) => /^[A-Za-z][A-Za-z\d.-]+$/.test(word));
+  // IDs have digits and no dash, and placeholders have capitals alone.
+  const isName = (name: string) =>
+    !isOther.test(name.toLowerCase()) && !/^(?:[a-z\d]*\d[a-z\d]*|[A-Z-]{3,}|XX)$/.test(name);
+  const isNumbered = (name: string) => /\d/.test(name) && usual.test(name.replace(domain, ''));
+  return names.filter((name, at) => names.indexOf(name) < at && isName(name) && !isNumbered(name));
+}
+
+/** Names that begin as workers in a script: it calls or lists them so, or promotes or removes them before it demotes them. */
+export function workersIn(script: string, page = ''): readonly string[] {
+  const lines = [...script.matchAll(/\bnode (?:promote|demote|rm|update .*?--role[ =](?:manager|worker))\b.*/g)];
+  const words = lines.map(([line]) => line.split(/[\s=;]+/));
+  const isDemoted = (name: string) =>
+    words.find((line) => line.includes(name))!.some((word) => /^(?:demote|worker)$/.test(word));
+  const changed = words.flat().filter((name) => usual.test(name) && !isDemoted(name));
+  const listed = [...page.matchAll(nodeRow)].flatMap(([, name, ofManager]) => (ofManager ? [] : name!));
+  const remarked = remarkedWorkers(withoutPrompts(page));
+  return [...changed, ...listed, ...remarked, ...assignedWorkers(script), ...repeated(script, page !== '')].filter(
+    (name) => roleByName(name) === undefined,
+  );
+}
+
+/** The numbered nodes that a script looks for in a list, as with `docker node ls | grep worker2` or a filter of tasks, before it works with one, where no machines join. */
+export function soughtIn(script: string): readonly string[] {
+  if (/\bswarm join /.test(script) || callsMachineTool.test(script)) return [];
+  if (!/\bdocker node (?:inspect|promote|ps|update)\b|\bnode\.(?:hostname|id) ?==|\bnode=/.test(script)) return [];
+  const lists = script.matchAll(
+    /\bdocker (?:node ls\b.*(?:\bgrep (?:-\w+ )*|\bname=)|(?:service|stack) ps .*[ "'=]node=)["'^]*\$?\{?([\w.-]+)/g,
+  );
+  const assigned = (word: string) =>
+    /^\w+$/.test(word) ? new RegExp(`\\b${word}=["']?(?:\\$\\{\\w+:-)?([\\w.-]+)`).exec(script)?.[1] : undefined;
+  return [...lists].map(([, word]) => assigned(word!) ?? word!).filter((name) => /\d$/.test(name) && usual.test(name));
+}
+
+/** The names that nodes begin with, as far as a script or its stack files use them. */
+export const keptIn = (script: string): readonly string[] => script.match(/(?<![\w.]|\w-)swarm-\d+(?![\w-])/g) ?? [];
+
+/** The node that gets a name: if possible one of the name's address, number or letter, else a worker. */
+function nodeFor(name: string, nodes: readonly Node[], role = roleByName(name), among = nodes): Node | undefined {
+  const free = among.filter(
+    ({ Spec, Description, Status }) =>
+      unnamed.test(Description.Hostname ?? '') && Status.State === 'ready' && Spec.Role === (role ?? Spec.Role),
+  );
+  const letter = /(?:[_-]|node|manager|worker)([a-e])$/i.exec(name)?.[1];
+  const number = letter ? Number.parseInt(letter, 16) - 9 : Number(/\d*$/.exec(name)![0]);
+  const byAge = nodes.toSorted((a, b) => Date.parse(a.CreatedAt) - Date.parse(b.CreatedAt));
+  // The numbers of machines that a script has brought begin behind those of the simulation's own.
+  const isOfOthers = nodes.every(({ Status }) => !Status.Addr?.startsWith('192.168.99.'));
+  const alike = isOfOthers ? byAge[number - 1]?.Description.Hostname : `swarm-${number}`;
+  return (
+    free.find(({ Status }) => name === `ip-${Status.Addr?.replaceAll('.', '-')}`) ??
+    free.find(({ Description }) => Description.Hostname === alike) ??
+    free.find(({ Status }) => Status.Addr?.endsWith(`.${/\d{2,3}$/.exec(name)?.[0]}`)) ??
+    free.find(({ Spec }) => Spec.Role === (role ?? 'worker'))
+  );
+}
+
+/** Whether a name is that of a node, with one wrong letter within its last word. Another end means another machine. */
+function isMisspelt(name: string, nodes: readonly Node[]): boolean {
+  const [, before = '', end] = /^(.*?)[a-z]{5,}([a-z][^a-z]*)$/i.exec(name) ?? [];
+  if (end === undefined) return false;
+  const names = nodes.map(({ Description }) => Description.Hostname ?? '');
+  const alike = names.filter((one) => one.startsWith(before) && one.endsWith(end));
+  return closest(name, alike, 1) !== undefined;
+}
+
+/** Gives the nodes of a swarm the names that a script of another author has for them. */
+export class NamedNodes {
+  constructor(
+    private readonly client: EngineClient,
+    private readonly sleep: (milliseconds: number) => Promise<void>,
+    private readonly say: (text: string) => void,
+    private readonly workers: readonly string[] = [],
+    /** Whether a new node joins for a name when all have one. */
+    private readonly mayAdd = true,
+    /** Names that nodes get at the first request about any node. It empties this list. */
+    private readonly sought: string[] = [],
+    /** Names that nodes keep, as the script uses them. It adds those of constraints. */
+    private readonly kept = new Set<string>(),
+  ) {}
+
+  /** The nodes that may get another name. The script's own machine always may: it has the script's files. */
+  #open(nodes: readonly Node[]): readonly Node[] {
+    return nodes.filter(({ Description: { Hostname = '' } }) => Hostname === 'swarm-1' || !this.kept.has(Hostname));
+  }
+
+  #nodeFor(name: string, nodes: readonly Node[], role?: 'manager' | 'worker', among = nodes): Node | undefined {
+    return nodeFor(name, nodes, role, this.#open(among));
+  }
+
+  readonly before: UserFiles['before'] = async (method, path, body) => {
+    for (const name of constrained(method, path, body, /\bnode\.hostname ?[=!]= ?([\w.-]+)/g)) this.kept.add(name);
+    const names = [
+      ...(method !== 'DELETE' && routeOf(path).startsWith('/nodes') ? this.sought.splice(0) : []),
+      ...namesIn(method, path, body),
+    ];
+    const isStack = names.length > 0 && JSON.stringify(body ?? '').includes('com.docker.stack.namespace');
+    for (const name of names) {
+      // A stack file is written for a swarm that has its machines, whatever they are called.
+      const isOfStack = isStack && !isOther.test(name) && !isNoMachine.test(name);
+      if (usual.test(name.replace(domain, '')) || this.workers.includes(name) || isOfStack)
+        await this.give(name, body as Partial<ServiceSpec> | undefined);
+    }
+    for (const name of constrained(method, path, body, /\bnode\.hostname ?!= ?([\w.-]+)/g)) {
+      if (!usual.test(name.replace(domain, '')) || isNoMachine.test(name) || /exist/.test(name)) continue;
+      // A service that avoids a node needs another one, and no new one.
+      const members = await this.client.nodes.list().catch(() => []);
+      if (members.length > 1 && this.#nodeFor(name, members)) await this.give(name);
+    }
+  };
+
+  /** This machine's node, where that has no name of the script yet, and an image that is in no registry. */
+  async #builderOf(image: string | undefined, members: readonly Node[]): Promise<Node | undefined> {
+    const found = image && (await this.client.images.list()).find(({ RepoTags }) => RepoTags?.includes(image));
+    if (!found || !(await isOnlyHere(this.client, image, found))) return undefined;
+    const { NodeID } = (await this.client.system.info()).Swarm;
+    return this.#open(members).find(({ ID, Description }) => ID === NodeID && unnamed.test(Description.Hostname ?? ''));
+  }
+
+  /**
+   * Whether a name means a node that has no name of the script yet: a worker, unless a new machine `joins` as a manager. A script that
+   * has made services or named a node before it `hasMet` any machine is on its manager already, and means any node of that swarm. So does one that
+   * asks the machine for a page, as it `serves`.
+   */
+  async hasFree(name: string, joins: boolean, hasMet: boolean, serves: boolean): Promise<boolean> {
+    const members = await this.client.nodes.list().catch(() => []);
+    const node = this.#nodeFor(name, members);
+    // A new node answers for the services when all others have their names.
+    if (!node) return serves && this.mayAdd && members.length > 0 && (await this.client.services.list()).length > 0;
+    if (members.length === 1 && !serves) return false;
+    if (!hasMet && members.some(({ Description }) => !unnamed.test(Description.Hostname ?? ''))) return true;
+    return (
+      (!joins && node.Spec.Role === 'worker') || ((serves || !hasMet) && (await this.client.services.list()).length > 0)
+    );
+  }
+
+  /**
+   * Gives the name of a machine of docker-machine to a node that has none yet, and makes a manager of it where the script needs one.
+   * The first name without a role or a higher number means the leader. Gives whether there was such a node.
+   */
+  async giveMachine(name: string, managers: readonly string[]): Promise<boolean> {
+    const { nodes } = this.client;
+    const members = await nodes.list().catch(() => []);
+    const role = managers.includes(name) ? 'manager' : this.workers.includes(name) ? 'worker' : roleByName(name);
+    const leader =
+      role === 'worker' || /(?:[2-9]|[1-9]\d)$/.test(name) ? undefined : this.#nodeFor('', members, 'manager');
+    const node = leader ?? this.#nodeFor(name, members, 'worker');
+    if (!node) return false;
+    if (role === 'manager' && !leader) {
+      await nodes.update(node.ID, node.Version.Index, { ...node.Spec, Role: role });
+      this.say(`# ${node.Description.Hostname} is a manager from now on, as this script needs\n`);
+    }
+    await this.#rename(node.Description.Hostname!, name);
+    return true;
+  }
+
+  /** The name of the oldest worker that isn't `taken`, where the swarm has services. */
+  async workerBeside(taken: readonly string[]): Promise<string | undefined> {
+    const members = await this.client.nodes.list().catch(() => []);
+    if (members.length < 2 || (await this.client.services.list()).length === 0) return undefined;
+    return members
+      .filter(({ Spec, Status }) => Spec.Role === 'worker' && Status.State === 'ready')
+      .sort((a, b) => Date.parse(a.CreatedAt) - Date.parse(b.CreatedAt))
+      .map(({ Description }) => Description.Hostname!)
+      .find((name) => !taken.includes(name));
+  }
+
+  /** Gives a name to a node, if none has it. That node is to run `service`. */
+  async give(name: string, service?: Partial<ServiceSpec>): Promise<void> {
+    const { lab, nodes } = this.client;
+    if ((await lab.nodes()).some((machine) => isCalled(machine, name))) return;
+    // The engine itself says so when this machine isn't a manager.
+    const members = await nodes.list().catch(() => []);
+    // A node stays in its swarm when its machine is gone.
+    const isMember = members.some(({ Description }) => Description.Hostname === name);
+    if (members.length === 0 || isMember || isMisspelt(name, members)) return;
+    // A login gave a machine its name without the domain.
+    const short = members.find(({ Description }) => Description.Hostname === name.replace(domain, ''));
+    const constraints = otherConstraints(service);
+    const role = roleByName(name) ?? roleIn(constraints) ?? (this.workers.includes(name) ? 'worker' : undefined);
+    const fitting = members.filter((one) => nodeMatches(constraints, { ...one, Role: one.Spec.Role }));
+    const image = service?.TaskTemplate?.ContainerSpec?.Image;
+    // A script runs the images that it builds on its own machine, unless a name plainly means another one.
+    const builder = role === 'worker' || /[2-9]$/.test(name) ? undefined : await this.#builderOf(image, members);
+    const fit =
+      this.#nodeFor(name, members, role, fitting) ??
+      (fitting.length < members.length ? this.#nodeFor(name, members, role ?? 'manager', fitting) : undefined);
+    // No node fits a label that the script adds later.
+    const node =
+      short ?? (builder && (!fit || fitting.includes(builder)) ? builder : (fit ?? this.#nodeFor(name, members, role)));
+    // A swarm that has a second or third manager has a first one, too.
+    const isFurther =
+      this.mayAdd && !short && node?.ManagerStatus?.Leader && /(?:manager|master)[_-]?0*[2-7]$/i.test(name);
+    const free = isFurther ? undefined : node?.Description.Hostname;
+    if (free !== undefined) return this.#rename(free, name);
+    if (!this.mayAdd) return;
+    await lab.addNode({ name, join: true, role: role ?? 'worker' });
+    this.say(newMachine(name));
+    await this.#known(name);
+  }
+
+  async #rename(free: string, name: string): Promise<void> {
+    await this.client.lab.storeFiles(free, { '/etc/hostname': `${name}\n` });
+    this.say(`# ${free} is called ${name} from now on, as in this script\n`);
+    await this.#known(name);
+  }
+
+  /** Waits until the swarm knows a node by a name. */
+  async #known(name: string): Promise<void> {
+    const isKnown = async () =>
+      (await this.client.nodes.list()).some(({ Description }) => Description.Hostname === name);
+    for (let second = 0; second < longest && !(await isKnown()); second++) await this.sleep(1_000);
+  }
+}

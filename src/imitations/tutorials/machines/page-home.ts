@@ -1,0 +1,43 @@
+// A page whose first prompt shows `~` begins in its author's home folder.
+
+import os from 'node:os';
+import { homeFolder } from '../../../client/node/home';
+import { homeOf } from '../../../client/user-files/machine-disk';
+import { shownPath } from '../../../client/user-files/node/disk';
+import { isUserPath } from '../../../client/user-files/node/terminal-files';
+import type { Files } from '../../../simulation/unix/files';
+import { callsMachineTool } from '../pages/machine-calls';
+import { stepsOf } from '../pages/page-steps';
+import { withFolder } from './vagrant';
+
+export interface Home {
+  readonly user: string;
+  readonly path: string;
+}
+
+/** The user of such a prompt, where the page also names that folder on that machine, and doesn't make machines from there. */
+function userAtHome(page: string): string | undefined {
+  const steps = stepsOf(page).filter(({ prompt }) => prompt === 'machine');
+  const [, user, folder] = /^[ \t]*\[?(\w[\w-]*)@[\w.-]+[: ]([^\s\]$#]*)/m.exec(page) ?? [];
+  if (folder !== '~' || !steps[0]?.login.startsWith(`${user}@`)) return undefined;
+  const typed = steps.flatMap(({ host, command }) => (host === steps[0]!.host ? command : [])).join('\n');
+  // Hidden files are settings, which pages don't reach from the current folder.
+  const home = `(?:~|\\$\\{?HOME\\}?|${homeOf(user!)})`;
+  const isNamed = new RegExp(`(?<=[\\s="'])${home}(?![\\w-]|/\\.)`).test(typed);
+  return isNamed && !callsMachineTool.test(typed) ? user : undefined;
+}
+
+/** The author's home folder, where a page begins there and it isn't a real folder of the user's. */
+export function homeOfPage(page: string, cwd: string): Home | undefined {
+  const user = userAtHome(page);
+  if (user === undefined) return undefined;
+  const folders = [cwd, os.tmpdir(), homeFolder(), process.env.HOME ?? cwd].map((folder) => shownPath(folder));
+  return isUserPath(homeOf(user), folders) ? undefined : { user, path: homeOf(user) };
+}
+
+/** Files in which that home shows a real folder and keeps what is written, as after a login. Logins from there show the real one, too. */
+export function withHome(files: Files, { user, path }: Home, folder: string): Files {
+  const showAtHome = (one: string) => files.showAtHome?.(one, folder);
+  showAtHome(user);
+  return { ...files, ...(files.elsewhere && { elsewhere: withFolder(files.elsewhere, folder, path) }), showAtHome };
+}

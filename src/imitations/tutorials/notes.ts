@@ -1,0 +1,19 @@
+import type { Process } from '../../simulation/unix';
+import type { Cli } from '../../terminal/docker/cli';
+import { outsideOf } from '../../terminal/tools/own-machine';
+
+export type Say = (line: string) => void;
+
+/** Makes the function that announces a shell's guesses: each one once, and the first with the way to do without them. */
+export function guessNotes(print: Say): Say {
+  const said = new Set<string>();
+  return (line) => {
+    if (said.has(line)) return;
+    print(said.size === 0 ? line.replace(/\n$/, ' (a guess: swarmscope sh --strict makes none)\n') : line);
+    said.add(line);
+  };
+}
+
+/** Announces a guess on the shell's own standard error, so that a script can neither hide nor capture the line. */
+export const sayGuess = (asker: Process | Pick<Cli, 'process'>, line: string): void =>
+  ('process' in asker ? asker.process : outsideOf(asker)).guesses?.say?.(line);

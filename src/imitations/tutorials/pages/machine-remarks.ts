@@ -1,0 +1,301 @@
+// A page without prompts says in remarks which machine a command is for, as in `# on worker1`.
+import { singleQuoted } from '../../../formats/words';
+import { callsOthers } from './machine-calls';
+import { withQuotedPlaceholders } from './placeholders';
+import { ofManager } from './step-machines';
+import { mistakeOf } from './typed-lines';
+
+const pattern = (source: string, flags = ''): RegExp => new RegExp(source, `i${flags}`);
+
+/** The name of another manager than the first. */
+const furtherManager = pattern('(?:manager|master|mgr)[_-]?0?[2-9]\\b', 'g');
+/** That name, a worker's name, or the word for a worker in the languages of most pages. */
+const ofWorker = pattern(
+  `(?:swarm-)?(?:${furtherManager.source}|wrk\\d|(?:worker|slave)(?:[ _-]?node)?(?:[ _-]?\\d{1,2})?)|node[_-]?0?[2-9]|other nodes?|trabajador|工作[节節]|워커|ワーカー|рабоч`,
+  'g',
+);
+const place = pattern(
+  '(?:(?:^|[\\s(])(?:at|auf|en|from|in|na|no|on|sur|trên|на)\\s+(?:\\S+\\s+){0,3}|在\\s*)@|@\\s*(?:노드|에서|[节節上で側]|ノード)',
+);
+/** The words with which a remark sends its reader to a machine. */
+const goTo = '(?:connect|go|log ?in|ssh|switch)(?: back)? (?:in|on)?to +';
+const sending = pattern(`^\\W*(?:(?:next|now|then)\\W+)?${goTo}(?:the )?@s?(?![\\w-]|[:./]\\w)`);
+const ofSeveral = pattern(
+  '\\b(?:all|ambos|both|each|every|nodes|todos|tous|workers)\\b|所有|各|分别|모든|각 |всех|каждо',
+);
+const ofManagers = pattern('manager|master|leader|管理|매니저|マネージャ|менеджер');
+
+/** Commands that are about the machine that runs them, and give no prompt. */
+export const ofOneMachine =
+  /^(?:sudo +)?(?:docker (?:(?:container )?(?:kill|logs|ls|ps|rm|stop)|images|info|(?:network|volume) (?:inspect|ls)|swarm leave)\b|hostname(?= -|$)|systemctl \w+ docker|service docker \w+|(?:halt|init [06]|reboot|poweroff|shutdown)\b)[^\\#]*(?<![|&])$/;
+const join = /^(?:sudo +)?docker swarm join .*[^\\]$/;
+const continuedJoin = /(?<=^[ \t]*(?:sudo +)?docker swarm join )(?:[^#\n]*\\\n)+/gm;
+const renaming =
+  /^(?:sudo +)?hostnamectl +(?:--static +)?(?:set-)?hostname +(?:--static +)?["']?(\w[\w.-]*)["']?(?: +--static)?$/;
+/** A page with such commands goes to its machines itself. */
+export const travels = new RegExp(
+  String.raw`^(?!\s*#).*(?:\b(?:dind|DOCKER_HOST|docker context)\b|${callsOthers.source})`,
+  'm',
+);
+
+/** A line's command and its remark. */
+function partsOf(line: string): readonly [command: string, remark: string | undefined] {
+  const [, command = line, remark] = /^(.*?)(?:^|\s)#+([^'"]*)$/.exec(line) ?? [];
+  return [command.trim(), remark];
+}
+
+/** The pattern of `ofWorker`, and of the `named` machines that have joined. */
+const ofWorkerOr = (named: readonly string[]): RegExp =>
+  pattern(
+    [...named.map((name) => `(?<![\\w-])${name.replaceAll('.', '\\.')}(?![\\w-])`), ofWorker.source].join('|'),
+    'g',
+  );
+
+/** The workers and further managers that a remark names, unless it may mean the first manager too. */
+const workersIn = (remark: string, named: readonly string[]): readonly string[] =>
+  ((!isFirstManager(remark) && remark.match(ofWorkerOr(named))) || [])
+    .map((name) => name.toLowerCase().replace(/ node| /g, ''))
+    .map((name) => named.find((one) => one.toLowerCase() === name) ?? name);
+
+/** Words that may stand before a machine's name, where a remark gives the place of a command. */
+const beforeName = pattern(
+  `^\\W*(?:(?:and|command|execute|following|it|next|now|run|step \\d+|the|then|this)\\W+)*(?:(?:at|auf|en|in|na|no|on|sur|на) +|在 *|${goTo})?(?:(?:host|machine|node|server|the|vm|worker)[ :(]+)*`,
+);
+const hostName = /[a-z](?:[\w.-]*[a-z\d])?/gi;
+const listOfNames = pattern(`^${hostName.source}(?:(?: *[,&/] *|,? and )${hostName.source})*`);
+/** Words that look like the names of machines. The simulation's own machines keep theirs. */
+const isOther =
+  /^(?:(?:arm|centos|debian|demo|ec|ens|eth|example|exercise|ipv|lab|option|part|rhel|step|swarm-|task|ubuntu|v|x)\d[\d._]*|active|all|docker|drain|host|node|swarm|the|this|workers?)$/i;
+
+/** The words of a page's commands for nodes. */
+const usedIn = (page: string): readonly string[] =>
+  (page.match(/(?<=\bdocker node \w+ )[^#|;\n]*|(?<=\bnode\.hostname ?[=!]= ?)[\w.-]+/g) ?? []).flatMap((one) =>
+    one.split(/\s+/),
+  );
+
+/** A machine's name in a line of `/etc/hosts`, where it ends with a number. */
+const givenName = /(?<=^(?:\d{1,3}\.){3}\d{1,3}[ \t]{1,20})[a-z][\w-]*\d(?=[ \t]*$)/gim;
+
+const isFirstManager = (word: string): boolean => ofManagers.test(word.replace(furtherManager, ''));
+
+/** The machines that a remark begins with. A name ends with a number, or the page has it as that of a node. */
+function machinesIn(remark: string, page: string): readonly string[] {
+  const text = remark.replace(beforeName, '');
+  // The first machine is the one that has made the swarm: `# node1 is the manager`.
+  if (/^\S*[^\s\d]0*1\W+(?:is )?(?:the )?(?:leader|manager|master)/i.test(text)) return [];
+  const list = listOfNames.exec(text)?.[0] ?? '';
+  // The subject of a sentence needn't be the command's place: `# node1 prints this command`.
+  if (text === remark.replace(/^\W*/, '') && /^ +(?!join)[a-z]/i.test(text.slice(list.length))) return [];
+  const words = list.match(hostName) ?? [];
+  const used = [...usedIn(page), ...(page.match(givenName) ?? [])];
+  return words
+    .filter((word) => !isOther.test(word) && !isFirstManager(word))
+    .flatMap(
+      (word) =>
+        used.find((one) => one.toLowerCase() === word.toLowerCase()) ??
+        (/^[a-z][a-z\d-]*\d$/i.test(word) ? word.toLowerCase() : []),
+    );
+}
+
+/** The machines that the nearest remark names, behind a line or above it up to an empty line or a command of a manager. */
+function machinesAt(lines: readonly string[], index: number): readonly string[] {
+  for (let at = index; lines[at]?.trim(); at--) {
+    const [command, remark = ''] = partsOf(lines[at]!);
+    if (at < index && /\bdocker (?:node|service|stack|swarm) (?!join )/.test(command)) break;
+    const names = machinesIn(remark, lines.join('\n'));
+    if (names.length > 0) return names;
+  }
+  return [];
+}
+
+/** Each line's command, with the remark behind it or right above it. */
+const remarkedIn = (lines: readonly string[]): readonly (readonly [command: string, remark: string])[] =>
+  lines
+    .map(partsOf)
+    .map(([command, behind], at, all) => [command, behind ?? (all[at - 1]?.[0] === '' ? all[at - 1]![1] : '') ?? '']);
+
+/** The name in a remark such as `# on swarm-manager`, unless the page's commands have another one for that machine. */
+function managerIn(remark: string, page: string): readonly string[] {
+  const name = /^\W*on (?!.*-(?:host|machine|node|server|side|vm)\W*$)([a-z]+(?:-[a-z\d]+)+|[a-z]+\d+)\W*$/.exec(
+    remark.toLowerCase(),
+  )?.[1];
+  const isOnly = usedIn(page).every((one) => one === name || !/^[\w-]+$/.test(one) || !isFirstManager(one));
+  return name && isFirstManager(name) && isOnly ? [name] : [];
+}
+
+/**
+ * The name of the machine that makes the swarm at line `init`: that of the remark there. Where all joins have names, it may also be
+ * another one behind "on" at a manager's command.
+ */
+function leaderIn(lines: readonly string[], init: number): string | undefined {
+  const [parts, page] = [remarkedIn(lines), lines.join('\n')];
+  const joined = parts.flatMap(([command], at) => (/\bswarm join /.test(command) ? [machinesAt(lines, at)] : []));
+  const areNamed = joined.length > 0 && joined.every((names) => names.length > 0);
+  for (const [at, [command, remark]] of parts.entries()) {
+    if (at !== init && !(at > init && areNamed && ofManager.test(command) && /^\W*on /i.test(remark))) continue;
+    const [name, second] = [...machinesIn(remark, page), ...managerIn(remark, page)];
+    if (name && !second && !command.includes(name) && (at === init || !joined.flat().includes(name))) return name;
+  }
+  return undefined;
+}
+
+/** Whether a remark names a worker as the place of a command: with "on" or its Chinese, Japanese or Korean ending, or alone. */
+function isPlace(remark: string, named: readonly string[]): boolean {
+  const text = remark.replace(ofWorkerOr(named), '@');
+  if (/\b(?:not|never)\b|n't|@s? (?:container|service)/i.test(text)) return false;
+  return (
+    place.test(text) ||
+    sending.test(text) ||
+    /^\W*@s?(?:[ -](?:host|machine|node|side)s?)?(?:\s*:|[\s)\]=-]*$)/i.test(text)
+  );
+}
+
+/** The machine for a worker's name: the one that a page removes after it has left, else one of the `named` that have joined. */
+function machineFor(name: string, remark: string, later: readonly string[], named: readonly string[]): string {
+  const next = later.slice(1).find((line) => /\bdocker (?:node (?:rm|remove)|swarm leave)/.test(line));
+  const removed = /\bnode (?:rm|remove) (?:-\S+ )*([a-z][a-z-]*\d{1,2})$/i.exec(next ?? '')?.[1];
+  const number = /\d+$/.exec(name)?.[0] ?? (/\b(?:second|2nd)\b/i.test(remark) ? '2' : undefined);
+  if (removed && (number === undefined || later[0]!.includes('swarm leave'))) return removed;
+  if (named.includes(name) || name.startsWith('node')) return name;
+  const workers = named.filter((one) => !one.match(furtherManager));
+  return workers[Number(number ?? 1) - 1] ?? (/\d$/.test(name) ? name : `worker${number ?? 1}`);
+}
+
+/** A login for one command, after which the page is back on its own machine. */
+const visit = /^(?:sudo +)?ssh +[\w.@-]+ +[^\s#-](?!.*\bswarm (?:init|join) )/;
+
+/** How many of a page's lines are typed on its own machine. */
+function ownCount(lines: readonly string[]): number {
+  const count = lines.findIndex((line) => travels.test(line) && !visit.test(line));
+  return count < 0 ? lines.length : count;
+}
+
+/**
+ * The workers with unusual names that remarks give as the place of a command, as in `# on docker-node2`, and never at a manager's
+ * command or beside the word for one. A name that ends with 0 or 1 may be the manager's, unless another remark says `on the manager`.
+ */
+export function remarkedWorkers(page: string): readonly string[] {
+  const lines = page.split('\n');
+  const parts = remarkedIn(lines).filter(([command, remark]) => command !== '' && remark !== '');
+  const ofLeaders = parts.flatMap(([command, remark]) =>
+    ofManager.test(command) || /\bswarm init\b/.test(command) || ofManagers.test(remark) ? remark.toLowerCase() : [],
+  );
+  const leaders = new Set(ofLeaders.flatMap((remark) => remark.match(hostName) ?? []));
+  const hasManager = ofLeaders.some((remark) => /^\W*on /.test(remark) && isFirstManager(remark));
+  const isWorker = (name: string, remark: string) =>
+    place.test(remark.toLowerCase().replace(name.toLowerCase(), '@')) &&
+    name.replace(ofWorker, '') !== '' &&
+    !leaders.has(name.toLowerCase()) &&
+    !page.includes(`--name ${name}`) &&
+    (hasManager || /worker|slave|[2-9]$/i.test(name));
+  const names = remarkedIn(lines.slice(0, ownCount(lines))).flatMap(([command, remark]) =>
+    ofOneMachine.test(command) ? machinesIn(remark, page).filter((name) => isWorker(name, remark)) : [],
+  );
+  return [...new Set(names)];
+}
+
+/** A page that lists a host name for each machine before its first login, without the lines for the other machines. */
+function withFirstName(page: string): string {
+  const end = page.search(travels);
+  const before = page.slice(0, end);
+  if (/\bswarm init\b[\s\S]*\b(?:set-|hostnamectl )hostname /.test(before)) return page;
+  const lines = before.split('\n');
+  const names = lines.map((line) => renaming.exec(partsOf(line)[0])?.[1]);
+  const own = names.find(Boolean);
+  return lines.map((line, at) => (names[at] && names[at] !== own ? ':' : line)).join('\n') + page.slice(end);
+}
+
+/**
+ * The commands of a page, each on the worker that its remark names. A remark in a line of its own holds up to the next
+ * other command or empty line, and none holds behind a login. One join for several workers comes twice, and further host names go to the next machines.
+ */
+export function withRemarkedMachines(page: string): string {
+  const isBuiltHere = /\bswarm init\b[\s\S]*\bswarm join /.test(page.slice(0, Math.max(0, page.search(travels))));
+  if (
+    travels.test(page) &&
+    !isBuiltHere &&
+    /\b(?:swarm (?:init|join)|(?:set-|hostnamectl )hostname)\s/.test(`${page}\n`)
+  )
+    return withFirstName(page);
+  const lines = page.replace(continuedJoin, (whole) => whole.replace(/\s*\\\n\s*/g, ' ')).split('\n');
+  const commands = lines.map((line) => partsOf(line)[0]);
+  const init = commands.findIndex((command) => /\bdocker swarm init\b/.test(command));
+  const joins = commands.filter((command) => /\bdocker swarm join /.test(command));
+  const hostNames = [...new Set(commands.slice(0, Math.max(0, init)).flatMap((one) => renaming.exec(one)?.[1] ?? []))];
+  const hasNodes = /\bdocker (?:node|service|stack|swarm) /.test(page);
+  const ofLeader = [...hostNames, ...machinesAt(lines, init).slice(0, 1)];
+  const named: string[] = [];
+  const unjoined = remarkedWorkers(page).filter((name) => name !== hostNames[0]);
+  const end = ownCount(lines);
+  let joined = 0;
+  let above: string | undefined;
+  /** The lines before this one are whole commands. */
+  let begin = 0;
+  const changed = (command: string, remark: string | undefined, index: number): string | undefined => {
+    const number = index < init ? hostNames.indexOf(renaming.exec(command)?.[1] ?? '') + 1 : 0;
+    if (number > 1 && joins.length > 0) return `ssh swarm-${number} ${command}`;
+    if (
+      index === init &&
+      /^(?:sudo +)?docker /.test(command) &&
+      !/\b(?:set-|hostnamectl )hostname |\bswarm-1\b/.test(page)
+    ) {
+      const name = leaderIn(lines, init);
+      if (name) return `sudo hostnamectl set-hostname ${name}; ${withQuotedPlaceholders(command)}`;
+    }
+    const known = named.length > 0 || join.test(command) ? named : unjoined;
+    const [worker, second] = workersIn(remark ?? '', known);
+    if (join.test(command) && index > init && init >= 0) {
+      const isNew = (name: string) => hostNames.length <= 1 && !ofLeader.includes(name) && !named.includes(name);
+      const given = machinesAt(lines, index).filter(isNew);
+      const areSeveral = worker && (second || ofSeveral.test(remark!));
+      if (areSeveral && given.length < 2 && joins.length === 1) return `${command}; ${command}`;
+      if (!areSeveral && given.length === 0 && worker && /\d$/.test(worker) && isNew(worker)) given.push(worker);
+      const names = joins.length === 1 ? given : given.slice(0, 1);
+      named.push(...names);
+      const renamed = (name: string, at: number) =>
+        `ssh swarm-${joined + at + 2} sudo hostnamectl set-hostname ${name}; ${withQuotedPlaceholders(command)}`;
+      return names.map(renamed).join('; ') || undefined;
+    }
+    if (worker === undefined) return undefined;
+    if (worker.match(furtherManager) && (second || !named.includes(worker))) return undefined;
+    // An application may have a worker, too.
+    const hasWorkers = joined > 0 || (init < 0 && hasNodes);
+    // Pages show that a worker doesn't list the nodes: below a remark, or behind its join and then again on the manager.
+    const isRepeated = commands[index + 2] === command && !commands[index + 1] && isFirstManager(lines[index + 1]!);
+    const isTried = /^(?:sudo +)?docker node ls$/.test(command) && (commands[index - 1] === '' || isRepeated);
+    // `# tasks on worker1` doesn't send the reader there.
+    const isSent = worker.match(furtherManager) || sending.test(remark!.replace(ofWorkerOr(known), '@'));
+    const listsOwn = isSent && /^(?:sudo +)?docker node ps(?: *\| *\w[^\\|&]*)?$/.test(command);
+    if (
+      !hasWorkers ||
+      !(isTried || listsOwn || ofOneMachine.test(command)) ||
+      /worker/i.test(command) ||
+      !isPlace(remark!, known)
+    )
+      return undefined;
+    // Each plain leave takes another worker. A removal of nodes names them itself.
+    if (/swarm leave$/.test(command) && (second || ofSeveral.test(remark!)) && joined > 1)
+      return /docker node (?:rm|remove) /.test(commands.slice(index).join('\n'))
+        ? undefined
+        : Array(joined).fill(command).join('; ');
+    const name = machineFor(worker, remark!, commands.slice(index), known);
+    // `sudo` would drop the variable.
+    const there = /^(?:sudo +)?docker /.test(command)
+      ? `(export DOCKER_HOST=tcp://${name}:2375; ${withQuotedPlaceholders(command).replace(/\bsudo +(?=docker )/g, '')})`
+      : `ssh ${name} ${singleQuoted(command)}`;
+    return `echo '# As the page says, this runs on ${name}' >&2; ${there}`;
+  };
+  return lines
+    .map((line, index) => {
+      const [command, remark] = partsOf(line);
+      if (command === '') above = remark;
+      const other = command === '' || index >= end ? undefined : changed(command, remark ?? above, index);
+      if (command !== '' && other === undefined) above = undefined;
+      if (index > init && joins.includes(command)) joined += other?.match(/\bswarm join /g)?.length ?? 1;
+      if (other === undefined || mistakeOf(lines.slice(begin, index).map(withQuotedPlaceholders))?.incomplete)
+        return line;
+      begin = index + 1;
+      return other;
+    })
+    .join('\n');
+}

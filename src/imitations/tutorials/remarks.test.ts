@@ -1,0 +1,384 @@
+// Pages without prompts, whose remarks and placeholders say which machine or object they mean.
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { runShell, scriptFolder } from '../../program/sh/testing/run';
+import { withRemarkedMachines } from './pages/machine-remarks';
+
+const { cwd } = scriptFolder();
+const join = 'docker swarm join --token <token> <ip>:2377';
+const nodes = "docker node ls --format '= {{.Hostname}} {{.Status}}' | sort";
+
+/** The lines of a page's output that begin with an equals sign. */
+async function shown(...lines: string[]) {
+  fs.writeFileSync(path.join(cwd, 'page'), lines.join('\n'));
+  return (await runShell(cwd, ['page'])).out.match(/(?<=^= ).*/gm);
+}
+
+it('remarks send commands to workers, and host names go to the next machines', async () => {
+  const names = ['boss', 'worker1', 'worker2'].map((name) => `sudo hostnamectl set-hostname ${name}`);
+  const stop = ['# On worker 2', 'sudo systemctl stop docker'];
+  expect(await shown(...names, 'docker swarm init', '# on both workers', join, ...stop, nodes)).toEqual([
+    'boss Ready',
+    'worker1 Ready',
+    'worker2 Down',
+  ]);
+});
+
+it.each([
+  '# stop the worker\ndocker stop app_worker',
+  '# on worker1\n\ndocker ps',
+  "# on worker1\ndocker ps # it's here",
+  '# Check that the workers have joined\ndocker info',
+  '# It runs here, and not on a worker\ndocker ps',
+  '# on the manager, not on worker1\ndocker ps',
+  '# on worker1\ndocker service ls\ndocker ps',
+  'cat <<EOF\n# on worker1\ndocker ps\nEOF',
+  'ssh worker2\n# on worker1\ndocker ps',
+  'docker swarm init\n# on worker1\ndocker ps',
+])('a remark leaves other commands alone: %j', (lines) => {
+  const page = `docker node ls\n${lines}`;
+  expect(withRemarkedMachines(page)).toBe(page);
+});
+
+it('a worker takes a forced leave that the manager outlives', async () => {
+  const leave = 'docker swarm leave --force';
+  const state = "docker info -f '= {{.Swarm.LocalNodeState}}'";
+  expect(await shown('docker swarm init', join, leave, 'docker node rm <node>', nodes)).toEqual([
+    'swarm-1 Ready',
+    'swarm-2 Down',
+  ]);
+  expect(await shown('docker swarm init', join, leave, leave, 'echo "= $?"', state)).toEqual(['0', 'inactive']);
+});
+
+it('placeholders mean different nodes for the values of a label, and nodes in constraints', async () => {
+  expect(
+    await shown(
+      'docker swarm init',
+      join,
+      'docker node update --label-add zone=east <node-id>',
+      'docker node update --label-add zone=west <node-id>',
+      "docker node inspect -f '= {{.Spec.Labels.zone}}' swarm-2 swarm-1",
+      'docker service create --name web --constraint node.hostname==<node-name> httpd',
+      "docker service ps web --filter node=<node-name> --format '= {{.Node}}'",
+    ),
+  ).toEqual(['east', 'west', 'swarm-2']);
+});
+
+it('a client or an image shows which service a placeholder means', async () => {
+  expect(
+    await shown(
+      'docker service create --name one redis:6',
+      'docker service create --name two httpd',
+      'docker exec <container-id> redis-cli echo "= here"',
+      'docker service update --image redis:7 <service>',
+      "docker service ls --format '= {{.Image}}'",
+      'docker service ps <service1> <service2>',
+      'echo "= $?"',
+    ),
+  ).toEqual(['here', 'redis:7', 'httpd:latest', '0']);
+});
+
+it("an address of the author's worker leads to a worker that has joined", async () => {
+  const look = 'ssh root@10.1.1.12 "docker ps --format \'= {{.Image}}\'"';
+  expect(await shown('docker swarm init', join, 'docker service create --mode global httpd', look)).toEqual([
+    'httpd:latest',
+  ]);
+});
+
+it('a join gets the name in its remark, and a removed worker leaves', async () => {
+  const joins = ['# node2 加入', join, '# (node3)', join];
+  const look = "docker -H tcp://node2:2375 info -f '= {{.Swarm.LocalNodeState}}'";
+  expect(
+    await shown(
+      'docker swarm init',
+      ...joins,
+      'docker node rm -f node2',
+      'docker swarm leave',
+      look,
+      nodes,
+      join,
+      'docker node rm -f <nodo_id >',
+      'docker node promote <nodo_id >',
+      'echo = $?',
+    ),
+  ).toEqual(['inactive', 'node3 Ready', 'swarm-1 Ready', '0']);
+});
+
+it('a join gets any name that its remark begins with, and later remarks find that machine', async () => {
+  const joins = [
+    '# On node01, join the manager',
+    join,
+    '# on zeus',
+    '# paste the command',
+    join,
+    `${join} # db-worker-1`,
+  ];
+  const later = ['docker node update --availability drain zeus', '# on node01', "docker info -f '= {{.Name}}'"];
+  expect(await shown('docker swarm init', join, ...joins, ...later, nodes)).toEqual([
+    'node01',
+    ...['db-worker-1', 'node01', 'swarm-1', 'swarm-2', 'zeus'].map((name) => `${name} Ready`),
+  ]);
+  const namesBehind = (remark: string) =>
+    withRemarkedMachines(`# on a1\ndocker swarm init\n# ${remark}\n${join}`).match(/(?<=ssh .* set-hostname )\w+/g) ??
+    [];
+  expect(namesBehind('on b1 and b2')).toEqual(['b1', 'b2']);
+  for (const remark of [
+    'on a1',
+    'b1 is the manager',
+    'Step2',
+    'Lab2: add one',
+    'b1 prints this command',
+    'on EC2',
+    'on Linux',
+    'join the swarm on b1',
+    'on manager1',
+  ])
+    expect(namesBehind(remark)).toEqual([]);
+});
+
+it('a placeholder takes a task in the state that it names', async () => {
+  const state = (word: string) => `docker inspect -f '= {{.Status.State}}' <${word}_id>`;
+  expect(
+    await shown(
+      'docker service create -d --name ends --restart-condition none alpine false',
+      'docker service create -d --name web --replicas 4 --replicas-max-per-node 1 nginx',
+      ...['pending_replica', 'failed_task', 'replica', 'rejected_task'].map(state),
+    ),
+  ).toEqual(['pending', 'failed', 'running']);
+});
+
+it('the last list shows whose container a placeholder means', async () => {
+  const services = ['httpd', 'nginx'].map((name) => `docker service create --mode global --name ${name} ${name}`);
+  const image = "docker inspect -f '= {{.Config.Image}}' [container id | name] | cut -d: -f1";
+  const task = "docker inspect -f '= {{.Status.ContainerStatus.ExitCode}}' kioi1wbl2il8";
+  expect(await shown(...services, image, 'docker ps | grep httpd', image, task)).toEqual(['nginx', 'httpd', '0']);
+});
+
+it('a script that only names the one which makes a swarm finds its swarm, and `ssh -tt` gives a terminal', async () => {
+  fs.writeFileSync(path.join(cwd, 'init.sh'), '#!/bin/bash\ndocker swarm init\n');
+  const names = ['test -f init.sh', 'echo --exclude=init.sh'];
+  expect(await shown('#!/bin/bash', ...names, 'echo = $(docker node ls -q | wc -l) $(ssh -tt swarm-2 tty)')).toEqual([
+    '3 /dev/pts/0',
+  ]);
+});
+
+it.each([
+  ['the removal of ingress', 'docker network rm ingress', 'docker network ls -q -f name=ingress | wc -l', '0'],
+  ['a token before a join', `docker swarm join-token worker\n${join}`, 'docker node ls -q | wc -l', '2'],
+  [
+    'a list of an old engine',
+    '$ docker node ls\n0ifozw9of91jjusuc6b1e12aq *  first  Accepted  Ready  Active  Leader\n5lmhctrkrwl6c39qkewvdf6ys  node05  Accepted  Ready  Active\n$ docker node rm -f node05\n$',
+    'docker node ls -q | wc -l',
+    '1',
+  ],
+  [
+    'the way back to a container',
+    '$ docker run -it --name box -h box alpine\n/ # pwd\n$ docker ps\n/ #',
+    'hostname',
+    'box',
+  ],
+  ['the output of a pull and a look', 'true\nDigest: sha256:ab\n[\n    {\n        "Id": 1\n    }\n]', 'echo $?', '0'],
+])('a page of the manual goes on behind %s', async (_, lines, look, expected) => {
+  const found = await shown(`${lines}${/[$#]$/.test(lines) ? ' ' : '\n'}echo = $(${look})`);
+  expect(found?.at(-1)?.trim()).toBe(expected);
+});
+
+it("a worker's command has the page's variables and placeholders", async () => {
+  const lines = ['docker service create --mode global --name web httpd', 'N=web', '# On the second worker'];
+  const looks = [
+    "docker ps -f name=$N --format '= {{.Image}}'",
+    'docker kill <container-id> && echo = gone',
+    "docker info -f '= {{.Name}}'",
+  ];
+  expect(await shown(...lines, ...looks)).toEqual(['httpd:latest', 'gone', 'worker2']);
+});
+
+it('workers refuse a list of nodes, and all leave behind one remark', async () => {
+  const tried = ['# on node2', 'docker node ls', 'echo = $?'];
+  const leave = ['# On the worker nodes', 'docker swarm leave'];
+  const lines = await shown('docker swarm init', '# on all workers', join, ...tried, ...leave, nodes);
+  expect(lines).toEqual(['1', 'node2 Down', 'swarm-1 Ready', 'swarm-3 Down']);
+});
+
+it("an editor in a container takes its lines, and Redis's prompt reads escapes", async () => {
+  const edit = ['docker run -it alpine sh', 'vi a.txt', '= text', ':wq', 'cat a.txt', 'exit'];
+  const redis = ['docker run -d --name db redis', 'docker exec -it db redis-cli', 'SET k "= a\\"b"', 'exit'];
+  const lines = await shown(...edit, ...redis, 'docker exec db redis-cli get k');
+  expect(lines?.slice(-2).map((line) => line.trim())).toEqual(['text', 'a"b']);
+});
+
+it("an old script gets its `echo`, its `ifconfig`, and no swarm where its task's functions make one", async () => {
+  const script = [
+    '#!/bin/sh',
+    'go() {\n  up\n}',
+    'up() {\n  docker swarm init && echo "\\n= made"\n}',
+    'case $1 in\n  start) go;;\nesac',
+  ];
+  fs.writeFileSync(path.join(cwd, 'old.sh'), [...script, "ifconfig eth0 | grep 'inet addr'"].join('\n'));
+  expect((await runShell(cwd, ['old.sh', 'start'])).out).toMatch(/^= made\n +inet addr:192\.168\.99\.101 /m);
+});
+
+it("a computer's name that comes twice gets a node, and an old API has no configs", async () => {
+  const label = 'docker node update --label-add a=b London-NT69IO';
+  const old = 'DOCKER_API_VERSION=1.29 docker config ls; echo = $?';
+  expect(await shown('#!/bin/bash', label, label, 'echo = $?', old)).toEqual(['0', '1']);
+});
+
+it("a manager's command behind a forced leave shows that a worker was meant", async () => {
+  const lines = ['docker swarm init', join, 'docker swarm leave -f', 'docker service ls', nodes];
+  expect(await shown(...lines)).toEqual(['swarm-1 Ready', 'swarm-2 Down']);
+});
+
+it('a remark names a further manager, and a removed machine takes a forced leave', async () => {
+  const roles = "docker node ls --format '= {{.Hostname}} {{.ManagerStatus}}' | sort";
+  const joins = ['docker swarm init', '# on wrk1', join, '# on manager2', join];
+  const ends = ['docker node demote manager2', 'docker node rm --force manager2', 'docker swarm leave --force'];
+  expect(await shown(...joins, roles, ...ends, 'docker service ls', roles)).toEqual([
+    ...['manager2 Reachable', 'swarm-1 Leader', 'wrk1 '],
+    ...['swarm-1 Leader', 'wrk1 '],
+  ]);
+});
+
+it('placeholders mean the last image, the last machine and the container that has ended', async () => {
+  expect(
+    await shown(
+      'docker pull -q alpine',
+      'docker tag 5c2192a82876 me/shop:1',
+      "docker image inspect -f '= {{.RepoTags}}' <image id>",
+      'docker service create --name web --constraint node.role==manager httpd',
+      'docker exec web.1.8fay6vb9ml0u echo = in',
+      'docker kill <container_id>',
+      'docker start <container_id>',
+      'echo = $?',
+      'docker-machine create -d virtualbox m1',
+      'docker-machine stop <machine name>',
+      'echo = $(docker-machine status machineName)',
+    ),
+  ).toEqual(['[alpine:latest me/shop:1]', 'in', '0', 'Stopped']);
+});
+
+it("a loop within a stack file doesn't end the lines behind an editor", async () => {
+  const file = ['services:', '  a:', '    command: sh -c "while true; do date; done"', '    image: busybox'];
+  expect(await shown('vi loop.yml', ...file, 'echo = $(wc -l < loop.yml)')).toEqual(['4']);
+});
+
+it("a login for a token reaches the page's own manager, and a pull finds no image that no registry has", async () => {
+  expect(
+    await shown(
+      'docker swarm init --advertise-addr xx.xx.xx',
+      'token=$(ssh -q 172.17.0.14 "docker swarm join-token -q worker") && docker swarm join 172.17.0.14:2377 --token $token',
+      'docker node promote workerOne',
+      nodes,
+      'docker pull http; echo = $?',
+    ),
+  ).toEqual(['swarm-1 Ready', 'workerOne Ready', '1']);
+});
+
+it('remarks hold for sudo, halt and a join of two lines, and a task waits for a node that joins later', async () => {
+  const both = ['# 각 worker에서', 'sudo docker swarm join \\', '  --token <token> <ip>:2377'];
+  const look = ['# on worker1', "sudo docker info -f '= {{.Name}}'", 'sudo halt'];
+  expect(await shown('docker swarm init', ...both, ...look, nodes)).toEqual([
+    ...['worker1', 'swarm-1 Ready'],
+    ...['swarm-3 Ready', 'worker1 Down'],
+  ]);
+  const service = 'docker service create -d --name a --constraint node.hostname==worker2 httpd';
+  const count = "docker service ls --format '= {{.Replicas}}'";
+  expect(await shown('docker swarm init', service, count, '# on worker2', join, count)).toEqual(['0/1', '1/1']);
+});
+
+it('a page with logins gives the manager its first host name, and a line ^C is skipped', async () => {
+  const names = ['boss', 'node01'].map((name) => `sudo hostnamectl set-hostname ${name}`);
+  const prompt = ['docker run -it alpine sh', 'true', '^C', 'echo = $?', 'exit', '^C', 'echo = $?'];
+  expect(await shown(...names, 'docker swarm init', `ssh node01 ${join}`, nodes, ...prompt)).toEqual([
+    'boss Ready',
+    'node01 Ready',
+    '0',
+    '0',
+  ]);
+});
+
+it("a page that leaves its swarm first has free machines, and a container's prompt behind a login has its variables", async () => {
+  const begin = ['docker swarm leave --force', 'docker swarm init', `ssh swarm-2 ${join}`, nodes];
+  const box = ['C=box', 'ssh swarm-2 docker run -d --name $C -h far alpine sleep 1d'];
+  const prompt = ['ssh -t swarm-2 docker exec -it $C sh', "C=it\\'s; echo = $C $(hostname)", 'exit'];
+  expect(await shown(...begin, ...box, ...prompt)).toEqual(['swarm-1 Ready', 'swarm-2 Ready', "it's far"]);
+});
+
+it('a remark names the first manager, and the first letters of an ID mean the only object that fits', async () => {
+  const swarm = ['# on bd0', 'docker swarm init', '# on bd1', join, '', 'docker node promote 7xk || echo = none'];
+  const secrets = ['docker secret rm 2fa || echo = name', 'echo b | docker secret create 2fa -'];
+  expect(
+    await shown(
+      ...swarm,
+      "docker node ls --format '= {{.Hostname}} {{.ManagerStatus}}' | sort",
+      'docker node inspect 4ab || echo = several',
+      'echo a | docker secret create first -',
+      "docker secret inspect -f '= {{.Spec.Name}}' n99",
+      ...secrets,
+      'docker secret rm 9zz || echo = several',
+    ),
+  ).toEqual(['bd0 Leader', 'bd1 Reachable', 'several', 'first', 'name', 'several']);
+  const firstName = (page: string) => /^sudo hostnamectl set-hostname (\w+)/m.exec(withRemarkedMachines(page))?.[1];
+  expect(firstName(`docker swarm init\n# on b1\n${join}\n# on b0\ndocker node ls`)).toBe('b0');
+  expect(firstName(`docker swarm init\n# on b1\n${join}\n# on b1\ndocker node ls`)).toBeUndefined();
+  expect(firstName('# enp0s8 has the address\ndocker swarm init --advertise-addr enp0s8')).toBeUndefined();
+});
+
+it('a remark stops a worker of any name, and not the manager', async () => {
+  const lines = ['# on docker-node1', 'shutdown now', '# on the manager', 'docker ps', nodes];
+  expect(await shown(...lines)).toEqual(['docker-node1 Down', 'swarm-1 Ready', 'swarm-3 Ready']);
+  for (const page of ['# on vm1\ndocker ps\ndocker node ls', '# on vm2\ndocker ps\n# on vm2\ndocker service ls'])
+    expect(withRemarkedMachines(page)).toBe(page);
+});
+
+it('remarks give names and roles to the machines of a page that logs in later', async () => {
+  const joinWith = (end: string) => `docker swarm join --token SWMTKN-1-${'a1'.repeat(25)}-${end.repeat(25)} 10.1.1.1`;
+  const tokens = ['manager', 'worker'].map((role) => `docker swarm join-token ${role}`);
+  const joins = ['# on nodo1, as a manager', joinWith('b'), '# on nodo2', joinWith('c')];
+  const roles = `ssh nodo1 "docker node ls --format '= {{.Hostname}} {{.ManagerStatus}}'" | sort`;
+  const later = ['# on nodo2', "docker info -f '= {{.Name}}'"];
+  expect(await shown('# on docker-manager', 'docker swarm init', ...tokens, ...joins, roles, ...later)).toEqual([
+    ...['docker-manager Leader', 'nodo1 Reachable', 'nodo2 '],
+    'nodo2',
+  ]);
+});
+
+it.each([
+  ['mkdir -p /home/vagrant/web; chown vagrant web; ssh-keygen; ufw allow ssh; cat /etc/ssh/x ~/.ssh/y', true],
+  ['apt install -y curl ssh; mv docker-machine /usr/bin/docker-machine', true],
+  ['vagrant ssh one', false],
+  ['/usr/bin/ssh one', false],
+  ['alias dm=docker-machine', false],
+])('remarks count unless a page calls a tool that leads to other machines: %s', (line, counts) => {
+  expect(withRemarkedMachines(`${line}\ndocker swarm init\n# on node2\n${join}`).includes('node2;')).toBe(counts);
+});
+
+it('a page names machines with flags, tries a list on a worker, and mends its swarm', async () => {
+  const names = ['hostnamectl set-hostname boss --static', 'hostnamectl hostname "worker1"'];
+  const lines = await shown(
+    ...names,
+    'docker swarm init --advertise-addr 10.1.1.1',
+    join,
+    'docker node promote worker1',
+    "docker swarm init --force-new-cluster --advertise-addr <IP>; docker info -f '= {{.Swarm.NodeAddr}}'",
+    "docker node inspect -f '= {{.Description.Hostname}}' <name-of-master>",
+    nodes,
+  );
+  expect(lines?.map((line) => line.split(' ')[0])).toEqual(['10.1.1.1', 'boss', 'boss', 'worker1']);
+  const tried = `docker swarm init\n# on node1\n${join}\ndocker node ls`;
+  expect(withRemarkedMachines(tried)).not.toContain('tcp://node1');
+  expect(withRemarkedMachines(`${tried}\n# on the manager\ndocker node ls`)).toContain('tcp://node1');
+});
+
+it("a page's services share a port and have several tasks", async () => {
+  const lines = await shown(
+    'docker network create -d overlay --attachable net',
+    'docker service create -q --name first -p 80:8080 acme/shop',
+    'docker service create -q --name second --network net --replicas 2 acme/shop',
+    "docker run --rm --network net alpine sh -c 'for p in 8080 80; do nc -z second $p; echo = $?; done'",
+    ...['a1', 'b2'].map((id) => `docker inspect ${id.repeat(12)}c -f '{{.NodeID}} {{.Slot}}' >> tasks`),
+    'echo = $(sort -u tasks | wc -l)',
+  );
+  expect(lines).toEqual(['0', '1', '2']);
+});

@@ -1,0 +1,143 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { EngineClient } from '../client/engine-client';
+import { openSimulation } from '../client/simulation';
+import { nodeTimers } from '../simulation/engine/listeners/host-timers';
+import { listenHttp } from '../simulation/engine/listeners/http-listener';
+import { doctor } from './doctor';
+import { exportCommand as runExport } from './export';
+import { catchOutput } from './testing/testbed';
+
+describe('swarmscope doctor', () => {
+  let client: EngineClient;
+  let host: string;
+  let methods: Set<string>;
+  let answer: unknown;
+  let broken: { readonly route: RegExp; readonly type: string } | undefined;
+  let out: string;
+  let err: string;
+
+  beforeEach(async () => {
+    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'doctor-'));
+    const simulation = await openSimulation({ host: nodeTimers, paused: true });
+    client = new EngineClient(simulation.transportFor('swarm-1'));
+    [host, methods, answer, out, err] = [`unix://${folder}/s`, new Set(), undefined, '', ''];
+    broken = undefined;
+    const listener = await listenHttp({ kind: 'unix', path: `${folder}/s` }, async (request) => {
+      methods.add(request.method);
+      if (broken?.route.test(request.path))
+        return { status: 200, headers: { 'Content-Type': broken.type }, json: [null] };
+      return answer
+        ? { status: 200, headers: { 'Content-Type': 'application/json' }, json: answer }
+        : simulation.live.request('swarm-1', request);
+    });
+    catchOutput(
+      (text) => {
+        out += text;
+      },
+      (text) => {
+        err += text;
+      },
+    );
+    return async () => {
+      await listener.close();
+      await simulation.close();
+      fs.rmSync(folder, { recursive: true });
+    };
+  });
+  afterEach(() => void vi.restoreAllMocks());
+
+  it('ends with 0 or 1, and only reads', async () => {
+    expect(await doctor(['--host', host, '--what-if'])).toBe(0);
+    expect(out).toMatch(/^No errors or warnings.*swarm-1 +is lost.*\nNot checked\n( {2}- [^\n]*\n)+$/s);
+    expect(err).toContain('(3 of 3)');
+    await client.lab.power('swarm-2', 'off');
+    await client.lab.step({ milliseconds: 60_000 });
+    out = '';
+    expect(await doctor(['--host', host, '--format', 'json'])).toBe(1);
+    expect(JSON.parse(out).findings[0]).toEqual({
+      code: 'node-down',
+      severity: 'error',
+      subject: 'swarm-2',
+      message: 'The node swarm-2 is down.',
+      evidence: [expect.stringContaining('heartbeat failure')],
+      fix: expect.stringMatching(/\nsudo systemctl start docker$/),
+      page: 'doctor.md#findings',
+    });
+    expect([...methods].filter((method) => method !== 'HEAD')).toEqual(['GET']);
+  });
+
+  it('ends with 2 when no engine answers', async () => {
+    expect(await doctor(['--host', `${host}-missing`])).toBe(2);
+    answer = [null];
+    expect(await doctor(['--host', host])).toBe(2);
+    expect([out, err]).toEqual(['', expect.stringMatching(/s-missing.*isn't that of a Docker engine/s)]);
+  });
+
+  it.each([
+    ['a login page', /\/(?!_ping)/, 'text/html', /GET \/\w+ isn't that of a Docker engine: it is a web page/],
+    ['a broken list of networks', /\/networks/, 'application/json', /GET \/networks isn't that of a Docker engine/],
+    ['broken facts of the engine', /\/info/, 'application/json', /GET \/info isn't that of a Docker engine/],
+  ])('ends with 2 and names the route for %s, also when a node is down', async (_, route, type, message) => {
+    await client.lab.power('swarm-2', 'off');
+    await client.lab.step({ milliseconds: 60_000 });
+    broken = { route, type };
+    expect(await doctor(['--host', host])).toBe(2);
+    expect([out, err]).toEqual(['', expect.stringMatching(message)]);
+  });
+
+  it('keeps the progress of a wait in one line of a terminal, and clears it', async () => {
+    const Labels = { 'com.docker.stack.namespace': 'shop' };
+    for (const Name of ['shop_api', 'shop_web'])
+      await client.services.create({ Name, Labels, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
+    const { isTTY, columns } = process.stderr;
+    onTestFinished(() => void Object.assign(process.stderr, { isTTY, columns }));
+    Object.assign(process.stderr, { isTTY: true, columns: 44 });
+    expect(await doctor(['--host', host, '--wait', 'shop', '--timeout', '0s'])).toBe(1);
+    expect(err.split('\r\x1b[K')).toEqual([
+      '',
+      expect.stringMatching(/^(?=.{43}$)\d+s {2}0\/2 well {2}shop_api: 0\/1, starting/),
+      '',
+    ]);
+  });
+
+  it('prints an export command that shows the risk of a note', async () => {
+    const Labels = { 'com.docker.stack.namespace': 'shop' };
+    const Mounts = [{ Type: 'volume', Source: 'shop_data', Target: '/data', VolumeOptions: { Labels } }] as const;
+    await client.services.create({
+      Name: 'shop_db',
+      Labels,
+      TaskTemplate: { ContainerSpec: { Image: 'nginx', Mounts } },
+    });
+    await client.lab.step({ milliseconds: 60_000 });
+    await doctor(['--host', host, '--format', 'json']);
+    const { fix } = JSON.parse(out).findings.find(({ code }: { code: string }) => code === 'local-data');
+    const [program, verb, ...args] = fix.split('\n')[1].split(' ');
+    expect([program, verb]).toEqual(['swarmscope', 'export']);
+    out = '';
+    expect(await runExport([...args, '--host', host])).toBe(0);
+    expect(out).toMatch(/ db:\n.*volumes:.*\/data/s);
+  });
+
+  it('waits for a stack, with a line for each change', async () => {
+    const Labels = { 'com.docker.stack.namespace': 'shop' };
+    await client.services.create({ Name: 'shop_web', Labels, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
+    expect(await doctor(['--host', host, '--wait', 'shop', '--timeout', '0s'])).toBe(1);
+    await client.lab.step({ milliseconds: 60_000 });
+    expect(await doctor(['--host', host, '--wait', 'shop'])).toBe(0);
+    expect(err).toMatch(/shop_web: 0\/1, starting\n.*shop_web: 1\/1, well\n$/);
+    expect(await doctor(['--host', host, '--wait', 'shpo'])).toBe(2);
+    await expect(doctor(['--host', host, '--wait'])).rejects.toThrow('name of a stack');
+    expect(methods).not.toContain('POST');
+  });
+
+  it("doesn't probe without consent, and takes a probe that can't run for an error", async () => {
+    await expect(doctor(['--host', host, '--probe'])).rejects.toThrow('--yes');
+    expect(err).toContain('creates an overlay network and a global service');
+    expect(await doctor(['--host', host, '--probe', '--yes', '--network', 'none'])).toBe(1);
+    expect(out).toMatch(/probe-failed.*none isn't an overlay network.*show only in a probe/s);
+    expect(methods).not.toContain('POST');
+  });
+});

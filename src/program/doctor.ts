@@ -1,0 +1,192 @@
+import { createInterface } from 'node:readline';
+import '../imitations/guests/install';
+import { profileFor } from '../api';
+import type { Observation } from '../diagnosis';
+import { oneShotLabel } from '../diagnosis/ends';
+import { announcementOf, planProbe, probe } from '../diagnosis/probe/probe';
+import { LeftBehind, probeImage } from '../diagnosis/probe/temporary';
+import type { Message } from '../formats/message';
+import { english } from '../formats/message';
+import { oneLine } from '../formats/one-line';
+import { isImageReference } from '../formats/reference';
+import { nodeTimers } from '../simulation/engine/listeners/host-timers';
+import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
+import type { ClusterView } from '../stack/checks';
+import { readCluster } from '../stack/snapshot/read-swarm';
+import { connectionsIn, fullReport, readForReport } from '../trials/doctor/examine';
+import { reportData, reportMarkdown, reportText } from '../trials/doctor/formats';
+import type { Report } from '../trials/doctor/report';
+import { reportOfSnapshot, withFailure, withProbe, withWhatIf } from '../trials/doctor/report';
+import { whatIf } from '../trials/doctor/what-if';
+import { milliseconds, oneOf, readArguments } from './arguments';
+import { waitWithProgress } from './doctor-wait';
+import { clusterOf, clusterOptions, withSwarm, withWritableSwarm } from './real-swarm';
+import { isUsageError, printError, UsageError } from './usage';
+
+const usage = `Usage: swarmscope doctor [OPTIONS] [STACK]
+
+Find out what is wrong with a running swarm, or with one of its stacks
+
+Options:
+      --context NAME       Docker context of a manager (default: the one that docker uses)
+      --host ADDRESS       Address of a manager: unix://, tcp://, https:// or ssh://
+      --cluster SNAPSHOT   Examine a file that 'swarmscope snapshot' has saved
+      --format FORMAT      text, json or markdown (default text)
+      --wait               Follow STACK after a deployment, until it is well or has failed
+      --timeout DURATION   End the wait after this time (default 10m)
+      --min-uptime TIME    Time for which a task without a health check has to run (default 30s)
+      --grace-period TIME  Time for which a service may crash while it waits for another (default 2m)
+      --what-if            Power off each node in a simulated copy, and show the effects
+      --probe              Test names, traffic and virtual IPs with a temporary service
+      --network NAME       Probe this overlay network instead of a temporary one
+      --probe-port PORT    Publish this free port during the probe, and test the routing mesh
+      --probe-image IMAGE  Image with BusyBox for the probe (default ${probeImage})
+  -y, --yes                Start the probe without asking
+
+Only --probe writes to the swarm. The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or
+the snapshot or stack can't be found. With --wait, a paused or rolled back update and the timeout are errors. The label
+${oneShotLabel}=true or =false says whether the wait lasts until a service has completed.
+`;
+
+const options = {
+  ...clusterOptions,
+  format: { type: 'string', default: 'text' },
+  wait: { type: 'boolean' },
+  timeout: { type: 'string' },
+  'min-uptime': { type: 'string' },
+  'grace-period': { type: 'string' },
+  'what-if': { type: 'boolean' },
+  probe: { type: 'boolean' },
+  network: { type: 'string' },
+  'probe-image': { type: 'string' },
+  'probe-port': { type: 'string' },
+  yes: { type: 'boolean', short: 'y' },
+  help: { type: 'boolean', short: 'h' },
+} as const;
+
+type Values = ReturnType<typeof readArguments<typeof options>>['values'];
+
+const printers = {
+  text: reportText,
+  markdown: reportMarkdown,
+  json: (report: Report) => `${JSON.stringify(reportData(report), null, 2)}\n`,
+};
+
+export async function doctor(args: readonly string[]): Promise<number> {
+  const { values, positionals } = readArguments(args, options);
+  if (values.help) {
+    process.stdout.write(usage);
+    return 0;
+  }
+  const print = printers[oneOf(values.format, '--format', ['text', 'json', 'markdown'])];
+  const image = values['probe-image'];
+  if (positionals.length > 1) throw new UsageError('give one stack at most');
+  if (!values.probe && (values.network ?? image) !== undefined)
+    throw new UsageError('--network and --probe-image need --probe');
+  const port = values['probe-port'];
+  if (port !== undefined && !values.probe) throw new UsageError('--probe-port needs --probe');
+  if (port !== undefined && !(/^[1-9]\d*$/.test(port) && Number(port) <= 65_535))
+    throw new UsageError(`--probe-port takes a port from 1 to 65535, not '${port}'`);
+  if (values.probe && values.cluster !== undefined)
+    throw new UsageError('--probe needs a running swarm, not --cluster');
+  if (image !== undefined && !isImageReference(image)) throw new UsageError(`'${image}' isn't a valid image name`);
+  const [stack] = positionals;
+  const [timeout = 10 * 60_000, minUptime, gracePeriod] = (['timeout', 'min-uptime', 'grace-period'] as const).map(
+    (name) => {
+      const time = milliseconds(values[name], `--${name}`);
+      if (!values.wait && time !== undefined) throw new UsageError(`--${name} needs --wait`);
+      return time;
+    },
+  );
+  if (values.wait && stack === undefined) throw new UsageError('--wait needs the name of a stack');
+  if (values.wait && (values.probe || values['what-if'] || values.cluster !== undefined))
+    throw new UsageError("--wait can't be combined with --cluster, --what-if or --probe");
+  try {
+    const work = values.wait
+      ? waitWithProgress(values, stack!, { timeout, minUptime, gracePeriod })
+      : examine(values, stack);
+    const report = await work.finally(() => showProgress());
+    if (!report) return 130;
+    process.stdout.write(print(report));
+    if (report.findings.some(({ severity }) => severity === 'error')) return 1;
+    return report.examined || values.wait ? 0 : 2;
+  } catch (error) {
+    if (isUsageError(error)) throw error;
+    printError((error as Error).message);
+    return 2;
+  }
+}
+
+/** Builds the doctor's report. Returns undefined if a signal interrupted the probe. */
+async function examine(values: Values, stack: string | undefined): Promise<Report | undefined> {
+  useShellLibrary();
+  if (values.cluster !== undefined) {
+    const cluster = (await clusterOf(values))!;
+    const report = reportOfSnapshot(cluster, stack, await connectionsIn({ cluster, stack, host: nodeTimers }));
+    return values['what-if'] ? addWhatIf(report, async () => cluster, stack) : report;
+  }
+  const swarm = await withSwarm(values, (client) => readForReport(client, { stack }));
+  let report = await fullReport({ swarm, stack, host: nodeTimers });
+  if (values['what-if']) report = await addWhatIf(report, () => withSwarm(values, readCluster), stack);
+  return values.probe ? addProbe(report, swarm, values) : report;
+}
+
+async function addWhatIf(report: Report, load: () => Promise<ClusterView>, stack: string | undefined): Promise<Report> {
+  try {
+    const cluster = await load();
+    const profile = cluster.engine ? profileFor(cluster.engine) : undefined;
+    return withWhatIf(report, await whatIf({ cluster, stack, profile, host: nodeTimers, progress: showProgress }));
+  } catch (error) {
+    return withFailure(report, 'what-if', error);
+  }
+}
+
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+async function addProbe(report: Report, swarm: Observation, values: Values): Promise<Report | undefined> {
+  const controller = new AbortController();
+  const { signal } = controller;
+  const stop = () => controller.abort();
+  // A closed terminal or pipe must not end the program before it has cleaned up.
+  const ignore = () => {};
+  try {
+    const published = Number(values['probe-port']) || undefined;
+    const plan = planProbe(swarm, { network: values.network, image: values['probe-image'], published });
+    return await withWritableSwarm(values, async (client) => {
+      showProgress();
+      for (const sentence of announcementOf(plan)) process.stderr.write(`${oneLine(english(sentence))}\n`);
+      if (!values.yes && !(await agrees(`Start it on ${oneLine(client.transport.label)}? [y/N] `))) return report;
+      for (const name of signals) process.on(name, stop);
+      process.stderr.on('error', ignore);
+      return withProbe(report, await probe(client, plan, { signal, progress: showProgress }));
+    });
+  } catch (error) {
+    if (isUsageError(error)) throw error;
+    if (!signal.aborted) return withFailure(report, 'probe', error);
+    showProgress();
+    printError(error instanceof LeftBehind ? error.message : 'The probe was interrupted, and its objects are removed.');
+    return undefined;
+  } finally {
+    for (const name of signals) process.off(name, stop);
+    process.stderr.off('error', ignore);
+  }
+}
+
+async function agrees(question: string): Promise<boolean> {
+  if (!process.stdin.isTTY) throw new UsageError('--probe writes to the swarm. Without a terminal, agree with --yes');
+  process.stderr.write(question);
+  const lines = createInterface({ input: process.stdin });
+  const { value = '' } = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  return /^y(es)?$/i.test(value.trim());
+}
+
+/**
+ * Shows the current step: in place on a terminal, or as a new line in a log. Without a step it clears the terminal's
+ * line.
+ */
+function showProgress(step?: Message): void {
+  const text = step ? oneLine(english(step)) : '';
+  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
+  else if (step) process.stderr.write(`${text}\n`);
+}

@@ -1,0 +1,129 @@
+import fs from 'node:fs';
+import { createRequire } from 'node:module';
+import os from 'node:os';
+import path from 'node:path';
+import { deserialize, serialize } from 'node:v8';
+import { Script } from 'node:vm';
+import { crc32, gunzipSync } from 'node:zlib';
+import { makeFolder } from '../simulation/engine/listeners/make-folder';
+
+/** V8's compiled code for a bundle part, with the checksum of its source. */
+interface CachedCode {
+  readonly stamp: number;
+  readonly code: Buffer;
+}
+
+const folder = path.join(__dirname, 'program');
+const opening = Buffer.from('(function (exports, require, module, __filename, __dirname) {');
+const closing = Buffer.from('\n})');
+const nodeRequire = createRequire(path.join(folder, 'part.js'));
+
+const modules = new Map<string, { readonly exports: unknown }>();
+/** V8's code cache from the previous run of the same command. */
+let codeCache: ReadonlyMap<string, CachedCode> | undefined;
+/** The scripts that had no usable cached code. */
+const uncached = new Map<string, { readonly stamp: number; readonly script: Script }>();
+
+/**
+ * Loads a bundle part like `require`, with V8's code cache from the previous run of the same command (built into Node
+ * from version 22). The cache is in the user's cache folder; if that isn't writable, each start compiles again. Parts
+ * are named `./name.js`, even if stored as `name.js.gz`.
+ */
+export function loadPart(name: string): unknown {
+  const loaded = modules.get(name);
+  if (loaded) return loaded.exports;
+  const file = path.join(folder, name);
+  const bytes = fs.existsSync(file) ? fs.readFileSync(file) : gunzipSync(fs.readFileSync(`${file}.gz`));
+  const stamp = crc32(bytes);
+  // The bundler writes only ASCII. Node keeps a long string from one buffer off the heap, so V8 needn't copy it.
+  const source = Buffer.concat([opening, bytes, closing]).toString('latin1');
+  codeCache ??= readCache();
+  const before = codeCache.get(name);
+  const cachedData = before?.stamp === stamp ? before.code : undefined;
+  const script = new Script(source, {
+    filename: file,
+    cachedData,
+  });
+  if (!cachedData || script.cachedDataRejected) {
+    // Write the cache on exit, when all code that the command needs has been compiled.
+    if (uncached.size === 0) process.once('exit', writeCache);
+    uncached.set(name, { stamp, script });
+  }
+  const module = { exports: {} };
+  modules.set(name, module);
+  script.runInThisContext()(module.exports, requireFromPart, module, file, folder);
+  return module.exports;
+}
+
+/** Node modules that take milliseconds to load and are seldom used, so they are loaded lazily. */
+const seldomUsed = /^(?:node:)?(?:crypto|child_process|dgram|https?|readline(?:\/promises)?|stream\/consumers)$/;
+
+/** The `require` function that bundle parts get. */
+function requireFromPart(wanted: string): unknown {
+  if (modules.has(wanted) || isPart(wanted)) return loadPart(wanted);
+  if (!seldomUsed.test(wanted)) return nodeRequire(wanted);
+  // The bundler copies a module's own properties eagerly but keeps its prototype, so the lazy proxy is the prototype.
+  return Object.create(
+    new Proxy({}, { get: (_, name) => (name === '__esModule' ? undefined : nodeRequire(wanted)[name]) }),
+  );
+}
+
+const isPart = (name: string): boolean =>
+  /^\.\/[^/]+\.js$/.test(name) && [name, `${name}.gz`].some((file) => fs.existsSync(path.join(folder, file)));
+
+/** Returns the current command's cache file, or undefined if caching is off. */
+function cacheFile(): string | undefined {
+  if (process.env.NODE_DISABLE_COMPILE_CACHE) return undefined; // Node's own switch
+  try {
+    const { XDG_CACHE_HOME, LOCALAPPDATA } = process.env;
+    const home = os.homedir();
+    const caches =
+      process.platform === 'win32'
+        ? (LOCALAPPDATA ?? path.join(home, 'AppData/Local'))
+        : process.platform === 'darwin'
+          ? path.join(home, 'Library/Caches')
+          : XDG_CACHE_HOME || path.join(home, '.cache');
+    return path.join(caches, 'swarmscope', `${process.argv[2]}.code`);
+  } catch {
+    return undefined; // The user has no home folder.
+  }
+}
+
+const headerSize = 4;
+
+/** Reads the code cache if it is intact and owned by this user. V8 itself rejects code from another version. */
+function readCache(): ReadonlyMap<string, CachedCode> {
+  const file = cacheFile();
+  try {
+    const bytes = file === undefined ? Buffer.alloc(0) : fs.readFileSync(file);
+    const isOwn = file !== undefined && (!process.getuid || fs.statSync(file).uid === process.getuid());
+    const codes = bytes.subarray(headerSize);
+    if (isOwn && bytes.readUInt32LE(0) === crc32(codes)) return deserialize(codes);
+  } catch {
+    // The cache file is missing or damaged.
+  }
+  return new Map();
+}
+
+function writeCache(): void {
+  const file = cacheFile();
+  if (file === undefined) return;
+  const own = `${file}.${process.pid}`;
+  try {
+    makeFolder(path.dirname(file), 0o700);
+    fs.writeFileSync(own, '', { mode: 0o600 }); // Fail early if the folder is read-only.
+    const codes = new Map([...(codeCache ?? [])].filter(([name]) => isPart(name)));
+    for (const [name, { stamp, script }] of uncached) codes.set(name, { stamp, code: script.createCachedData() });
+    const bytes = serialize(codes);
+    const header = Buffer.alloc(headerSize);
+    header.writeUInt32LE(crc32(bytes), 0);
+    fs.writeFileSync(own, Buffer.concat([header, bytes]));
+    fs.renameSync(own, file);
+  } catch {
+    try {
+      fs.rmSync(own, { force: true });
+    } catch {
+      // The folder may belong to another user, as after `sudo -u`.
+    }
+  }
+}

@@ -1,0 +1,172 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { withoutCredentials } from '../formats/credentials';
+import { nodeTimers } from '../simulation/engine/listeners/host-timers';
+import { loadStack } from '../stack/compose/load';
+import { deployStack } from '../stack/deploy/deploy';
+import { readCluster } from '../stack/snapshot/read-swarm';
+import { TrialCluster } from '../trials/copy/trial-cluster';
+import { plan } from './plan';
+import { catchOutput } from './testing/testbed';
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'plan-strict-'));
+afterEach(() => vi.restoreAllMocks());
+afterAll(() => fs.rmSync(folder, { recursive: true }));
+
+function write(name: string, contents: object | string): string {
+  fs.writeFileSync(path.join(folder, name), typeof contents === 'string' ? contents : JSON.stringify(contents));
+  return path.join(folder, name);
+}
+
+/** Deploys a stack, and returns a function that plans another one on a snapshot of that swarm. */
+async function running(stack: object, { hides = false } = {}) {
+  const trial = await TrialCluster.open({ host: nodeTimers, nodes: 2 });
+  const { config } = loadStack({ files: [{ name: 'old.yml', text: JSON.stringify(stack) }], folder, env: {} });
+  const host = { read: (file: string) => fs.promises.readFile(file), out() {}, err() {} };
+  await deployStack(trial.client, config, { stack: 'shop' }, host);
+  await trial.pass(60_000);
+  const cluster = await readCluster(trial.client).finally(() => trial.close());
+  const snapshot = write('swarm.json', { snapshot: 1, ...(hides ? withoutCredentials(cluster) : cluster) });
+  return async (next: object, flags = ['--strict']) => {
+    let [out, err] = ['', ''];
+    catchOutput(
+      (text) => {
+        out += text;
+      },
+      (text) => {
+        err += text;
+      },
+    );
+    const status = await plan(['--cluster', snapshot, '--stack', 'shop', ...flags, write('shop.yml', next)]);
+    return { status, out, err };
+  };
+}
+
+const shop = (api: object = {}, db: object = {}) => ({
+  services: {
+    api: { image: 'acme/api:1', environment: { DB_URL: 'redis://db:6379' }, networks: ['front', 'back'], ...api },
+    db: { image: 'redis:7', networks: ['back'], ...db },
+  },
+  networks: { front: {}, back: {} },
+});
+const apart = { networks: ['front'] };
+
+describe('the connections of a plan', () => {
+  it('lists a connection that the deployment breaks once, below the verdict, and fails only --strict', async () => {
+    const planned = await running(shop());
+    const { status, out, err } = await planned(shop(apart));
+    expect([status, err]).toEqual([1, 'swarmscope: --strict: a connection would fail\n']);
+    expect(out).toMatch(
+      /^.*the tasks would start, .*but a connection would fail\n.*\n\nConnections that would fail:\n.*shop\.yml:1 {2}shop_api → db:6379 \(DB_URL\).*share no network.*\n {4}fix: /,
+    );
+    expect(out).not.toMatch(/Wrong in the files|^ {2}db {2}from shop_api/m);
+    const markdown = await planned(shop(apart), ['--format', 'markdown']);
+    expect(markdown.status).toBe(0);
+    expect(markdown.out).toMatch(/^.*\n\n\*\*Connections that would fail\*\*\n\n- `.*` shop_api → db:6379/);
+    expect(JSON.parse((await planned(shop(apart), ['--format', 'json'])).out).connections).toMatchObject([
+      { service: 'shop_api', host: 'db', port: 6379, result: 'fails', before: 'works' },
+    ]);
+  });
+
+  it('passes --strict with a connection that fails already, and counts it as working after the repair', async () => {
+    const planned = await running(shop(apart));
+    const same = await planned(shop({ ...apart, image: 'acme/api:2' }));
+    expect(same.status).toBe(0);
+    expect(same.out).toMatch(/but a connection fails already\n.*Connections that fail already:\n[^\n]*shop_api → db/s);
+    const repaired = await planned(shop());
+    expect(repaired.status).toBe(0);
+    expect(repaired.out).toMatch(/would work[^\n]*checked\n.*\n\n1 connection works\.\n/);
+  });
+
+  it('fails --strict for a connection that comes in broken, also behind a hidden variable', async () => {
+    const planned = await running(shop({ ...apart, environment: { SECRET_URL: 'other' } }), { hides: true });
+    for (const environment of [{ SECRET_URL: 'redis://db' }, { SECRET_URL: 'other', DB_HOST: 'db' }])
+      expect(await planned(shop({ ...apart, environment }))).toMatchObject({
+        status: 1,
+        err: expect.stringContaining('a connection would fail'),
+      });
+  });
+
+  it('doubts the loss of a name that no spec mentions, unless its service is removed', async () => {
+    const silent = { environment: {} };
+    const planned = await running(shop(silent));
+    const left = await planned(shop({ ...silent, ...apart }));
+    expect([left.status, left.out]).toEqual([
+      1,
+      expect.stringMatching(/whether shop_api.* can do without the names.* db/),
+    ]);
+    const pruned = { ...shop(), services: { api: shop(silent).services.api } };
+    expect((await planned(pruned, ['--strict', '--prune'])).status).toBe(0);
+  });
+});
+
+describe('plan --strict', () => {
+  const edge = (order: string, image = 'nginx:1.27') => ({
+    services: {
+      edge: {
+        image,
+        ports: [{ target: 80, published: 80, mode: 'host' }],
+        deploy: { mode: 'global', update_config: { order } },
+      },
+    },
+  });
+
+  it('fails for an error of check that the change brings in, and not for one that runs already', async () => {
+    const brought = await (await running(edge('stop-first')))(edge('start-first'));
+    expect([brought.status, brought.err]).toEqual([1, expect.stringContaining('brings in an error of check')]);
+    const more = { services: { ...edge('start-first').services, web: { image: 'nginx' } } };
+    const old = await (await running(edge('start-first')))(more);
+    expect([old.status, old.out]).toEqual([0, expect.stringContaining('never end')]);
+  });
+
+  it('fails for a default that replaces a running value, and shows neither', async () => {
+    const stack = (PASSWORD: string) => ({ services: { web: { image: 'nginx', environment: { PASSWORD } } } });
+    const planned = await running(stack('Zq7-real'));
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: this is a variable of the file
+    const { status, out } = await planned(stack('${SHOP_PASSWORD:-Zq7-default}'));
+    expect([status, out.split('\n')[1]]).toEqual([1, expect.stringMatching(/SHOP_PASSWORD .*default replaces/)]);
+    expect(out).not.toContain('Zq7');
+  });
+
+  it('lets the volume of a cache stay behind, but not one with data', async () => {
+    for (const [volume, status] of [
+      ['cache', 0],
+      ['uploads', 1],
+    ] as const) {
+      const stack = (tag: number) => ({
+        ...shop({ image: `acme/api:${tag}`, volumes: [`${volume}:/a`] }),
+        volumes: { [volume]: {} },
+      });
+      expect((await (await running(stack(1)))(stack(2))).status).toBe(status);
+    }
+  });
+
+  it('passes a raised limit and a bind of a system file, and fails start-first on a written volume', async () => {
+    const stack = (memory: string, mounts: string[], order = 'stop-first') => {
+      const placement = { constraints: ['node.role==manager'] };
+      const deploy = { placement, resources: { limits: { memory } }, update_config: { order } };
+      return { ...shop({ deploy, volumes: ['data:/data', ...mounts] }), volumes: { data: {} } };
+    };
+    const planned = await running(stack('256M', []));
+    expect((await planned(stack('512M', ['/etc/hostname:/etc/node:ro']))).status).toBe(0);
+    const overlap = await planned(stack('512M', [], 'start-first'));
+    expect([overlap.status, overlap.out]).toEqual([1, expect.stringMatching(/can use shop_data .*start-first/)]);
+  });
+});
+
+it('names the resource, the platform and the file that a failing task lacks', async () => {
+  const planned = await running(shop());
+  const generic_resources = [{ discrete_resource_spec: { kind: 'GPU', value: 1 } }];
+  const gpu = await planned(shop({ deploy: { resources: { reservations: { generic_resources } } } }));
+  expect(gpu.out).toMatch(/would fail\n.*add a node that offers 1 GPU.*^Changes/ms);
+  expect(gpu.out).not.toMatch(/reserve less/i);
+  expect((await planned(shop({ image: 'arm64v8/nginx:1.27' }))).out).toMatch(
+    /linux\/arm64: build it for amd64\n +add a node/,
+  );
+  const file = write('site.conf', 'server { listen 443 ssl; ssl_certificate /run/secrets/cert; }');
+  const configs = [{ source: 'site', target: '/etc/nginx/conf.d/default.conf' }];
+  const nginx = await planned({ ...shop({ image: 'nginx:1.27', configs }), configs: { site: { file } } });
+  expect(nginx.out).toMatch(/would fail\n.*\n.*cannot load certificate "\/run\/secrets\/cert"/);
+});

@@ -1,0 +1,63 @@
+import fs from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { singleQuoted } from '../formats/words';
+import { makeFolder } from '../simulation/engine/listeners/make-folder';
+import { readArguments } from './arguments';
+import { fileErrorText, printError, UsageError } from './usage';
+
+const usage = `Usage: swarmscope plugin install|remove
+
+Add 'docker plan' to your docker command, or remove it
+
+The command shows the effects of 'docker stack deploy' on the swarm of the current context:
+
+  docker plan -c stack.yml mystack
+`;
+
+/** Marks the plugin file as ours, so that another program's file is never removed. */
+const mark = '# Written by "swarmscope plugin install"';
+
+export async function plugin(args: readonly string[]): Promise<number> {
+  const { values, positionals } = readArguments(args, { help: { type: 'boolean', short: 'h' } });
+  if (values.help) {
+    process.stdout.write(usage);
+    return 0;
+  }
+  const [action, ...more] = positionals;
+  if (more.length > 0 || (action !== 'install' && action !== 'remove')) {
+    throw new UsageError("say what to do: 'swarmscope plugin install' or 'swarmscope plugin remove'");
+  }
+  if (process.platform === 'win32') {
+    printError("docker on Windows accepts only executables as plugins. Use 'swarmscope plan --context NAME'.");
+    return 1;
+  }
+  const folder = path.join(process.env.DOCKER_CONFIG || path.join(os.homedir(), '.docker'), 'cli-plugins');
+  const file = path.join(folder, 'docker-plan');
+  try {
+    const there = await fs.readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
+      if (error.code === 'ENOENT') return undefined;
+      throw error;
+    });
+    if (there !== undefined && !there.includes(mark)) {
+      printError(`${file} belongs to another program. Remove it to install this one.`);
+      return 1;
+    }
+    if (action === 'remove') {
+      await fs.rm(file, { force: true });
+      process.stdout.write(there === undefined ? 'The plugin was not installed.\n' : `Removed ${file}\n`);
+      return 0;
+    }
+    makeFolder(folder);
+    const program = await fs.realpath(process.argv[1]!);
+    // Without `--`, Node takes options such as --env-file from the plugin's arguments.
+    const line = [process.execPath, '--', program, 'docker-plan'].map(singleQuoted).join(' ');
+    await fs.writeFile(file, `#!/bin/sh\n${mark}\nexec ${line} "$@"\n`, { mode: 0o755 });
+    await fs.chmod(file, 0o755);
+    process.stdout.write(`Installed ${file}\nTry: docker plan -c stack.yml mystack\n`);
+    return 0;
+  } catch (error) {
+    printError(fileErrorText(file, error));
+    return 1;
+  }
+}

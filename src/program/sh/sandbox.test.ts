@@ -1,0 +1,282 @@
+// Runs scripts for a real swarm on a simulated one, and checks that a stand-in for the real engine and the user's home
+// stay untouched.
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import http from 'node:http';
+import type { AddressInfo } from 'node:net';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { openSimulation } from '../../client/simulation';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { listenHttp } from '../../simulation/engine/listeners/http-listener';
+import { writeTar } from '../../simulation/unix/archive/tar';
+import { sh } from '.';
+import { runScript } from './testing/run';
+
+let folder: string;
+let home: string;
+let socket: string;
+let tcp: string;
+const asked: string[] = [];
+const engines: http.Server[] = [];
+
+/** Starts a fake engine that accepts and records every request. Only a simulated engine has `/lab` routes. */
+async function engine(place: string | number, builds = '{}'): Promise<http.Server> {
+  const server = http.createServer(({ method, url = '' }, response) => {
+    asked.push(`${method} ${url}`);
+    const status = builds !== '{}' && url.includes('/lab/') ? 404 : 200;
+    const info = '{"Swarm":{"LocalNodeState":"inactive"}}';
+    const other = /\/(images|containers)\/json/.test(url) ? '[]' : url.endsWith('/info') ? info : '{}';
+    const text = url.includes('/build?') ? builds : other;
+    response.writeHead(status, { 'content-type': 'application/json', 'api-version': '1.50' }).end(text);
+  });
+  await new Promise<void>((resolve) =>
+    typeof place === 'string' ? server.listen(place, resolve) : server.listen(place, '127.0.0.1', resolve),
+  );
+  engines.push(server);
+  return server;
+}
+
+beforeAll(async () => {
+  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'sandbox-'));
+  home = path.join(folder, 'home');
+  socket = `unix://${folder}/real.sock`;
+  await engine(`${folder}/real.sock`);
+  tcp = `tcp://127.0.0.1:${((await engine(0)).address() as AddressInfo).port}`;
+  const context = path.join(home, '.docker/contexts/meta', createHash('sha256').update('prod').digest('hex'));
+  fs.mkdirSync(context, { recursive: true });
+  const meta = { Name: 'prod', Metadata: {}, Endpoints: { docker: { Host: tcp, SkipTLSVerify: false } } };
+  fs.writeFileSync(path.join(context, 'meta.json'), JSON.stringify(meta));
+  const auths = { 'registry.test': { auth: btoa('me:the real password') } };
+  fs.writeFileSync(path.join(home, '.docker/config.json'), JSON.stringify({ auths, currentContext: 'prod' }));
+  fs.mkdirSync(path.join(folder, 'work'));
+  vi.stubEnv('HOME', home);
+  vi.stubEnv('DOCKER_HOST', tcp);
+});
+beforeEach(() => void asked.splice(0));
+afterAll(() => {
+  vi.unstubAllEnvs();
+  for (const server of engines) {
+    server.closeAllConnections();
+    server.close();
+  }
+  fs.rmSync(folder, { recursive: true });
+});
+
+async function run(script: string, ...options: string[]): Promise<{ readonly status: number; readonly said: string }> {
+  let said = '';
+  const write = (bytes: Uint8Array) => {
+    said += Buffer.from(bytes).toString();
+  };
+  const place = { cwd: path.join(folder, 'work'), stdout: write, stderr: write };
+  return { status: await sh([...options, '-c', script], place), said };
+}
+
+/** Lists every file and folder in the home folder, with its content and modification time. */
+function picture(place = home): string[] {
+  return fs.readdirSync(place, { withFileTypes: true }).flatMap((entry) => {
+    const one = path.join(place, entry.name);
+    const { mtimeMs } = fs.statSync(one);
+    return [`${one} ${mtimeMs}`, ...(entry.isDirectory() ? picture(one) : [fs.readFileSync(one, 'utf8')])];
+  });
+}
+
+it.each([
+  ['-H with a socket', () => `docker -H ${socket} service rm web`],
+  ['-H with an address', () => `docker -H ${tcp} service rm web`],
+  ['DOCKER_HOST', () => `DOCKER_HOST=${tcp} docker service rm web`],
+  ['an exported DOCKER_HOST', () => `export DOCKER_HOST=${socket}; docker service rm web`],
+  ['a context', () => 'docker --context prod service rm web'],
+  ['a chosen context', () => 'docker context use prod && docker service rm web'],
+  ['docker-compose -H', () => `echo 'services: {a: {image: nginx}}' > c.yml; docker-compose -H ${tcp} -f c.yml up -d`],
+  [
+    'a machine that is gone',
+    () =>
+      `docker-machine create gone >/dev/null; a=$(docker-machine url gone); docker-machine rm -y gone >/dev/null; docker -H $a ps`,
+  ],
+])('no script reaches a real engine: %s', async (_, script) => {
+  const before = picture();
+  const { status, said } = await run(script());
+  expect(said).toContain('swarmscope sh --host');
+  expect(status).not.toBe(0);
+  expect(asked).toEqual([]);
+  expect(picture()).toEqual(before);
+});
+
+it('curl asks the machine that it is on, and no real engine, whatever DOCKER_HOST says', async () => {
+  const { status } = await run(`DOCKER_HOST=${tcp} curl -s ${tcp.replace('tcp', 'http')}/info`);
+  expect({ status, asked }).toEqual({ status: 7, asked: [] });
+});
+
+it.each([
+  ['a login', 'docker login -u ci -p x registry.test; docker logout registry.test'],
+  [
+    'contexts',
+    'docker context create two --docker host=tcp://swarm-2:2376; docker context use two; docker context rm -f prod',
+  ],
+  [
+    'a redirection',
+    "mkdir -p ~/.docker; echo '{}' > ~/.docker/config.json; echo x >> ~/.docker/notes; rm -rf ~/.docker",
+  ],
+  [
+    'a named folder',
+    'docker --config ~/.docker login -u ci -p x registry.test; DOCKER_CONFIG=$HOME/.docker docker logout',
+  ],
+  [
+    'a link to it',
+    'ln -sfn ~/.docker link; docker --config $PWD/link login -u ci -p x registry.test; mv link/config.json .',
+  ],
+])('Docker’s settings of the user stay as they are: %s', async (_, script) => {
+  const before = picture();
+  await run(script);
+  expect(picture()).toEqual(before);
+  expect(asked).toEqual([]);
+});
+
+it('a simulation has settings of its own, and contexts that lead to its machines', async () => {
+  const script = `docker login -u ci -p x registry.test > /dev/null 2>&1; grep -c registry.test ~/.docker/config.json
+    docker context create two --docker host=ssh://root@swarm-2 > /dev/null 2>&1; docker context use two 2> /dev/null
+    docker info --format '{{.Name}}'; docker -H unix:///var/run/docker.sock info --format '{{.Name}}'`;
+  expect((await run(script)).said).toBe('1\ntwo\nswarm-2\nswarm-1\n');
+});
+
+it('--host reaches a real engine on purpose', async () => {
+  await run('docker ps', '--host', tcp);
+  expect(asked).not.toEqual([]);
+});
+
+it('a real engine gets the commands that a simulation does in another way', async () => {
+  const server = await engine(0, '');
+  const script = `docker run --privileged -v /var/run/docker/netns:/n alpine nsenter --net=/n/ingress_sbox ip a
+    docker swarm join --token SWMTKN-1-xxx 10.0.0.9:2377; docker swarm leave`;
+  await run(script, '--host', `tcp://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const changes = asked.filter((one) => !/^(?:GET|HEAD)/.test(one)).join();
+  expect(changes.match(/containers\/create|swarm\/\w+|lab/g)).toEqual([
+    'containers/create',
+    'swarm/join',
+    'swarm/leave',
+  ]);
+});
+
+it('beside a real engine, the shell refuses the commands that imitate a machine', async () => {
+  const server = await engine(0, '');
+  const host = `tcp://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  // These commands only read, so they change no real file even if the refusal is broken.
+  const refused = ['systemctl is-active docker', 'sudo ufw status', 'env /bin/df', 'hostname -I', 'git -C . pull'];
+  const allowed = ['hostname -s', 'sudo ls', 'git --version'];
+  const script = [...refused, ...allowed].map((command) => `${command} >/dev/null; echo $?`).join('\n');
+  const why = 'works on simulated machines only; this engine is a real one: use a terminal of your own';
+  const names = ['systemctl', 'ufw', 'df', 'hostname -I', 'git pull'];
+  expect((await run(script, '--host', host)).said).toBe(
+    `${names.map((name) => `${name}: ${why}\n126\n`).join('')}0\n0\n0\n`,
+  );
+});
+
+it('beside a real engine, files, sockets and pages are the real ones, and nothing is imitated', async () => {
+  const server = await engine(0, '');
+  const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const refused = [
+    `date -s 0|echo > /dev/tcp/${address.replace(':', '/')}|nc -z ${address.replace(':', ' ')}|psql --version`,
+    'python3 -m venv venv|node -v|git config user.name me|flock lock true|docker buildx create --use',
+    `curl -s https://${address}/secret`,
+    'touch a; shred -u a|ln a b|cp -al a b|rm a; false',
+  ].flatMap((line) => line.split('|'));
+  const files = ['/etc/group', `/proc/${process.pid}/cmdline`].filter((file) => fs.existsSync(file));
+  const script = `${refused.map((command) => `(${command}) &> /dev/null && echo '${command}'`).join('\n')}
+    cat ${files.join(' ')} | cksum; ls /run/docker/netns/none 2>&1 | grep simul
+    curl -s --unix-socket ../real.sock http://localhost/own | python3 -m json.tool
+    echo 'services: {a: {build: ., image: own}}' > compose.yml; echo FROM alpine > Dockerfile
+    docker-compose ls 2>&1 | grep 'Compose 2'; docker compose build --push &> /dev/null; rm compose.yml Dockerfile`;
+  const before = picture();
+  const { said } = await run(script, '--host', `tcp://${address}`);
+  const size = Buffer.concat(files.map((file) => fs.readFileSync(file))).length;
+  expect(said).toMatch(new RegExp(`^# .* wasn't asked.*\n\\d+ ${size}\n{}\n$`));
+  expect(asked.filter((one) => !/lab\/clock|_ping/.test(one)).map((one) => one.replace(/\?.*/, ''))).toEqual([
+    'GET /own',
+    'POST /v1.50/build',
+    'POST /v1.50/images/docker.io/library/own/push',
+  ]);
+  expect(picture()).toEqual(before);
+});
+
+it('a build on a real engine deletes no image there', async () => {
+  const lines = [
+    { status: 'Status: Downloaded newer image for alpine:latest' },
+    { aux: { ID: `sha256:${'1'.repeat(64)}` } },
+  ];
+  const server = await engine(0, lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+  const host = `tcp://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  await run("printf 'FROM alpine\\n' | docker build -t own -", '--host', host);
+  expect(asked.filter((one) => one.includes('/build?'))).toHaveLength(1);
+  expect(asked.filter((one) => one.startsWith('DELETE'))).toEqual([]);
+});
+
+it('the settings are kept with the simulation, whose nodes a shell beside it reaches by their sockets', async () => {
+  const simulation = await openSimulation({ host: nodeTimers });
+  const listeners = await Promise.all(
+    ['swarm-1', 'swarm-2'].map(async (name) => {
+      const place = { kind: 'unix', path: `${folder}/${name}.sock` } as const;
+      const listener = await listenHttp(place, (request) => simulation.live.request(name, request));
+      simulation.live.hosts.set(name, listener.address);
+      return listener;
+    }),
+  );
+  const [host, other] = listeners.map(({ address }) => address) as [string, string];
+  const before = picture();
+  await run('docker context create kept --docker host=tcp://swarm-2:2376', '--host', host);
+  const again = await openSimulation({ host: nodeTimers, journal: simulation.live.journal });
+  expect(Object.values(again.cluster.dockerFolder).join()).toContain('"kept"');
+  const script = `docker --context kept info --format '{{.Name}}'; docker -H ${other} info --format '{{.Name}}'; docker -H ${tcp} ps`;
+  expect((await run(script, '--host', host)).said).toMatch(
+    /^swarm-2\nswarm-2\nCannot connect to the Docker daemon at .*\n.*swarmscope sh --host/,
+  );
+  expect(picture()).toEqual(before);
+  expect(asked).toEqual([]);
+  await Promise.all(listeners.map((listener) => listener.close()));
+  await Promise.all([simulation.close(), again.close()]);
+});
+
+it('a script changes files that were there before in its own folder alone', async () => {
+  const base = fs.mkdtempSync(path.join(os.tmpdir(), 'kept-'));
+  const [own, other] = [path.join(base, 'own'), path.join(base, 'other')];
+  for (const folder of [own, path.join(other, 'deep')]) fs.mkdirSync(folder, { recursive: true });
+  for (const file of ['own/a', 'other/a', 'other/b', 'other/deep/c']) fs.writeFileSync(path.join(base, file), 'old\n');
+  const { out, err } = await runScript(
+    own,
+    `o=${other}; echo more >> $o/a; cat $o/a; chmod 600 $o/b; mv $o/b $o/moved; cat $o/moved; echo new > $o/new; mkdir -p $o/x/y; echo z > $o/x/y/z
+    rm -rf $o/deep; ls $o; rm -rf $o/x ${base}/oth*; ls $o 2>&1 | wc -l; echo over > a; rm -f $o/a; mkdir -p $o; echo again > $o/a; cat $o/a`,
+  );
+  const left = fs.readdirSync(other, { recursive: true }).sort();
+  const texts = ['own/a', 'other/a', 'other/b', 'other/deep/c'].map((file) =>
+    fs.readFileSync(path.join(base, file), 'utf8'),
+  );
+  const { mode } = fs.statSync(path.join(other, 'b'));
+  fs.rmSync(base, { recursive: true });
+  expect(err.match(/the real one stays/g)).toHaveLength(1);
+  expect(out).toBe('old\nmore\nold\na\nmoved\nnew\nx\n1\nagain\n');
+  expect(texts).toEqual(['over\n', 'old\n', 'old\n', 'old\n']);
+  expect(left).toEqual(expect.arrayContaining(['a', 'b', 'deep', 'deep/c']));
+  expect(mode & 0o777).not.toBe(0o600);
+});
+
+it("docker cp refuses an engine's archive whose names lead out of the folder", async () => {
+  const entry = { mode: 0o755, time: 0, data: new Uint8Array() };
+  const top = { ...entry, name: 'd', kind: 'folder' } as const;
+  const archives = [
+    writeTar([top, { ...entry, name: 'd/../stray', kind: 'file' }]),
+    writeTar([top, ...['d/up', 'd/up/stray'].map((name) => ({ ...entry, name, kind: 'link' as const, target: '..' }))]),
+  ];
+  const server = await engine(0);
+  server.removeAllListeners('request');
+  server.on('request', ({ method, url = '' }, response) => {
+    const isArchive = method === 'GET' && url.includes('/archive');
+    response
+      .writeHead(url.includes('/lab/') ? 404 : 200, { 'api-version': '1.50' })
+      .end(isArchive ? archives.shift() : '{}');
+  });
+  const host = `tcp://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const { said } = await run('docker cp box:/d out; docker cp box:/d out', '--host', host);
+  expect(said.match(/invalid path.*/g)?.map((line) => line.split(': ')[1])).toEqual(['d/../stray', 'd/up/stray']);
+  expect(fs.readdirSync(path.join(folder, 'work'))).not.toContain('stray');
+});

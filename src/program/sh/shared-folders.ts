@@ -1,0 +1,26 @@
+import type { EngineClient } from '../../client/engine-client';
+import type { Transport } from '../../client/transport';
+import { userFiles } from '../../client/user-files/node/user-files';
+import type { SendRequest, UserFiles } from '../../client/user-files/user-files';
+import { hasServiceSpec, routeOf } from '../../client/user-files/user-files';
+import type { Files } from '../../simulation/unix/files';
+
+/**
+ * Imitates VirtualBox's shared home folder. Before a container is created, copies its mounts from `folders` to its
+ * machine; for a service, to all such machines.
+ */
+export function sharedFolders(
+  folders: readonly string[],
+  { lab }: EngineClient,
+  transportFor: (name: string) => Transport,
+  files: Files,
+): (asked: string) => UserFiles['before'] {
+  return (asked) => async (method, path, body) => {
+    const route = routeOf(path);
+    if (method !== 'POST' || !(route === '/containers/create' || hasServiceSpec(route))) return;
+    const ask: SendRequest = async (method, path, body) => transportFor(asked).request({ method, path, body });
+    for (const { Hostname: machine, hasNat } of await lab.nodes())
+      if (hasNat && (machine === asked || hasServiceSpec(route)))
+        await userFiles(folders, ask, { machine }, files).before(method, path, body);
+  };
+}

@@ -1,0 +1,7 @@
+// The commands that simulate clusters, built as one bundle because they share nearly all their code.
+import '../imitations/guests/install';
+
+export { chaos } from './chaos';
+export { dockerPlan } from './docker-plan';
+export { doctor } from './doctor';
+export { plan } from './plan';

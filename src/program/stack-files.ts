@@ -1,0 +1,104 @@
+import { createReadStream, readFileSync } from 'node:fs';
+import { plainTextOf } from '../formats/text';
+import { parseCatalogue as readImages } from '../simulation/daemon/images/catalogue-file';
+import type { ClusterView } from '../stack/checks';
+import { readCluster } from '../stack/checks/cluster/read-cluster';
+import { parseDotEnv } from '../stack/compose/dotenv';
+import { lookupIn } from '../stack/compose/template';
+import type { StackFiles } from '../stack/deploy/read';
+import { fileErrorText, printError } from './usage';
+
+export const environment = (): Record<string, string> =>
+  Object.fromEntries(Object.entries(process.env).map(([key, value]) => [key, value ?? '']));
+
+/** Caches the standard input, which can be read only once. */
+let input: Promise<Uint8Array> | undefined;
+
+/** Options of all commands that read stack files. `--env-file` is the former name. */
+export const variablesOptions = {
+  variables: { type: 'string' },
+  'env-file': { type: 'string' },
+} as const;
+
+/**
+ * Returns the variables for stack files: the `--variables` file, overridden by the environment. Throws if the file
+ * can't be read.
+ */
+export function variablesOf(
+  options: {
+    readonly [Name in keyof typeof variablesOptions]?: string;
+  },
+): Record<string, string> {
+  if (options['env-file'] !== undefined)
+    printError('use --variables instead of --env-file: Node reads that option too, and obeys NODE_OPTIONS in the file');
+  const file = options.variables ?? options['env-file'];
+  return file === undefined ? environment() : { ...readEnvFile(file), ...environment() };
+}
+
+const maxMegabytes = 256;
+
+/** Reads a stream to its end. Throws as soon as it passes the limit of a file, since a pipe has no size to ask for. */
+async function readLimited(stream: AsyncIterable<Uint8Array>, subject: string): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of stream) {
+    size += chunk.length;
+    if (size > maxMegabytes * 2 ** 20) throw new Error(`${subject} is larger than the limit of ${maxMegabytes} MB`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}
+
+export const readInput = (): Promise<Uint8Array> => readLimited(process.stdin, 'the standard input');
+
+export const stackFiles = {
+  from: (env: StackFiles['env']): StackFiles => ({
+    folder: process.cwd(),
+    env,
+    read: stackFiles.read,
+    stdin: () => (input ??= readInput()),
+  }),
+  read: (path: string): Promise<Uint8Array> => readLimited(createReadStream(path), 'the file'),
+};
+
+function readEnvFile(file: string): Readonly<Record<string, string>> {
+  const text = readTextFile(file);
+  try {
+    return parseDotEnv(text, lookupIn(environment()), (name, message) =>
+      printError(
+        message ? `${file}: ${message}` : `${file} uses the variable ${name}, which isn't set and so is empty`,
+      ),
+    );
+  } catch (error) {
+    throw new Error(`${file}: ${(error as Error).message}`);
+  }
+}
+
+/** Reads the image descriptions for `--images`. Throws if the file is unreadable or invalid. */
+export function readImagesFile(file: string): string {
+  const text = readTextFile(file);
+  try {
+    readImages(text);
+  } catch (error) {
+    throw new Error(`${file}: ${(error as Error).message}`);
+  }
+  return text;
+}
+
+function readTextFile(file: string): string {
+  try {
+    return plainTextOf(readFileSync(file));
+  } catch (error) {
+    throw new Error(fileErrorText(file, error));
+  }
+}
+
+/** Reads the cluster description for `--cluster`. Throws if the file is unreadable or invalid. */
+export function readClusterFile(file: string): ClusterView {
+  const text = readTextFile(file);
+  try {
+    return readCluster(text);
+  } catch (error) {
+    throw new Error(`${file}: ${(error as Error).message}`);
+  }
+}

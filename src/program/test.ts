@@ -1,0 +1,130 @@
+import '../imitations/guests/install';
+import fs from 'node:fs';
+import path from 'node:path';
+import { disk } from '../client/user-files/node/disk';
+import { isUtf16, textOf, utf16WithoutBomError } from '../formats/text';
+import { nodeTimers } from '../simulation/engine/listeners/host-timers';
+import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
+import type { ClusterView } from '../stack/checks';
+import { readLesson } from '../trials/lesson/read-lesson';
+import { readScenario } from '../trials/scenario/read-scenario';
+import type { ScenarioResult } from '../trials/scenario/report';
+import { junitReport, textReport } from '../trials/scenario/report';
+import type { RunOptions } from '../trials/scenario/run-scenario';
+import { runTest } from '../trials/scenario/run-scenario';
+import { readArguments } from './arguments';
+import { clusterOf, clusterOptions } from './real-swarm';
+import { readImagesFile, variablesOf, variablesOptions } from './stack-files';
+import { tryLesson } from './try-lesson';
+import { fileErrorText, isUsageError, printError, UsageError } from './usage';
+
+const usage = `Usage: swarmscope test [OPTIONS] FILE...
+
+Run scenarios (*.swarmtest.yml) that deploy, scale, update and break your stacks on simulated swarms,
+and test lessons (*.md) by running their commands
+
+Options:
+      --reporter NAME   text, junit or json (default text)
+      --output FILE     File for the report; the terminal shows the text
+      --only TEXT       Run only tests with this text in their name; lessons run whole
+      --cluster FILE    Run the tests on copies of the cluster that this file describes, as for
+                        'swarmscope check', instead of the cluster of the scenario;
+                        lessons use their own
+      --context NAME    Run them on copies of the swarm of a Docker context; it is only read
+      --host ADDRESS    Address of that swarm, instead of a context
+      --variables FILE  Variables for the stack files
+      --images FILE     Descriptions of images, as for 'swarmscope serve'
+
+The exit status is 1 if a test fails, and 2 if a file can't be read.
+`;
+
+const options = {
+  ...clusterOptions,
+  variables: variablesOptions.variables,
+  reporter: { type: 'string' },
+  output: { type: 'string' },
+  only: { type: 'string' },
+  images: { type: 'string' },
+  help: { type: 'boolean', short: 'h' },
+} as const;
+
+const reporters: Readonly<Record<string, (results: readonly ScenarioResult[]) => string>> = {
+  text: textReport,
+  junit: junitReport,
+  json: (results) => `${JSON.stringify(results, null, 2)}\n`,
+};
+
+export async function test(args: readonly string[]): Promise<number> {
+  const { values, positionals } = readArguments(args, options);
+  if (values.help) {
+    process.stdout.write(usage);
+    return 0;
+  }
+  const { reporter: name = 'text', output, only = '' } = values;
+  const reporter = Object.hasOwn(reporters, name) ? reporters[name] : undefined;
+  if (!reporter) throw new UsageError(`--reporter must be text, junit or json, not '${name}'`);
+  if (positionals.length === 0)
+    throw new UsageError("give at least one scenario: 'swarmscope test shop.swarmtest.yml'");
+  useShellLibrary();
+  let swarm: ClusterView | undefined;
+  let images: string | undefined;
+  let env: Record<string, string>;
+  try {
+    env = variablesOf(values);
+    images = values.images === undefined ? undefined : readImagesFile(values.images);
+    swarm = await clusterOf(values);
+  } catch (error) {
+    if (isUsageError(error)) throw error;
+    printError((error as Error).message);
+    return 2;
+  }
+  const results: ScenarioResult[] = [];
+  for (const file of positionals) results.push(await runFile(file, only, env, { swarm, images }));
+  if (output === undefined) process.stdout.write(reporter(results));
+  else {
+    fs.writeFileSync(output, reporter(results));
+    process.stdout.write(textReport(results));
+  }
+  if (results.some(({ problems }) => problems.length > 0)) return 2;
+  return results.some(({ tests }) => tests.some(({ failure }) => failure)) ? 1 : 0;
+}
+
+async function runFile(
+  file: string,
+  only: string,
+  env: Record<string, string>,
+  given: Pick<RunOptions, 'swarm' | 'images'>,
+): Promise<ScenarioResult> {
+  let text: string;
+  try {
+    text = textOf(fs.readFileSync(file));
+  } catch (error) {
+    return { file, tests: [], problems: [{ line: 1, column: 1, message: fileErrorText(file, error) }] };
+  }
+  if (isUtf16(text)) return { file, tests: [], problems: [{ line: 1, column: 1, message: utf16WithoutBomError }] };
+  if (/\.(md|markdown)$/i.test(file)) {
+    const { lesson, problems } = readLesson(text);
+    return { file, problems, tests: problems.length > 0 ? [] : await tryLesson(lesson, given.images) };
+  }
+  const { document, cluster, tests, problems } = readScenario(text);
+  const at = ({ start }: { readonly start: number }) => document.position(start);
+  if (problems.length > 0) {
+    return { file, tests: [], problems: problems.map(({ place, message }) => ({ ...at(place), message })) };
+  }
+  const files = {
+    folder: path.dirname(path.resolve(file)),
+    env,
+    read: (name: string): Promise<Uint8Array> => fs.promises.readFile(name),
+  };
+  const results: ScenarioResult['tests'][number][] = [];
+  for (const selected of tests.filter((test) => test.name.includes(only))) {
+    const { name, took, failure } = await runTest(cluster, selected, { host: nodeTimers, files, disk, ...given });
+    results.push({
+      name,
+      ...at(selected.place),
+      took,
+      ...(failure ? { failure: { ...at(failure.place), message: failure.message, at: failure.at } } : {}),
+    });
+  }
+  return { file, tests: results, problems: [] };
+}

@@ -1,0 +1,118 @@
+import { EngineClient } from '../client/engine-client';
+import { openSimulation } from '../client/simulation';
+import { machineTools } from '../imitations/machine-tools';
+import { withScriptGuesses } from '../imitations/tutorials/script-guesses';
+import { nodeTimers } from '../simulation/engine/listeners/host-timers';
+import { millisecond } from '../simulation/runtime';
+import { noInput } from '../simulation/unix';
+import { FileSystem } from '../simulation/unix/files/file-system';
+import { engineAt } from '../terminal/shell/engines';
+import type { ShellMachine } from '../terminal/shell/machine';
+import { hostPrograms } from '../terminal/shell/programs';
+import { startShell } from '../terminal/shell/shell';
+import type { Lesson, LessonStep } from '../trials/lesson/lesson';
+import { firstMissing } from '../trials/lesson/lesson-progress';
+import type { ScenarioResult } from '../trials/scenario/report';
+import { FastForward } from './sh/fast-forward';
+
+/** These durations are in virtual milliseconds. */
+const readingTime = 20_000;
+const timeout = 5 * 60_000;
+const pollInterval = 500;
+
+/**
+ * Tests a lesson on its own cluster and files. Each step's goal must be unmet before its commands run, and met soon
+ * after. Stops at the first failing step.
+ */
+export async function tryLesson({ cluster, steps }: Lesson, images?: string): Promise<ScenarioResult['tests']> {
+  const config = { ...cluster, ...(images === undefined ? {} : { images }) };
+  const simulation = await openSimulation({ config, host: nodeTimers, paused: true });
+  // A counter replaces real time, so that runs are reproducible.
+  let turns = 0;
+  const time = new FastForward(simulation, steps.length * 3 * timeout * millisecond, () => turns);
+  const running = time.run();
+  const { clock } = simulation;
+  const machine = (name: string) => new EngineClient(simulation.transportFor(name));
+  const client = machine('swarm-1');
+  const way = (): string => 'Lessons can use only their own swarm.';
+  const real = () => Promise.reject(new Error(way()));
+  const files = new FileSystem();
+  files.makeFolder('/root');
+  files.makeFolder('/tmp');
+  const shell = withScriptGuesses(
+    {
+      files,
+      clock: { ...clock, timeout },
+      startTime: 50,
+      timers: { ...nodeTimers, now: () => (turns += 10) },
+      programs: hostPrograms,
+      tools: machineTools,
+      hostname: 'swarm-1',
+      user: 'root',
+      engine: (address, tls) => engineAt({ here: client, machine, real, way }, address, tls),
+    },
+    { say: () => {} },
+  );
+  const results: ScenarioResult['tests'][number][] = [];
+  try {
+    for (const step of steps) {
+      await clock.sleep(readingTime);
+      const began = clock.now();
+      const message = await tryStep(step, client, shell);
+      const took = clock.now() - began;
+      const place = { line: step.line, column: 1 };
+      results.push({ name: step.title, ...place, took, ...(message && { failure: { ...place, message, at: took } }) });
+      if (message !== undefined) break;
+    }
+    return results;
+  } finally {
+    time.stop();
+    await running;
+    await simulation.close();
+  }
+}
+
+/** Runs a lesson's step, and returns why it failed, or undefined if it passed. */
+async function tryStep(
+  { expectations, commands }: LessonStep,
+  client: EngineClient,
+  machine: ShellMachine,
+): Promise<string | undefined> {
+  if ((await firstMissing(client, expectations)) === undefined)
+    return 'the step is already done before its commands run';
+  const { clock } = machine;
+  const end = clock.now() + timeout;
+  let said = '';
+  const collect = (text: string): void => {
+    said += text;
+  };
+  const ended = new AbortController();
+  const hasEnded = await new Promise<boolean>((resolve) => {
+    const shell = startShell(machine, {
+      argv: ['bash', '-c', commands],
+      env: { HOME: '/root', USER: 'root' },
+      cwd: '/root',
+      stdin: noInput,
+      stdout: collect,
+      stderr: collect,
+      ended: () => {
+        ended.abort();
+        resolve(true);
+      },
+    });
+    void clock.sleep(timeout, ended.signal).then(() => {
+      if (ended.signal.aborted) return;
+      resolve(false);
+      shell.end(143);
+    });
+  });
+  for (;;) {
+    const missing = await firstMissing(client, expectations);
+    if (missing === undefined) return undefined;
+    if (clock.now() >= end) {
+      const last = said.trim().split('\n').at(-1);
+      return `${missing}. ${hasEnded ? 'The commands ended' : "The commands didn't end"}${last ? ` with: ${last}` : ''}`;
+    }
+    await clock.sleep(pollInterval);
+  }
+}

@@ -1,0 +1,33 @@
+import type { Profile, SwarmNetwork, TaskStatus, Timestamp } from '../../../api';
+import type { Micros, Random } from '../../runtime';
+import type { StoredTask } from '../../swarm/objects';
+import type { Precedent } from '../../swarm/precedent';
+import type { Container } from '../containers/container';
+import type { Containers } from '../containers/containers';
+import type { ImageStore } from '../images/image-store';
+import type { TaskController } from './task-controller';
+
+export interface AgentContext {
+  readonly profile: Profile;
+  readonly timestamp: Timestamp;
+  readonly random: Random;
+  readonly containers: Containers;
+  readonly images: ImageStore;
+  after(delay: Micros, run: () => void): { cancel(): void };
+  /** Schedules work, which takes longer on a slow machine. */
+  work(delay: Micros, run: () => void): { cancel(): void };
+  /** Returns the node's load balancer address on a network as a CIDR, or undefined if it has none yet (ALLOC-42). */
+  loadBalancer(networkID: string): string | undefined;
+  /** Subscribes to changes of the load balancer addresses. Returns a function that unsubscribes. */
+  onAddresses(listener: () => void): () => void;
+  /** Creates a network on the node if necessary, and counts one more task that uses it (ALLOC-46). */
+  useNetwork(network: SwarmNetwork): void;
+  releaseNetwork(networkID: string): void;
+  /** In a copy of a real swarm, returns the outcome that such a task had in the original. */
+  precedent(task: StoredTask): Precedent | undefined;
+  createContainer(task: StoredTask): Container;
+  /** Called when the network attachment of a standalone container is ready (ALLOC-45). */
+  attachmentReady(task: StoredTask): void;
+  report(taskID: string, status: TaskStatus): void;
+  removed(controller: TaskController): void;
+}

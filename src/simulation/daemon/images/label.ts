@@ -1,0 +1,32 @@
+import type { Labels } from '../../../api';
+import { descriptionLabel } from '../../../api';
+import { Catalogue } from './catalogue';
+import type { ImageDefinition } from './definition';
+import { readDescription } from './description';
+
+/** Caches images extended by a description label, by the label's text. */
+const described = new WeakMap<ImageDefinition, Map<string, ImageDefinition>>();
+
+/** Extends an image with the description in a container's label. An invalid label is ignored. */
+export function describedBy(labels: Labels | null | undefined, image: ImageDefinition): ImageDefinition {
+  const text = labels?.[descriptionLabel];
+  if (text === undefined) return image;
+  const known = described.get(image) ?? new Map<string, ImageDefinition>();
+  described.set(image, known);
+  let result = known.get(text);
+  if (!result) {
+    result = image;
+    try {
+      result = new Catalogue().describe(
+        readDescription(JSON.parse(text), descriptionLabel, image.name),
+        image.name,
+        '',
+        image,
+      );
+    } catch {
+      // The error was already reported when the stack file was read.
+    }
+    known.set(text, result);
+  }
+  return result;
+}

@@ -1,0 +1,139 @@
+import type { Content } from '../../../formats/lazy-bytes';
+import { second } from '../../runtime';
+import type { StoredFiles } from '../../unix/files/file-system';
+import { toolName } from '../../unix/table';
+import { installedServers } from './catalogue/packages';
+import { serverAliases } from './catalogue/programs';
+import { contentsOf, isBaseTool } from './contents';
+import type { Behaviour, ImageDefinition } from './definition';
+import { programFile, systemFiles } from './system-files';
+
+/** The behaviour of an image's unknown program: it runs until it is stopped, as most main processes do. */
+export const assumedServer: Behaviour = { onTerm: 'ignored', readyAfter: second / 2, anyPort: true };
+
+/** Adds the files and programs that a container wrote and installed to its image. */
+export function withWritten(
+  image: ImageDefinition,
+  { files: written = {}, folders = [], links, facts }: StoredFiles,
+  installed: Iterable<string> = [],
+): ImageDefinition {
+  const files: Record<string, Content> = { ...image.files };
+  const modes = { ...image.facts, ...facts };
+  const removed = new Set(image.removed);
+  const tools = new Set([...(image.tools ?? []), ...installed]);
+  let { size } = image;
+  for (const folder of folders) files[`${folder}/`] = '';
+  for (const [path, content] of Object.entries(written)) {
+    if (content === null) {
+      if (!(path in files) || path in systemFiles(image.base)) removed.add(path);
+      delete files[path];
+      delete modes[path];
+      continue;
+    }
+    files[path] = content;
+    if (content === programFile) tools.add(toolName(path));
+    // An image's scripts are executable by default, but written files aren't, so the mode is set explicitly.
+    modes[path] = { mode: 0o644, ...modes[path] };
+    size += content.length;
+  }
+  const anyTool = tools.delete('*') || image.anyTool;
+  const added = installedServers(tools, anyTool === true && image.base === 'debian');
+  return {
+    ...image,
+    ...(image.servers && added.length > 0 && { servers: { ...Object.fromEntries(added), ...image.servers } }),
+    files,
+    ...(removed.size > 0 && { removed: [...removed] }),
+    facts: modes,
+    ...(links && { links }),
+    tools: [...tools],
+    size,
+    ...(anyTool && { anyTool }),
+  };
+}
+
+/**
+ * Prepares an image as the base of others, keeping its servers' behaviour by program name. `name` is the reference by
+ * which it was found.
+ */
+export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
+  const {
+    entrypoint = [],
+    command = [],
+    behaviour,
+    tags: _,
+    checks: __,
+    unknown: ___,
+    imported: ____,
+    message: _____,
+    renews: ______,
+    ...rest
+  } = image;
+  const runsCommand = entrypoint.length === 0 || image.entrypointRunsArguments;
+  // Shells and interpreters exit only when they have no terminal and no work, so their behaviour isn't kept.
+  const words = behaviour.runsFor === undefined ? [entrypoint[0], runsCommand ? command[0] : undefined] : [];
+  const names = words.filter((name) => name !== undefined).map(toolName);
+  names.push(...names.flatMap((program) => serverAliases.get(program) ?? []));
+  const tag = image.madeFrom === undefined ? /^[^@]*:([\w.-]+)(?:@|$)/.exec(name)?.[1] : undefined;
+  return {
+    ...rest,
+    madeFrom: image.madeFrom ?? image.name,
+    ...(tag && !name.startsWith('sha256:') && { madeFromTag: tag }),
+    behaviour,
+    ...(image.entrypoint && { entrypoint }),
+    ...(image.command && { command }),
+    tools: [...new Set([...contentsOf(image).tools, ...names])],
+    servers: { ...image.servers, ...Object.fromEntries(names.map((name) => [name, behaviour])) },
+  };
+}
+
+/**
+ * Strips wrappers such as `tini` and `gosu` from a command line. In catalogue images they stand for the server, and are
+ * kept.
+ */
+export function withoutInit(argv: readonly string[], image: ImageDefinition): readonly string[] {
+  const { servers } = image;
+  const name = toolName(argv[0] ?? '');
+  if (!servers || servers[name]) return argv;
+  // The wrapper stays for simulated programs, which must run as its user. Servers ignore their user.
+  if (/^(?:gosu|su-exec)$/.test(name) && argv.length > 2 && !isBaseTool(toolName(argv[2]!), image))
+    return withoutInit(argv.slice(2), image);
+  if (!/^(?:tini|dumb-init)$/.test(name)) return argv;
+  const at = argv.findIndex((word, at) => at > 0 && !word.startsWith('-'));
+  if (at < 0) return argv;
+  const rest = withoutInit(argv.slice(at), image);
+  // The image's own script must also run as the user that `gosu` names.
+  const file = `/${toolName(rest[0]!)}`;
+  const isScript = rest.length < argv.length - at && Object.keys(image.files ?? {}).some((path) => path.endsWith(file));
+  return isScript ? argv.slice(at) : rest;
+}
+
+/** Returns true if an entrypoint script puts its server before this argument: a flag, or Redis's config file. */
+export const isServerArgument = (word = ''): boolean => /^-|\.conf$/.test(word);
+
+/** Returns an image's command, prefixed with the server's name if a build left only its arguments. */
+export function wholeCommand({ command = [], entrypoint = [], servers = {} }: ImageDefinition): readonly string[] {
+  if (!isServerArgument(command[0])) return command;
+  const names = Object.keys(servers);
+  const server = names[names.indexOf(toolName(entrypoint[0] ?? '')) + 1];
+  return server === undefined ? command : [server, ...command];
+}
+
+/** Updates an image's behaviour if it starts a different program than its base image `before`. */
+export function withMain(image: ImageDefinition, before: ImageDefinition): ImageDefinition {
+  const same = (words: readonly string[] = [], other: readonly string[] = []) => words.join('\0') === other.join('\0');
+  // A build may have replaced the image's entrypoint script.
+  const script = `/${toolName(image.entrypoint?.[0] ?? '')}`;
+  const isReplaced = ['', '/usr/local/bin'].some((at) => image.files?.[at + script] !== before.files?.[at + script]);
+  const sameEntrypoint = same(image.entrypoint, before.entrypoint) && !(isReplaced && script !== '/');
+  if (sameEntrypoint && same(image.command, before.command)) return image;
+  const { entrypointRunsArguments, subcommands, scripted: _, ...rest } = image;
+  const wrapped = sameEntrypoint && entrypointRunsArguments;
+  const argv = wrapped ? wholeCommand(image) : [...(image.entrypoint ?? []), ...(image.command ?? [])];
+  const [name = ''] = withoutInit(argv, image);
+  return {
+    ...rest,
+    ...(wrapped && { entrypointRunsArguments }),
+    ...(sameEntrypoint && subcommands && { subcommands }),
+    behaviour: image.servers?.[toolName(name)] ?? assumedServer,
+  };
+}

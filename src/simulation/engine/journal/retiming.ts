@@ -1,0 +1,62 @@
+import type { Micros } from '../../runtime';
+import { millisecond, second } from '../../runtime';
+import type { EngineResponse } from '../http';
+import { prunedBy } from './entries';
+import type { JournalEntry, RequestEntry } from './format';
+
+/** The pauses between a request's retries double, and add up to 40 seconds. */
+const pauses = { first: 10 * millisecond, last: 21 * second };
+/** After this many lost requests, later ones get no retry, because they probably depend on the lost ones. */
+const mostLost = 3;
+/**
+ * Matches requests that aren't retried: they belong to a process, which no state stores, or lose their contents when a
+ * swarm is shared.
+ */
+const transient = /\/(?:resize|attach|auth)(?:\?|$)|\/lab\//;
+
+/**
+ * Keeps a replay consistent with the responses that clients got, although its timing differs in another release or when
+ * commands in containers restart. A request that succeeded but now comes too early, such as `volume rm` after `service
+ * rm`, is delayed with all later entries.
+ */
+export class Retiming {
+  /** The entries with the times at which they were replayed. */
+  readonly entries: JournalEntry[] = [];
+  /** The requests that no longer succeed, with the engine's error messages. */
+  readonly lost: string[] = [];
+  /** The sum of all delays. */
+  delay: Micros = 0;
+  #pause = pauses.first;
+  #pruned = 0;
+
+  /** Takes the next entry, and returns it with its new time. */
+  next(entry: JournalEntry): JournalEntry {
+    this.#pause = pauses.first;
+    this.#pruned = 0;
+    this.entries.push({ ...entry, t: entry.t + this.delay });
+    return this.entries.at(-1)!;
+  }
+
+  /** Returns a request's next retry, given its synchronous response, or undefined if it gets none. */
+  retry(entry: RequestEntry, answer: EngineResponse): RequestEntry | undefined {
+    const { accepted, pruned = 0, method, path } = entry;
+    this.#pruned += prunedBy(answer);
+    if ((answer.status < 400 && this.#pruned >= pruned) || transient.test(path)) return undefined;
+    if (method === 'DELETE' && answer.status === 404) return undefined;
+    if (accepted && this.#pause < pauses.last && this.lost.length < mostLost) {
+      const later = { ...entry, t: entry.t + this.#pause };
+      this.delay += this.#pause;
+      this.#pause *= 2;
+      this.entries[this.entries.length - 1] = later;
+      return later;
+    }
+    // Earlier releases didn't record whether a removal succeeded. A retry could remove an object that the user still
+    // has.
+    if (accepted ?? method === 'DELETE') {
+      const { message = `${this.#pruned} of ${pruned} were removed` } = (answer.json ?? {}) as { message?: string };
+      this.lost.push(`${method} ${path.split('?')[0]}: ${message}`);
+      this.entries[this.entries.length - 1] = { ...entry, accepted: false };
+    }
+    return undefined;
+  }
+}

@@ -1,0 +1,195 @@
+import { shownMember } from '../../../../formats/credentials';
+import { parsed } from '../../../../formats/json';
+import { LazyBytes } from '../../../../formats/lazy-bytes';
+import { bytesOf, contentOf } from '../../../../formats/octets';
+import { finish } from '../../../../formats/steps';
+import type { StoredDisk } from '../../../daemon/host-disk';
+import { fromBase64 } from '../../../runtime/base64';
+import { splitPath } from '../../router/version';
+import type { StateRecord } from '../../state/state';
+import { ownDigest } from '../blobs';
+import { bodyOf } from '../entries';
+import type { JournalEntry, RequestEntry } from '../format';
+import { isInput, isRequest } from '../format';
+import { blobLine, digestsOf, isBlobLine, readBlobLine } from '../with-blobs';
+import { redactArchive, redactBuildContext } from './archives';
+import type { Field } from './fields';
+import { inBase64, mapFields, redactField } from './fields';
+import { isSecretFile, redactDockerfile, redactValue } from './passwords';
+import { Redactor } from './redactor';
+
+/** Removes the secrets from a journal's lines, for sharing. `docs/sharing.md` lists what is removed. */
+export const withoutSecrets = (lines: readonly string[]): string[] => finish(leaveOutSecrets(lines));
+
+/** Like `withoutSecrets`, but yields after each line. */
+export function* leaveOutSecrets([head, ...lines]: readonly string[]): Generator<void, string[]> {
+  if (head === undefined) return [];
+  const blobs = new Map<string, Uint8Array>();
+  const cleaner = new Cleaner(blobs);
+  // Two passes are needed: a password may appear in a command or log before the line that identifies it.
+  for (const line of lines) {
+    const blob = isBlobLine(line) && readBlobLine(line);
+    if (blob) blobs.set(blob.digest, blob.bytes);
+    else cleaner.clean(JSON.parse(line));
+    yield;
+  }
+  cleaner.close();
+  const shown = [head];
+  const written = new Set<string>();
+  for (const line of lines.filter((candidate) => !isBlobLine(candidate))) {
+    const cleaned = JSON.stringify(cleaner.clean(JSON.parse(line)));
+    for (const digest of digestsOf(cleaned)) {
+      const bytes = blobs.get(digest);
+      if (bytes && !written.has(digest)) shown.push(blobLine(digest, bytes));
+      written.add(digest);
+    }
+    shown.push(cleaned);
+    yield;
+  }
+  return shown;
+}
+
+/** Processes each line twice: before `close` it collects the secrets, and afterwards its results are final. */
+class Cleaner {
+  readonly #redactor = new Redactor();
+  readonly #configs = new Set<unknown>();
+  readonly #triggers = new Map<string, readonly string[]>();
+  /** The machines' files, and the paths of those that containers mount as secrets. */
+  readonly #files: (readonly [path: string, text: string])[] = [];
+  readonly #secretFiles = new Set<unknown>();
+  #isClosed = false;
+
+  /** `blobs` maps digests to large contents, and receives the changed ones. */
+  constructor(private readonly blobs: Map<string, Uint8Array>) {}
+
+  close(): void {
+    this.#isClosed = true;
+    for (const [path, text] of this.#files) this.#machineFile(path, text);
+    this.#redactor.close();
+  }
+
+  clean(line: JournalEntry | StateRecord): unknown {
+    if ('kind' in line) return this.#record(line);
+    if (isRequest(line)) return this.#request(line);
+    if (!isInput(line) || line.input === undefined) return line;
+    return { ...line, input: inBase64(line.input, (text) => this.#redactor.within(text)) };
+  }
+
+  #record({ dockerFolder: _, hostFiles, ...record }: StateRecord): unknown {
+    const left = this.#redactor;
+    if (record.kind === 'config') this.#configs.add(record.ID);
+    const { ID, name, onBuild } = (record.value ?? record) as { ID?: string; name?: string; onBuild?: string[] };
+    if (name && onBuild) this.#triggers.set(name, onBuild);
+    // Nodes and stopped containers may still have a secret that the swarm has removed.
+    const change = (text: string, field: Field): string => {
+      if (field.name === 'content' && field.above.startsWith('/'))
+        return this.#configs.has(field.owner.id) ? left.within(text) : left.secret(text);
+      // A shared record whose value is a string holds a log line.
+      return text === record.value ? left.within(text) : this.#field(text, field, !this.#configs.has(ID));
+    };
+    const apart = (digest: string, field: Field): string => {
+      const text = contentOf(this.blobs.get(digest) ?? new Uint8Array());
+      const shown = change(text, field);
+      return shown === text ? digest : this.#put(bytesOf(shown));
+    };
+    // The attributes of a container's events include its labels.
+    const isLabels = record.kind === 'shared' && Object.hasOwn(Object(record.value), 'image');
+    const value = isLabels && shownMember({ Labels: record.value }, 'Labels', left.hide);
+    const cleaned = mapFields(left, value ? { ...record, value } : record, change, apart) as object;
+    return hostFiles ? { ...cleaned, hostFiles: this.#disk(hostFiles) } : cleaned;
+  }
+
+  /** Removes the contents and fingerprints of a machine's own files, except for its host name. */
+  #disk({ files = {}, copies: _, ...rest }: StoredDisk): StoredDisk {
+    const empty = Object.entries(files).map(([path, text]) => [
+      path,
+      text === null || path === '/etc/hostname' ? text : this.#machineFile(path, typeof text === 'string' ? text : ''),
+    ]);
+    return { ...rest, files: Object.fromEntries(empty) };
+  }
+
+  /**
+   * Empties a machine's file. A secret's file gets a stand-in, because a database won't start with an empty password.
+   */
+  #machineFile(path: string, text: string): string {
+    if (!this.#isClosed) this.#files.push([path, text]);
+    return this.#secretFiles.has(path) ? this.#redactor.secret(text) : '';
+  }
+
+  #field(text: string, field: Field, isOfSecret: boolean): string {
+    if (field.name === 'Target' || field.name === 'Binds') {
+      const [source, target = ''] = field.name === 'Binds' ? text.split(':') : [field.owner.Source, text];
+      if (isSecretFile(target)) this.#secretFiles.add(source);
+    }
+    return redactField(this.#redactor, text, field, isOfSecret);
+  }
+
+  #request(entry: RequestEntry): RequestEntry {
+    const { body, text, bytes, blob, headers, ...rest } = entry;
+    const { path } = splitPath(entry.path);
+    const [start = '', search] = entry.path.split(/\?(.*)/s);
+    const query = new URLSearchParams(search);
+    const bare = {
+      ...rest,
+      path: this.#path(start, query) ?? entry.path,
+      ...(headers && { headers: withoutLogin(headers) }),
+    };
+    if (path === '/lab/docker') return { ...bare, body: {} };
+    if (body !== undefined) return { ...bare, body: this.#json(path, body) };
+    const given = (blob && this.blobs.get(blob)) || (bytes ? fromBase64(bytes) : bytesOf(text ?? ''));
+    if (given.length === 0) return bare;
+    const shown = this.#body(path, query, given);
+    return { ...bare, ...(blob ? { blob: shown === given ? blob : this.#put(shown) } : bodyOf(shown)) };
+  }
+
+  /** Returns a request's path with the secrets removed from its query, or undefined if nothing changes. */
+  #path(start: string, query: URLSearchParams): string | undefined {
+    const left = this.#redactor;
+    // Drop the fingerprints, so that the recipient's own files at the same paths don't count as the swarm's.
+    if (start.endsWith('/files') && query.has('copies')) return start;
+    const argument = (value: string, { name }: Field) => left.within(redactValue(left, name, value));
+    const shown = new URLSearchParams();
+    for (const [name, value] of query) {
+      if (name === 'buildargs') shown.append(name, JSON.stringify(mapFields(left, parsed(value), argument)) ?? value);
+      else if (name === 'changes') shown.append(name, left.within(redactDockerfile(left, value)));
+      else shown.append(name, left.within(value, false));
+      if (/^(?:name|t|repo|fromImage)$/.test(name)) left.name(value);
+    }
+    return `${shown}` === `${query}` ? undefined : `${start}?${shown}`;
+  }
+
+  #body(path: string, query: URLSearchParams, body: Uint8Array): Uint8Array {
+    if (path === '/build') return redactBuildContext(this.#redactor, body, query, this.#triggers);
+    if (path.endsWith('/archive')) return redactArchive(this.#redactor, body, query.get('path') ?? '');
+    // An image archive stays unchanged, because its digests must match its files.
+    if (path.startsWith('/images/')) return body;
+    const text = contentOf(body);
+    const json = parsed(text);
+    return bytesOf(json === undefined ? this.#redactor.within(text) : JSON.stringify(this.#json(path, json)));
+  }
+
+  #json(path: string, body: unknown): unknown {
+    const isDisk = /^\/lab\/nodes\/[^/]+\/files$/.test(path);
+    return mapFields(this.#redactor, body, (text, field) => {
+      if (isDisk) return this.#machineFile(field.above || field.name, text);
+      const isLogin = path === '/auth' && /^(?:password|identitytoken|registrytoken|auth)$/i.test(field.name);
+      return isLogin ? this.#redactor.secret(text) : this.#field(text, field, path.startsWith('/secrets/'));
+    });
+  }
+
+  #put(bytes: Uint8Array): string {
+    if (!this.#isClosed) return '';
+    const digest = ownDigest(LazyBytes.of(bytes));
+    this.blobs.set(digest, bytes);
+    return digest;
+  }
+}
+
+/** Replaces a registry login with a made-up one, because a push needs a login. */
+function withoutLogin(headers: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const given = headers['x-registry-auth']?.replaceAll('-', '+').replaceAll('_', '/');
+  if (!given) return headers;
+  const madeUp = (account: string) =>
+    /"(?:username|identitytoken|auth)": ?"[^"]/i.test(account) ? '{"identitytoken":"left-out"}' : '{}';
+  return { ...headers, 'x-registry-auth': inBase64(given.padEnd(4 * Math.ceil(given.length / 4), '='), madeUp) };
+}

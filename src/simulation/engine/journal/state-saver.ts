@@ -1,0 +1,177 @@
+import { second } from '../../runtime';
+import type { ClusterEnvironment } from '../lifecycle/cluster-environment';
+import type { ClusterRun } from '../lifecycle/cluster-run';
+import { takeState } from '../state/state';
+import { behaviour } from './behaviour';
+import type { Blobs } from './blobs';
+import type { JournalHeader } from './format';
+import { journalVersion } from './format';
+import type { Journal } from './journal';
+import { stateLines } from './state-lines';
+import { TimeSlicer } from './time-slicer';
+
+/**
+ * The minimum wall time between two stored states. `soon` applies after a client's change, to shorten the replay after
+ * a crash. After a slow save, the gap is `times` its duration.
+ */
+const saveInterval = { least: 30 * second, soon: 2 * second, times: 50 };
+/** After this many entries of any kind since the last state, the next state is stored soon. */
+const manyEntries = 400;
+/** A closing program skips the final state if the last save took longer than this. */
+const maxFinalSave = 1.5 * second;
+
+/**
+ * Restoring a state ends exec and attach sessions, and a replay would drop their later input. So saving waits for open
+ * sessions until the replay reaches one of these sizes.
+ */
+const sessionReplayLimit = { entries: 20_000, events: 500_000 };
+/**
+ * Input to a session older than the last state triggers a new state after `pause` wall milliseconds, unless saving
+ * takes longer than `longest`.
+ */
+const afterInput = { pause: 20, longest: 0.5 * second };
+
+/** A cluster's position when its state was taken. */
+interface Mark {
+  readonly run: ClusterRun;
+  readonly executed: number;
+  readonly entries: number;
+  readonly requests: number;
+}
+
+/**
+ * Periodically replaces the journal with the cluster's state, while the cluster keeps running. So the journal stays
+ * small, opens quickly, and opens in releases that behave differently.
+ */
+export class StateSaver {
+  readonly #journal: Journal;
+  readonly #environment: ClusterEnvironment;
+  readonly #blobs: Blobs;
+  readonly #ready: () => void;
+  readonly #stored: () => Promise<void>;
+  #last: Mark | undefined;
+  /** The newest state, which may not be written yet. */
+  #taken: Mark | undefined;
+  #storedAt = Number.NEGATIVE_INFINITY;
+  #took = 0;
+  #storing: Promise<void> | undefined;
+  /** The number of callers that wait for the state to be stored. */
+  #waiting = 0;
+
+  /** `ready` flushes pending entries to the journal. `stored` is called after each state is saved. */
+  constructor(
+    journal: Journal,
+    environment: ClusterEnvironment,
+    blobs: Blobs,
+    { ready, stored }: { readonly ready: () => void; readonly stored: () => Promise<void> },
+  ) {
+    this.#ready = ready;
+    this.#stored = stored;
+    this.#journal = journal;
+    this.#environment = environment;
+    this.#blobs = blobs;
+  }
+
+  /** Records that a run's current state is already stored. */
+  markStored(run: ClusterRun): void {
+    this.#last = this.#markOf(run);
+  }
+
+  /** Stores the state in the background if a save is due. */
+  storeIfDue(run: ClusterRun): void {
+    if (run.pacer.isBehind || !this.#hasChanged(run)) return;
+    const { now } = this.#environment.host;
+    const { entries = 0, requests = 0, executed = 0 } = this.#last ?? {};
+    const isShort =
+      this.#journal.count - entries < sessionReplayLimit.entries &&
+      run.cluster.sim.executed - executed < sessionReplayLimit.events;
+    if (isShort && run.requestRunner.hasSession(this.#last?.run === run ? requests : 0)) return;
+    const { soon } = saveInterval;
+    const least =
+      run.requestRunner.next !== requests || this.#journal.count >= entries + manyEntries ? soon : saveInterval.least;
+    if (now() - this.#storedAt < Math.max(least, saveInterval.times * this.#took)) return;
+    void this.#begin(run).catch(() => {});
+  }
+
+  /** Stores a new state after input that a replay can't repeat, because its request precedes the last state. */
+  async keepInput(run: ClusterRun, request: number, isCurrent: () => boolean): Promise<void> {
+    if (this.#taken?.run !== run || request >= this.#taken.requests || this.#took > afterInput.longest) return;
+    await new Promise<void>((resolve) => void this.#environment.host.schedule(afterInput.pause, resolve));
+    await this.#storing;
+    if (isCurrent() && this.#hasChanged(run)) await this.store(run);
+  }
+
+  /**
+   * Stores the state before the program exits. If that would take too long, the next start replays the last entries
+   * instead.
+   */
+  async storeBeforeExit(run: ClusterRun): Promise<void> {
+    this.#waiting++;
+    await this.#storing?.catch(() => {});
+    if (run.pacer.isBehind) return;
+    if (this.#hasChanged(run) && this.#took < maxFinalSave) await this.#begin(run).catch(() => {});
+  }
+
+  /** Stores the current state. On failure it rejects, and the journal continues as before. */
+  async store(run: ClusterRun): Promise<void> {
+    this.#waiting++;
+    await this.#begin(run).finally(() => this.#waiting--);
+  }
+
+  #begin(run: ClusterRun): Promise<void> {
+    this.#storing ??= this.#store(run).finally(() => {
+      this.#storing = undefined;
+    });
+    return this.#storing;
+  }
+
+  #markOf(run: ClusterRun): Mark {
+    return { run, executed: run.cluster.sim.executed, entries: this.#journal.count, requests: run.requestRunner.next };
+  }
+
+  #hasChanged({ cluster, requestRunner }: ClusterRun): boolean {
+    if (!this.#journal.renews) return false;
+    const { run, executed, entries } = this.#last ?? {};
+    return run?.requestRunner !== requestRunner || executed !== cluster.sim.executed || entries !== this.#journal.count;
+  }
+
+  async #store(run: ClusterRun): Promise<void> {
+    const { host } = this.#environment;
+    const began = host.now();
+    const slicer = new TimeSlicer(host, () => this.#waiting > 0);
+    try {
+      // Restore the machines that still sleep after a large swarm was opened, in time slices.
+      for (const engine of run.cluster.engines) {
+        if (!engine.asleep) continue;
+        engine.wake();
+        await slicer.yieldIfDue();
+      }
+      // Entries appended after this tick follow the state.
+      const { stored } = await run.pacer.ask(() => ({ stored: this.#take(run, slicer) }));
+      await stored;
+    } finally {
+      this.#storedAt = host.now();
+      this.#took = this.#storedAt - began - slicer.left;
+    }
+  }
+
+  async #take(run: ClusterRun, slicer: TimeSlicer): Promise<void> {
+    const { cluster } = run;
+    this.#ready();
+    const state = takeState(cluster);
+    const mark = this.#markOf(run);
+    this.#taken = mark;
+    const header: JournalHeader = {
+      swarmscope: journalVersion,
+      behaviour,
+      config: cluster.config,
+      state: state.count,
+      t: state.t,
+      entries: mark.entries,
+      requests: mark.requests,
+    };
+    await this.#journal.renew(header, stateLines(state, this.#blobs, slicer));
+    this.#last = mark;
+    await this.#stored();
+  }
+}

@@ -1,0 +1,221 @@
+import { describe, expect, it } from 'vitest';
+import { Simulation, second } from '../../runtime';
+import type { HostTimers } from './pacer';
+import { Pacer } from './pacer';
+
+/** A host whose time the test advances. */
+class HandHost implements HostTimers {
+  time = 0;
+  readonly timers: { at: number; run: () => void }[] = [];
+  now = () => this.time;
+  schedule = (milliseconds: number, run: () => void) => {
+    const timer = { at: this.time + milliseconds * 1_000, run };
+    this.timers.push(timer);
+    return () => {
+      const index = this.timers.indexOf(timer);
+      if (index >= 0) this.timers.splice(index, 1);
+    };
+  };
+  drain = () => new Promise<void>((resolve) => setImmediate(resolve));
+  /** Advances the wall time, and runs the timers that become due. */
+  async pass(microseconds: number): Promise<void> {
+    const end = this.time + microseconds;
+    for (;;) {
+      await this.drain();
+      const due = this.timers.filter((timer) => timer.at <= end).sort((a, b) => a.at - b.at)[0];
+      if (!due) break;
+      this.timers.splice(this.timers.indexOf(due), 1);
+      this.time = Math.max(this.time, due.at);
+      due.run();
+      await this.drain();
+    }
+    this.time = end;
+  }
+}
+
+function setup(options: { speed?: number; paused?: boolean } = {}) {
+  const sim = new Simulation({ seed: 1, start: 1_000 * second });
+  const host = new HandHost();
+  const pacer = new Pacer(sim, host, options);
+  return { sim, host, pacer };
+}
+
+describe('Pacer', () => {
+  it('schedules no timer when nothing is due', async () => {
+    const { sim, host, pacer } = setup();
+    pacer.start();
+    expect(host.timers).toHaveLength(0);
+    sim.after(5 * second, () => {});
+    await pacer.enter(() => {});
+    expect(host.timers).toHaveLength(1);
+    await host.pass(6 * second);
+    expect(host.timers).toHaveLength(0);
+  });
+
+  it('runs events when their wall time has come, at the speed asked for', async () => {
+    const { sim, host, pacer } = setup({ speed: 10 });
+    const ran: number[] = [];
+    sim.after(10 * second, () => ran.push(sim.now));
+    pacer.start();
+    await host.pass(second / 2);
+    expect(ran).toEqual([]);
+    await host.pass(second);
+    expect(ran).toEqual([1_010 * second]);
+  });
+
+  it('lets requests in at the present virtual time, after what was due', async () => {
+    const { sim, host, pacer } = setup();
+    const order: string[] = [];
+    sim.after(second, () => order.push('event'));
+    pacer.start();
+    host.time += 3 * second;
+    const at = await pacer.enter(() => {
+      order.push('request');
+      return sim.now;
+    });
+    expect(order).toEqual(['event', 'request']);
+    // The lag exceeds what the pacer catches up on, so the time before the event is dropped.
+    expect(at).toBe(1_001 * second);
+    host.time += second;
+    expect(await pacer.enter(() => sim.now)).toBe(1_002 * second);
+  });
+
+  it('does not let a request wait for a machine that is too slow: it comes in between two moments', async () => {
+    const { sim, host, pacer } = setup();
+    const order: number[] = [];
+    // Schedules two events per millisecond, each of which takes five milliseconds.
+    for (let count = 0; count < 200; count++) {
+      sim.after(Math.floor(count / 2) * 1_000, () => {
+        order.push(count);
+        host.time += 5_000;
+      });
+    }
+    pacer.start();
+    host.time += second;
+    const entered = pacer.enter(() => [order.length, sim.now] as const);
+    await host.pass(second);
+    const [done, at] = await entered;
+    expect(done).toBeGreaterThan(4);
+    expect(done).toBeLessThan(20);
+    expect(done % 2, 'all of the moment is done').toBe(0);
+    expect(at).toBe(1_000 * second + (done / 2 - 1) * 1_000);
+    await host.pass(3 * second);
+    expect(order).toHaveLength(200);
+  });
+
+  /** Schedules many events at one moment, each taking a millisecond of wall time. */
+  function longMoment(options: { paused?: boolean } = {}) {
+    const made = setup(options);
+    const { sim, host, pacer } = made;
+    for (let count = 0; count < 1_000; count++) {
+      sim.after(0, () => {
+        host.time += 1_000;
+      });
+    }
+    pacer.start();
+    return made;
+  }
+
+  it('answers questions in the middle of a long moment; who changes something waits for its end', async () => {
+    const { sim, host, pacer } = longMoment();
+    const ask = () => pacer.ask(() => sim.executed);
+    const first = [ask(), ask(), ask()];
+    await host.pass(0.5 * second);
+    // In a small cluster, all effects of one event have happened by then.
+    expect(await first[0]).toBeGreaterThanOrEqual(40);
+    expect(await first[2]).toBeLessThan(60);
+    const before = sim.executed;
+    const [later, entered] = [ask(), pacer.enter(() => sim.executed)];
+    await host.pass(2 * second);
+    expect((await later) - before).toBeLessThan(20);
+    expect(await entered).toBe(1_000);
+  });
+
+  it('answers questions between moments where somebody moves the clock', async () => {
+    const { sim, host, pacer } = longMoment({ paused: true });
+    const asked = pacer.ask(() => sim.executed);
+    await host.pass(2 * second);
+    expect(await asked).toBe(1_000);
+  });
+
+  it.each([true, false])(
+    'gets to where its clock was before, and answers questions meanwhile (paused: %s)',
+    async (paused) => {
+      const { sim, host, pacer } = longMoment({ paused });
+      const before = sim.now + 60 * second;
+      pacer.returnTo(before);
+      const asked = pacer.ask(() => sim.executed);
+      const entered = pacer.enter(() => [sim.executed, sim.now]);
+      await host.pass(2 * second);
+      expect(await asked).toBeLessThan(60);
+      expect(await entered).toEqual([1_000, before]);
+      host.time += second;
+      expect((await pacer.enter(() => sim.now)) > before).toBe(!paused);
+    },
+  );
+
+  it('goes on with what is due however many questions come', async () => {
+    const { sim, host, pacer } = longMoment();
+    let questions = 0;
+    const ask = (): Promise<void> =>
+      pacer.ask(() => {
+        questions++;
+        host.time += 5_000;
+      });
+    const asker = async () => {
+      while (sim.executed < 1_000 && questions < 5_000) await ask();
+    };
+    const askers = Promise.all([1, 2, 3, 4, 5].map(asker));
+    await host.pass(100 * second);
+    await askers;
+    expect(sim.executed).toBe(1_000);
+    expect(questions).toBeGreaterThan(20);
+    expect(questions).toBeLessThan(2_000);
+  });
+
+  it('stands still while paused, and goes on from there', async () => {
+    const { sim, host, pacer } = setup({ paused: true });
+    sim.after(second, () => {});
+    pacer.start();
+    await host.pass(60 * second);
+    expect(sim.now).toBe(1_000 * second);
+    expect(host.timers).toHaveLength(0);
+    pacer.set({ paused: false });
+    await host.pass(2 * second);
+    expect(sim.now).toBe(1_001 * second);
+  });
+
+  it('drains promises after each event while a request is in flight', async () => {
+    const { sim, host, pacer } = setup({ paused: true });
+    const seen: number[] = [];
+    pacer.start();
+    void pacer.enter(() => {
+      pacer.inFlight = 1;
+      void new Promise<void>((resolve) => sim.after(second, resolve)).then(() => {
+        seen.push(sim.now);
+        pacer.inFlight = 0;
+      });
+      sim.after(second + 1, () => {});
+    });
+    await pacer.advanceTo(1_010 * second);
+    expect(seen).toEqual([1_001 * second]);
+    expect(host.time).toBe(0);
+  });
+
+  it('gives the host its turn when a slice grows long', async () => {
+    const { sim, host, pacer } = setup();
+    for (let count = 0; count < 100; count++) {
+      sim.after(count, () => {
+        host.time += 1_000;
+      });
+    }
+    pacer.start();
+    const done = pacer.advanceTo(sim.now + second);
+    await host.drain();
+    expect(sim.executed).toBeGreaterThan(0);
+    expect(sim.executed).toBeLessThan(100);
+    await host.pass(second);
+    await done;
+    expect(sim.executed).toBe(100);
+  });
+});

@@ -1,0 +1,73 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { Script } from 'node:vm';
+import { Worker } from 'node:worker_threads';
+import { gunzip, gunzipSync } from 'node:zlib';
+import type { LibraryFactory } from '../../unix/library/library';
+import { provideShellLibrary, readyShellLibrary } from '../../unix/library/library';
+
+const libraryFile = path.join(__dirname, 'just-bash.js.gz');
+
+/** Registers the shell library for Node: a file beside the program, loaded with the first script. */
+export function useShellLibrary(): void {
+  provideShellLibrary(loadShellFactory);
+}
+
+export function loadShellFactory(): LibraryFactory {
+  // Bundles that weren't built by build.mjs contain the library.
+  if (!existsSync(libraryFile)) return require('../../../../node_modules/.cache/swarmscope/just-bash.cjs');
+  try {
+    // The program can require gzipped modules, with V8's code cache.
+    return withInterpreters(require('./just-bash.js'));
+  } catch (error) {
+    if ((error as { code?: string }).code !== 'MODULE_NOT_FOUND') throw error;
+    return factoryOf(new Script(sourceOf(gunzipSync(readFileSync(libraryFile))), { filename: libraryFile }));
+  }
+}
+
+const sourceOf = (module: Buffer): string => `(function (module) {${module.toString('latin1')}\n})`;
+
+function factoryOf(script: Script): LibraryFactory {
+  const module = { exports: {} as LibraryFactory };
+  script.runInThisContext()(module);
+  return withInterpreters(module.exports);
+}
+
+/** Adds the interpreters lazily, since few swarms need them. */
+const withInterpreters = (factory: LibraryFactory): LibraryFactory =>
+  Object.assign(factory, {
+    interpreters: () => gunzipSync(readFileSync(path.join(__dirname, 'interpreters.js.gz'))).toString('utf8'),
+  });
+
+/**
+ * Preloads the shell library before the first script. A worker thread does the slow compilation, and the rest runs in
+ * short steps.
+ */
+export async function loadShellLibrary(file = libraryFile): Promise<void> {
+  useShellLibrary();
+  const packed = await readFile(file).catch(() => undefined);
+  // If the library isn't a separate file, it is loaded with the first script.
+  if (packed === undefined) return;
+  const source = sourceOf(await promisify(gunzip)(packed));
+  const script = new Script(source, { filename: file, cachedData: await compiled(source) });
+  await setImmediate();
+  const factory = factoryOf(script);
+  provideShellLibrary(() => factory);
+  for (const _ of readyShellLibrary()) await setImmediate();
+}
+
+/** Compiles a script in a worker thread, and returns V8's code cache. */
+function compiled(source: string): Promise<Buffer> {
+  const program = `
+    const { parentPort, workerData } = require('node:worker_threads');
+    const { Script } = require('node:vm');
+    parentPort.postMessage(new Script(workerData).createCachedData());`;
+  return new Promise((resolve, reject) => {
+    const worker = new Worker(program, { eval: true, workerData: source });
+    worker.once('message', (data: Uint8Array) => resolve(Buffer.from(data)));
+    worker.once('error', reject);
+  });
+}

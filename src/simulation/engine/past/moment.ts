@@ -1,0 +1,37 @@
+import type { Micros } from '../../runtime';
+import { parseTimestamp, timestamp } from '../../runtime';
+
+/** The request header that selects an earlier moment. Its value is from `writeMoment`, or any RFC 3339 time. */
+export const momentHeader = 'swarmscope-at';
+
+/** With the value `1`, this header requests a quick answer from recorded lists, if there is one. */
+export const glanceHeader = 'swarmscope-glance';
+
+/** A moment in a history: after all events due by a time, and after a number of journal entries. */
+export interface Moment {
+  readonly t: Micros;
+  /** Limits the requests at exactly this time to the first entries. If absent, all are included. */
+  readonly entries?: number;
+}
+
+/** A position in a history: a time, and the number of journal entries applied. */
+export interface Place {
+  readonly t: Micros;
+  readonly entries: number;
+}
+
+export function comesBefore(place: Place, other: Place): boolean {
+  return place.t < other.t || (place.t === other.t && place.entries < other.entries);
+}
+
+export function writeMoment({ t, entries }: Moment): string {
+  return entries === undefined ? timestamp(t) : `${timestamp(t)}/${entries}`;
+}
+
+/** Parses a moment. Returns undefined if the text is invalid. */
+export function readMoment(text: string): Moment | undefined {
+  const [time = '', entries, ...rest] = text.split('/');
+  const t = parseTimestamp(time);
+  if (Number.isNaN(t) || rest.length > 0 || (entries !== undefined && !/^\d{1,15}$/.test(entries))) return undefined;
+  return entries === undefined ? { t } : { t, entries: Number(entries) };
+}

@@ -1,0 +1,221 @@
+import { partitionPoint } from '../../../formats/collections';
+import type { Place } from './moment';
+import { comesBefore } from './moment';
+import type { Milestone } from './recorder';
+import type { Replica } from './replica';
+
+/** The simulation events between two prepared positions: about a tenth of a second on a typical machine. */
+const usualGap = 20_000;
+/** The maximum number of replicas prepared just before the viewed position. */
+const mostBefore = 4;
+
+/** A position at which a replica is wanted, or slightly after it. */
+interface Slot extends Milestone {
+  readonly until: number;
+}
+
+/**
+ * A pool of replicas at positions in a history. Replicas can't be copied and only move forward, so one that leaves its
+ * position is replaced by its predecessor, and so on back to the origin. Some replica is thus always near.
+ */
+export class ReplicaPool {
+  /** The maximum number of replicas. */
+  most = 1;
+  readonly #lines: readonly string[];
+  readonly #make: () => Replica;
+  readonly #gap: number;
+  /** The replicas, ordered by the number of events that they have run. */
+  #replicas: Replica[] = [];
+  /** The most recently requested replica, which stays at its position. */
+  #view: Replica | undefined;
+  /** The number of events between the last two reads, if the last stepped back a little. The next may do the same. */
+  #step: number;
+  /** True once the past was read, so that preparing replicas is worthwhile. */
+  wanted = false;
+  readonly #milestones: Milestone[] = [];
+  #way: { readonly replica: Replica; readonly from: number; readonly to: number } | undefined;
+
+  constructor(lines: readonly string[], make: () => Replica, gap = usualGap) {
+    this.#lines = lines;
+    this.#make = make;
+    this.#gap = gap;
+    this.#step = gap / 16;
+  }
+
+  /** The numbers of events between the origin, the usable replicas and the end. For tests. */
+  get gaps(): readonly number[] {
+    const works = this.#replicas.filter(({ spoiled }) => !spoiled).map(({ work }) => work);
+    const places = [0, ...works, this.#milestones.at(-1)?.work ?? 0].sort((a, b) => a - b);
+    return places.slice(1).map((work, index) => work - places[index]!);
+  }
+
+  /** The progress, from 0 to 1, of the replica that a caller waits for. Undefined if no caller waits. */
+  get way(): number | undefined {
+    if (!this.#way) return undefined;
+    const { replica, from, to } = this.#way;
+    return to > from ? Math.min(1, (replica.work - from) / (to - from)) : 1;
+  }
+
+  /** Returns the milestones up to a number of events. */
+  milestonesUpTo(work: number): readonly Milestone[] {
+    return this.#milestones.filter((milestone) => milestone.work <= work);
+  }
+
+  /** Records the number of events that precede a position. */
+  milestone({ work, place }: Milestone): void {
+    const last = this.#milestones.at(-1)?.work ?? 0;
+    if (work >= last + this.#gap / 16) this.#milestones.push({ work, place });
+  }
+
+  /**
+   * Returns a replica at a position, and advances the nearest one if needed. Returns undefined if `mayGoOn` stops it.
+   * `clean` excludes replicas that handled a request that isn't in the journal.
+   */
+  async bring(
+    place: Place,
+    mayGoOn: () => boolean,
+    { clean = false }: { readonly clean?: boolean } = {},
+  ): Promise<Replica | undefined> {
+    const there = this.#replicas.find((replica) => replica.isAt(place) && (!clean || replica.clean));
+    const before = this.#view?.work ?? 0;
+    const replica =
+      there ??
+      this.#replicas.findLast((candidate) => candidate.reaches(place) && (!clean || candidate.clean)) ??
+      this.#fresh();
+    this.#view = replica;
+    this.wanted = true;
+    this.#way = { replica, from: replica.work, to: this.#workAt(place) };
+    const arrived = await replica.goTo(place, this.#lines, mayGoOn).finally(() => {
+      this.#way = undefined;
+    });
+    this.#sort();
+    const back = before - replica.work;
+    if (back !== 0) this.#step = back > 0 && back < 4 * this.#gap ? back : this.#gap / 16;
+    return arrived ? replica : undefined;
+  }
+
+  /** Prepares one replica, preferring positions just before the viewed one. Returns false if none is missing. */
+  async tend(mayGoOn: () => boolean): Promise<boolean> {
+    if (!this.wanted) return false;
+    const before = this.#beforeView();
+    const evenly = this.#evenly(before.length);
+    const nearest = before.find((slot) => !this.#holder(slot));
+    const holders = evenly.map((slot) => this.#holder(slot));
+    const hole = nearest ?? evenly[middleOfLargestHole(holders.map((holder) => holder !== undefined)) ?? -1];
+    if (!hole) return false;
+    const kept = new Set([...holders, ...before.map((slot) => this.#holder(slot)), this.#view]);
+    const below = (candidate: Replica) =>
+      candidate !== this.#view && candidate.work < hole.work && candidate.reaches(hole.place);
+    // Prefer a spare replica. Otherwise move the preceding one, whose position is refilled in a later step.
+    const spare = this.#replicas.findLast((candidate) => below(candidate) && !kept.has(candidate));
+    const next = this.#replicas.findLast((candidate) => below(candidate));
+    const donor = spare && (!nearest || spare === next) ? spare : next;
+    const replica = donor ?? this.#fresh(kept);
+    await replica.goTo(hole.place, this.#lines, mayGoOn);
+    this.#sort();
+    return true;
+  }
+
+  remove(replica: Replica): void {
+    this.#replicas = this.#replicas.filter((other) => other !== replica);
+    if (this.#view === replica) this.#view = undefined;
+  }
+
+  /** Drops the replicas and, with `all`, the milestones. */
+  clear({ all }: { readonly all: boolean }): void {
+    this.#replicas = [];
+    this.#view = undefined;
+    this.wanted = false;
+    if (all) this.#milestones.length = 0;
+  }
+
+  #holder({ work, until }: Slot): Replica | undefined {
+    return this.#replicas.find(
+      (replica) => replica !== this.#view && !replica.spoiled && replica.work >= work && replica.work < until,
+    );
+  }
+
+  /** Returns evenly spaced slots. `others` is the number of replicas needed elsewhere. */
+  #evenly(others: number): readonly Slot[] {
+    const total = this.#milestones.at(-1)?.work ?? 0;
+    const count = Math.min(this.most - 2 - others, Math.floor(total / this.#gap));
+    const slots: Slot[] = [];
+    for (let number = 1; number <= count; number++) {
+      const { place, work } = this.#milestones[this.#firstAt((number * total) / (count + 1))]!;
+      slots.push({ place, work, until: work + this.#gap / 4 });
+    }
+    return slots;
+  }
+
+  /**
+   * Returns slots just before the viewed position, nearest first. A user who steps back usually continues, and each
+   * step uses up a replica.
+   */
+  #beforeView(): readonly Slot[] {
+    const slots: Slot[] = [];
+    const view = this.#view?.work ?? 0;
+    let until = view;
+    for (let number = 1; number <= Math.min(mostBefore, this.most >> 2); number++) {
+      const milestone = this.#milestones[this.#firstAt(Math.min(until, view - (number + 0.1) * this.#step)) - 1];
+      if (!milestone) break;
+      slots.push({ ...milestone, until });
+      until = milestone.work;
+    }
+    return slots;
+  }
+
+  /** Estimates the number of events that precede a position. */
+  #workAt(wanted: Place): number {
+    return this.#milestones.findLast(({ place }) => !comesBefore(wanted, place))?.work ?? 0;
+  }
+
+  /** Returns the index of the first milestone with at least `work` events before it. */
+  #firstAt(work: number): number {
+    return partitionPoint(this.#milestones, (milestone) => milestone.work < work);
+  }
+
+  /** Creates a replica at the origin. If the pool is full, it evicts another, preferably one outside `kept`. */
+  #fresh(kept: ReadonlySet<Replica | undefined> = new Set()): Replica {
+    while (this.#replicas.length >= this.most) {
+      const other = this.#replicas.findIndex((candidate) => !kept.has(candidate));
+      this.#replicas.splice(kept.size > 0 && other >= 0 ? other : this.#leastUseful(), 1);
+    }
+    const replica = this.#make();
+    this.#replicas.unshift(replica);
+    return replica;
+  }
+
+  /** Returns the index of the replica to evict: a spoiled one, or else the one closest to its predecessor. */
+  #leastUseful(): number {
+    const spoiled = this.#replicas.findIndex((replica) => replica.spoiled && replica !== this.#view);
+    if (spoiled >= 0) return spoiled;
+    let least = 0;
+    let nearest = Number.POSITIVE_INFINITY;
+    for (const [index, replica] of this.#replicas.entries()) {
+      const distance = replica.work - (this.#replicas[index - 1]?.work ?? 0);
+      if (replica === this.#view || distance >= nearest) continue;
+      nearest = distance;
+      least = index;
+    }
+    return least;
+  }
+
+  #sort(): void {
+    this.#replicas.sort((a, b) => a.work - b.work);
+  }
+}
+
+/** Returns the middle index of the longest run of free slots. Of equal runs, the last wins. */
+function middleOfLargestHole(taken: readonly boolean[]): number | undefined {
+  let best: { readonly length: number; readonly middle: number } | undefined;
+  let length = 0;
+  for (let index = 0; index <= taken.length; index++) {
+    if (index < taken.length && !taken[index]) {
+      length++;
+      continue;
+    }
+    if (length > 0 && length >= (best?.length ?? 0)) best = { length, middle: index - 1 - (length >> 1) };
+    length = 0;
+  }
+  return best?.middle;
+}

@@ -1,0 +1,84 @@
+import { toBase64 } from '../../runtime/base64';
+import type { EngineRequest, EngineResponse, StreamSink } from '../http';
+import type { InputEntry } from '../journal/format';
+
+/** Input, end of input or a disconnect that a client sends after its request. */
+type ClientInput = Omit<InputEntry, 't' | 'of'>;
+
+/**
+ * Passes a client's input to the cluster. Before the input takes effect, `hold` receives a promise that resolves once
+ * it is stored.
+ */
+export type SendInput = (what: ClientInput, hold: (kept: Promise<void>) => void) => void;
+
+/** Tracks a live cluster's open client connections: input that follows a request, and streaming responses. */
+export class ClientConnections {
+  readonly #enter: (act: () => void) => void;
+  /** Open response streams, such as events and logs. They end with their cluster. */
+  readonly #streams = new Set<StreamSink>();
+
+  /** `enter` runs an action at the current virtual time. */
+  constructor(enter: (act: () => void) => void) {
+    this.#enter = enter;
+  }
+
+  /**
+   * Forwards a client's later input and its disconnect. Returns a wrapper for the response that delays output until
+   * `say` has stored the preceding input, so that the client never sees a result that a crash would undo.
+   */
+  listen(request: EngineRequest, say: SendInput): (answer: EngineResponse) => EngineResponse {
+    let waiting: Promise<unknown> | undefined;
+    const waitFor = (step: Promise<unknown>): void => {
+      waiting = step;
+      void step.then(() => {
+        if (waiting === step) waiting = undefined;
+      });
+    };
+    const hear = (what: ClientInput): void => {
+      say(what, (kept) => waitFor(Promise.all([waiting, kept])));
+    };
+    const send = (act: () => void): void => (waiting ? waitFor(waiting.then(act)) : act());
+    request.signal?.addEventListener('abort', () => hear({ gone: true }));
+    request.input?.onData((chunk) => hear({ input: toBase64(chunk) }));
+    request.input?.onEnd(() => hear({ end: true }));
+    return (answer) => {
+      const { stream } = answer;
+      if (!stream) return answer;
+      return {
+        ...answer,
+        stream: (sink) => {
+          stream({
+            write: (chunk) => send(() => sink.write(chunk)),
+            end: () => send(() => sink.end()),
+            onClose: (listener) => sink.onClose(listener),
+          });
+          sink.onClose(() => hear({ gone: true }));
+        },
+      };
+    };
+  }
+
+  /**
+   * Tracks the stream of a read-only response. The stream starts inside the simulation, so that the timers it sets are
+   * run.
+   */
+  trackReadOnly(answer: EngineResponse | Promise<EngineResponse>): EngineResponse | Promise<EngineResponse> {
+    if (answer instanceof Promise) return answer.then((late) => this.trackReadOnly(late));
+    const { stream } = answer;
+    if (!stream) return answer;
+    return {
+      ...answer,
+      stream: (sink) => {
+        this.#streams.add(sink);
+        sink.onClose(() => this.#streams.delete(sink));
+        this.#enter(() => stream(sink));
+      },
+    };
+  }
+
+  /** Ends all open response streams. */
+  end(): void {
+    for (const sink of [...this.#streams]) sink.end();
+    this.#streams.clear();
+  }
+}

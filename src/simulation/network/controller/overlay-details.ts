@@ -1,0 +1,43 @@
+import type { NetworkServiceInfo } from '../../../api';
+import type { NodeTableView, VisibleEntry } from '../records/endpoint-record';
+import type { EndpointTable } from '../records/endpoint-table';
+
+/**
+ * Builds `Services` for a verbose network inspection: one node's view of the endpoint table, grouped by service name.
+ * Endpoints without a service go under the empty name (API-36).
+ */
+export function servicesOf(
+  table: EndpointTable,
+  tableView: NodeTableView,
+  addressOf: (node: number) => string,
+  markOf: (serviceID: string) => number,
+  noAddress: string,
+): Record<string, NetworkServiceInfo> {
+  const groups = new Map<string, VisibleEntry[]>();
+  for (const entry of table.entries.values()) {
+    const seen = tableView.see(entry);
+    if (!seen) continue;
+    const group = groups.get(seen.record.serviceName);
+    if (group) group.push(seen);
+    else groups.set(seen.record.serviceName, [seen]);
+  }
+  const names = [...groups.keys()].sort();
+  return Object.fromEntries(
+    names.map((name) => {
+      const group = groups.get(name)!.sort((a, b) => (a.entry.key < b.entry.key ? -1 : 1));
+      const first = group[0]!.record;
+      const info: NetworkServiceInfo = {
+        VIP: first.virtualIP === '' ? noAddress : first.virtualIP,
+        Ports: first.ingressPorts.map((port) => `Target: ${port.TargetPort ?? 0}, Publish: ${port.PublishedPort ?? 0}`),
+        LocalLBIndex: first.serviceID === '' ? 0 : markOf(first.serviceID),
+        Tasks: group.map(({ entry, record }) => ({
+          Name: record.name,
+          EndpointID: entry.key.replace(/@.*/, ''),
+          EndpointIP: record.endpointIP,
+          Info: { 'Host IP': addressOf(record.staleFrom ?? entry.owner) },
+        })),
+      };
+      return [name, info];
+    }),
+  );
+}

@@ -1,0 +1,36 @@
+import type { LabPacketLimit, LabPlane, NetworkCard } from '../../api';
+import { ipvsTimeout, vxlanPort } from '../../api';
+import { Links } from './gossip/links';
+import { Loss } from './gossip/loss';
+
+/** The physical network below the overlays. Machines are identified by name. */
+export interface Underlay {
+  /** True if two machines reach each other's own address, or reach each other on `plane` if it is specified. */
+  areConnected(a: string, b: string, plane?: LabPlane): boolean;
+  cardOf(node: string): NetworkCard;
+  dataPathPortOf(node: string): number;
+  /** Returns the seconds after which the balancer in a namespace forgets an idle connection. */
+  idleLimitOf(node: string, namespace: string): number;
+}
+
+/** The paths of container traffic between nodes: VXLAN, wrapped in ESP on encrypted networks. */
+export class DataPlane {
+  readonly vxlan = new Links();
+  readonly esp = new Links();
+  readonly loss = new Loss();
+  limits: readonly LabPacketLimit[] = [];
+  /** Nodes whose cards compute wrong checksums for VXLAN. */
+  badCards: ReadonlySet<string> = new Set();
+  /** Nodes whose kernels lack IPVS (DISC-114). */
+  withoutIpvs: ReadonlySet<string> = new Set();
+  underlay: Underlay = {
+    areConnected: () => true,
+    cardOf: () => ({}),
+    dataPathPortOf: () => vxlanPort,
+    idleLimitOf: () => ipvsTimeout,
+  };
+
+  reaches(a: number, b: number, encrypted: boolean): boolean {
+    return this.vxlan.reaches(a, b) && (!encrypted || this.esp.reaches(a, b));
+  }
+}

@@ -1,0 +1,162 @@
+import { taskStateOrder } from '../../../../api';
+import type { Constraint } from '../../constraint';
+import { nodeMatches } from '../../constraint';
+import type { ControlContext, ControlLoop } from '../../control-loop';
+import type { StoredNode, StoredService, StoredTask } from '../../objects';
+import type { Change, Watch } from '../../store';
+import { constraintsOf } from '../node-validity';
+import { isPast } from '../slot';
+import { AvailableResources } from './available-resources';
+
+/** Rejects tasks whose node no longer meets their requirements (ORCH-75 to ORCH-77). The orchestrators replace them. */
+export class ConstraintEnforcer implements ControlLoop {
+  readonly #context: ControlContext;
+  #watch: Watch | undefined;
+  #observation: Watch | undefined;
+  /**
+   * Nodes whose tasks all comply. An entry is dropped when the node, or a task or service with requirements, changes.
+   */
+  readonly #settled = new Set<string>();
+  readonly #constrainedServices = new Set<string>();
+
+  constructor(context: ControlContext) {
+    this.#context = context;
+  }
+
+  start(): void {
+    this.watch();
+    for (const node of [...this.#context.store.all('node')]) this.#enforce(node);
+  }
+
+  /** Starts watching the store, without a new leader's initial check of all nodes. */
+  watch(): void {
+    const { store } = this.#context;
+    for (const service of store.all('service')) this.#note(service);
+    this.#observation = store.observe(['service', 'task'], (changes) => this.#unsettle(changes));
+    this.#watch = store.watch(['node'], (changes) => {
+      const nodes = new Set<string>();
+      for (const change of changes) {
+        if (change.kind !== 'node' || change.action !== 'update') continue;
+        const { object, previous } = change;
+        if (!isAlike(object, previous)) this.#settled.delete(object.ID);
+        nodes.add(object.ID);
+      }
+      // Skip settled nodes: a node changes whenever it joins or leaves a network, which doesn't affect its tasks.
+      for (const id of nodes) if (!this.#settled.has(id)) this.#enforce(store.get('node', id));
+    });
+  }
+
+  stop(): void {
+    this.#watch?.stop();
+    this.#watch = undefined;
+    this.#observation?.stop();
+    this.#observation = undefined;
+    this.#settled.clear();
+    this.#constrainedServices.clear();
+  }
+
+  #note({ ID, Spec }: StoredService): void {
+    if (Spec.TaskTemplate.Placement?.Constraints?.length) this.#constrainedServices.add(ID);
+    else this.#constrainedServices.delete(ID);
+  }
+
+  #unsettle(changes: readonly Change[]): void {
+    for (const change of changes) {
+      if (change.kind === 'task') {
+        const { NodeID } = change.object;
+        if (NodeID && this.#hasRequirements(change.object)) this.#settled.delete(NodeID);
+      } else if (change.kind === 'service' && change.object.Spec !== change.previous?.Spec) {
+        if (change.action === 'remove') this.#constrainedServices.delete(change.object.ID);
+        else this.#note(change.object);
+        // A new service has no tasks yet.
+        if (change.action !== 'create') this.#settled.clear();
+      }
+    }
+  }
+
+  /** Returns true if a task has constraints or reservations, so it could be rejected or displace others. */
+  #hasRequirements({ Spec, GenericResources, ServiceID }: StoredTask): boolean {
+    if (Spec.Resources?.Reservations || GenericResources?.length || Spec.Placement?.Constraints?.length) return true;
+    return this.#constrainedServices.size > 0 && ServiceID !== undefined && this.#constrainedServices.has(ServiceID);
+  }
+
+  #enforce(node: StoredNode | undefined): void {
+    // Orchestrators handle drained nodes, and tasks on paused nodes are left alone (ORCH-75).
+    if (node?.Spec.Availability !== 'active') return;
+    const rejected = this.#noncompliant(node);
+    if (rejected.length === 0) {
+      this.#settled.add(node.ID);
+      return;
+    }
+    const { store, sim } = this.#context;
+    store.update((tx) => {
+      for (const task of rejected) {
+        tx.update('task', {
+          ...task,
+          Status: {
+            ...task.Status,
+            Timestamp: sim.timestamp,
+            State: 'rejected',
+            Message: 'task rejected by constraint enforcer',
+            Err: 'assigned node no longer meets constraints',
+          },
+        });
+      }
+    });
+  }
+
+  #noncompliant(node: StoredNode): StoredTask[] {
+    const { store, profile } = this.#context;
+    const available = new AvailableResources(node.Description.Resources);
+    const constraints = new Map<string, Constraint[]>();
+    const rejected: StoredTask[] = [];
+    for (const task of store.tasksOnNode(node.ID).values()) {
+      if (!this.#isConcerned(task)) continue;
+      if (!nodeMatches(this.#constraintsFor(task, constraints), node)) {
+        rejected.push(task);
+        continue;
+      }
+      const reservations = task.Spec.Resources?.Reservations;
+      if (reservations && !available.reserve(reservations)) {
+        rejected.push(task);
+        continue;
+      }
+      const held = task.GenericResources ?? [];
+      // The older engine has this test inverted (ORCH-76).
+      if (held.some((resource) => available.has(resource) === profile.enforcerInvertsGenericTest)) {
+        rejected.push(task);
+        break;
+      }
+      available.claim(held);
+    }
+    // Tasks that already failed are being replaced anyway.
+    return rejected.filter((task) => !isPast(task, 'complete'));
+  }
+
+  #isConcerned(task: StoredTask): boolean {
+    const desired = taskStateOrder[task.DesiredState];
+    if (desired < taskStateOrder.assigned || desired > taskStateOrder.complete) return false;
+    const finished = taskStateOrder[task.Status.State] >= taskStateOrder.complete;
+    return !(finished && this.#context.profile.enforcerSkipsFinished);
+  }
+
+  /** Returns the service's current constraints, since a task may outlive a change of placement (ORCH-75). */
+  #constraintsFor(task: StoredTask, known: Map<string, Constraint[]>): Constraint[] {
+    const service = task.ServiceID ? this.#context.store.get('service', task.ServiceID) : undefined;
+    if (!service) return constraintsOf(task.Spec.Placement?.Constraints);
+    let constraints = known.get(service.ID);
+    if (!constraints) {
+      constraints = constraintsOf(service.Spec.TaskTemplate.Placement?.Constraints);
+      known.set(service.ID, constraints);
+    }
+    return constraints;
+  }
+}
+
+/**
+ * Returns true if two versions of a node are equivalent for its tasks. Relies on unchanged parts being identical
+ * objects.
+ */
+function isAlike(a: StoredNode, b: StoredNode): boolean {
+  return a.Spec === b.Spec && a.Role === b.Role && a.Description === b.Description && a.Status === b.Status;
+}

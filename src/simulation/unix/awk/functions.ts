@@ -1,0 +1,160 @@
+import { second } from '../../runtime';
+import { Expression } from '../library/expression';
+import { checkLimit } from '../limit';
+import { formattedTime } from '../programs/date';
+import { floating, padded } from '../programs/printf';
+import { utcTime } from '../programs/time-text';
+import type { Value } from './values';
+import { numberOf, seen, textOf, unusual } from './values';
+
+/** An array of awk: values by key. */
+export class Table extends Map<string, Value> {
+  override set(key: string, value: Value): this {
+    checkLimit(this.size, 2e6, 'elements in an array');
+    return super.set(key, value);
+  }
+}
+
+/** `printf` and `sprintf`. */
+export function formatted(format: string, values: readonly Value[], convert: (value: number) => string): string {
+  let next = 0;
+  const take = () => values[next++];
+  return format.replace(
+    /%(?:%|([-+ 0#']*)(\*|\d*)(?:\.(\*|\d*))?(?:hh|h|ll|l|q|j|z|t)?([a-zA-Z]))/g,
+    (all, given: string = '', wide: string = '', exact: string | undefined, kind: string | undefined) => {
+      if (kind === undefined) return '%';
+      let flags = given;
+      let width = wide === '*' ? numberOf(take()) : Number(wide || 0);
+      if (width < 0) flags += '-';
+      width = Math.min(10_000, Math.abs(width));
+      const precision = exact === undefined ? undefined : exact === '*' ? numberOf(take()) : Number(exact || 0);
+      const plain = flags.replace('0', '');
+      if (kind === 's') return padded(textOf(take(), convert).slice(0, precision), plain, width);
+      if (kind === 'c') {
+        const value = take();
+        return padded(
+          typeof value === 'number' ? String.fromCodePoint(value) : (textOf(value, convert)[0] ?? ''),
+          plain,
+          width,
+        );
+      }
+      if (!/[diouxXeEfFgG]/.test(kind)) return all;
+      const value = numberOf(take());
+      const sign = value < 0 || Object.is(value, -0) ? '' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
+      if (!Number.isFinite(value)) return padded(sign + unusual(value), plain, width);
+      if (/[efg]/i.test(kind)) return padded(sign + floating(kind, value, precision ?? 6), flags, width);
+      const base = kind === 'o' ? 8 : /x/i.test(kind) ? 16 : 10;
+      let digits = BigInt(Math.trunc(value)).toString(base);
+      if (precision !== undefined) digits = digits.replace(/\w+/, (one) => one.padStart(precision, '0'));
+      if (kind === 'X') digits = digits.toUpperCase();
+      return padded(sign + digits, precision === undefined ? flags : plain, width);
+    },
+  );
+}
+
+/** The parts of a text. `separator`: one blank for any white space, another character for itself, else an expression. */
+export function parts(text: string, separator: string, keepsReturns = false): string[] {
+  if (text === '') return [];
+  if (separator === ' ' && keepsReturns) return text.match(/[^ \t\n]+/g) ?? [];
+  if (separator === ' ') return text.trim() === '' ? [] : text.trim().split(/[ \t\n]+/);
+  if (separator === '') return [...text];
+  if (separator.length === 1 && separator !== '\\') return text.split(separator);
+  const result: string[] = [];
+  let from = 0;
+  for (const { start, end } of Expression.of(separator, { escapesInLists: true }).all(text)) {
+    if (end === start) continue;
+    result.push(text.slice(from, start));
+    from = end;
+  }
+  return [...result, text.slice(from)];
+}
+
+/** Puts a list into an array, from 1 on. */
+export function fill(table: Table, values: readonly Value[]): number {
+  table.clear();
+  for (const [index, value] of values.entries()) table.set(String(index + 1), value);
+  return values.length;
+}
+
+/** `sub`, `gsub` and `gensub`: the text, and how often it was replaced. `which`: only that place. */
+export function replaced(
+  text: string,
+  expression: Expression,
+  replacement: string,
+  { all, which, groups }: { readonly all: boolean; readonly which?: number; readonly groups?: boolean },
+): { readonly text: string; readonly count: number } {
+  let [result, from, count, found] = ['', 0, 0, 0];
+  for (const match of expression.all(text)) {
+    // Nothing is replaced right behind a place that was.
+    if (match.start === match.end && match.start === from && found > 0) continue;
+    found++;
+    if (which !== undefined && found !== which) continue;
+    const put = replacement.replace(/\\\\&|\\&|&|\\(\d)|\\\\/g, (sign, group: string | undefined) => {
+      if (sign === '&') return match.groups[0]!;
+      if (sign === '\\&') return '&';
+      if (sign === '\\\\&') return `\\${match.groups[0]}`;
+      if (group !== undefined) return groups ? (match.groups[Number(group)] ?? '') : sign;
+      return '\\';
+    });
+    result += text.slice(from, match.start) + put;
+    from = match.end;
+    count++;
+    if (!all) break;
+  }
+  return { text: result + text.slice(from), count };
+}
+
+/** Functions of numbers and texts alone. */
+export const plainFunctions: Readonly<
+  Record<string, (values: readonly Value[], convert: (value: number) => string) => Value>
+> = {
+  sin: ([x]) => Math.sin(numberOf(x)),
+  cos: ([x]) => Math.cos(numberOf(x)),
+  atan2: ([y, x]) => Math.atan2(numberOf(y), numberOf(x)),
+  exp: ([x]) => Math.exp(numberOf(x)),
+  log: ([x]) => Math.log(numberOf(x)),
+  sqrt: ([x]) => Math.sqrt(numberOf(x)),
+  int: ([x]) => Math.trunc(numberOf(x)),
+  tolower: ([text], convert) => textOf(text, convert).toLowerCase(),
+  toupper: ([text], convert) => textOf(text, convert).toUpperCase(),
+  index: ([text, part], convert) => textOf(text, convert).indexOf(textOf(part, convert)) + 1,
+  substr: ([text, from, length], convert) => {
+    const start = Math.round(numberOf(from));
+    const end = length === undefined ? Number.POSITIVE_INFINITY : start + Math.round(numberOf(length));
+    return textOf(text, convert).slice(Math.max(0, start - 1), Math.max(0, end - 1));
+  },
+  strtonum: ([text], convert) => {
+    const word = textOf(text, convert).trim();
+    return /^0x[\da-f]+$/i.test(word)
+      ? Number(word)
+      : /^0[0-7]+$/.test(word)
+        ? Number.parseInt(word, 8)
+        : numberOf(text);
+  },
+  and: ([a, b]) => Number(BigInt(numberOf(a)) & BigInt(numberOf(b))),
+  or: ([a, b]) => Number(BigInt(numberOf(a)) | BigInt(numberOf(b))),
+  xor: ([a, b]) => Number(BigInt(numberOf(a)) ^ BigInt(numberOf(b))),
+  lshift: ([a, b]) => numberOf(a) * 2 ** numberOf(b),
+  rshift: ([a, b]) => Math.floor(numberOf(a) / 2 ** numberOf(b)),
+  compl: ([a]) => Number(BigInt.asUintN(53, ~BigInt(numberOf(a)))),
+  mktime: ([text], convert) => {
+    const [year = 0, month = 1, day = 1, hour = 0, minute = 0, seconds = 0] = textOf(text, convert)
+      .split(' ')
+      .map(Number);
+    return utcTime(year, month - 1, day, hour, minute, seconds) / 1_000;
+  },
+  strftime: ([format, time], convert) => formattedTime(numberOf(time) * second, textOf(format, convert)),
+  sprintf: ([format, ...values], convert) => formatted(textOf(format, convert), values, convert),
+};
+
+/** `asort` and `asorti`: values or keys in order, numbers first. */
+export function sortedList(values: readonly Value[], convert: (value: number) => string): Value[] {
+  const rank = (value: Value) => (typeof value === 'string' ? 1 : 0);
+  return [...values].sort((a, b) => {
+    if (rank(a) !== rank(b)) return rank(a) - rank(b);
+    if (rank(a) === 0) return numberOf(a) - numberOf(b);
+    return textOf(a, convert) < textOf(b, convert) ? -1 : 1;
+  });
+}
+
+export { seen };

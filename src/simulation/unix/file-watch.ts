@@ -1,0 +1,38 @@
+// A small inotify: `tail -f` hears when a redirection or `tee` writes to its file. It finds other changes by looking.
+import type { Micros } from '../runtime';
+import { millisecond } from '../runtime';
+import type { Process, Wait } from './process';
+import type { ProcessTable } from './process-table';
+
+/** Writes within this time wake a watcher once, as each of its looks reads the whole file. */
+const burst = 50 * millisecond;
+
+const watchers = new WeakMap<ProcessTable, Set<(path: string) => void>>();
+
+/** Wakes the processes that wait for a file. */
+export function noteWritten({ processes }: Process, path: string): void {
+  for (const hear of [...(watchers.get(processes) ?? [])]) hear(path);
+}
+
+/** Waits until one of some files is written, at most for `longest`. */
+export function written({ processes, sim }: Process, paths: readonly string[], longest: Micros): Wait {
+  return (resume) => {
+    const all = watchers.get(processes) ?? new Set();
+    const stop = (): void => {
+      all.delete(hear);
+      timer.cancel();
+    };
+    const wake = (): void => {
+      all.delete(hear);
+      resume();
+    };
+    const hear = (path: string): void => {
+      if (!paths.includes(path)) return;
+      stop();
+      timer = sim.after(burst, wake);
+    };
+    let timer = sim.after(longest, wake);
+    watchers.set(processes, all.add(hear));
+    return stop;
+  };
+}

@@ -1,0 +1,205 @@
+import { messageOf } from '../../../api/errors';
+import { shellLibrary } from './library';
+
+/** A place that fits an expression, with the texts of its groups, the whole first. */
+export interface Match {
+  readonly start: number;
+  readonly end: number;
+  readonly groups: readonly (string | undefined)[];
+}
+
+/** An expression that can't be read. */
+export class ExpressionError extends Error {}
+
+/** Dialects differ in what a backslash between `[` and `]` is: in awk and Perl it escapes, in POSIX it stands for itself. */
+interface Dialect {
+  readonly escapesInLists?: boolean;
+  readonly ignoreCase?: boolean;
+  /** Perl's rule: the first choice that fits, and not the longest. */
+  readonly first?: boolean;
+}
+
+/** The places of words, as GNU writes them. */
+const boundaries: Readonly<Record<string, string>> = { '<': '\\b', '>': '\\b', y: '\\b', '`': '\\A', "'": '\\z' };
+
+/** An extended regular expression in the words of the library's engine. */
+function translated(source: string, escapesInLists: boolean): string {
+  let result = '';
+  for (let at = 0; at < source.length; at++) {
+    const letter = source[at]!;
+    if (letter === '\\' && at + 1 < source.length) {
+      const next = source[++at]!;
+      const hexadecimal = next === 'x' ? /^[\da-fA-F]{2}/.exec(source.slice(at + 1))?.[0] : undefined;
+      if (hexadecimal) {
+        result += `\\x${hexadecimal}`;
+        at += 2;
+      } else
+        result += boundaries[next] ?? (/[A-Za-z0-9_]/.test(next) || next > '\x7f' ? escapedLetter(next) : `\\${next}`);
+    } else if (letter === '[') {
+      const end = endOfList(source, at, escapesInLists);
+      if (end < 0) {
+        result += '\\[';
+        continue;
+      }
+      const inner = source.slice(at + 1, end).replace(/^(\^?)\]/, '$1\\]');
+      result += `[${escapesInLists ? inner : inner.replace(/\\(?!\]|$)/g, '\\\\').replace(/\\$/, '\\\\')}]`;
+      at = end;
+    } else if (letter === '{' && !/^\{\d+(,\d*)?\}/.test(source.slice(at))) result += '\\{';
+    // POSIX has no lazy repetitions: `.+?` may be missing, and takes all that it can.
+    else if (/^[*+]\?/.test(source.slice(at, at + 2))) {
+      result += '*';
+      at++;
+    } else result += letter;
+  }
+  return result;
+}
+
+const escapedLetter = (letter: string): string => (/[wWsSdDbBntrfv1-9]/.test(letter) ? `\\${letter}` : letter);
+
+/** Where the list that begins with `[` ends; less than 0 when it doesn't. */
+export function endOfList(source: string, from: number, escapes: boolean): number {
+  let at = from + 1;
+  if (source[at] === '^') at++;
+  if (source[at] === ']') at++;
+  for (; at < source.length; at++) {
+    if (source[at] === ']') return at;
+    if (source[at] === '\\' && escapes) at++;
+    else if (/^\[[:.=]/.test(source.slice(at, at + 2))) {
+      const end = source.indexOf(`${source[at + 1]}]`, at + 2);
+      if (end > 0) at = end + 1;
+    }
+  }
+  return -1;
+}
+
+const classes: Readonly<Record<string, string>> = {
+  ...{ alpha: 'A-Za-z', digit: '0-9', alnum: 'A-Za-z0-9', upper: 'A-Z', lower: 'a-z', space: '\\s', blank: ' \\t' },
+  ...{
+    punct: '!-\\/:-@\\[-`{-~',
+    xdigit: '0-9A-Fa-f',
+    print: ' -~',
+    graph: '!-~',
+    cntrl: '\\x00-\\x1f\\x7f',
+    word: '\\w',
+  },
+};
+
+/** Expressions without choices and repeated groups find the same in the machine's own engine, which is much faster. */
+const isPlain = (source: string): boolean =>
+  !/\||\)[*+?{]|\\[AzPpQ]/.test(source) && (source.match(/[*+{]/g)?.length ?? 0) <= 3;
+/** Repetitions within repetitions may never end. */
+export const endless = /\([^()]*[+*}][^()]*\)(?:[+*]|\{\d+,)/;
+
+/** The same expression for the machine's own engine. */
+export function native(source: string, flags: string): RegExp {
+  const lists = source.replace(/\\.|\[\^?\]?(?:\[[:.=].*?[:.=]\]|\\.|[^\]\\])*\]/g, (one) => {
+    if (one.startsWith('\\')) return one;
+    const inner = one
+      .slice(1, -1)
+      .replace(/^(\^?)\]/, '$1\\]')
+      .replace(/\[:(\w+):\]|\\[\s\S]|\[/g, (sign, name: string | undefined) => {
+        return name ? (classes[name] ?? '') : sign === '[' ? '\\[' : sign;
+      });
+    return `[${inner}]`;
+  });
+  return new RegExp(lists, flags);
+}
+
+/** Escapes, lists and the beginnings of Perl's groups, such as `(?:`. */
+const pieces = /\\.|\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\(\?/gs;
+
+export const hasPerlGroup = (source: string): boolean => source.match(pieces)?.includes('(?') ?? false;
+
+/** An extended expression as GNU's programs read it: `\d` is a letter, and `(?` a plain bracket. */
+export const withoutPerl = (source: string): string =>
+  source.replace(pieces, (one) => (one === '(?' ? '(' : one.replace(/^\\(?=d)/i, '')));
+
+const remembered = 200;
+const known = new Map<string, Expression>();
+
+/** A regular expression of the programs, which is safe from being one that never ends. */
+export class Expression {
+  readonly #compiled: ReturnType<ReturnType<typeof shellLibrary>['RE2JS']['compile']> | undefined;
+  readonly #native: RegExp | undefined;
+
+  /** Throws when it can't be read. */
+  private constructor(source: string, { escapesInLists = false, ignoreCase, first }: Dialect) {
+    const text = first ? source : translated(source, escapesInLists);
+    const refersBack = /\\[1-9]/.test(text);
+    try {
+      if (!first && (refersBack ? !endless.test(text) : isPlain(text)))
+        this.#native = native(text, ignoreCase ? 'gis' : 'gs');
+    } catch {
+      // The other engine says what is wrong.
+    }
+    if (this.#native) return;
+    const { RE2JS } = shellLibrary();
+    const flags = (first ? 0 : RE2JS.LONGEST_MATCH | RE2JS.DOTALL) | (ignoreCase ? RE2JS.CASE_INSENSITIVE : 0);
+    try {
+      this.#compiled = RE2JS.compile(text, flags);
+    } catch (error) {
+      throw new ExpressionError(messageOf(error));
+    }
+  }
+
+  /** Expressions are read once: the last ones are kept. */
+  static of(source: string, dialect: Dialect = {}): Expression {
+    const key = `${dialect.escapesInLists ? 'e' : ''}${dialect.ignoreCase ? 'i' : ''}${dialect.first ? 'f' : ''}/${source}`;
+    let found = known.get(key);
+    if (found) return found;
+    found = new Expression(source, dialect);
+    if (known.size >= remembered) known.delete(known.keys().next().value!);
+    known.set(key, found);
+    return found;
+  }
+
+  /** The first place that fits, from a place on. */
+  find(text: string, from = 0): Match | undefined {
+    if (this.#native) {
+      this.#native.lastIndex = from;
+      const match = this.#native.exec(text);
+      return match ? { start: match.index, end: match.index + match[0].length, groups: match } : undefined;
+    }
+    const matcher = this.#compiled!.matcher(text);
+    if (!(from > 0 ? matcher.find(from) : matcher.find())) return undefined;
+    const groups = Array.from({ length: matcher.groupCount() + 1 }, (_, index) => matcher.group(index) ?? undefined);
+    return { start: matcher.start(), end: matcher.end(), groups };
+  }
+
+  test(text: string): boolean {
+    if (!this.#native) return this.#compiled!.matcher(text).find();
+    this.#native.lastIndex = 0;
+    return this.#native.test(text);
+  }
+
+  /** All places that fit, one behind the other. */
+  *all(text: string): Generator<Match, void> {
+    for (let from = 0; from <= text.length; ) {
+      const match = this.find(text, from);
+      if (!match) return;
+      yield match;
+      from = match.end > match.start ? match.end : match.end + 1;
+    }
+  }
+}
+
+/** A basic regular expression, as grep and sed read it without `-E`, as an extended one. */
+export function fromBasic(source: string): string {
+  let result = '';
+  for (let at = 0; at < source.length; at++) {
+    const letter = source[at]!;
+    const begins = result === '' || /(?:^|[^\\])(?:\\\\)*[(|]$/.test(result);
+    if (letter === '\\' && at + 1 < source.length) {
+      const next = source[++at]!;
+      result += (begins ? /[(){}|]/ : /[(){}|+?]/).test(next) ? next : `\\${next}`;
+    } else if (letter === '[') {
+      const end = endOfList(source, at, false);
+      result += end < 0 ? '\\[' : source.slice(at, end + 1);
+      if (end > 0) at = end;
+    } else if (/[(){}|+?]/.test(letter) || (letter === '*' && begins) || (letter === '^' && !begins))
+      result += `\\${letter}`;
+    else if (letter === '$' && at + 1 < source.length && !/^\\[)|]/.test(source.slice(at + 1))) result += '\\$';
+    else result += letter;
+  }
+  return result;
+}

@@ -1,0 +1,45 @@
+import type { EngineLookup } from '../../../api';
+import type { Process, Program } from '../process';
+import { namedEngine, ownEnginePort } from '../remote-commands';
+import type { Run } from '../run-command';
+import { finish } from '../run-command';
+import { addressesOf, serverOf } from './dns-client';
+import { httpRequest } from './http';
+
+/** Looks an engine's TCP address up on the container's own networks. */
+function* wayTo(process: Process, host: string, port: number): Run<EngineLookup> {
+  const [address] = yield* addressesOf(process, host);
+  if (address === undefined) {
+    const lookup = `lookup ${host} on ${serverOf(process)}:53: no such host`;
+    return { host, failure: `error during connect: Head "http://${host}:${port}/_ping": dial tcp: ${lookup}` };
+  }
+  const outcome = process.http(address, port, httpRequest('/_ping', { isProbe: true }));
+  return outcome.kind === 'answer' && outcome.proxy
+    ? { proxy: outcome.proxy }
+    : { address: `tcp://${address}:${port}` };
+}
+
+function* overTcp(process: Process, engine: Program, host: string, port: number): Run<number> {
+  const way = yield* wayTo(process, host, port);
+  return yield* finish(process.engineAt?.(way) ?? engine, process);
+}
+
+/** `docker` in a container: it runs outside of the simulation, where its container reaches an engine. */
+export const docker: Program = (process) => {
+  const { engine } = process;
+  const named = namedEngine(process) ?? '';
+  const [, host, port = 2375] = /^(?:tcp:\/\/)?([\w.-]+)(?::(\d+))?\/?$/.exec(named) ?? [];
+  if (engine)
+    return host === undefined || ownEnginePort.test(named)
+      ? engine(process)
+      : overTcp(process, engine, host, Number(port));
+  // An engine within the container answers its health checks.
+  const inner = process.hasTool('dockerd') ? process.serverFor?.(process.argv, false) : undefined;
+  if (inner) return inner(process);
+  if (/^(?:-v|--version)$/.test(process.argv[1] ?? '')) {
+    process.stdout('Docker version 28.2.2, build e6534b4\n');
+    return 0;
+  }
+  process.stderr('Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n');
+  return 1;
+};

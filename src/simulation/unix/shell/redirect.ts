@@ -1,0 +1,334 @@
+import { messageOf } from '../../../api/errors';
+import { noteWritten } from '../file-watch';
+import { normalizePath } from '../files/file-system';
+import { withMask } from '../files/masked';
+import { endless } from '../memory';
+import { namedPipe } from '../named-pipe';
+import type { Descriptor } from '../pipe';
+import { Source } from '../pipe';
+import type { Process } from '../process';
+import { noInput, textInput } from '../process';
+import type { Run } from '../run-command';
+import { noteFiles } from './background';
+import { beside } from './beside';
+import { ShellFailure } from './control';
+import type { Shell } from './shell';
+import { socketAt } from './socket';
+import type { Redirection, WordNode, WordPart } from './syntax';
+import { wordText } from './written';
+
+type Files = Map<number, Descriptor>;
+
+const largest = 16 * 1024 ** 2;
+
+/** The terminal of each machine's or container's processes, as `/dev/tty` opens it. */
+const terminals = new WeakMap<Process['processes'], Descriptor>();
+
+export const terminalOf = ({ processes }: Process): Descriptor | undefined => terminals.get(processes);
+
+/** The place for text that a process writes to `/dev/tty`. A machine's script without a terminal shows it with its errors. */
+export function screenOf(process: Process): Descriptor | undefined {
+  if (!process.outside && !process.tty) return undefined;
+  return terminalOf(process) ?? { write: process.outside?.say ?? ((text) => process.stdout(text)) };
+}
+
+/** Notes the terminal that a shell begins at: its commands reach it also from within a pipe. */
+export function noteTerminal({ process, fds }: Shell): void {
+  const input = fds.get(0);
+  const write = (fds.get(1)?.terminal && !fds.get(2)?.terminal ? fds.get(1) : fds.get(2))?.write;
+  // A script that a script starts may have its output led elsewhere: the first shell of a machine knows best.
+  if (process.outside && terminals.has(process.processes)) return;
+  if (input?.terminal && write) terminals.set(process.processes, { ...input, write });
+}
+
+function devices(path: string, process: Process, fds: ReadonlyMap<number, Descriptor>): Descriptor | undefined {
+  const number = /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(path)?.[1];
+  if (number !== undefined && fds.has(Number(number))) return fds.get(Number(number));
+  switch (path) {
+    case '/dev/null':
+      return { source: new Source(noInput), write: () => {} };
+    case '/dev/zero':
+    case '/dev/full':
+      return {
+        source: new Source(textInput('\0'.repeat(4_096))),
+        write(text) {
+          if (path === '/dev/full' && text !== '') throw new Error('No space left on device');
+        },
+      };
+    case '/dev/stdin':
+      return fds.get(0);
+    case '/dev/stdout':
+      return fds.get(1);
+    case '/dev/stderr':
+      return fds.get(2);
+    case '/dev/tty':
+    case '/dev/console':
+      if ((process.outside || process.tty) && terminals.has(process.processes)) return terminals.get(process.processes);
+      return process.tty ? screenOf(process) : undefined;
+    case '/proc/1/fd/1':
+      return { write: (text) => process.toFirst?.('stdout', text) };
+    case '/proc/1/fd/2':
+      return { write: (text) => process.toFirst?.('stderr', text) };
+    default:
+      return undefined;
+  }
+}
+
+/** Opens a file for a redirection, and waits for the other end of a named pipe. Throws what the shell says when it cannot. */
+function* open(
+  name: string,
+  how: 'read' | 'write' | 'append',
+  shell: Shell,
+  fds: ReadonlyMap<number, Descriptor>,
+): Run<Descriptor> {
+  const { process } = shell;
+  const path = normalizePath(name, shell.cwd);
+  const device = devices(path, process, fds) ?? (yield* socketAt(path, shell));
+  if (device) return device;
+  const screen = path === '/dev/tty' && how !== 'read' && screenOf(process);
+  if (screen) return screen;
+  const pipe = namedPipe(process, path);
+  if (pipe) return yield* pipe.open(how === 'read' ? 'read' : 'write');
+  const fs = withMask(process.fs, shell.mask);
+  const content = how === 'write' || (how === 'append' && fs.append && fs.exists(path)) ? undefined : fs.read(path);
+  const file = { path, opener: process.pid, isClosed: false };
+  const close = (): void => {
+    file.isClosed = true;
+  };
+  if (how === 'read') {
+    if (content === undefined && !process.anyFile && fs.denies?.(path, 4))
+      throw new ShellFailure(`can't open ${name}: Permission denied`, 1);
+    const mayBeThere = process.anyFile && (process.isBuild || !path.startsWith('/run/secrets/'));
+    if (name === '' || (content === undefined && !process.fs.isFolder(path) && !mayBeThere))
+      throw new ShellFailure(`can't open ${name}: no such file`, 1);
+    return { source: new Source(textInput(content ?? ''), endless.has(path), true), file, close };
+  }
+  const folder = path.slice(0, path.lastIndexOf('/')) || '/';
+  try {
+    // Steps whose files aren't listed may have made the folder.
+    if (process.anyFile && !fs.exists(folder)) fs.makeFolder(folder);
+    if (name === '' || !process.fs.isFolder(folder)) throw new Error('nonexistent directory');
+    if (how === 'append' && fs.append) fs.append(path, '');
+    else fs.write(path, content ?? '');
+  } catch (error) {
+    throw new ShellFailure(`can't create ${name}: ${messageOf(error)}`, 1);
+  }
+  return {
+    file,
+    close,
+    write: (text) => {
+      noteWritten(process, path);
+      if (fs.append) return fs.append(path, text);
+      const old = process.fs.read(path) ?? '';
+      if (old.length + text.length > largest) throw new Error('No space left on device');
+      fs.write(path, old + text);
+    },
+  };
+}
+
+function copied(target: string, fds: ReadonlyMap<number, Descriptor>): Descriptor {
+  const found = fds.get(Number(target));
+  if (!found) throw new ShellFailure(`dup2(${target}): Bad file descriptor`, 1);
+  return found;
+}
+
+/** `<<-`: lines of a here-document without the tabs that they begin with. What is expanded keeps its own. */
+function withoutTabs(content: WordNode): WordNode {
+  let begins = true;
+  const strip = (part: WordPart): WordPart => {
+    if (part.type === 'DoubleQuoted') return { ...part, parts: part.parts.map(strip) };
+    if (part.type !== 'Literal' && part.type !== 'SingleQuoted') {
+      begins = false;
+      return part;
+    }
+    const value = part.value.replace(/\n\t+/g, '\n').replace(/^\t+/, (tabs) => (begins ? '' : tabs));
+    begins = value === '' ? begins : value.endsWith('\n');
+    return { ...part, value };
+  };
+  return { ...content, parts: content.parts.map(strip) };
+}
+
+/** The text of a here-document: a backslash is a sign of its own before most others. */
+function* documentText(content: WordNode, shell: Shell): Run<string> {
+  return yield* shell.expander.text(withQuotesKept(content));
+}
+
+/** Single quotes and most backslashes are letters in a here-document, also in the word of `${name:-word}`. */
+function withQuotesKept(word: WordNode): WordNode {
+  const parts = word.parts.map((part): WordPart => {
+    if (part.type === 'SingleQuoted') return { type: 'Literal', value: `'${part.value}'` };
+    if (part.type === 'Escaped' && !/[$`\\\n]/.test(part.value)) return { type: 'Literal', value: `\\${part.value}` };
+    const operation = part.type === 'ParameterExpansion' ? part.operation : null;
+    if (
+      operation?.type !== 'DefaultValue' &&
+      operation?.type !== 'AssignDefault' &&
+      operation?.type !== 'UseAlternative'
+    )
+      return part;
+    return { ...part, operation: { ...operation, word: withQuotesKept(operation.word) } } as WordPart;
+  });
+  return { ...word, parts };
+}
+
+/** `{name}> FILE` opens a file with a free number and keeps that in a variable; `{name}>&-` closes it. */
+function numberFor(
+  variable: string,
+  target: Redirection['target'],
+  fds: ReadonlyMap<number, Descriptor>,
+  shell: Shell,
+): number {
+  const [, list, key] = /^(\w+)\[(\w+)\]$/.exec(variable) ?? [];
+  if (target.type === 'Word' && wordText(target) === '-')
+    return Number(list === undefined ? shell.variables.text(variable) : shell.element(list, key!));
+  let free = 10;
+  while (fds.has(free)) free++;
+  if (list === undefined) shell.variables.set(variable, String(free));
+  else shell.variables.setElement(list, key!, String(free));
+  return free;
+}
+
+/** The file of a redirection. In bash its name may be one of several words, which is a mistake. */
+function* nameOf(target: WordNode, shell: Shell): Run<string> {
+  const isPlain = target.parts.every(({ type }) => type === 'Literal' || type === 'DoubleQuoted');
+  if (!shell.isBash || isPlain) return yield* shell.expander.text(target);
+  const words = yield* shell.expander.words([target]);
+  if (words.length !== 1) throw new ShellFailure(`${wordText(target)}: ambiguous redirect`, 1);
+  return words[0]!;
+}
+
+/** Open files that one shell has more than another. */
+export function added(now: ReadonlyMap<number, Descriptor>, before: ReadonlyMap<number, Descriptor>): Descriptor[] {
+  const known = new Set(before.values());
+  return [...now.values()].filter((one) => one.close && !known.has(one));
+}
+
+/**
+ * The open files once a command's redirections are over: it began with `during`, and ended with `after`. A file that `exec` changed
+ * in it stays so, unless the command had redirected the same number.
+ */
+export function restored(before: Files, during: Files, after: Files): Files {
+  if (during === after) return before;
+  const fds = new Map(before);
+  for (const number of new Set([...during.keys(), ...after.keys()])) {
+    if (during.get(number) !== before.get(number)) continue;
+    const now = after.get(number);
+    if (now) fds.set(number, now);
+    else fds.delete(number);
+  }
+  return fds;
+}
+
+/** `exec 3> FILE`, `exec 3>&-`: the shell's own open files change. */
+export function* opened(redirections: readonly Redirection[], shell: Shell): Run<void> {
+  const before = shell.fds;
+  shell.fds = yield* redirected(redirections, shell);
+  for (const one of added(shell.fds, before)) shell.held.add(one);
+  for (const one of added(before, shell.fds)) if (shell.held.delete(one)) one.close?.();
+  noteFiles(shell, true);
+}
+
+/** Expands a word of a redirection. With `goesOn`, an unset variable fails the command and not the script. */
+function* expanded(expansion: Run<string>, goesOn: boolean): Run<string> {
+  try {
+    return yield* expansion;
+  } catch (error) {
+    throw goesOn && error instanceof ShellFailure ? new ShellFailure(error.message, 1) : error;
+  }
+}
+
+/** The open files after some redirections. `ofProgram`: they are a program's, so bash makes them in the child. */
+export function* redirected(redirections: readonly Redirection[], shell: Shell, ofProgram = false): Run<Files> {
+  const fds = new Map(shell.fds);
+  try {
+    yield* redirect(redirections, fds, shell, ofProgram);
+  } catch (error) {
+    // The redirections before the failed one hold for its message, as in `2> /dev/null < missing`.
+    if (error instanceof ShellFailure && fds.get(2) !== shell.fds.get(2))
+      error.write = (text) => fds.get(2)?.write?.(text);
+    throw error;
+  }
+  return fds;
+}
+
+function* redirect(redirections: readonly Redirection[], fds: Files, shell: Shell, ofProgram: boolean): Run<void> {
+  for (const { operator, target, fd: given, fdVariable } of redirections) {
+    const fd = fdVariable === undefined ? given : numberFor(fdVariable, target, fds, shell);
+    if (target.type === 'HereDoc') {
+      const content = target.stripTabs ? withoutTabs(target.content) : target.content;
+      const text = yield* expanded(documentText(content, shell), ofProgram || !shell.isBash);
+      fds.set(fd ?? 0, { source: new Source(textInput(text)) });
+      continue;
+    }
+    const [part, ...others] = target.parts;
+    if (part?.type === 'ProcessSubstitution' && others.length === 0) {
+      fds.set(fd ?? (part.direction === 'input' ? 0 : 1), beside(part, shell));
+      if (/^&/.test(operator)) fds.set(2, fds.get(1)!);
+      continue;
+    }
+    const name = yield* expanded(
+      operator === '<<<' ? shell.expander.text(target) : nameOf(target, shell),
+      ofProgram && shell.isBash,
+    );
+    switch (operator) {
+      case '<>': {
+        const path = normalizePath(name, shell.cwd);
+        const pipe = namedPipe(shell.process, path);
+        if (pipe) {
+          fds.set(fd ?? 0, yield* pipe.open('both'));
+          break;
+        }
+        const socket = yield* socketAt(path, shell);
+        if (socket) {
+          fds.set(fd ?? 0, socket);
+          break;
+        }
+        const begins = shell.process.fs.exists(path) ? yield* open(name, 'read', shell, fds) : {};
+        fds.set(fd ?? 0, { ...(yield* open(name, 'append', shell, fds)), ...begins });
+        break;
+      }
+      case '<':
+        fds.set(fd ?? 0, yield* open(name, 'read', shell, fds));
+        break;
+      case '<<<':
+        fds.set(fd ?? 0, { source: new Source(textInput(`${name}\n`)) });
+        break;
+      case '>':
+      case '>|':
+        if (
+          operator === '>' &&
+          shell.options.has('noclobber') &&
+          !name.startsWith('/dev/') &&
+          shell.process.fs.exists(normalizePath(name, shell.cwd))
+        )
+          throw new ShellFailure(`can't create ${name}: File exists`, 1);
+        fds.set(fd ?? 1, yield* open(name, 'write', shell, fds));
+        // `<f >f` empties the file before the command reads it.
+        for (const { file, source } of added(fds, shell.fds))
+          if (source?.isFile && file?.path === normalizePath(name, shell.cwd)) source.take();
+        break;
+      case '>>':
+        fds.set(fd ?? 1, yield* open(name, 'append', shell, fds));
+        break;
+      case '>&':
+      case '<&':
+        if (name === '-') fds.delete(fd ?? (operator === '<&' ? 0 : 1));
+        else if (/^\d+$/.test(name)) fds.set(fd ?? (operator === '<&' ? 0 : 1), copied(name, fds));
+        else if (/^\d+-$/.test(name)) {
+          fds.set(fd ?? (operator === '<&' ? 0 : 1), copied(name.slice(0, -1), fds));
+          fds.delete(Number.parseInt(name, 10));
+        } else if (operator === '>&') {
+          const file = yield* open(name, 'write', shell, fds);
+          fds.set(1, file);
+          fds.set(2, file);
+        } else throw new ShellFailure(`${name}: ambiguous redirect`);
+        break;
+      case '&>':
+      case '&>>': {
+        const file = yield* open(name, operator === '&>' ? 'write' : 'append', shell, fds);
+        fds.set(1, file);
+        fds.set(2, file);
+        break;
+      }
+    }
+  }
+}

@@ -1,7 +1,0 @@
-// The commands that simulate clusters, built as one bundle because they share nearly all their code.
-import '../guests/install';
-
-export { chaos } from './chaos';
-export { dockerPlan } from './docker-plan';
-export { doctor } from './doctor';
-export { plan } from './plan';

@@ -1,0 +1,124 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { EngineClient } from '../../client/engine-client';
+import type { OpenSimulation } from '../../client/simulation';
+import { openSimulation } from '../../client/simulation';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { FileSystem } from '../../simulation/unix/files/file-system';
+import type { CompletionContext } from '.';
+import { completeAt } from '.';
+import { commandAt } from './command-line';
+
+let simulation: OpenSimulation;
+let context: CompletionContext;
+
+beforeAll(async () => {
+  simulation = await openSimulation({ host: nodeTimers, speed: 1_000 });
+  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const post = (path: string, body: unknown = {}) => client.transport.request({ method: 'POST', path, body });
+  for (const image of ['mysql', 'mycat', 'nginx']) await post(`/images/create?fromImage=${image}&tag=latest`);
+  await post('/networks/create', { Name: 'proxy', Driver: 'overlay' });
+  for (const Name of ['go-demo', 'go-demo-db', 'web'])
+    await client.services.create({ Name, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
+  await post('/containers/create?name=box', { Image: 'nginx' });
+  await post('/containers/box/start');
+  await post('/containers/create?name=idle', { Image: 'nginx' });
+  const files = new FileSystem();
+  files.write('/home/me/talk.sh', '');
+  files.write('/home/me/two words.yml', '');
+  files.write('/home/me/docker-compose.yml', 'services: {cache: {image: redis}, shop: {image: nginx}}');
+  files.makeFolder('/home/me/folder');
+  context = {
+    cwd: '/home/me',
+    files,
+    commands: ['docker', 'docker-compose', 'docker-machine', 'drit', 'echo'],
+    variables: ['DOCKER_IP', 'HOME'],
+    variable: (name) => (name === 'HOME' ? '/home/me' : undefined),
+    alias: (name) => (name === 'drit' ? 'docker exec -it' : undefined),
+    engine: () => client,
+  };
+});
+
+afterAll(() => simulation.close());
+
+/** The choices at `|`, as they would be written. */
+async function at(line: string): Promise<string[]> {
+  const place = line.indexOf('|');
+  const { choices } = await completeAt(line.replace('|', ''), place, context);
+  return choices.map(({ text }) => text);
+}
+
+describe('TALK-19: Tab', () => {
+  it.each([
+    ['docker rmi my|', ['mycat', 'mysql']],
+    ['docker service create --ad|', []],
+    ['docker service create --mo|', ['--mode', '--mount']],
+    ['docker service create --mode |', ['replicated', 'global', 'replicated-job', 'global-job']],
+    ['docker service create --network=pr|', ['--network=proxy']],
+    ['docker service create --network pr|', ['proxy']],
+    ['docker service scale go|', ['go-demo=', 'go-demo-db=']],
+    ['docker service rm go-demo go|', ['go-demo-db']],
+    ['docker -H x service ps w|', ['web']],
+    ['docker secret create ta|', []],
+    ['docker secret create key ta|', ['talk.sh']],
+    ['docker cp ~/ta|', ['~/talk.sh']],
+    ['cat $HOME/tw|', ['$HOME/two\\ words.yml']],
+    ['cd |', ['folder/']],
+    ['docker node update --availability d|', ['drain']],
+    ['docker service ps --filter |', ['name=', 'node=', 'desired-state=', 'id=', 'label=', 'service=', 'runtime=']],
+    ['docker node inspect swarm-2|', ['swarm-2']],
+    ['docker exec -it b|', ['box']],
+    ['docker start |', ['idle']],
+    ['docker exec box --|', []],
+    ['docker swarm |', ['ca', 'init', 'join', 'join-token', 'leave', 'unlock', 'unlock-key', 'update']],
+    ['docker stack deploy -c two|', ['two\\ words.yml']],
+    ['docker compose sto|', ['stop']],
+    ['docker-compose logs sh|', ['shop']],
+    ['docker-compose up --det|', ['--detach']],
+    ['docker-machine ip swarm-3|', ['swarm-3']],
+    ['drill @we|', ['@web']],
+    ['drit b|', ['box']],
+    ['docker-c|', ['docker-compose']],
+    ['echo $DOCK|', ['$DOCKER_IP']],
+    ['echo "$HO|', ['$HOME']],
+    ['cat "two|', ['"two words.yml"']],
+    ['cat fo|', ['folder/']],
+    ['docker service ls > ta|', ['talk.sh']],
+    ['echo x; docker service rm we|', ['web']],
+    ['docker service create \\\n  --name x \\\n  --endpoint-mode dn|', ['dnsrr']],
+    ['if docker network rm pr|', ['proxy']],
+  ])('%s', async (line, expected) => {
+    if (expected) expect(await at(line)).toEqual(expected);
+  });
+
+  it('docker --a lists the options of its commands that begin so; none of them can stand there', async () => {
+    const { choices, onlyListed } = await completeAt('docker --a', 10, context);
+    expect(onlyListed).toBe(true);
+    expect(choices.map(({ text }) => text)).toEqual(expect.arrayContaining(['--all', '--attach', '--availability']));
+    expect(choices.find(({ text }) => text === '--availability')?.description).toContain('node update');
+  });
+});
+
+describe('the command at the cursor', () => {
+  it.each([
+    ['a | b c|', ['b'], 'c'],
+    ['X=$(docker ps -q) docker rm |', ['docker', 'rm'], ''],
+    ['echo $(docker service ps we|', ['docker', 'service', 'ps'], 'we'],
+    ['echo "$(docker rm b|', ['docker', 'rm'], 'b'],
+    ["echo 'a; b' c|", ['echo', 'a; b'], 'c'],
+    ['# docker rm\ndocker |', ['docker'], ''],
+    ['for i in 1; do docker rm |', ['docker', 'rm'], ''],
+  ])('%s', (line, words, word) => {
+    const place = line.lastIndexOf('|');
+    expect(commandAt(line.slice(0, place), place)).toMatchObject({ words, word });
+  });
+
+  it('never throws', () => {
+    const pieces = ['$(', ')', '"', "'", '\\', '\n', '|', '#', ' ', 'a', '`', '>', '&&', '{'];
+    let seed = 7;
+    const next = () => (seed = (seed * 48_271) % 0x7fffffff);
+    for (let turn = 0; turn < 2_000; turn++) {
+      const text = Array.from({ length: next() % 12 }, () => pieces[next() % pieces.length]).join('');
+      for (let place = 0; place <= text.length; place++) commandAt(text, place);
+    }
+  });
+});

@@ -1,0 +1,101 @@
+import type { Choices } from '../../simulation/unix/line-editor/choices';
+import { builtins } from '../../simulation/unix/shell/builtins';
+import type { Shell } from '../../simulation/unix/shell/shell';
+import type { ShellMachine } from '../shell/machine';
+import { programsOf } from '../shell/programs';
+import type { CommandLine } from './command-line';
+import { commandAt, written } from './command-line';
+import type { CompletionContext, Value } from './context';
+import { dockerPlace, dockerValues, flagsElsewhere } from './docker';
+import { filesFor } from './files';
+import { composeValues, dnsValues, machineValues } from './neighbours';
+
+export type { CompletionContext } from './context';
+
+type Source = (words: readonly string[], word: string, context: CompletionContext) => Promise<readonly Value[]>;
+
+/** Who knows the words behind a command. */
+const sources: Readonly<Record<string, Source>> = {
+  docker: dockerValues,
+  'docker-compose': composeValues,
+  'docker-machine': machineValues,
+  dig: dnsValues,
+  drill: dnsValues,
+  nslookup: dnsValues,
+  host: dnsValues,
+};
+
+/** The words of a command with its alias written out, so that `drit` completes as `docker exec -it` does. */
+function plainWords(words: readonly string[], context: CompletionContext): readonly string[] {
+  const [name = '', ...rest] = words;
+  const text = context.alias(name);
+  if (text === undefined) return words;
+  const { words: own, word } = commandAt(text, text.length);
+  return [...own, ...(word === '' ? [] : [word]), ...rest];
+}
+
+async function valuesFor(line: CommandLine, context: CompletionContext): Promise<readonly Value[]> {
+  const { word, redirected, quote } = line;
+  const variable = quote === "'" ? null : /^(.*\$\{?)(\w*)$/s.exec(word);
+  if (variable) return context.variables.map((name) => ({ text: variable[1] + name, open: true }));
+  const words = plainWords(line.words, context);
+  const [name, ...rest] = words;
+  if (redirected) return filesFor(word, context);
+  if (name === undefined)
+    return word.includes('/') ? filesFor(word, context) : context.commands.map((text) => ({ text }));
+  const source = Object.hasOwn(sources, name) ? sources[name] : undefined;
+  if (source) return source(rest, word, context).catch(() => []);
+  if (['help', 'man', 'which', 'type', 'watch'].includes(name)) {
+    if (rest.length === 0) return context.commands.map((text) => ({ text }));
+    return valuesFor({ ...line, words: rest }, context);
+  }
+  // Only folders are open.
+  return filesFor(word, context).filter(({ open }) => open || name !== 'cd');
+}
+
+/** A value as it is written into the line. A variable that it begins or ends with stays one. */
+function withVariable(value: string, quote: CommandLine['quote'], open: boolean): string {
+  if (/\$\{?\w*$/.test(value)) return value;
+  const [start = ''] = /^\$\{?\w+\}?\//.exec(value) ?? [];
+  return quote === '' ? start + written(value.slice(start.length), quote, open) : written(value, quote, open);
+}
+
+/** What the word at a place of a script may become; the same for the terminal and for files. */
+export async function completeAt(text: string, at: number, context: CompletionContext): Promise<Choices> {
+  const line = commandAt(text, at);
+  const fits = ({ text: value }: Value) => value.startsWith(line.word) && value !== '';
+  const seen = new Set<string>();
+  const values = (await valuesFor(line, context)).filter(
+    (value) => fits(value) && !seen.has(value.text) && seen.add(value.text),
+  );
+  const choices = values.map(({ text: value, label = value, description, open = false }) => ({
+    text: withVariable(value, line.quote, open),
+    label,
+    open,
+    ...(description ? { description } : {}),
+  }));
+  if (choices.length > 0 || !/^--\w/.test(line.word)) return { from: line.from, choices };
+  // TALK-19: docker itself has no option of that beginning, but its commands have.
+  const [name, ...rest] = plainWords(line.words, context);
+  const nowhere = name === 'docker' && dockerPlace(rest).command.path === '';
+  return { from: line.from, choices: nowhere ? flagsElsewhere(line.word) : [], onlyListed: true };
+}
+
+/** Completion for a shell in a terminal. */
+export function complete(text: string, at: number, shell: Shell, machine: ShellMachine): Promise<Choices> {
+  const names = new Set([
+    ...programsOf(machine),
+    ...[...builtins.keys()].filter((name) => /^\w+$/.test(name)),
+    ...shell.functions.keys(),
+    ...shell.aliases.keys(),
+  ]);
+  return completeAt(text, at, {
+    cwd: shell.cwd,
+    files: shell.process.fs,
+    variable: (name) => shell.variables.text(name),
+    commands: [...names].sort(),
+    variables: shell.variables.names(),
+    alias: (name) => shell.aliases.get(name),
+    engine: () => machine.engine(shell.variables.text('DOCKER_HOST')),
+  });
+}

@@ -1,0 +1,96 @@
+import { sha256 } from '../../../simulation/swarm/ca/sha256';
+import { extras, printObjects } from '../../../stack/compose/print';
+import type { Printed, Shape } from '../../../stack/compose/shape';
+import { printYaml } from '../../../stack/yaml/print';
+import type { Network, Objects, Project, Service, Volume } from './project';
+import * as shapes from './shapes';
+
+type Entry = [string, Printed];
+
+/** The sections of a project in the order in which Compose prints them; those without content are left out. */
+function sections(project: Project): Entry[] {
+  const others: readonly (readonly [string, Objects<object>, Shape<never>])[] = [
+    ['networks', project.networks, shapes.network as Shape<never>],
+    ['volumes', project.volumes, shapes.volume as Shape<never>],
+    ['secrets', project.secrets, shapes.fileObject as Shape<never>],
+    ['configs', project.configs, shapes.fileObject as Shape<never>],
+  ];
+  return [
+    ['services', printObjects(project.services, shapes.service as Shape<never>)],
+    ...others.flatMap(([key, objects, shape]): Entry[] =>
+      Object.keys(objects).length > 0 ? [[key, printObjects(objects, shape)]] : [],
+    ),
+  ];
+}
+
+/** What `docker compose config` prints. */
+export function projectYaml(project: Project): string {
+  const name: Entry[] = project.name === '' ? [] : [['name', project.name]];
+  return printYaml(new Map([...name, ...sections(project), ...extras(project)]));
+}
+
+const isMap = (value: Printed): value is ReadonlyMap<string, Printed> => value instanceof Map;
+
+/** Maps of the specification keep their order, those of people are sorted already. */
+function plain(value: Printed): unknown {
+  if (isMap(value)) return Object.fromEntries([...value].map(([key, item]) => [key, plain(item)]));
+  return Array.isArray(value) ? value.map(plain) : value;
+}
+
+/** `x-` entries come last. */
+const placeOf = (key: string): number => (shapes.serviceKeys.indexOf(key) + 1 || Number.POSITIVE_INFINITY) - 1;
+
+/** Go prints `resources` and `placement` also where they are empty. */
+function wholeDeploy(deploy: unknown): object | undefined {
+  if (!deploy) return undefined;
+  const { resources = {}, restart_policy, placement = {}, endpoint_mode, ...first } = deploy as Record<string, unknown>;
+  return { ...first, resources, restart_policy, placement, endpoint_mode };
+}
+
+/** What `docker compose config --format json` prints: Go tells a command that is not there, and an empty `ipam`. */
+export function projectJson(project: Project): string {
+  const whole = plain(new Map<string, Printed>([['name', project.name], ...sections(project), ...extras(project)]));
+  const { services, networks, ...rest } = whole as Record<string, Record<string, Record<string, unknown>>>;
+  const told = Object.fromEntries(
+    Object.entries(services ?? {}).map(([name, service]) => {
+      const entries = Object.entries({
+        command: null,
+        entrypoint: null,
+        ...service,
+        deploy: wholeDeploy(service.deploy),
+      });
+      return [name, Object.fromEntries(entries.sort(([a], [b]) => placeOf(a) - placeOf(b)))];
+    }),
+  );
+  const pools = Object.entries(networks ?? {}).map(([name, network]) => {
+    const { name: own, driver, driver_opts: options, ipam = {}, ...others } = network;
+    const first = { name: own, driver, driver_opts: options, ipam };
+    return [name, { ...first, ...others }];
+  });
+  const all = { ...rest, services: told, ...(pools.length > 0 ? { networks: Object.fromEntries(pools) } : {}) };
+  const sorted = Object.fromEntries(Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1)));
+  return goJson(sorted, 2);
+}
+
+const goJson = (value: unknown, indent?: number): string =>
+  JSON.stringify(value, null, indent).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
+
+/** The hash in the label of an object. It must be that of the real Compose, as each makes again what has another one. */
+function hashOf(
+  section: 'services' | 'networks' | 'volumes',
+  { extras: _, ...one }: Service | Network | Volume,
+): string {
+  const empty = { name: '', services: {}, networks: {}, volumes: {}, secrets: {}, configs: {} };
+  return sha256(goJson(JSON.parse(projectJson({ ...empty, [section]: { one } } as Project))[section].one));
+}
+
+export const networkHash = (network: Network): string => hashOf('networks', network);
+export const volumeHash = (volume: Volume): string =>
+  hashOf('volumes', { ...volume, driver: volume.driver || 'local' });
+
+/** It leaves out what says how many containers there are and when. */
+export function serviceHash(service: Service): string {
+  const { build, pull_policy, scale, depends_on, profiles, deploy, ...own } = service;
+  const { replicas: _, ...rest } = deploy ?? {};
+  return hashOf('services', { ...own, ...(deploy && { deploy: rest }) } as Service);
+}

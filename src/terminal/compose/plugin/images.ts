@@ -1,0 +1,205 @@
+import { jsonLines } from '../../../client/json-lines';
+import { familiarName, parseReference } from '../../../formats/reference';
+import { identity } from '../../../simulation/daemon/images/registry';
+import { buildxFor } from '../../buildx';
+import { dockerWith } from '../../docker';
+import { DaemonError, part } from '../../docker/api';
+import { CliError } from '../../docker/errors';
+import { startPush } from '../../docker/image/transfer';
+import type { ProgressMessage } from '../../docker/messages';
+import { assumed, progressText } from '../../docker/messages';
+import { registryAuth } from '../../docker/system/registry';
+import { isSimulated } from '../../shell/engines';
+import type { BuildOptions } from '../engine/build';
+import { buildCommand, buildSecrets } from '../engine/build';
+import { label } from '../engine/labels';
+import { found, together } from '../engine/requests';
+import type { Project, Service } from '../model/project';
+import { version } from './command';
+import type { Progress } from './progress';
+import type { Session } from './session';
+import { orderOf } from './traverse';
+
+/** The image of a service; one that is built here may have no name of its own. */
+export function imageOf(session: Session, project: Project, name: string): string {
+  return project.services[name]?.image ?? [project.name, name].join(session.separator);
+}
+
+const finished = /^(?:Download complete|Already exists|Pull complete)$/;
+
+const absent = (repository: string): string =>
+  `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: requested access to the resource is denied`;
+
+/** Pulls an image and tells of its layers. */
+export async function pullImage(
+  session: Session,
+  progress: Progress,
+  name: string,
+  image: string,
+  options: {
+    readonly quiet?: boolean;
+    readonly platform?: string;
+    readonly buildable?: boolean;
+    readonly unpublished?: boolean;
+  } = {},
+): Promise<void> {
+  const api = await session.api();
+  progress.event({ id: name, text: 'Pulling', status: 'working' });
+  const { repository, tag, digest } = parseReference(image);
+  const query = { fromImage: repository, tag: digest ?? tag, platform: options.platform };
+  try {
+    // Nobody pushed it yet, though a simulated registry has an image for every name.
+    if (options.unpublished) throw new CliError(absent(repository));
+    const headers = { 'X-Registry-Auth': await registryAuth(session.cli, image) };
+    const chunks = await api.stream('POST', '/images/create', { query, headers });
+    for await (const message of jsonLines<ProgressMessage>(chunks)) {
+      const { id, status = '', progressDetail, errorDetail, error } = message;
+      const why = errorDetail?.message ?? error;
+      if (why !== undefined) throw new CliError(why);
+      if (options.quiet || !id || !progressDetail) continue;
+      const { current, total } = progressDetail;
+      const state = finished.test(status) ? 'done' : 'working';
+      progress.event({
+        id,
+        parent: name,
+        text: status,
+        status: state,
+        told: progressText(progressDetail, assumed),
+        ...(current && { current }),
+        ...(total && { total }),
+      });
+    }
+  } catch (error) {
+    if (session.cli.process.signal.aborted) progress.event({ id: name, status: 'warning', told: 'Interrupted' });
+    else {
+      const why = (error as Error).message.replace(/^Error response from daemon: /, '');
+      // Compose builds the image then.
+      const [text, status] = options.buildable ? (['Warning', 'warning'] as const) : (['Error', 'error'] as const);
+      progress.event({ id: name, text, status, told: why });
+    }
+    throw error;
+  }
+  progress.event({ id: name, text: 'Pulled', status: 'done' });
+}
+
+/** Pushes an image and tells of its layers. */
+export async function pushImage({ cli }: Session, progress: Progress, image: string): Promise<void> {
+  const chunks = await startPush(cli, image, { tag: parseReference(image).tag });
+  for await (const { id, status = '', errorDetail, error } of jsonLines<ProgressMessage>(chunks)) {
+    const why = errorDetail?.message ?? error;
+    if (why !== undefined) throw new CliError(why);
+    const state = /^(?:Pushed|Layer already exists|Mounted from .*)$/.test(status) ? 'done' : 'working';
+    if (id) progress.event({ id: `Pushing ${image}: ${id}`, text: status, status: state });
+  }
+}
+
+/** Builds the images of some services, each behind those that it needs. The text is that of `docker build`. */
+export async function buildImages(
+  session: Session,
+  project: Project,
+  names: readonly string[],
+  options: BuildOptions = {},
+): Promise<void> {
+  const quiet = options.quiet || session.mode === 'quiet';
+  const built = orderOf(project).filter((name) => names.includes(name) && project.services[name]!.build);
+  for (const name of built) {
+    const labels = { [label.project]: project.name, [label.service]: name, [label.version]: version };
+    const image = imageOf(session, project, name);
+    const service = project.services[name]!;
+    // A real engine has the classic builder, which doesn't push.
+    const pushesAfter = options.push && service.image && session.cli.process.isReal;
+    const how = { ...options, quiet, ...(pushesAfter && { push: false }) };
+    const { args, stdin } = buildCommand(service, image, labels, how);
+    const { process } = session.cli;
+    const secrets = buildSecrets(project, service);
+    const call = { args: [...args, ...secrets.args], env: { ...process.env, ...secrets.env } };
+    const status = await dockerWith([buildxFor(name)])({ ...process, ...call, ...(stdin ? { stdin } : {}) });
+    if (status !== 0) throw new CliError('');
+    for (const tag of new Set(pushesAfter ? [image, ...(service.build?.tags ?? [])] : []))
+      await pushImage(session, session.quietly(), tag);
+  }
+  if (quiet) return;
+  await session.progress('Building', async (progress) => {
+    for (const name of built) progress.done(name, 'Built');
+  });
+}
+
+/** The ID of an image, if the engine has it. */
+export async function imageId(session: Session, image: string): Promise<string | undefined> {
+  const api = await session.api();
+  const there = await found(api.get<{ readonly Id: string }>(`/images/${part(image)}/json`)).catch((error: Error) => {
+    throw error instanceof DaemonError ? new CliError(`unable to get image '${image}': ${error.message}`) : error;
+  });
+  return there?.Id;
+}
+
+/** Whether a simulated registry lacks an image, or only assumes it. It derives the digest of an assumed image from the name. */
+async function isUnpublished(session: Session, image: string): Promise<boolean> {
+  const api = await session.api();
+  if (!(await isSimulated(api.engine))) return false;
+  if (!image.includes('/')) return true;
+  const name = familiarName(parseReference(image));
+  const asked = api.get<{ readonly Descriptor: { readonly digest: string } }>(`/distribution/${name}/json`);
+  const digest = (await asked.catch(() => undefined))?.Descriptor.digest;
+  return digest === undefined || digest === identity('manifest', name);
+}
+
+export interface ImageOptions {
+  readonly quietPull?: boolean;
+  /** `--pull`, over what the services say. */
+  readonly pull?: string;
+  readonly build?: 'always' | 'never';
+}
+
+const policyOf = ({ pull_policy: own = 'missing' }: Service, { pull }: ImageOptions): string => pull ?? own;
+
+/** Gets all images that a project needs. Gives their IDs by service, as containers remember them. */
+export async function ensureImages(
+  session: Session,
+  project: Project,
+  options: ImageOptions,
+): Promise<Readonly<Record<string, string>>> {
+  const idOf = (name: string) => imageId(session, imageOf(session, project, name));
+  const names = Object.keys(project.services);
+  const known = new Map(await Promise.all(names.map(async (name) => [name, await idOf(name)] as const)));
+  const wanted = names.filter((name) => {
+    const service = project.services[name]!;
+    const policy = policyOf(service, options);
+    const isBuilt = policy === 'build' || (service.build && options.build === 'always');
+    if (!service.image || policy === 'never' || isBuilt) return false;
+    return policy === 'always' || known.get(name) === undefined;
+  });
+  const once = new Map(wanted.map((name) => [project.services[name]!.image!, name]));
+  if (once.size > 0) {
+    const quiet = options.quietPull ?? false;
+    await session.progress('Running', (progress) =>
+      together(
+        [...once].map(async ([image, name]) => {
+          const { platform } = project.services[name]!;
+          // One service may build the image that another one names.
+          const { build } = Object.values(project.services).find((one) => one.image === image && one.build) ?? {};
+          // A script may lack the folder that its repository has.
+          const folder = build && options.build !== 'never' ? (build.context ?? '.') : undefined;
+          const buildable = folder !== undefined && (await session.cli.process.files.kind(folder)) === 'directory';
+          const pulling = pullImage(session, progress, name, image, {
+            quiet,
+            buildable,
+            unpublished: buildable && (await isUnpublished(session, image)),
+            ...(platform && { platform }),
+          });
+          await (buildable ? pulling.catch(() => {}) : pulling);
+        }),
+      ),
+    );
+  }
+  const outdated: string[] = [];
+  for (const name of names) {
+    const service = project.services[name]!;
+    const isForced = options.build === 'always' || policyOf(service, options) === 'build';
+    if (service.build && options.build !== 'never' && (isForced || (await idOf(name)) === undefined))
+      outdated.push(name);
+  }
+  await buildImages(session, project, outdated);
+  const ids = await Promise.all(names.map(async (name) => [name, (await idOf(name)) ?? ''] as const));
+  return Object.fromEntries(ids);
+}

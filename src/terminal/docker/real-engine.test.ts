@@ -1,0 +1,123 @@
+// Our docker beside a real engine. The expected results are those of docker 28 with an engine 28.
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import http from 'node:http';
+import type { AddressInfo } from 'node:net';
+import os from 'node:os';
+import path from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { sh } from '../../program/sh';
+import { readTar, writeTar } from '../../simulation/unix/archive/tar';
+
+const time = 1_000_000_000;
+const folder = writeTar([
+  { name: 'data', kind: 'folder', mode: 0o700, time, data: new Uint8Array() },
+  { name: 'data/key', kind: 'file', mode: 0o640, time, data: Buffer.from('new\n') },
+]);
+const hash = createHash('sha256').update('{"name":"pj_data","driver":"local"}').digest('hex');
+const volume = JSON.stringify({ Labels: { 'com.docker.compose.config-hash': hash } });
+let asked: (Pick<http.IncomingMessage, 'method' | 'headers'> & { readonly url: string; readonly body: Buffer })[] = [];
+let cwd = '';
+
+const engine = http.createServer(async (request, response) => {
+  const { url = '', method, headers } = request;
+  asked.push({ url, method, headers, body: await buffer(request) });
+  response.setHeader('content-type', 'application/json');
+  if (url.includes('names=cut')) response.write('half', () => response.destroy());
+  else if (method === 'GET' && /archive|images\/get/.test(url)) response.end(folder);
+  else if (url.endsWith('/auth')) response.end('{"IdentityToken":"token"}');
+  else if (url.includes('/volumes/')) response.end(volume);
+  else if (url.includes('/images/app/json')) response.end('{"Id":"app"}');
+  else if (url.includes('/containers/json')) response.end('[]');
+  else if (method === 'PUT' || /_ping|build|images\/create/.test(url)) response.end();
+  else response.writeHead(404).end('{"message":"page not found"}');
+});
+
+beforeAll(() => once(engine.listen(0, '127.0.0.1'), 'listening'));
+afterAll(() => engine.close().closeAllConnections());
+beforeEach(() => {
+  asked = [];
+  cwd = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'real-docker-')));
+});
+afterEach(() => fs.rmSync(cwd, { recursive: true }));
+
+async function run(script: string): Promise<string> {
+  let said = '';
+  const write = (bytes: Uint8Array) => {
+    said += Buffer.from(bytes).toString();
+  };
+  const host = `tcp://127.0.0.1:${(engine.address() as AddressInfo).port}`;
+  const start = `export DOCKER_CONFIG=$PWD/settings; engine=${host}`;
+  await sh(['--host', host, '-c', `${start}; ${script}`], { cwd, stdout: write, stderr: write });
+  return said.replaceAll(cwd, '.');
+}
+
+const sent = (part: string) => asked.filter(({ url }) => url.includes(part));
+const decoded = (header: unknown): unknown => JSON.parse(Buffer.from(String(header), 'base64url').toString());
+
+describe.skipIf(process.platform === 'win32')('beside a real engine', () => {
+  it('cp and save keep private files private, and write through no link', async () => {
+    expect(
+      await run(`mkdir -p out/data; echo mine > own; ln -s ../../own out/data/key
+        docker cp web:/data out; docker cp web:/data own/; docker save -o own cut 2> /dev/null; docker save -o image app
+        ln -s own link; docker save -o link app; cat own; stat -c '%a %Y' out/data out/data/key; stat -c %a image; ls -A`),
+    ).toBe(`stat ./own/: not a directory
+failed to save image: cannot write to a symbolic link directly
+mine
+700 ${time}
+640 ${time}
+600
+image
+link
+out
+own
+`);
+  });
+
+  it('cp and build send the modes and times of files, and leave out ignored ones', async () => {
+    await run(`mkdir -p app/keys; chmod 700 app/keys; touch app/secret; touch -d @${time} app/keys
+      echo ./keys/../secret > app/.dockerignore; echo 'FROM alpine' > recipe; docker cp app/keys web:keys; docker build -f recipe app`);
+    const [copy, build] = [sent('/archive').at(-1)!, sent('/build')[0]!];
+    expect(copy.url).toContain('path=%2F&');
+    expect(readTar(copy.body)).toMatchObject([{ name: 'keys', mode: 0o700, time, uid: process.getuid?.() }]);
+    const context = new Map(readTar(build.body).map((entry) => [entry.name, entry]));
+    expect(context.get('keys')).toMatchObject({ mode: 0o700, time, uid: 0 });
+    expect(context.has('secret')).toBe(false);
+    expect(Buffer.from(context.get('.dockerignore')!.data).toString()).toMatch(/secret\s+\.dockerfile\.\w+\n$/);
+  });
+
+  it('a login is private, and goes with each pull and build', async () => {
+    const said = await run(`echo 'services: {web: {image: reg.test/app}}' > compose.yml
+      { echo word | docker login -u me --password-stdin reg.test; docker run reg.test/app; docker compose pull; docker-compose pull
+      echo 'FROM reg.test/app' | docker build -; } &> /dev/null; stat -c %a settings/config.json`);
+    expect(said).toBe('600\n');
+    const login = { username: 'me', password: '', identitytoken: 'token' };
+    const pulls = sent('/images/create').map(({ headers }) => decoded(headers['x-registry-auth']));
+    expect(pulls).toMatchObject([login, login, login]);
+    expect(decoded(sent('/build')[0]!.headers['x-registry-config'])).toMatchObject({ 'reg.test': login });
+  });
+
+  it('logins of a helper and damaged settings stay as they are', async () => {
+    const said = await run(`mkdir settings; echo '{"auths":{"reg.test":{}},"credsStore":"pass"}' > settings/config.json
+      docker logout reg.test; docker login -u me --password-stdin reg.test <<< word
+      docker service create --with-registry-auth reg.test/app; cat settings/config.json
+      echo '{"auths":{},}' > settings/config.json; docker login -u me -p word reg.test &> /dev/null; cat settings/config.json`);
+    expect(said).toMatch(/^(?:docker-credential-pass keeps the login .*\n){3}.*reg.test.*\n\{"auths":\{\},\}\n$/);
+  });
+
+  it('Compose keeps a volume that the real Compose made', async () => {
+    await run(`echo '{name: pj, services: {web: {image: app, network_mode: none, volumes: ["data:/d"]}}, volumes: {data: {}}}' > compose.yml
+      docker compose up -dy`);
+    expect(sent('/volumes').map(({ method }) => method)).toEqual(['GET']);
+  });
+
+  it('docker-compose speaks with the engine of the context', async () => {
+    const said =
+      await run(`echo 'services: {web: {image: app}}' > compose.yml; docker context create other --docker host=$engine/other
+      docker-compose --context other ps; docker context use other; unset DOCKER_CONTEXT; docker context use other; docker-compose ps`);
+    expect(said).toContain('This shell stays with the engine of --host');
+    expect(sent('/containers/json').map(({ url }) => url.split('/')[1])).toEqual(['other', 'other']);
+  });
+});

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { EngineClient } from '../../../client/engine-client';
+import { openSimulation } from '../../../client/simulation';
+import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { noInput } from '../../../simulation/unix';
+import { hostPrograms } from '../../shell/programs';
+import { startShell } from '../../shell/shell';
+import { testMachine } from '../../shell/testing/testbed';
+
+it('a terminal says once that it assumes an image that a stack would build', async () => {
+  const simulation = await openSimulation({ config: { nodes: 1 }, host: nodeTimers, speed: 1_000 });
+  const engine = new EngineClient(simulation.transportFor('swarm-1'));
+  const deploy = `echo 'services: {a: {image: 127.0.0.1:3000/shop, build: .}}' | docker stack deploy -dc - s`;
+  let shown = '';
+  const show = (text: string) => (shown += text);
+  await new Promise((ended) =>
+    startShell(testMachine({ programs: hostPrograms, engine: () => engine, isReal: () => false }), {
+      argv: ['bash', '-c', `${deploy}; ${deploy}`],
+      env: { HOME: '/home/me' },
+      cwd: '/home/me',
+      stdin: noInput,
+      isTerminal: () => true,
+      stdout: show,
+      stderr: show,
+      ended,
+    }),
+  );
+  await simulation.close();
+  expect(shown).toContain('Updating service s_a');
+  expect(shown.match(/shop wasn't built/g)).toHaveLength(1);
+});

@@ -1,0 +1,34 @@
+import type * as realNetwork from '../../client/node/real-network';
+import type { HttpOutcome, HttpRequest, Process } from '../../simulation/unix';
+import { normalizePath } from '../../simulation/unix/files/file-system';
+import type { Run } from '../../simulation/unix/run-command';
+import { waitFor } from '../shell/wait-for';
+
+/** Loads the real network of the shell's machine. */
+export type RealNetwork = () => Promise<typeof realNetwork>;
+
+/** Other clients, as `/dev/tcp`, send requests that stand for their own protocols. */
+export const speaksHttp = ({ argv }: Process): boolean => /^(?:.*\/)?(?:curl|wget)$/.test(argv[0] ?? '');
+
+/** Asks a real server. The request ends with its program. */
+export function* realHttp(
+  process: Process,
+  network: RealNetwork | undefined,
+  address: string,
+  port: number,
+  request: HttpRequest,
+): Run<HttpOutcome> {
+  if (!network || !speaksHttp(process)) {
+    process.stderr(`# ${address}:${port} wasn't asked: beside a real engine, only curl and wget connect\n`);
+    return { kind: 'refused', hops: [] };
+  }
+  const file = request.terms?.authorities;
+  const authorities = file === undefined ? undefined : (process.fs.read(normalizePath(file, process.cwd)) ?? '');
+  const over = new AbortController();
+  try {
+    const { ask } = yield* waitFor(network());
+    return yield* waitFor(ask(address, port, request, { signal: over.signal, authorities }));
+  } finally {
+    over.abort();
+  }
+}

@@ -1,0 +1,76 @@
+import type { LabNode } from '../../api';
+import { alignTabs } from '../../formats/tabs';
+import { Template } from '../../formats/template';
+import { optionValue } from '../../simulation/unix/option-value';
+import type { HostProcess } from '../host-process';
+import { isOn } from '../shell/engines';
+import { driverOf, isActive, isMade, listed, MachineError, notesOf, pairsOf, stateOf, urlOf } from './machines';
+
+/** Reads `--filter`. Gives whether a machine is what the filters ask for: one filter of each kind has to fit. */
+function filterOf(words: readonly string[]): (node: LabNode) => boolean {
+  const filters = pairsOf(words, '--filter').map(([kind, pattern]) => [kind.toLowerCase(), pattern] as const);
+  const [unknown] = filters.find(([kind]) => !/^(?:driver|label|name|state|swarm)$/.test(kind)) ?? [];
+  if (unknown !== undefined) throw new MachineError(`Unsupported filter key '${unknown}'`);
+  return (node) => {
+    const { labels = [] } = notesOf(node);
+    const facts: Readonly<Record<string, readonly string[]>> = {
+      state: [stateOf(node)],
+      driver: [driverOf(node)],
+      label: labels,
+    };
+    const fits = (kind: string, pattern: string) =>
+      kind === 'name'
+        ? new RegExp(pattern).test(node.Hostname)
+        : facts[kind]?.some((one) => one.toLowerCase() === pattern.toLowerCase());
+    return filters.every(([kind]) => filters.some(([other, pattern]) => other === kind && fits(kind, pattern)));
+  };
+}
+
+const titles = {
+  Name: 'NAME',
+  Active: 'ACTIVE',
+  ActiveHost: 'ACTIVE_HOST',
+  DriverName: 'DRIVER',
+  State: 'STATE',
+  URL: 'URL',
+  Swarm: 'SWARM',
+  DockerVersion: 'DOCKER',
+  Error: 'ERRORS',
+};
+
+const usualFormat =
+  'table {{.Name}}\t{{.Active}}\t{{.DriverName}}\t{{.State}}\t{{.URL}}\t{{.Swarm}}\t{{.DockerVersion}}\t{{.Error}}';
+
+/** `docker-machine ls`. */
+export async function list(process: HostProcess, words: readonly string[]): Promise<number> {
+  const isQuiet = words.includes('-q') || words.includes('--quiet');
+  const all = (await listed(process))
+    // A node that a script has named was never called otherwise.
+    .map((node) => (isMade(node) ? node : { ...node, Hostname: node.renamed ?? node.Hostname }))
+    .filter(filterOf(words))
+    .sort((a, b) => a.Hostname.localeCompare(b.Hostname, 'en', { numeric: !isQuiet }));
+  if (isQuiet) {
+    process.stdout.write(all.map(({ Hostname }) => `${Hostname}\n`).join(''));
+    return 0;
+  }
+  // Machines have one version, and the terminal's own may be off or removed.
+  const running = all.find(({ power }) => power === 'on');
+  const version = running && (await process.engine(urlOf(running)).system.info()).ServerVersion;
+  const rows = all.map((node) => ({
+    Name: node.Hostname,
+    Active: isActive(process, node) ? '*' : '-',
+    ActiveHost: isActive(process, node),
+    DriverName: driverOf(node),
+    State: stateOf(node),
+    URL: isOn(node) ? urlOf(node) : '',
+    Swarm: '',
+    DockerVersion: node.power === 'on' ? `v${version}` : 'Unknown',
+    Error: '',
+  }));
+  const format = (optionValue(words, '--format', '-f') ?? usualFormat).replaceAll('\\t', '\t').replaceAll('\\n', '\n');
+  const template = new Template(format.replace(/^table\s*/, ''));
+  const isTable = format.startsWith('table');
+  const text = (isTable ? [titles, ...rows] : rows).map((row) => `${template.execute(row)}\n`).join('');
+  process.stdout.write(isTable ? alignTabs(text, { least: 5, padding: 3 }) : text);
+  return 0;
+}

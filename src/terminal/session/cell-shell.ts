@@ -1,0 +1,116 @@
+import { TypedInput } from '../../simulation/daemon/containers/stdin';
+import { FileSystem } from '../../simulation/unix/files/file-system';
+import type { CommandReader } from '../../simulation/unix/line-editor/editor';
+import type { Running } from '../../simulation/unix/process';
+import type { Shell } from '../../simulation/unix/shell/shell';
+import { parseShell, ShellSyntaxError } from '../../simulation/unix/shell/syntax';
+import { Terminal } from '../../simulation/unix/terminal';
+import type { ShellMachine } from '../shell/machine';
+import { startShell } from '../shell/shell';
+import { ResizableScreen } from './screen';
+
+/**
+ * The shell of a notebook: it runs one cell after the other, and its variables and its folder stay from cell to cell. Programs
+ * write as to a terminal; see `ShownText`. Its files are in memory: a lesson can have any author, so its
+ * commands don't see the files of the person who follows it.
+ */
+export class CellShell {
+  #shell: Running | undefined;
+  #next: string | undefined;
+  /** Lets the shell read what is next. */
+  #wake: (() => void) | undefined;
+  #write: (text: string) => void = () => {};
+  #done: ((status: number) => void) | undefined;
+
+  readonly #machine: ShellMachine;
+
+  constructor({ sync: _, ...machine }: ShellMachine) {
+    const files = new FileSystem();
+    files.makeFolder('/root');
+    files.makeFolder('/tmp');
+    this.#machine = { ...machine, files, user: 'root' };
+  }
+
+  /** Runs the lines of a cell; gives the exit status of the last one. One cell at a time. */
+  run(lines: string, write: (text: string) => void): Promise<number> {
+    const text = lines.replace(/\r\n?/g, '\n').trimEnd();
+    if (text === '') return Promise.resolve(0);
+    if (isIncomplete(text)) {
+      write('bash: the lines end within a command: a quote or a word such as "done" is missing\n');
+      return Promise.resolve(2);
+    }
+    return new Promise((resolve) => {
+      this.#write = write;
+      this.#done = resolve;
+      this.#next = `${text}\n`;
+      this.#shell ??= this.#start();
+      this.#wake?.();
+    });
+  }
+
+  /** Ctrl-C. */
+  interrupt(): void {
+    this.#shell?.typed(2, 'forced');
+  }
+
+  close(): void {
+    this.#shell?.end(129);
+  }
+
+  #start(): Running {
+    // A terminal without a size has no person at it, so programs ask no further questions.
+    const device = new Terminal(new TypedInput(), (text) => this.#write(text));
+    const screen = new ResizableScreen({ columns: 120, rows: 30 });
+    return startShell(this.#machine, {
+      argv: ['bash'],
+      env: { HOME: '/root', USER: 'root', TERM: 'xterm-256color' },
+      cwd: '/root',
+      stdin: device,
+      stdout: (text) => device.write(text),
+      stderr: (text) => device.write(text),
+      terminal: { device, screen, reader: (shell) => this.#reader(shell) },
+      ended: (status) => {
+        // After `exit`, the next cell has a new shell.
+        this.#shell = undefined;
+        this.#wake = undefined;
+        this.#tell(status);
+      },
+    });
+  }
+
+  #reader(shell: Shell): CommandReader {
+    const cells = this;
+    return {
+      ownLine: true,
+      *line() {
+        if (cells.#next === undefined) cells.#tell(shell.status);
+        while (cells.#next === undefined) {
+          yield (resume) => {
+            cells.#wake = resume;
+            return () => {
+              cells.#wake = undefined;
+            };
+          };
+        }
+        const line = cells.#next;
+        cells.#next = undefined;
+        return { line };
+      },
+    };
+  }
+
+  #tell(status: number): void {
+    const done = this.#done;
+    this.#done = undefined;
+    done?.(status);
+  }
+}
+
+function isIncomplete(text: string): boolean {
+  try {
+    parseShell(text);
+    return false;
+  } catch (error) {
+    return error instanceof ShellSyntaxError && error.incomplete;
+  }
+}

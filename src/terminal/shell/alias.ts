@@ -1,0 +1,32 @@
+import { EngineClient } from '../../client/engine-client';
+import { LazyTransport } from '../../client/lazy-transport';
+import type { Process } from '../../simulation/unix';
+import type { EngineTls } from '../host-process';
+import { configured, isInLogin } from '../tools/login';
+import { engineAt, hasAddress, isCalled, isLocal } from './engines';
+import type { ShellMachine } from './machine';
+
+/**
+ * The engine at an address. In a login, `localhost` is the other machine. `ssh://ALIAS` leads to the simulated machine that
+ * `~/.ssh/config` names, if there is one.
+ */
+export function engineFor(process: Process, machine: ShellMachine, address?: string, tls?: EngineTls): EngineClient {
+  const isOwn = address ? isLocal(address) : !process.env.get('DOCKER_HOST');
+  if (isOwn && isInLogin(process) && process.hostname !== machine.hostname) {
+    const named = (name: string) => machine.engine(`tcp://${name}:2375`);
+    const real = async () => machine.engine(address, tls).transport;
+    return engineAt({ here: named(process.hostname), machine: named, real, way: () => '' }, address);
+  }
+  const alias = /^ssh:\/\/(?:[^@/]*@)?([^/:]+)/.exec(address ?? '')?.[1];
+  const meant = alias && configured(process, alias, 'HostName');
+  if (!meant) return machine.engine(address, tls);
+  const find = async () => {
+    const nodes = await machine
+      .engine()
+      .lab.nodes()
+      .catch(() => []);
+    const isThere = nodes.some((node) => isCalled(node, meant) || hasAddress(node, meant));
+    return machine.engine(isThere ? `ssh://${meant}` : address, tls).transport;
+  };
+  return new EngineClient(new LazyTransport(address!, find));
+}

@@ -1,0 +1,75 @@
+import { allOf } from '../../formats/lazy-bytes';
+import { bytesOf, contentOf } from '../../formats/octets';
+import type { Files } from '../../simulation/unix/files';
+import type { FileStat } from '../../simulation/unix/files/file-facts';
+import { normalizePath } from '../../simulation/unix/files/file-system';
+import type { HostFiles } from '../host-process';
+
+function refused(code: string, text: string, path: string): Error {
+  return Object.assign(new Error(`${code}: ${text}, open '${path}'`), { code });
+}
+
+/** Functions of files that answer at once, or later: a container's are far. */
+interface NearOrFar {
+  isFolder(path: string): boolean | Promise<boolean>;
+  list(path: string): readonly string[] | Promise<readonly string[]>;
+  makeFolder(path: string): void | Promise<void>;
+  read(path: string): string | undefined | Promise<string | undefined>;
+  remove(path: string): boolean | Promise<boolean>;
+  stat(path: string): FileStat | undefined | Promise<FileStat | undefined>;
+  write(path: string, text: string): void | Promise<void>;
+  denies?(path: string, bit: 4): boolean;
+  change?(path: string, facts: { readonly mode?: number }): void | Promise<void>;
+}
+
+/** The shell's files, or a container's, as the programs beside the shell get them. Others have their turn in `rest`. */
+export function hostFiles(files: NearOrFar, near?: Files, rest?: () => Promise<void>): HostFiles {
+  const checkRights = (path: string): void => {
+    if (files.denies?.(path, 4)) throw refused('EACCES', 'permission denied', path);
+  };
+  return {
+    near,
+    async read(given) {
+      // Simulated files know only the plain form of a path, without `..` and `//`.
+      const path = given.startsWith('/') ? normalizePath(given) : given;
+      const large = near?.farBytes?.(path);
+      if (large) return allOf(large);
+      const content = await files.read(path);
+      if (content !== undefined) return bytesOf(content);
+      checkRights(path);
+      throw (await files.isFolder(path))
+        ? refused('EISDIR', 'illegal operation on a directory', path)
+        : refused('ENOENT', 'no such file or directory', path);
+    },
+    async write(path, data, mode) {
+      const folder = path.slice(0, path.lastIndexOf('/')) || '/';
+      if (!(await files.isFolder(folder))) throw refused('ENOENT', 'no such file or directory', path);
+      if (mode !== undefined) {
+        // Nobody else may read it even for a moment.
+        await files.write(path, '');
+        await files.change?.(path, { mode: mode | 0o200 });
+      }
+      await files.write(path, typeof data === 'string' ? data : contentOf(data));
+      if (mode !== undefined && !(mode & 0o200)) await files.change?.(path, { mode });
+    },
+    async list(path) {
+      if (rest) await rest();
+      if (!(await files.isFolder(path))) throw refused('ENOENT', 'no such file or directory', path);
+      checkRights(path);
+      return files.list(path);
+    },
+    async kind(path) {
+      const kind = (await files.stat(path))?.kind;
+      return kind === 'folder' ? 'directory' : kind === 'file' ? 'file' : undefined;
+    },
+    async mode(path) {
+      return (await files.stat(path))?.mode;
+    },
+    async makeFolder(path) {
+      if (!(await files.isFolder(path))) await files.makeFolder(path);
+    },
+    async remove(path) {
+      if (!(await files.remove(path))) throw refused('ENOENT', 'no such file or directory', path);
+    },
+  };
+}

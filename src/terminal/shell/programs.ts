@@ -1,0 +1,108 @@
+import { ls } from '../../simulation/unix/programs/ls';
+import { lsof } from '../../simulation/unix/programs/lsof';
+import { findmnt } from '../../simulation/unix/programs/mount';
+import { ss } from '../../simulation/unix/programs/ss';
+import { stat } from '../../simulation/unix/programs/stat';
+import { tcpdump } from '../../simulation/unix/programs/tcpdump';
+import { ngrep } from '../../simulation/unix/programs/tcpdump/ngrep';
+import { test } from '../../simulation/unix/programs/test-program';
+import { fallocate } from '../../simulation/unix/programs/truncate';
+import { unzip, zip } from '../../simulation/unix/programs/zip';
+import { call, derive } from '../../simulation/unix/run-command';
+import { buildxFor } from '../buildx';
+import { composePlugin, standaloneCompose } from '../compose';
+import { dockerWith } from '../docker';
+import type { HostProgram } from '../host-process';
+import { dockerMachine } from '../machine';
+import { multipass } from '../machine/multipass';
+import { clear, help } from '../tools/help';
+import { jsonPp } from '../tools/json-pp';
+import { rsync, scp, ssh, sshAgent, sshCopyId, sshpass } from '../tools/login';
+import { ipvsadm, nsenter, withBorrowedTools, withNamespaceFiles } from '../tools/namespaces';
+import { withNodeTap } from '../tools/node-tap';
+import { openssl, withShell } from '../tools/openssl';
+import { parallelSsh } from '../tools/parallel-ssh';
+import { withExec, withSsh } from '../tools/ssh';
+import { sshAdd } from '../tools/ssh-add';
+import { sshKeygen } from '../tools/ssh-keygen';
+import { sshKeyscan } from '../tools/ssh-keyscan';
+import { inGroup, runuser, sudo } from '../tools/sudo';
+import { watch } from '../tools/watch';
+import { yq } from '../tools/yq';
+import type { ShellMachine, ShellTool } from './machine';
+import { shellTools } from './tools';
+
+const docker = dockerWith([buildxFor(), composePlugin]);
+
+/** What the shell has beside its text tools: docker and its neighbours. */
+export const hostPrograms: Readonly<Record<string, HostProgram>> = {
+  docker,
+  'docker-compose': standaloneCompose(docker),
+  'docker-machine': dockerMachine,
+  multipass,
+  openssl,
+  'ssh-keygen': sshKeygen,
+};
+
+/** Programs that run others: these belong to the shell. */
+const shellPrograms: Readonly<Record<string, ShellTool>> = {
+  clear: () => clear,
+  reset: () => clear,
+  cls: () => clear,
+  help: () => help,
+  man: () => help,
+  // A script has no history; a terminal brings its own.
+  history: () => () => 0,
+  rsync: () => rsync,
+  scp: () => scp,
+  'parallel-ssh': () => parallelSsh,
+  pssh: () => parallelSsh,
+  ssh: () => ssh,
+  'ssh-add': () => sshAdd,
+  'ssh-agent': () => sshAgent,
+  'ssh-copy-id': () => sshCopyId,
+  'ssh-keyscan': () => sshKeyscan,
+  sshpass: () => sshpass,
+  ls: () => withNamespaceFiles(ls),
+  stat: () => withNamespaceFiles(stat),
+  test: () => withNamespaceFiles(test),
+  // Most systems have this alias.
+  ll: () => (process) => call(derive(process, { argv: ['ls', '-alF', ...process.argv.slice(1)] })),
+  lsof: () => lsof,
+  ss: () => ss,
+  tcpdump: () => withNodeTap(tcpdump),
+  ngrep: () => withNodeTap(ngrep),
+  newgrp: () => inGroup,
+  sg: () => inGroup,
+  runuser: () => runuser,
+  findmnt: () => findmnt,
+  fallocate: () => fallocate,
+  ipvsadm: () => ipvsadm,
+  nsenter: () => nsenter,
+  sudo: () => sudo,
+  watch,
+  json_pp: () => jsonPp,
+  yq: () => yq,
+  zip: () => zip,
+  unzip: () => unzip,
+};
+
+/** Programs of the machine that get something from the shell. */
+export const wrappers: Readonly<Record<string, typeof withSsh>> = {
+  docker: withBorrowedTools,
+  'docker-machine': withSsh,
+  multipass: withExec,
+  openssl: withShell,
+};
+
+/** The shell's own program of a name, or the machine tool. */
+export function toolNamed(name: string, { tools }: ShellMachine): ShellTool | undefined {
+  if (Object.hasOwn(tools.programs, name)) return () => tools.programs[name]!;
+  return Object.hasOwn(shellPrograms, name) ? shellPrograms[name] : undefined;
+}
+
+/** The names of all programs of a machine. */
+export const programsOf = ({ programs, tools }: ShellMachine): string[] => [
+  ...[programs, shellPrograms, tools.programs].flatMap(Object.keys),
+  ...shellTools(),
+];

@@ -1,0 +1,53 @@
+import type { Process, Program } from '../../simulation/unix';
+import type { Run } from '../../simulation/unix/run-command';
+import { finish } from '../../simulation/unix/run-command';
+import { awaiting, lineOf } from './docker-lines';
+import type { ShellMachine } from './machine';
+
+/** Milliseconds that a program whose doings aren't simulated works in a container. */
+const enough = 5_000;
+
+/**
+ * Ends such programs as if they were done, until `signal` aborts. A script that waits for `docker run app ./migrate` has more to do
+ * behind it.
+ */
+async function endUnknownWork(
+  { clock, engine }: Pick<ShellMachine, 'clock' | 'engine'>,
+  { argv, stderr }: Process,
+  signal: AbortSignal,
+): Promise<void> {
+  const began = clock.now();
+  // `docker wait` names containers that began before it.
+  const awaited = /^docker (?:container )?wait /.test(argv.join(' ')) ? argv.slice(2).filter(Boolean) : undefined;
+  while (!signal.aborted) {
+    await clock.sleep(enough, signal);
+    if (signal.aborted) return;
+    const { lab } = engine();
+    for (const { id, name, unknownSince } of await lab.containers()) {
+      if (unknownSince === undefined) continue;
+      const isMeant = awaited
+        ? awaited.some((word) => word === name || id.startsWith(word))
+        : Date.parse(unknownSince) >= began;
+      if (!isMeant) continue;
+      stderr(`# "${argv.join(' ')}": what this program does is not simulated, and taken as done\n`);
+      await lab.addFault({ kind: 'crash', container: id, exitCode: 0 });
+    }
+  }
+}
+
+/** The same program. Where no person can end it, it doesn't wait for ever for a container whose work isn't simulated. */
+export function withUnknownWork(program: Program, machine: ShellMachine): Program {
+  if (machine.clock.timeout === undefined) return program;
+  function* watched(process: Process): Run {
+    const over = new AbortController();
+    // The command itself reports an engine that is off.
+    endUnknownWork(machine, process, over.signal).catch(() => {});
+    try {
+      return yield* finish(program, process);
+    } finally {
+      over.abort();
+    }
+  }
+  return (process) =>
+    (process.argv[0]?.startsWith('docker') && awaiting.test(lineOf(process.argv)) ? watched : program)(process);
+}

@@ -1,0 +1,21 @@
+import type { Run } from '../../simulation/unix/run-command';
+
+/** Waits for a promise within a program of the shell; what it rejects with is thrown. */
+export function* waitFor<Result>(promise: Promise<Result>): Run<Result> {
+  let settled: { readonly value: Result } | { readonly error: unknown } | undefined;
+  yield (resume) => {
+    promise.then(
+      (value) => {
+        settled = { value };
+        resume();
+      },
+      (error: unknown) => {
+        settled = { error };
+        resume();
+      },
+    );
+    return () => {};
+  };
+  if (settled && 'value' in settled) return settled.value;
+  throw settled?.error;
+}

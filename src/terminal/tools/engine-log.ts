@@ -1,0 +1,19 @@
+import type { Process } from '../../simulation/unix';
+import { formattedTime } from '../../simulation/unix/programs/date';
+import { enginePid } from '../../simulation/unix/programs/listeners';
+
+/** Lines that systemd and the engine write while the engine starts. */
+export const ofEngine: readonly (readonly [from: string, text: string])[] = [
+  ['systemd[1]', 'Starting docker.service - Docker Application Container Engine...'],
+  [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="Starting up"'],
+  [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="Loading containers: done."'],
+  [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="Daemon has completed initialization"'],
+  [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="API listen on /run/docker.sock"'],
+  ['systemd[1]', 'Started docker.service - Docker Application Container Engine.'],
+];
+
+/** The engine's own lines, as a machine without systemd has them in a file. */
+export function engineLog({ processes, sim }: Process): string {
+  const time = formattedTime(processes.get(1)?.started ?? sim.now, '%Y-%m-%dT%H:%M:%S.%NZ');
+  return ofEngine.map(([from, text]) => (from.startsWith('dockerd') ? `${text.replace('TIME', time)}\n` : '')).join('');
+}

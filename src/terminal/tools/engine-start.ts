@@ -1,0 +1,80 @@
+import { defaultProfile, profileFor, profiles } from '../../api';
+import { dropIns, liveRestoreRefusal, settingsFile, unitFiles } from '../../simulation/daemon/engine-settings';
+import type { Process } from '../../simulation/unix';
+import { normalizePath } from '../../simulation/unix/files/file-system';
+import { optionValue } from '../../simulation/unix/option-value';
+import type { Run } from '../../simulation/unix/run-command';
+import { call, derive } from '../../simulation/unix/run-command';
+import { mistakeIn } from './daemon-json';
+
+/** The lines that start the engine, in its service and the additions to that. */
+const startLines = (fs: Process['fs']): readonly string[] =>
+  [...unitFiles, ...dropIns(fs)].flatMap(
+    (path) => (fs.read(path) ?? '').replace(/\\\n/g, ' ').match(/^ExecStart=.+/gm) ?? [],
+  );
+
+/** Whether the engine's service still names its socket with a flag, as the package has it. */
+function hasHostFlag({ fs }: Process): boolean {
+  const texts = startLines(fs);
+  // The system of docker-machine's machines has no such service.
+  return !fs.isFolder('/var/lib/boot2docker') && texts.length > 0 && texts.every((line) => / -H /.test(line));
+}
+
+/** A field of `docker info`; empty while the engine is down. */
+function* info(process: Process, field: string): Run<string> {
+  let state = '';
+  const stdout = (text: string) => {
+    state += text;
+  };
+  const argv = ['docker', 'info', '--format', `{{.${field}}}`];
+  yield* call(derive(process, { argv, stdout, stderr: () => {}, signals: {} }));
+  return state.trim();
+}
+
+const unconfigured = (file: string, why: string): string =>
+  `unable to configure the Docker daemon with file ${file}: ${why}`;
+
+/** `dockerd --validate` checks a file of settings. */
+export function validate({ argv, cwd, fs, stderr }: Process): number {
+  const given = optionValue(argv, '--config-file');
+  const file = given ?? settingsFile;
+  const text = fs.read(normalizePath(file, cwd));
+  const mistake = text === undefined && given ? `open ${file}: no such file or directory` : mistakeIn(text ?? '');
+  stderr(`${mistake === undefined ? 'configuration OK' : unconfigured(file, mistake)}\n`);
+  return mistake === undefined ? 0 : 1;
+}
+
+/** The reason why the engine doesn't start with the settings of its machine; undefined when it starts. */
+export function* whyNoStart(process: Process): Run<string | undefined> {
+  const text = process.fs.read(settingsFile) ?? '';
+  const mistake = mistakeIn(text);
+  if (mistake !== undefined) return unconfigured(settingsFile, mistake);
+  const settings = JSON.parse(text.trim() || '{}') as Readonly<Record<string, unknown>> | null;
+  if (settings?.hosts !== undefined && hasHostFlag(process))
+    return `"hosts" is in ${settingsFile}, and -H in its service`;
+  if (settings?.['live-restore'] === true && (yield* info(process, 'Swarm.LocalNodeState')) === 'active')
+    return liveRestoreRefusal;
+  const lost = 'overlay2.override_kernel_check';
+  if (settings?.['storage-driver'] === 'overlay2' && String(settings['storage-opts']).includes(lost)) {
+    const version = yield* info(process, 'ServerVersion');
+    if (!profiles[version ? profileFor(version) : defaultProfile].overridesKernelCheck)
+      return `error initializing graphdriver: overlay2: unknown option ${lost}`;
+  }
+  return undefined;
+}
+
+/** The command of the engine, as its service has it now. */
+export function engineCommand({ fs }: Process): readonly string[] {
+  const words = startLines(fs).at(-1)?.slice('ExecStart='.length).match(/\S+/g) ?? ['/usr/bin/dockerd'];
+  return words.filter((word) => !word.startsWith('$'));
+}
+
+/** The addresses and TCP ports that the engine's command and settings open, for its API and its metrics. */
+export function enginePlaces(process: Process): { readonly address: string; readonly port: number }[] {
+  const text = `${engineCommand(process).join(' ')} ${process.fs.read(settingsFile) ?? ''}`;
+  const places = text.matchAll(/(?:(?:-H|--host|"hosts"[^\]]*?")[ =]?tcp:\/\/|metrics-addr["=: ]+)([\d.]*):(\d+)/g);
+  return [...places].map(([, address = '', port]) => ({
+    address: /^(?:0\.|$)/.test(address) ? '*' : address,
+    port: Number(port),
+  }));
+}

@@ -1,0 +1,30 @@
+import type { Process, Program } from '../../simulation/unix';
+import type { Run } from '../../simulation/unix/run-command';
+import { finish } from '../../simulation/unix/run-command';
+import { waitFor } from '../shell/wait-for';
+import { bringOver } from './disks';
+import { keep } from './login';
+import { labOf, ownMachine } from './own-machine';
+
+const aboutLogs = /\/var\/lib\/docker(?:\/containers|\/\*|\/? |\/?$)|LogPath/;
+
+/** Brings the log files of the machine's containers up to date, if a text is about them. */
+export function* bringLogs(text: string, process: Process): Run<void> {
+  if (!aboutLogs.test(text) || !(yield* ownMachine(process))) return;
+  yield* waitFor(labOf(process).writtenFiles(process.hostname, 0, true));
+  yield* keep(process, process.hostname);
+  yield* bringOver(process);
+}
+
+/** The same program, which finds those files. */
+export const withLogFiles =
+  (program: Program): Program =>
+  (process) => {
+    const text = `${process.cwd} ${process.argv.join(' ')}`;
+    return aboutLogs.test(text) ? afterLogs(text, program, process) : program(process);
+  };
+
+function* afterLogs(text: string, program: Program, process: Process): Run {
+  yield* bringLogs(text, process);
+  return yield* finish(program, process);
+}

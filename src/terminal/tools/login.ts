@@ -1,0 +1,403 @@
+import { bashrcHeader } from '../../client/user-files/machine-disk';
+import { second } from '../../simulation/runtime';
+import type { Process, Program } from '../../simulation/unix';
+import { sleep } from '../../simulation/unix';
+import { passedOn } from '../../simulation/unix/file-locks';
+import { normalizePath } from '../../simulation/unix/files/file-system';
+import { usualMask } from '../../simulation/unix/files/masked';
+import { optionValue } from '../../simulation/unix/option-value';
+import type { Neighbour } from '../../simulation/unix/outside';
+import { onTerminal } from '../../simulation/unix/process';
+import type { Side } from '../../simulation/unix/programs/copy-sides';
+import { copy, isSame } from '../../simulation/unix/programs/copy-sides';
+import { rsyncBetween } from '../../simulation/unix/programs/rsync';
+import type { Run } from '../../simulation/unix/run-command';
+import { call, derive } from '../../simulation/unix/run-command';
+import { glob } from '../../simulation/unix/shell/glob';
+import { startJob } from '../../simulation/unix/shell/jobs';
+import { fitsPattern } from '../../simulation/unix/shell/pattern';
+import { toolName } from '../../simulation/unix/table';
+import { onMachine } from '../shell/descriptors';
+import { endOf, holdLine, masterOf, openTunnels } from '../shell/tunnels';
+import { diskOf, startOn, writtenOn } from './disks';
+import { isPast, nameMachines, whileOn, withoutCtrlC } from './own-login';
+import type { ShellOutside } from './own-machine';
+import { asClient, awaitBoot } from './reboot';
+
+/** Options of ssh that have a value. */
+const valued = /^-[46ACfMNnqTtv]*[BbcDEeFIiJLlmOopQRSWw]$/;
+
+/** Options of ssh with which it reads no input: `-n` and `-f`, alone or with others that have no value. */
+const withoutInput = /^-[ACGKMNTVXYagkqstvxy1246]*[fn]/;
+
+/** The option of ssh that gives a command a terminal. */
+const withTerminal = /^-[46ACfnqv]*t/;
+
+/** The words behind the options in front. */
+export function behindOptions(given: readonly string[], withValue: RegExp): string[] {
+  const words = [...given];
+  while (words[0]?.startsWith('-')) {
+    const option = words.shift()!;
+    if (option === '--') break;
+    if (withValue.test(option)) words.shift();
+  }
+  return words;
+}
+
+/** The command in the words of `ssh`; undefined when they name no machine. */
+export function afterLogin(words: readonly string[]): string[] | undefined {
+  const [host, ...rest] = behindOptions(words, valued);
+  return host === undefined ? undefined : behindOptions(rest, valued);
+}
+
+/** Variables that a login has as the shell has them. Those that a script exports stay here. */
+const ofEachLogin = /^(?:PATH|HOME|USERPROFILE|SHELL|TERM|COLORTERM|NO_COLOR|LANG|LC_\w+|DOCKER_CONFIG)$/i;
+
+/** A machine of the simulated swarm, and the address of its engine. */
+interface Place {
+  readonly name: string;
+  readonly user: string;
+  readonly url: string;
+}
+
+/** What docker-machine prints for some words; undefined when it fails. */
+export function* asked(process: Process, words: readonly string[]): Run<string | undefined> {
+  let text = '';
+  const inner = derive(process, {
+    argv: ['docker-machine', ...words],
+    stdout: (more: string) => {
+      text += more;
+    },
+    stderr: () => {},
+    signals: {},
+  });
+  return (yield* call(inner)) === 0 ? text.trim() : undefined;
+}
+
+/** The options of a command that logs in, without those of the command for the other machine. */
+function loginOptions({ argv }: Process): readonly string[] {
+  const name = toolName(argv[0] ?? '');
+  if (name === 'ssh') return argv.slice(0, argv.length - (afterLogin(argv.slice(1))?.length ?? 0));
+  if (name === 'rsync') return argv.find((word) => /^(?:--rsh=)?(?:\S*\/)?ssh /.test(word))?.split(/\s+/) ?? [];
+  // For scp, `-l` is a rate, and `-p` has no value.
+  return name === 'scp' ? argv.filter((word) => !/^-l|^-[qrvC]*p[qrvC]*$/.test(word)) : [];
+}
+
+/** Whether the patterns of a line `Host` mean a host. */
+function isMeant(patterns: readonly string[], host: string): boolean {
+  const fitting = patterns.filter((pattern) => fitsPattern(pattern.replace(/^!/, ''), host));
+  return fitting.length > 0 && !fitting.some((pattern) => pattern.startsWith('!'));
+}
+
+/** The first value of a setting for a host: among the command's options, or in the file of `-F` or `~/.ssh/config`. */
+export function configured(
+  process: Process,
+  host: string,
+  setting: 'ConnectTimeout' | 'ControlPath' | 'HostName' | 'Port' | 'User',
+): string | undefined {
+  const { cwd, env, fs } = process;
+  const options = loginOptions(process).flatMap((word) => {
+    const [, name, value] = /^-[46ACfNnqrTtv]*([FloPp])(.*)/.exec(word) ?? [];
+    return name ? [`-${name}`, value!].filter(Boolean) : word;
+  });
+  const file = normalizePath(optionValue(options, '-F') ?? `${env.get('HOME')}/.ssh/config`, cwd);
+  const [common = '', ...blocks] = (fs.read(file) ?? '').split(/^[ \t]*(?:Host[\s=]+|(?=Match\s))/im);
+  const own = blocks.filter((block) => isMeant(block.split('\n', 1)[0]!.trim().split(/\s+/), host));
+  const given = options.map(
+    (word, at) => ({ '-l': `User ${word}`, '-o': word, '-p': `Port ${word}`, '-P': `Port ${word}` })[options[at - 1]!],
+  );
+  return new RegExp(`^[ \\t]*${setting}[\\s="]+([^\\s"]+)`, 'im').exec([...given, common, ...own].join('\n'))?.[1];
+}
+
+/** The words of each line of a settings file. */
+export const rowsOf = (fs: Process['fs'], path: string): string[][] =>
+  (fs.read(path) ?? '')
+    .split('\n')
+    .map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
+    .filter(([first]) => first);
+
+/** Whether a process is in a login, whose DOCKER_HOST leads to the engine of its own machine. */
+export const isInLogin = ({ env, hostname }: Process): boolean =>
+  env.has('HOSTNAME') && [env.get('HOSTNAME'), hostname].includes(env.get('DOCKER_MACHINE_NAME'));
+
+/** The simulated machine of a name, also by `/etc/hosts`, or of an address. A script gets a new one, unless it `isAsking`. */
+export function* machineOf(process: Process, host: string, isAsking = true): Run<Neighbour | undefined> {
+  const named = rowsOf(process.fs, '/etc/hosts').find(([, ...names]) => names.includes(host))?.[0] ?? host;
+  return yield* process.outside!.machine(process, named.startsWith('127.') ? process.hostname : named, isAsking);
+}
+
+/** The machine that `[USER@]NODE` means, by name or address; undefined after it was told that there is none. */
+export function* placeOf(process: Process, given: string): Run<Place | undefined> {
+  const [, named, host = ''] = /^(?:ssh:\/\/)?(?:([^@]*)@)?(.*?)(?::\d+)?$/.exec(given) ?? [];
+  const user = named ?? configured(process, host, 'User') ?? (process.user || 'root');
+  // An alias of a machine that the simulation doesn't have is a name like any other.
+  const meant = configured(process, host, 'HostName');
+  // Vagrant leads a port of this machine to another one's SSH server.
+  const port = /^(?:localhost|127\.0\.0\.1)$/.test(meant ?? host) && configured(process, host, 'Port');
+  const [far, farPort] = port ? endOf(process, 'localhost', Number(port)) : [];
+  const machine =
+    (farPort === 22 && (yield* machineOf(process, far!))) ||
+    (meant && (yield* machineOf(process, meant))) ||
+    (yield* machineOf(process, host)) ||
+    (yield* process.outside!.machine(process, host));
+  const timeout = Number(configured(process, host, 'ConnectTimeout')) || undefined;
+  const isOn = machine && (machine.isOn || (yield* awaitBoot(process, machine.name, timeout)));
+  if (!machine) process.stderr(`ssh: Could not resolve hostname ${host}: it isn't a machine of the simulated swarm\n`);
+  else if (!isOn) process.stderr(`ssh: connect to host ${host} port 22: No route to host\n`);
+  if (!machine) yield* nameMachines(process);
+  return isOn ? { name: machine.name, user, url: `tcp://${machine.address}:2376` } : undefined;
+}
+
+/**
+ * A shell on a simulated machine: its docker speaks with that machine's engine. The folder of here is the home folder there, and
+ * what is written stays there.
+ */
+export function* loggedIn(process: Process, { name, user, url }: Place, given: readonly string[]): Run {
+  // Options may stand behind the machine, too.
+  const words = behindOptions(given, valued);
+  const { hostname = name } = (yield* process.outside!.machine(process, name)) ?? {};
+  const disk = yield* diskOf(process, name);
+  const { folder: cwd, home } = startOn(process, disk, user);
+  const env = new Map([
+    ...[...process.env].filter(([variable]) => ofEachLogin.test(variable)),
+    ['DOCKER_HOST', url] as const,
+    ['DOCKER_MACHINE_NAME', hostname] as const,
+    ['HOSTNAME', hostname] as const,
+    ['USER', user] as const,
+    ['LOGNAME', user] as const,
+    ['PS1', '\\u@\\h:\\w\\$ '] as const,
+  ]);
+  env.set('HOME', home);
+  // The key of the login is there.
+  if (disk.disk && !disk.files.isFolder(`${cwd}/.ssh`) && !(yield* isPast(process)))
+    disk.files.makeFolder(`${cwd}/.ssh`);
+  const hasOwnBashrc = disk.disk?.hasOwnBashrc ?? false;
+  for (const path of hasOwnBashrc ? [`${cwd}/.bashrc`, '/root/.bashrc'] : [])
+    if (!disk.files.exists(path) && !(yield* isPast(process))) disk.files.write(path, bashrcHeader);
+  const fs = onMachine(disk.files, process, hostname, user);
+  const { pid, processes } = process;
+  const before = processes.get(pid)?.far;
+  // A person's shell there is a process of its own.
+  const isPerson = process.terminal && words.length === 0 && onTerminal(process, 0);
+  const argv = words.length > 0 ? ['bash', '-c', words.join(' ')] : ['bash', ...(isPerson ? ['-l'] : [])];
+  if (!isPerson) processes.lead(pid, { machine: name, argv: ['bash'] });
+  const options = process.argv.slice(1, process.argv.length - words.length);
+  const isPlain =
+    /^(?:ssh|docker-machine)$/.test(toolName(process.argv[0]!)) && !options.some((one) => withTerminal.test(one));
+  const signals = process.terminal && words.length > 0 && isPlain ? withoutCtrlC(process) : process.signals;
+  const own = { hostname: name, mask: usualMask, descriptors: passedOn(process) };
+  const far = derive(process, { argv, env, cwd, user, fs, signals, hasOwnBashrc, ...own });
+  process.signals.isLoggedIn = true;
+  const status = yield* isPerson ? whileOn(far) : call(far);
+  process.signals.isLoggedIn = false;
+  processes.lead(pid, before);
+  yield* keep(process, name);
+  // The other side gets all input, also what its command doesn't read: a loop around ssh has one turn.
+  if (!onTerminal(process, 0) && !options.some((option) => withoutInput.test(option))) process.stdin.take();
+  return status;
+}
+
+/** Says that a host's key is new, as ssh does each time for who keeps no keys of hosts. */
+function greet({ argv, stderr }: Process, given: string): void {
+  const options = argv.slice(1, argv.indexOf(given)).join(' ');
+  const isSilent = /(?:^| )-[a-zA-Z]*q|LogLevel=(?:quiet|fatal|error)/i.test(options);
+  if (isSilent || !/UserKnownHostsFile[= ]\/dev\/null/.test(options)) return;
+  stderr(`Warning: Permanently added '${given.replace(/^.*@|:.*$/g, '')}' (ED25519) to the list of known hosts.\r\n`);
+}
+
+/** `ssh [OPTIONS] [USER@]NODE [COMMAND]`: the machines are those of the simulated swarm, by name or address. */
+export const ssh: Program = function* (process): Run {
+  const [given, ...words] = behindOptions(process.argv.slice(1), valued);
+  if (given === undefined) {
+    process.stderr('usage: ssh [USER@]NODE [COMMAND]\n');
+    return 255;
+  }
+  const options = process.argv.slice(1, process.argv.length - behindOptions(words, valued).length);
+  const has = (letter: string) => options.some((word) => new RegExp(`^-[46ACMNTfgnqtv]*${letter}`).test(word));
+  const isPiped = behindOptions(words, valued).length === 0 && !onTerminal(process, 0);
+  if (isPiped && !['N', 'O', 'T', 'q', 'tt'].some(has))
+    process.stderr('Pseudo-terminal will not be allocated because stdin is not a terminal.\r\n');
+  const place = yield* placeOf(process, given);
+  if (place === undefined) return 255;
+  greet(process, given);
+  const port = Number(optionValue(options, '-p') ?? 22);
+  if (port !== 22 && (yield* process.outside!.listeners(process)).some((one) => one.port === port)) {
+    process.stderr(`ssh: port ${port} leads to a container, whose SSH server isn't simulated: use docker exec\n`);
+    return 255;
+  }
+  const behind = (letter: string) =>
+    new RegExp(`(?:^| )-[46ACMNTfgnqtv]*${letter} ?(\\S+)`).exec(options.join(' '))?.[1];
+  const path = behind('S') ?? configured(process, given.replace(/.*@/, ''), 'ControlPath');
+  const socket = path && normalizePath(path.replace(/%[Chn]/, place.name), process.cwd);
+  // Without a command it holds the line open, with `-f` in the background. `-O` speaks with such a line.
+  const order = behind('O');
+  const holder = has('N') && !order ? (has('f') ? holdLine(process) : process.pid) : undefined;
+  const master = socket ? masterOf(process, socket, order ? undefined : (holder ?? 0)) : undefined;
+  if (order && master === undefined && has('S')) {
+    process.stderr(`Control socket connect(${path}): No such file or directory\r\n`);
+    return 255;
+  }
+  openTunnels(process, options, place.url, order ? master || undefined : holder);
+  if (master && order === 'check') process.stderr(`Master running (pid=${master})\r\n`);
+  if (master && order === 'exit') process.stderr('Exit request sent.\r\n');
+  if (master && order === 'exit') process.processes.get(master)?.signal(15);
+  if (order || (has('N') && has('f'))) return 0;
+  if (has('N')) return yield* call(derive(process, { argv: ['sleep', 'infinity'] }));
+  // With `-tt`, a command there reads from a terminal although ssh has none.
+  const isForced = has('tt') || options.filter((word) => word === '-t').length > 1;
+  const terminal = isForced && !isPiped && { isTerminal: (at: number) => at === 0 || onTerminal(process, at) };
+  const login = (own: Process) => loggedIn(derive(asClient(own), { ...terminal }), place, words);
+  if (!has('f')) {
+    const status = yield* login(process);
+    if (
+      (isForced || (has('t') && onTerminal(process, 0))) &&
+      !has('q') &&
+      !/LogLevel=(?:quiet|error|fatal)/i.test(`${options}`)
+    )
+      process.stderr(`Connection to ${given.replace(/.*@/, '')} closed.\r\n`);
+    return status;
+  }
+  const job = startJob(login, derive(process, { backgroundSince: process.sim.now, ctrlCAfter: undefined }), {
+    argv: process.argv,
+  });
+  // A pipe or a substitution gets the output of a short command.
+  for (let turn = 0; turn < 10 && job.code === undefined; turn++) yield sleep(process.sim, second / 10);
+  return 0;
+};
+
+/** Options of scp that have a value. */
+const valuedOfCopy = /^-[cDFiJloPSX]$/;
+
+export function* sideOf(process: Process, given: string): Run<Side | undefined> {
+  const [, host, path = ''] = /^((?:[^/:@]+@)?[^/:]+):(.*)$/s.exec(given) ?? [];
+  if (host === undefined) return { fs: process.fs, path: normalizePath(given, process.cwd) };
+  const place = yield* placeOf(process, host);
+  if (!place) return undefined;
+  const disk = yield* diskOf(process, place.name);
+  const { folder, home } = startOn(process, disk, place.user);
+  const inHome = normalizePath(path.replace(/^~\/?/, ''), path.startsWith('~') ? home : folder);
+  return { fs: disk.files, local: disk.local, path: inHome, machine: place.name };
+}
+
+/** The sources that a word names: another machine expands its patterns. Undefined where there is no such machine. */
+export function* sourcesOf(process: Process, given: string): Run<readonly Side[] | undefined> {
+  const side = yield* sideOf(process, given);
+  const paths = side?.machine === undefined ? undefined : glob(side.fs, side.path, '/');
+  return side && (paths?.map((path) => ({ ...side, path })) ?? [side]);
+}
+
+/** Keeps the files that a command wrote on a machine. */
+export const keep = (process: Process, machine: string): Run<void> =>
+  process.outside!.store(process, machine, writtenOn(process, machine));
+
+/** Whether another machine lacks the folder that a copy goes into. */
+function lacksFolder(process: Process, folder: Side): boolean {
+  if (folder.machine === undefined || folder.fs.exists(folder.path)) return false;
+  (process.outside as ShellOutside).guesses.missingFolder?.(folder);
+  return !folder.fs.exists(folder.path);
+}
+
+export const rsync = rsyncBetween({ lacksFolder, sideOf, sourcesOf, keep });
+
+/** `scp [-r] FROM... TO`, where a side may be `[USER@]NODE:PATH`. */
+export const scp: Program = function* (process): Run {
+  const isWhole = process.argv.slice(1).some((word) => /^-[a-zA-Z]*r/.test(word));
+  const keepsTimes = process.argv.slice(1).some((word) => /^-[qrvC]*p/.test(word));
+  const words = behindOptions(process.argv.slice(1), valuedOfCopy);
+  const target = words.pop();
+  if (target === undefined || words.length === 0 || words.includes('')) {
+    process.stderr('usage: scp [-r] [[USER@]NODE:]FILE ... [[USER@]NODE:]TARGET\n');
+    return 1;
+  }
+  const to = yield* sideOf(process, target);
+  if (!to) return 1;
+  const far = [...words, target].find((word) => /^[^/]+:/.test(word));
+  if (far !== undefined) greet(process, far);
+  let status = 0;
+  for (const word of words) {
+    const sources = yield* sourcesOf(process, word);
+    if (!sources) status = 1;
+    for (const from of sources ?? []) {
+      const isFolder = from.fs.isFolder(from.path);
+      if (!from.fs.exists(from.path) || (isFolder && !isWhole)) {
+        process.stderr(`scp: ${word}: ${isFolder ? 'not a regular file' : 'No such file or directory'}\n`);
+        status = 1;
+        continue;
+      }
+      const folder = !isFolder && target.endsWith('/') ? to.path : normalizePath('..', to.path);
+      if (lacksFolder(process, { ...to, path: folder })) {
+        process.stderr(`scp: dest open "${target.replace(/^[^:]*:/, '')}": No such file or directory\n`);
+        status = 1;
+        continue;
+      }
+      // `site/.` means the folder's contents.
+      const name = /(?:^|[/:])\.$/.test(word) ? '.' : from.path.slice(from.path.lastIndexOf('/') + 1);
+      // A home folder there shows the folder of here, but the machine has it only after the first copy.
+      const isShown =
+        isFolder &&
+        to.machine !== undefined &&
+        to.path.endsWith(`/${name}`) &&
+        (isSame(from, to) || to.fs.keepFolder?.(to.path));
+      copy(from, to.fs.isFolder(to.path) && !isShown ? { ...to, path: normalizePath(name, to.path) } : to, keepsTimes);
+    }
+  }
+  if (to.machine !== undefined) yield* keep(process, to.machine);
+  return status;
+};
+
+/** `sshpass -p PASSWORD COMMAND`: simulated machines ask for no password. */
+export const sshpass: Program = function* (process): Run {
+  const words = behindOptions(process.argv.slice(1), /^-[pfdP]$/);
+  return words.length === 0 ? 0 : yield* call(derive(process, { argv: words }), 'sshpass');
+};
+
+/** `eval $(ssh-agent)`, and `ssh-agent -k` to end it: simulated machines ask for no key, so no process stays. */
+export const sshAgent: Program = ({ argv, env, pid, stdout }) => {
+  const agent = env.get('SSH_AGENT_PID') ?? pid;
+  stdout(
+    argv[1] === '-k'
+      ? `unset SSH_AUTH_SOCK;\nunset SSH_AGENT_PID;\necho Agent pid ${agent} killed;\n`
+      : `SSH_AUTH_SOCK=/tmp/ssh-agent.${pid}; export SSH_AUTH_SOCK;\nSSH_AGENT_PID=${pid}; export SSH_AGENT_PID;\necho Agent pid ${pid};\n`,
+  );
+  return 0;
+};
+
+/** `ssh-copy-id [-i FILE] [USER@]NODE`: machines of the simulation let everybody in. */
+export const sshCopyId: Program = function* (process): Run {
+  const words = process.argv.slice(1);
+  const [host] = behindOptions(words, /^-[ipoFt]$/);
+  if (host === undefined) {
+    process.stderr(`Usage: ${process.argv[0]} [-h|-?|-f|-n|-s|-x] [-i [identity_file]] [-p port] [user@]hostname\n`);
+    return 1;
+  }
+  const at = words.indexOf('-i');
+  const named =
+    at < 0
+      ? ['id_ed25519', 'id_ecdsa', 'id_rsa'].map((name) => `${process.env.get('HOME')}/.ssh/${name}`)
+      : [words[at + 1]!];
+  const files = named.map((name) => name.replace(/(?:\.pub)?$/, '.pub'));
+  const file = files.find((name) => process.fs.exists(normalizePath(name, process.cwd)));
+  const tell = (text: string): void => process.stderr(`/usr/bin/ssh-copy-id: ${text}\n`);
+  if (file === undefined) {
+    tell(at < 0 ? 'ERROR: No identities found' : `ERROR: failed to open ID file '${files[0]}': No such file`);
+    return 1;
+  }
+  const to = yield* sideOf(process, `${host}:~/.ssh`);
+  if (!to) return 1;
+  // The shell's own machine may have the user's real keys.
+  if ((yield* diskOf(process, to.machine!)).disk) {
+    const keys = `${to.path}/authorized_keys`;
+    if (!to.fs.isFolder(to.path)) to.fs.makeFolder(to.path);
+    to.fs.write(keys, (to.fs.read(keys) ?? '') + process.fs.read(normalizePath(file, process.cwd)));
+    to.fs.change(to.path, { mode: 0o700 });
+    to.fs.change(keys, { mode: 0o600 });
+    yield* keep(process, to.machine!);
+  }
+  tell(`INFO: Source of key(s) to be installed: "${file}"`);
+  tell('INFO: attempting to log in with the new key(s), to filter out any that are already installed');
+  tell('INFO: 1 key(s) remain to be installed -- if you are prompted now it is to install the new keys');
+  process.stdout(
+    `\nNumber of key(s) added: 1\n\nNow try logging into the machine, with:   "ssh '${host}'"\nand check to make sure that only the key(s) you wanted were added.\n\n`,
+  );
+  return 0;
+};

@@ -1,0 +1,149 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { attempt } from '../../../api/errors';
+import type { EngineClient } from '../../../client/engine-client';
+import { toBase64 } from '../../../simulation/runtime/base64';
+import { certificateHead } from '../../../simulation/swarm/ca/root';
+import type { HostProcess, HostProgram } from '../../host-process';
+import { isSimulated } from '../../shell/engines';
+import type { Certificate } from './certificates';
+import { day, makeCertificate, readCertificate } from './certificates';
+import type { Der } from './der';
+import { bigOf, blocksOf, integer, isSame, numbered, octets, oid, sequence, toPem, utf8 } from './der';
+import { makeExtensions } from './extensions';
+import type { Key } from './keys';
+import { curveOf, readKey } from './keys';
+import { parseSubject } from './names';
+import { locked } from './passwords';
+
+// A simulated swarm has no cryptography: its root is a random text, and the files of its nodes are empty. Programs of
+// the shell read certificates that stand in for them.
+
+const minute = 60_000;
+const hour = 60 * minute;
+
+/** Keeps the swarm's time still during some work. */
+type Hold = <Result>(work: Promise<Result>) => Promise<Result>;
+
+/** Signatures are random, so each certificate is made once: its fingerprint stays. */
+const made = new Map<string, Certificate>();
+
+/** Whether a swarm issued the certificate. It keeps a root's key to itself, so a stand-in key has signed. */
+export const isOfSwarm = ({ bytes }: Certificate): boolean =>
+  [...made.values()].some((one) => isSame(one.bytes, bytes));
+
+/** The key that belongs to a text. */
+const keyOf = (seed: string): Promise<Key> =>
+  readKey(sequence(integer(1), octets(sha256(utf8(seed))), numbered(0, oid(curveOf('P-256').number))));
+
+interface Terms {
+  readonly subject: string;
+  readonly from: number;
+  readonly life: number;
+  readonly settings: Readonly<Record<string, string>>;
+  readonly authority?: Certificate;
+}
+
+/** `seed` is the text of the subject's key, `root` that of the signing key. */
+async function standIn(
+  seed: string,
+  root: string,
+  { subject, from, life, settings, authority }: Terms,
+): Promise<Certificate> {
+  const name = [seed, root, subject, from, life].join();
+  const certificate =
+    made.get(name) ??
+    (await makeCertificate({
+      subject: parseSubject(subject),
+      publicKey: (await keyOf(seed)).publicKey,
+      serial: integer(bigOf(sha256(utf8(name))) >> 97n),
+      from: from - (from % minute),
+      until: from - (from % minute) + life,
+      authority,
+      key: await keyOf(root),
+      digest: 'sha256',
+      extensions: (context) => makeExtensions(Object.entries(settings), { ...context, configuration: new Map() }),
+    }));
+  made.set(name, certificate);
+  return certificate;
+}
+
+/** This machine's node and its swarm; undefined for a machine in none. */
+async function membership({ engine, env }: HostProcess) {
+  // A shell on a machine has that machine's engine in its variables.
+  const own: EngineClient = engine(env.DOCKER_MACHINE_NAME === env.HOSTNAME ? env.DOCKER_HOST : undefined);
+  const { NodeID, ControlAvailable, RemoteManagers } = (await own.system.info()).Swarm;
+  const [near] = RemoteManagers ?? [];
+  const manager = ControlAvailable ? own : near && engine(`tcp://${near.Addr.replace(/:\d+$/, '')}:2375`);
+  if (!NodeID || !manager || !(await isSimulated(own))) return undefined;
+  const swarm = await manager.swarm.inspect();
+  const [block = new Uint8Array()] = blocksOf(utf8(swarm.TLSInfo?.TrustRoot ?? ''), /^CERTIFICATE$/);
+  return { swarm, block, node: await manager.nodes.inspect(NodeID), isManager: ControlAvailable };
+}
+
+const rootOf = (block: Der, { CreatedAt }: { readonly CreatedAt: string }): Promise<Certificate> =>
+  standIn(bytesToHex(block), bytesToHex(block), {
+    subject: '/CN=swarm-ca',
+    from: Date.parse(CreatedAt) - 5 * minute,
+    life: 7_300 * day,
+    settings: { keyUsage: 'critical, keyCertSign, cRLSign', basicConstraints: 'critical, CA:TRUE' },
+  });
+
+/** The certificate that stands in for a root of this machine's swarm, also an earlier one; undefined for other bytes. */
+export async function swarmRoot(process: HostProcess, bytes: Der, hold: Hold): Promise<Certificate | undefined> {
+  const found = await membership(process).catch(() => undefined);
+  return found && toBase64(bytes).startsWith(certificateHead) ? hold(rootOf(bytes, found.swarm)) : undefined;
+}
+
+export const swarmFilePath = /^\/var\/lib\/docker\/swarm\/certificates\/swarm-(node\.crt|node\.key|root-ca\.crt)$/;
+
+/** The content of a file in which an engine keeps its node's certificate, its key or the root; undefined for other paths. */
+export async function swarmFile(process: HostProcess, path: string, hold: Hold): Promise<Uint8Array | undefined> {
+  const name = swarmFilePath.exec(path)?.[1];
+  const found = name && (await membership(process));
+  if (!found) return undefined;
+  const { swarm, block, node, isManager } = found;
+  const authority = attempt(() => readCertificate(block)) ?? (await hold(rootOf(block, swarm)));
+  if (name === 'root-ca.crt') return utf8(toPem('CERTIFICATE', authority.bytes));
+  const seed = bytesToHex(block) + node.ID;
+  if (name === 'node.key') {
+    const { secret } = await hold(keyOf(seed));
+    const isLocked = isManager && swarm.Spec.EncryptionConfig?.AutoLockManagers === true;
+    const key = isLocked
+      ? toPem('ENCRYPTED PRIVATE KEY', await hold(locked(secret, seed)))
+      : toPem('PRIVATE KEY', secret);
+    // A manager keeps the key of its raft log in front of its own.
+    const ofRaft = isManager
+      ? `raft-dek: ${toBase64(Uint8Array.of(0x12, 32, ...sha256(utf8(`${seed} ${isLocked}`))))}\n`
+      : '';
+    return utf8(key.replace('\n', `\nkek-version: ${isLocked ? swarm.Version.Index : 0}\n${ofRaft}\n`));
+  }
+  const life = (swarm.Spec.CAConfig?.NodeCertExpiry ?? 0) / 1_000_000 || 90 * day;
+  const joined = Date.parse(node.CreatedAt);
+  // A node asks for the next one when half of the time is over.
+  const issued = joined + Math.floor((process.clock.now() - joined) / (life / 2)) * (life / 2);
+  const role = isManager ? 'swarm-manager' : 'swarm-worker';
+  const settings = {
+    keyUsage: 'critical, digitalSignature, keyEncipherment',
+    extendedKeyUsage: 'serverAuth, clientAuth',
+    basicConstraints: 'critical, CA:FALSE',
+    subjectKeyIdentifier: 'hash',
+    authorityKeyIdentifier: 'keyid, issuer',
+    subjectAltName: `DNS:${role}, DNS:${node.ID}${isManager ? ', DNS:swarm-ca' : ''}`,
+  };
+  const terms = {
+    subject: `/O=${swarm.ID}/OU=${role}/CN=${node.ID}`,
+    from: issued - hour,
+    life: life + hour,
+    settings,
+    authority,
+  };
+  return utf8(toPem('CERTIFICATE', (await hold(standIn(seed, bytesToHex(block), terms))).bytes));
+}
+
+/** Prints the one of those files that its argument names. */
+export const showSwarmFile: HostProgram = async (process) => {
+  const hold: Hold = (work) => process.clock.hold?.(work) ?? work;
+  process.stdout.write((await swarmFile(process, process.args[0]!, hold)) ?? '');
+  return 0;
+};

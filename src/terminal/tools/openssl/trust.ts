@@ -1,0 +1,135 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { attempt } from '../../../api/errors';
+import type { Process } from '../../../simulation/unix';
+import { normalizePath } from '../../../simulation/unix/files/file-system';
+import type { Handshake } from '../../../simulation/unix/outside';
+import { isAddress } from '../../../simulation/unix/programs/dns-client';
+import type { OwnCertificate } from '../../../simulation/unix/programs/http';
+import { otherCertificates } from '../../../simulation/unix/programs/http';
+import type { Certificate } from './certificates';
+import { day, isFor, readCertificate, time } from './certificates';
+import {
+  bigOf,
+  bits,
+  blocksOf,
+  integer,
+  isSame,
+  nothing,
+  numbered,
+  octets,
+  oid,
+  oidOf,
+  parts,
+  sequence,
+  toPem,
+  utf8,
+} from './der';
+import { extensionOf, makeExtensions } from './extensions';
+import { curveOf } from './keys';
+import { fieldsOf, parseSubject } from './names';
+import { dateText } from './text';
+import { chainOf, isIssuer, problems } from './verify';
+
+/** Administrators add their own authorities to a machine here. */
+const ownPlaces = [
+  '/usr/local/share/ca-certificates',
+  '/etc/pki/ca-trust/source/anchors',
+  '/etc/ssl/certs/ca-certificates.crt',
+];
+/** Public authorities write their address into each certificate, in this extension. */
+const authorityAccess = '1.3.6.1.5.5.7.1.1';
+
+export const isPublic = ({ extensions }: Certificate): boolean =>
+  extensions.some((one) => oidOf(parts(one)[0]) === authorityAccess);
+
+const certificatesIn = (text: string): Certificate[] =>
+  blocksOf(utf8(text), /^CERTIFICATE$/).flatMap((block) => attempt(() => readCertificate(block)) ?? []);
+
+function ownAuthorities({ fs }: Process): Certificate[] {
+  const inside = (path: string) => (fs.isFolder(path) ? fs.list(path).map((name) => `${path}/${name}`) : [path]);
+  return ownPlaces
+    .flatMap(inside)
+    .flatMap(inside)
+    .flatMap((path) => certificatesIn(fs.read(path) ?? ''));
+}
+
+const nameOf = (name: Uint8Array): string =>
+  fieldsOf(name)
+    .flat()
+    .map((field) => field.join('='))
+    .join('; ');
+
+/** The number of openssl's complaint about a chain. The swarm's clock may be behind the user's, so no certificate is too new. */
+function problemOf(chain: readonly Certificate[], trusted: readonly Certificate[], now: number, trustsPublic: boolean) {
+  const top = chain.at(-1)!;
+  const isKnown = chain.some((one) => trusted.some(({ bytes }) => isSame(bytes, one.bytes)));
+  if (!isKnown && !(trustsPublic && isPublic(chain[0]!))) return !isIssuer(top, top) ? 20 : chain.length > 1 ? 19 : 18;
+  return chain.some(({ until }) => now >= until) ? 10 : undefined;
+}
+
+/** The certificate that a server has made for itself. Its key and its signature are mere numbers. */
+function madeUp({ name, subject, issuer, kind, from, hours, ...more }: OwnCertificate): string {
+  const hash = sha256(utf8(`${from} ${name}`));
+  const isRsa = kind === 'RSA';
+  const publicKey = isRsa
+    ? sequence(
+        sequence(oid('1.2.840.113549.1.1.1'), nothing),
+        bits(sequence(integer((1n << 2047n) | (bigOf(hash) ** 7n) | 1n), integer(65_537))),
+      )
+    : sequence(
+        sequence(oid('1.2.840.10045.2.1'), oid(curveOf('P-256').number)),
+        bits(Uint8Array.of(4, ...hash, ...hash)),
+      );
+  const algorithm = isRsa ? sequence(oid('1.2.840.113549.1.1.11'), nothing) : sequence(oid('1.2.840.10045.4.3.2'));
+  const named = (text?: string) => (text ? parseSubject(text.replace(/^(?!\/)/, '/CN=')) : sequence());
+  const alternative = `${isAddress(name) ? 'IP' : 'DNS'}:${name}`;
+  const extensions = makeExtensions([['subjectAltName', alternative]], { publicKey, configuration: new Map() });
+  if (more.isPublic) extensions.push(sequence(oid(authorityAccess), octets(sequence())));
+  const content = sequence(
+    numbered(0, integer(2)),
+    integer(bigOf(hash) >> 129n),
+    algorithm,
+    named(issuer ?? subject),
+    sequence(time(from), time(from + (hours * day) / 24)),
+    named(subject),
+    publicKey,
+    numbered(3, sequence(...extensions)),
+  );
+  return toPem('CERTIFICATE', sequence(content, algorithm, bits(hash)));
+}
+
+/** The chain that a server shows for a name, from its answer to `tlsHello`. It is empty where one of them is only a stand-in. */
+export function shownChain(text: string, host: string): string {
+  const chains = text
+    .split(otherCertificates)
+    .map((one) => one.replace(/^own (.*)$/, (_, terms) => attempt(() => madeUp(JSON.parse(terms))) ?? ''));
+  const leaves = chains.map((chain) => certificatesIn(chain)[0]);
+  if (chains.length > 1 && leaves.includes(undefined)) return '';
+  return chains.at(leaves.findIndex((leaf) => leaf && !isAddress(host) && isFor(leaf, host, 'DNS')))!;
+}
+
+/**
+ * Checks a server's certificates as `curl` and `wget` do, by issuers, dates and names, without signatures.
+ * `authorities` is the file that the user trusts. The result is undefined for a text without real certificates.
+ */
+export function checked(process: Process, text: string, host: string, authorities?: string): Handshake | undefined {
+  const [leaf, ...others] = certificatesIn(shownChain(text, host));
+  if (!leaf) return undefined;
+  const given = authorities === undefined ? '' : (process.fs.read(normalizePath(authorities, process.cwd)) ?? '');
+  // A server's own authority has no file here. A script that meant to copy it names a file without certificates.
+  const meansOwn = authorities !== undefined && certificatesIn(given).length === 0;
+  if (meansOwn && text.startsWith('own ') && !isIssuer(leaf, leaf)) return undefined;
+  // The simulation only assumes that a public authority has answered. The file may have the one that did.
+  if (authorities !== undefined && isPublic(leaf) && text.includes('"isPublic"')) return undefined;
+  const trusted = [...certificatesIn(given), ...ownAuthorities(process)];
+  const number = problemOf(chainOf(leaf, trusted, others), trusted, process.sim.now / 1_000, given === '');
+  const hasAlternatives = extensionOf(leaf.extensions, 'subjectAltName') !== undefined;
+  return {
+    subject: nameOf(leaf.subject),
+    issuer: nameOf(leaf.issuer),
+    dates: [dateText(leaf.from), dateText(leaf.until)],
+    commonName: hasAlternatives ? undefined : (/(?:^|; )CN=([^;]*)/.exec(nameOf(leaf.subject))?.[1] ?? ''),
+    fits: isFor(leaf, host, hasAlternatives && isAddress(host) ? 'IP Address' : 'DNS'),
+    problem: number && { number, text: problems[number] },
+  };
+}

@@ -1,0 +1,217 @@
+import { messageOf } from '../../api/errors';
+import { freshMark } from '../../formats/paths';
+import { second } from '../../simulation/runtime';
+import type { Process, Program } from '../../simulation/unix';
+import { sleep } from '../../simulation/unix';
+import { normalizePath } from '../../simulation/unix/files/file-system';
+import { readAll } from '../../simulation/unix/input';
+import { optionValue } from '../../simulation/unix/option-value';
+import { noInput } from '../../simulation/unix/process';
+import { formattedTime } from '../../simulation/unix/programs/date';
+import { shellQuoted } from '../../simulation/unix/programs/printf';
+import type { Run } from '../../simulation/unix/run-command';
+import { call, derive, finish } from '../../simulation/unix/run-command';
+import { withoutGlobals } from '../machine/commands';
+import { notesOf } from '../machine/machines';
+import { releaseOf } from '../machine/multipass';
+import { filesOfUbuntu } from '../machine/ubuntu';
+import { cloudLog, cloudScript } from './cloud-init';
+import { diskOf, forgetRemoved } from './disks';
+import { engineLog } from './engine-log';
+import { asked, behindOptions, keep, loggedIn, scp } from './login';
+import { isPast } from './own-login';
+import { asClient, awaitBoot, dropLogins, endReboots } from './reboot';
+
+const profileFile = '/var/lib/boot2docker/profile';
+/** The settings of the engine on a machine of VirtualBox, which people add their flags to. */
+const profile = `
+EXTRA_ARGS='
+--label provider=virtualbox
+
+'
+CACERT=/var/lib/boot2docker/ca.pem
+DOCKER_HOST='-H tcp://0.0.0.0:2376'
+DOCKER_STORAGE=overlay2
+DOCKER_TLS=auto
+SERVERKEY=/var/lib/boot2docker/server-key.pem
+SERVERCERT=/var/lib/boot2docker/server.pem
+`;
+
+/** The user on a machine of docker-machine. */
+function* userOn(process: Process, name: string): Run<string> {
+  return notesOf((yield* process.outside!.machine(process, name, true)) ?? {}).user ?? 'docker';
+}
+
+/** The user on machines of multipass. */
+const ubuntu = 'ubuntu';
+
+/** `docker-machine ssh NAME [COMMAND]` and `docker-machine scp`, which belong to the shell. */
+export function withSsh(dockerMachine: Program): Program {
+  return function* (process): Run {
+    const given = withoutGlobals(process.argv.slice(1));
+    const [command, name = 'default', ...words] = given;
+    // These commands log in to a machine, and scripts count on the second that this takes.
+    const logsIn =
+      /^(?:active|config|env|ip|ls|scp|ssh)$/.test(command ?? '') && !/^(?:-u|--unset|-q|--quiet)$/.test(name);
+    if (logsIn && process.ctrlCAfter !== undefined) yield sleep(process.sim, second);
+    const copies = command === 'scp' && words.length > 0;
+    if (copies) {
+      // `scp` by itself takes any name for a new machine.
+      for (const [, host = ''] of given.join('\n').matchAll(/^(?:\w+@)?([\w.-]+):/gm))
+        if (yield* finish(dockerMachine, derive(process, { argv: [process.argv[0]!, 'url', host], stdout: () => {} })))
+          return 1;
+      const sides: string[] = [];
+      for (const word of given) {
+        const host = /^([^/:@]+):/.exec(word)?.[1];
+        sides.push(host === undefined ? word : `${yield* userOn(process, host)}@${word}`);
+      }
+      return yield* finish(scp, derive(process, { argv: sides }));
+    }
+    if (/^(?:kill|restart|stop)$/.test(command ?? '')) yield* endReboots(process, [name, ...words]);
+    if (command === 'create') yield* forgetRemoved(process);
+    if (/^(?:kill|restart|stop)$/.test(command ?? '')) for (const one of [name, ...words]) dropLogins(process, one);
+    if (command !== 'ssh') return yield* finish(dockerMachine, process);
+    yield* awaitBoot(process, name);
+    let url = '';
+    const asked = derive(process, {
+      argv: [process.argv[0]!, 'url', name],
+      stdout: (text: string) => {
+        url += text;
+      },
+      signals: {},
+    });
+    const status = yield* finish(dockerMachine, asked);
+    if (status !== 0) return status;
+    // A machine that was renamed has one disk, under its first name.
+    const { name: own = name } = (yield* process.outside!.machine(process, name)) ?? {};
+    // The system of these machines keeps its settings and its data there.
+    const { files } = yield* diskOf(process, own);
+    if (!(yield* isPast(process))) for (const folder of ['/var/lib/boot2docker', '/mnt/sda1']) files.makeFolder(folder);
+    // Machines of other drivers have no such file, and no script asks them for it.
+    if (words.some((word) => word.includes('boot2docker')) && !files.exists(profileFile))
+      files.write(profileFile, profile);
+    for (const log of ['/var/log/docker.log', '/var/lib/boot2docker/docker.log'])
+      if (words.some((word) => word.includes('docker.log')) && !files.exists(log)) files.write(log, engineLog(process));
+    const user = yield* userOn(process, own);
+    const ended = yield* loggedIn(asClient(process), { name: own, user, url: url.trim() }, words);
+    if (ended === 0) return 0;
+    process.stderr(`exit status ${ended}\n`);
+    return 1;
+  };
+}
+
+/** Makes a machine whose files say that it has Ubuntu. */
+function* withUbuntu(multipass: Program, process: Process): Run {
+  const status = yield* finish(multipass, process);
+  if (status !== 0) return status;
+  const name = optionValue(process.argv, '-n', '--name') ?? 'primary';
+  const { files } = yield* diskOf(process, name);
+  files.write(freshMark, '');
+  for (const [path, text] of Object.entries(filesOfUbuntu(releaseOf(process.argv.slice(2))))) files.write(path, text);
+  yield* keep(process, name);
+  return 0;
+}
+
+/** `multipass launch --cloud-init FILE`: root runs the file's commands on the new machine. */
+function* launched(multipass: Program, process: Process, file: string): Run {
+  const text = file === '-' ? yield* readAll(process) : process.fs.read(normalizePath(file, process.cwd));
+  let script: string;
+  try {
+    if (text === undefined) throw new Error(`bad file: ${file}`);
+    script = cloudScript(text);
+  } catch (error) {
+    process.stderr(`error loading cloud-init config: ${messageOf(error)}\n`);
+    return 1;
+  }
+  const status = yield* withUbuntu(multipass, process);
+  const name = optionValue(process.argv, '-n', '--name') ?? 'primary';
+  const url = status === 0 ? yield* asked(process, ['url', name]) : undefined;
+  if (url === undefined) return status;
+  yield* loggedIn(derive(process, { stdin: noInput }), { name, user: 'root', url }, [script]);
+  // The simulation's own remarks explain later failures, and few people read this log.
+  const log = (yield* diskOf(process, name)).files.read(cloudLog) ?? '';
+  for (const remark of new Set(log.match(/# .*\bsimulat.*\n|^.*this shell runs its own commands.*\n/gm)))
+    process.stderr(remark);
+  return status;
+}
+
+/** Copies between the folders of here and of machines, where `-` is the input or the output. */
+function* transfer(process: Process, given: readonly string[], options: readonly string[] = ['-r']): Run {
+  const sides = given.map((side) => side.replace(/^(?=[\w-]+:)/, `${ubuntu}@`));
+  if (!sides.includes('-')) return yield* call(derive(process, { argv: ['scp', ...options, ...sides] }));
+  const [host = '', path = ''] = sides.find((side) => side !== '-')?.split(':') ?? [];
+  return yield* call(derive(process, { argv: ['ssh', host, sides[0] === '-' ? 'cat >' : 'cat', shellQuoted(path)] }));
+}
+
+/** `multipass launch`, with copies of the folders of `--mount FOLDER[:PATH]`. */
+function* launch(multipass: Program, process: Process): Run {
+  const { argv } = process;
+  yield* forgetRemoved(process);
+  const config = optionValue(argv, '--cloud-init');
+  const status = yield* config === undefined ? withUbuntu(multipass, process) : launched(multipass, process, config);
+  const name = optionValue(argv, '-n', '--name') ?? 'primary';
+  for (const [, folder = '', path = ''] of argv.join('\n').matchAll(/^--mount[=\n]([^:\n]+):?(.*)/gm))
+    if (status === 0 && (yield* transfer(process, [folder, `${name}:${path}`])) === 0)
+      process.stdout(`Mounted '${folder}' into '${name}:${path}'\n`);
+  return status;
+}
+
+/** `multipass exec NAME -- COMMAND`, `launch`, `shell`, `transfer` and `mount`, which belong to the shell. */
+export function withExec(multipass: Program): Program {
+  return function* (process): Run {
+    const [, command = '', ...given] = process.argv;
+    const valued = /^(?:-[dgut]|--type|--[gu]id-map|--working-directory)$/;
+    const sides = given.filter((word, at) => !/^-./.test(word) && !valued.test(given[at - 1] ?? ''));
+    if (command === 'transfer' || command === 'copy-files') {
+      const [, host, folder] = /^(?:([\w-]+):)?(.+)\//.exec(sides.at(-1) ?? '') ?? [];
+      if (folder && given.some((word) => /^-r?p|^--parents$/.test(word))) {
+        const argv = host ? ['ssh', `${ubuntu}@${host}`, 'mkdir -p', shellQuoted(folder)] : ['mkdir', '-p', folder];
+        yield* call(derive(process, { argv, stdin: noInput }));
+      }
+      const isMissing = (side: string) =>
+        !/^-$|^[\w-]+:/.test(side) && !process.fs.exists(normalizePath(side, process.cwd));
+      const missing = sides.slice(0, -1).filter(isMissing);
+      const time = formattedTime(process.sim.now, '%FT%T.%3N');
+      for (const file of missing)
+        process.stderr(`[${time}] [error] [sftp] cannot access ${file}: No such file or directory\n`);
+      const others = sides.filter((side, at) => at === sides.length - 1 || !missing.includes(side));
+      if (missing.length > 0 && others.length === 1) return 2;
+      const status = yield* transfer(
+        process,
+        others,
+        given.some((word) => /^-p?r|^--recursive$/.test(word)) ? ['-r'] : [],
+      );
+      return missing.length > 0 ? 2 : status;
+    }
+    if (command === 'stop' || command === 'restart') for (const one of sides) dropLogins(process, one);
+    if (/^(?:delete|restart|stop|suspend)$/.test(command))
+      yield* endReboots(process, given.includes('--all') ? undefined : sides);
+    if (command === 'launch') return yield* launch(multipass, process);
+    if (command === 'mount') {
+      let status = 0;
+      for (const target of sides.slice(1))
+        status ||= yield* transfer(process, [sides[0]!, target.includes(':') ? target : `${target}:`]);
+      return status;
+    }
+    if (command !== 'exec' && command !== 'shell') return yield* finish(multipass, process);
+    const [name = 'primary', ...rest] = behindOptions(given, valued);
+    const words = behindOptions(rest, valued);
+    const folder = optionValue(given.slice(0, given.length - words.length), '-d', '--working-directory');
+    const first = folder === undefined ? [] : ['cd', shellQuoted(folder), '&&'];
+    const option = given.includes('--') ? undefined : words.find((word) => /^-./.test(word));
+    if (command === 'exec' && option !== undefined) {
+      const advice =
+        'Options to the inner command should come after "--", like this:\nmultipass exec <instance> -- <command> <arguments>';
+      process.stderr(`Unknown option '${option.replace(/^--?|=.*/gs, '')}'.\n\n${advice}\n`);
+      return 1;
+    }
+    // It starts a machine that is off.
+    const isOff = (yield* asked(process, ['status', name])) === 'Stopped';
+    if (isOff && (yield* finish(multipass, derive(process, { argv: ['multipass', 'start', name] }))) !== 0) return 2;
+    const url = yield* asked(process, ['url', name]);
+    if (url !== undefined)
+      return yield* loggedIn(process, { name, user: ubuntu, url }, [...first, ...words.map(shellQuoted)]);
+    process.stderr(`${command} failed: instance "${name}" does not exist\n`);
+    return 2;
+  };
+}

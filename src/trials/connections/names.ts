@@ -1,0 +1,58 @@
+import type { Service } from '../../api';
+import { attachmentsOf, stackOf } from '../../diagnosis/observation';
+import { bareName } from '../../stack/checks/discovery/names';
+
+/** An index of the names that the services' specs give them: full names, aliases and host names. */
+export class SwarmNames {
+  /** Services by `SCOPE NAME`. The scope is a network's ID, a stack's name after a slash, or empty for a full name. */
+  readonly #owners = new Map<string, Service[]>();
+  #routed: ReadonlySet<string> | undefined;
+
+  constructor(readonly services: readonly Service[]) {
+    for (const service of services) {
+      const { Name, TaskTemplate } = service.Spec;
+      const stack = stackOf(service);
+      this.#add('', Name, service);
+      for (const { Target = '', Aliases } of attachmentsOf(service)) {
+        for (const name of [Name, ...(Aliases ?? []), TaskTemplate.ContainerSpec?.Hostname ?? Name]) {
+          this.#add(Target, name, service);
+          if (stack !== undefined) this.#add(`/${stack}`, name, service);
+        }
+      }
+    }
+  }
+
+  #add(scope: string, name: string, service: Service): void {
+    const key = `${scope} ${name.toLowerCase()}`;
+    const owners = this.#owners.get(key);
+    if (!owners) this.#owners.set(key, [service]);
+    else if (owners.at(-1) !== service) owners.push(service);
+  }
+
+  /** Returns the services that have a name on one of the client's networks. */
+  near(client: Service, host: string): Service[] {
+    const name = bareName(host);
+    return [...new Set(attachmentsOf(client).flatMap(({ Target }) => this.#owners.get(`${Target} ${name}`) ?? []))];
+  }
+
+  /** Returns true if a label of any service has a rule for this host, as in ``Host(`shop.example.com`)``. */
+  isRouted(host: string): boolean {
+    this.#routed ??= new Set(
+      JSON.stringify(this.services.map(({ Spec }) => Spec.Labels))
+        .toLowerCase()
+        .match(/`[\w.-]+`/g),
+    );
+    return this.#routed.has(`\`${host.toLowerCase()}\``);
+  }
+
+  /** Returns the services that a client means: those on its networks, else of its stack, else with that full name. */
+  meant(client: Service, host: string): readonly Service[] {
+    const near = this.near(client, host);
+    if (near.length > 0) return near;
+    const name = bareName(host);
+    const far = this.#owners.get(`/${stackOf(client)} ${name}`) ?? this.#owners.get(` ${name}`);
+    // Public names have no underscore, so `db.shop_back` ends in a network's name.
+    const short = /^(.+)\.[^.]*_[^.]*$/.exec(name)?.[1];
+    return far ?? (short ? this.meant(client, short) : []);
+  }
+}

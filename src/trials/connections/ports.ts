@@ -1,0 +1,117 @@
+// Decides whether the simulation's answer on a container's port is evidence, or only an assumption.
+import { assumedText } from '../../api';
+import { hiddenValue } from '../../formats/credentials';
+import { standIn } from '../../simulation/daemon/agent/stand-in';
+import { configuredPorts } from '../../simulation/daemon/containers/answered-ports';
+import type { Container } from '../../simulation/daemon/containers/container';
+import { isAssumed } from '../../simulation/daemon/containers/main-process';
+import { httpRequest } from '../../simulation/unix';
+
+/** Matches the places of configuration files and start scripts. */
+const settingsPlace =
+  /^\/etc\/|\/(?:etc|conf(?:ig)?s?|[\w-]+\.d)(?:\/|$)|\.(?:conf|cnf|ini|ya?ml|toml|properties|json|cfg|hcl|xml|sh)$/;
+/** Matches the places that hold no ports or routes, although they may lie beside the settings. */
+const inertPlace =
+  /(?:cert|ssl|tls|acme|letsencrypt|passwd|localtime|timezone)[^.]*$|(?:\.pem|\.crt|\.key|\.sock|acme\.json)$/;
+/** Traefik reads its ports and providers from one file. Its other files hold only routes. */
+const traefikPlace = /^\/etc\/traefik$|traefik\.(?:toml|ya?ml)$/;
+
+const isImitatedExactly = ({ definition }: Container): boolean => /^(?:nginx|traefik)$/.test(definition.name);
+
+/** Returns the texts of a container's configs, secrets and mounted files. */
+function givenTexts(container: Container): string[] {
+  const fs = container.serverProcess()?.fs;
+  const mounted = container.mounts.filter(({ target }) => fs?.stat(target)?.kind === 'file');
+  return [
+    ...[...(container.task?.files?.values() ?? [])].map(({ content }) => content),
+    ...mounted.map(({ target }) => fs!.read(target) ?? ''),
+  ];
+}
+
+/** Returns the paths in a container whose real contents the copy doesn't have. */
+function unknownPaths({ mounts, task }: Container): string[] {
+  const files = [...(task?.files ?? [])].filter(([, { content }]) => content.trim() === assumedText);
+  const folders = mounts.filter(
+    ({ assumed, isMade, volume, anonymous }) => assumed || isMade || (volume && !anonymous),
+  );
+  return [...files.map(([path]) => path), ...folders.map(({ target }) => target)].filter(
+    (path) => !inertPlace.test(path),
+  );
+}
+
+/** Returns true if a container's program, or a file that may configure it, is unknown to the copy. */
+export function hasUnknownSetup(container: Container): boolean {
+  const { argv, definition } = container;
+  if (definition.unknown || argv.includes(standIn)) return true;
+  // Without files, a program that isn't simulated stays unknown.
+  if (isAssumed(container) && !container.task?.files && container.mounts.length === 0) return true;
+  const paths = unknownPaths(container);
+  const isTraefik = definition.behaviour.site === 'traefik';
+  const line = argv
+    .filter((word) => !isTraefik || !/^--(?:providers|certificates|log|accesslog)/i.test(word))
+    .join(' ');
+  if (!isTraefik && /(?:port|listen|bind|addr)\S*[ =]\(/i.test(line) && line.includes(hiddenValue)) return true;
+  if (paths.length === 0) return false;
+  const included = givenTexts(container).flatMap((text) => text.match(/\b(?:include|import)\b.*/gi) ?? []);
+  const named = [line, ...included].join('\n');
+  return paths.some((path) => (isTraefik ? traefikPlace : settingsPlace).test(path) || named.includes(path));
+}
+
+/** Returns true if a container's answer on a port doesn't rest on an assumption. Its setup must be known. */
+export function surelyListens(container: Container, port: number): boolean {
+  if (container.listeners?.has(port)) return true;
+  const verdicts = sitesOf(container).map((site) => site.listens?.(port));
+  if (verdicts.includes(true)) return true;
+  // The image's description lists the usual ports, even if a setting has replaced them.
+  const configured = configuredPorts(container, true);
+  if (isAssumed(container) || (configured.length > 0 && !configured.includes(port))) return false;
+  return !container.mounts.some(({ target }) => isSetting(target)) && !hasSettingsFile(container);
+}
+
+const isSetting = (path: string): boolean => settingsPlace.test(path) && !inertPlace.test(path);
+const hasSettingsFile = ({ task }: Container): boolean => [...(task?.files?.keys() ?? [])].some(isSetting);
+
+const sitesOf = ({ site, shellServers = [] }: Container) =>
+  [site, ...shellServers.map((server) => server.site)].filter((own) => own !== undefined);
+
+/**
+ * Returns the ports on which a container listens instead of one that it has refused. Returns none unless the real
+ * container would surely refuse that port too. Its setup must be known.
+ */
+export function portsInsteadOf(container: Container, port: number): number[] {
+  const { argv, definition, given, listeners, mounts } = container;
+  const texts = givenTexts(container);
+  const settings = [...argv, ...(given.Env ?? [])].join(' ');
+  const number = `(?<!\\d)${port}(?!\\d)`;
+  if (new RegExp(number).test(settings)) return [];
+  if (!isImitatedExactly(container)) {
+    // The imitation may miss a setting that names the port, a range or a variable, or that lies in another file.
+    const setting = new RegExp(
+      `(?:listen|bind|port|addr|admin|socket)[^\\n;]*(?:${number}|\\$|\\d-\\d)|^\\s*import\\s+\\S*[/*.]`,
+      'im',
+    );
+    const fs = container.serverProcess()?.fs;
+    const hasFolder = mounts.some(({ target }) => isSetting(target) && fs?.isFolder(target));
+    const isProxy = container.site?.backends !== undefined;
+    if (texts.some((text) => setting.test(text)) || (hasFolder && !isProxy)) return [];
+  }
+  const sites = sitesOf(container);
+  const isDescribedFully =
+    definition.otherPorts?.includes(port) === false &&
+    !isAssumed(container) &&
+    !hasSettingsFile(container) &&
+    !mounts.some(({ target }) => isSetting(target));
+  const isRefused = sites.length > 0 && sites.every((site) => site.listens?.(port, someClient) === false);
+  const isOnlyListener = Boolean(listeners?.size) && !container.shellServers?.length && !definition.behaviour.listens;
+  if (!isRefused && !isDescribedFully && !isOnlyListener) return [];
+  const mentioned = [settings, ...texts].flatMap((text) => text.match(/(?<![\d.])\d{2,5}(?![\d.])/g) ?? []).map(Number);
+  const candidates = new Set([...(listeners?.keys() ?? []), ...(definition.behaviour.listens ?? []), ...mentioned]);
+  const probe = httpRequest('/', { isProbe: true, client: someClient });
+  return [...candidates]
+    .slice(0, 50)
+    .filter((other) => container.home!.answer(container, other, probe, []).kind === 'answer')
+    .filter((other) => sites.length === 0 || !isAssumed(container) || surelyListens(container, other));
+}
+
+/** The address of a client in another container. */
+const someClient = '10.0.0.1';

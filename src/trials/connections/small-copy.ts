@@ -1,0 +1,74 @@
+// Builds a copy of some services on two nodes, with only the settings that decide their connections.
+import type { Config, Secret, Service, ServiceSpec } from '../../api';
+import { attachmentsOf, isJob } from '../../diagnosis/observation';
+import { replicasOf } from '../../diagnosis/slots';
+import { copyCluster } from '../copy/copy-cluster';
+import type { TrialCluster } from '../copy/trial-cluster';
+import type { Original } from './original';
+import { hasOtherAliases } from './original';
+
+/** A manager and a worker are enough, because only a node's role changes what a proxy can see. */
+export function machinesFor(services: readonly Service[]) {
+  const mounts = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec!.Mounts ?? []);
+  const folders = [...new Set(mounts.flatMap(({ Type, Source }) => (Type === 'bind' && Source) || []))];
+  return [{ folders }, { folders }];
+}
+
+/** Keeps the parts of a spec that decide its connections, with one task on a node of the original's role. */
+function reduced(swarm: Original, service: Service, Networks = attachmentsOf(service)): ServiceSpec {
+  const { Name, Labels, EndpointSpec, UpdateConfig, TaskTemplate } = service.Spec;
+  const tasks = swarm.tasksOf(service);
+  const role = swarm.cluster.nodes?.find(({ ID }) => ID === tasks[0]?.NodeID)?.Spec.Role ?? 'manager';
+  const wanted = isJob(service) ? 1 : replicasOf(service);
+  // The engine keeps an old alias only while the tasks of an update overlap.
+  const Replicas = Math.min(hasOtherAliases(service) ? 2 : 1, service.Spec.Mode?.Global ? tasks.length || 1 : wanted);
+  const Mounts = TaskTemplate.ContainerSpec!.Mounts?.map(({ VolumeOptions: _, ...mount }) => mount);
+  return {
+    Name,
+    Labels,
+    Mode: { Replicated: { Replicas } },
+    UpdateConfig: { Parallelism: UpdateConfig?.Parallelism ?? 1, Order: UpdateConfig?.Order },
+    EndpointSpec: { ...EndpointSpec, Ports: service.Endpoint?.Ports ?? EndpointSpec?.Ports },
+    TaskTemplate: {
+      ContainerSpec: { ...TaskTemplate.ContainerSpec!, Mounts, Healthcheck: { Test: ['NONE'] } },
+      Networks,
+      Placement: { Constraints: [`node.role==${role}`] },
+    },
+  };
+}
+
+export async function copyServices(trial: TrialCluster, swarm: Original, services: readonly Service[]): Promise<void> {
+  const containers = services.map(({ Spec }) => Spec.TaskTemplate.ContainerSpec!);
+  for (const { Image = '' } of containers) trial.provideImage(Image);
+  const used = new Set(services.flatMap((service) => attachmentsOf(service).map(({ Target }) => Target)));
+  const networks = swarm.cluster.networks?.filter(({ Id, Name }) => used.has(Id) || used.has(Name));
+  const secrets = new Set(containers.flatMap(({ Secrets }) => Secrets?.map(({ SecretName }) => SecretName) ?? []));
+  const configs = new Set(containers.flatMap(({ Configs }) => Configs?.map(({ ConfigName }) => ConfigName) ?? []));
+  const renamed = new Set(services.filter(hasOtherAliases));
+  await copyCluster(trial, {
+    // The copy chooses its own subnets, so that none is full or overlaps.
+    networks: networks?.map((network) => ({ ...network, IPAM: { ...network.IPAM, Config: [] } })),
+    secrets: [...secrets].map((Name) => ({ Spec: { Name } }) as Secret),
+    configs: [...configs].map((Name) => swarm.config(Name) ?? ({ Spec: { Name } } as Config)),
+    services: services.map((service) => {
+      const { ID, Version, CreatedAt, UpdatedAt, PreviousSpec } = service;
+      const Spec = reduced(swarm, service, renamed.has(service) ? PreviousSpec!.TaskTemplate.Networks : undefined);
+      return { ID, Version, CreatedAt, UpdatedAt, Spec, Endpoint: { Spec: {} } };
+    }),
+  });
+  await trial.pass(startTime);
+  // Repeat the last change of aliases, because engines before 29 don't forget the old ones (DISC-54).
+  const names = new Map(networks?.map(({ Id, Name }) => [Id, Name]));
+  for (const service of renamed) {
+    const { ID, Version, Spec } = await trial.client.services.inspect(service.Spec.Name);
+    const Networks = attachmentsOf(service).map((own) => ({ ...own, Target: names.get(own.Target ?? '') }));
+    await trial.client.services.update(ID, Version.Index, {
+      ...Spec,
+      TaskTemplate: { ...Spec.TaskTemplate, Networks },
+    });
+  }
+  if (renamed.size > 0) await trial.pass(2 * startTime);
+}
+
+/** The time for a copied service to start, or to show that it fails, in virtual milliseconds. */
+export const startTime = 30_000;

@@ -1,0 +1,117 @@
+// Tries all connections of a copy: once for the doctor, or before and after a change.
+import type { Service } from '../../api';
+import { stackOf } from '../../diagnosis/observation';
+import { say } from '../../formats/message';
+import { isStarting } from '../../simulation/daemon/containers/unknown-work';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import type { TrialCluster } from '../copy/trial-cluster';
+import type { Declared } from './collect';
+import { connectionsOf } from './collect';
+import type { Connection, Outcome, TriedConnection } from './connection';
+import { keyOf } from './connection';
+import { CopyView } from './copy-view';
+import { notChecked, unknownSetup } from './outcomes';
+import { tryConnection } from './try';
+
+/** Further connections are "not checked", to bound the time of a trial. */
+export const maxConnections = 2_000;
+
+/** Selects services. A connection counts if it starts or ends at one of them. */
+export type ServiceScope = (service: Service) => boolean;
+
+export const inStack =
+  (stack: string | undefined): ServiceScope =>
+  (service) =>
+    stack === undefined || stackOf(service) === stack;
+
+export function withOutcome(declared: Declared, outcome: Outcome): TriedConnection {
+  const { isDoubtful: _, isUdp: __, backend: ___, ...connection } = declared;
+  return { ...connection, ...outcome };
+}
+
+/** Tries the connections in a scope. `known` may return an outcome that needs no new attempt. */
+export async function tryAll(
+  copy: CopyView,
+  scope: ServiceScope,
+  known?: (connection: Declared) => Outcome | undefined,
+): Promise<TriedConnection[]> {
+  const { names } = copy;
+  const earlier = copy.earlier?.names;
+  // A change of a Traefik concerns all routes.
+  const hasRouter = copy.routers.some(({ task }) => scope(copy.service(task.service)));
+  const tooMany = notChecked(say('Only the first {0} connections are tried.', maxConnections));
+  const tried: TriedConnection[] = [];
+  for (const service of names.services) {
+    const counts = ({ kind, host }: Connection) =>
+      scope(service) ||
+      (kind === 'route' ? hasRouter : [names, earlier].some((index) => index?.meant(service, host).some(scope)));
+    const backends = copy.proxyOf(service.Spec.Name)?.backends?.();
+    for (const connection of connectionsOf(service, names, earlier, backends).filter(counts))
+      tried.push(
+        withOutcome(
+          connection,
+          tried.length < maxConnections ? (known?.(connection) ?? attempt(copy, connection)) : tooMany,
+        ),
+      );
+    await copy.trial.yieldToHost();
+  }
+  return tried;
+}
+
+function attempt(copy: CopyView, connection: Declared): Outcome {
+  try {
+    return tryConnection(copy, connection);
+  } catch {
+    // An imitation that can't handle a user's settings must not end the whole trial.
+    return unknownSetup(connection.service);
+  }
+}
+
+/** The longest wait for servers that run but don't listen yet, in virtual milliseconds. */
+const startTimeout = 2 * 60_000;
+
+/** Advances the clock until all running servers listen, and returns the copy's view at that time. */
+export async function whenListening(trial: TrialCluster, earlier?: CopyView): Promise<CopyView> {
+  const copy = new CopyView(trial, earlier);
+  const starts = () => copy.running.some(({ container }) => isStarting(container, trial.clock * 1_000));
+  if (!starts()) return copy;
+  for (const end = trial.now + startTimeout; starts() && trial.now < end; ) await trial.pass(2_000);
+  return new CopyView(trial, earlier);
+}
+
+/**
+ * Tries a copy's connections before a change, without moving its clock. The returned function tries them again, and
+ * returns those that exist then, each with its result from `before`. It may advance the clock, so call it last.
+ * `isAssumed` selects connections whose earlier state is only assumed, such as those in a snapshot's hidden variables.
+ */
+export async function tryBeforeChange(
+  trial: TrialCluster,
+  scope: ServiceScope = () => true,
+  isAssumed: (connection: Connection) => boolean = () => false,
+): Promise<() => Promise<TriedConnection[]>> {
+  const old = new CopyView(trial);
+  const results = new Map((await tryAll(old, scope)).map((tried) => [keyOf(tried), tried]));
+  return async () => {
+    const now = await whenListening(trial, old);
+    const isUnchanged = (name: string) => sameSpec(old.services.get(name)?.Spec, now.services.get(name)?.Spec);
+    const isUntouched = (name: string) =>
+      old.services.get(name)?.Spec === now.services.get(name)?.Spec &&
+      old.tasksOf(name)[0]?.container === now.tasksOf(name)[0]?.container;
+    // A name that worked still does if the change touched neither its client nor any service that has the name.
+    const known = (connection: Declared): Outcome | undefined => {
+      const { kind, service, host } = connection;
+      const earlier = kind === 'reference' ? results.get(keyOf(connection)) : undefined;
+      if (earlier?.result !== 'works' || !earlier.leadsTo?.length) return undefined;
+      const owners = now.names.near(now.service(service), host).map(({ Spec }) => Spec.Name);
+      return [service, ...earlier.leadsTo, ...owners].every(isUntouched) ? earlier : undefined;
+    };
+    return (await tryAll(now, scope, known)).map((tried) => {
+      const { service, code, leadsTo = [] } = tried;
+      let before = isAssumed(tried) ? 'not checked' : results.get(keyOf(tried))?.result;
+      // A server that was still starting couldn't show that it refuses the port.
+      const wasSame = before === 'not checked' && code === 'port-not-served' && !isAssumed(tried);
+      if (wasSame && [service, ...leadsTo].every(isUnchanged)) before = 'fails';
+      return before ? { ...tried, before } : tried;
+    });
+  };
+}

@@ -1,0 +1,188 @@
+// Follows a name from a task of a copy to the services behind it, with the code behind `lab trace`.
+import type { LabHttpResponse, Service, ServiceSpec } from '../../api';
+import { shortList } from '../../diagnosis/finding';
+import { stackOf } from '../../diagnosis/observation';
+import { replicasOf } from '../../diagnosis/slots';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { isAddress } from '../../simulation/daemon';
+import { isStarting } from '../../simulation/daemon/containers/unknown-work';
+import { traceConnection } from '../../simulation/engine/lab/http';
+import { hostAddresses } from '../../simulation/unix';
+import { bareName } from '../../stack/checks/discovery/names';
+import { stackLabel } from '../../stack/convert/namespace';
+import type { Outcome } from './connection';
+import type { CopyView, RunningTask } from './copy-view';
+import { fails, failsBy, idle, maybeUnused, notChecked, unknownSetup, works, worksInPart, worstOf } from './outcomes';
+import { hasUnknownSetup, portsInsteadOf, surelyListens } from './ports';
+
+/** An address from a range for documentation. In the simulation it stands for a host outside the swarm. */
+const outsideAddress = '203.0.113.1';
+
+/** The troubles of a working connection, which explain no failure. */
+const harmless = new Set(['hidden-client', 'kept-connection', 'idle-timeout', 'ambiguous-name']);
+
+export function tryName(copy: CopyView, task: RunningTask, host: string, port: number | undefined): Outcome {
+  // Clients with the same node and networks take the same way, so one success stands for all of them.
+  const { DnsSearch, ExtraHosts } = task.container.hostConfig;
+  const networks = task.container.task?.endpoints.map(({ networkID }) => networkID);
+  const way = JSON.stringify([host, port, task.engine.name, networks]);
+  if (DnsSearch?.length || ExtraHosts?.length) return followName(copy, task, host, port);
+  const outcome = copy.successes.get(way) ?? followName(copy, task, host, port);
+  if (outcome.result === 'works' && outcome.leadsTo) copy.successes.set(way, outcome);
+  return outcome;
+}
+
+function followName(copy: CopyView, task: RunningTask, host: string, port: number | undefined): Outcome {
+  const addresses = isAddress(host) ? [host] : hostAddresses(task.container.serverProcess()!, host);
+  const reached = groupBy(addresses, (address) => copy.ownerOf(address));
+  reached.delete(undefined);
+  if (reached.size === 0) return withoutOwner(copy, task, host);
+  const leadsTo = ([...reached.keys()] as string[]).sort();
+  const shared = sharedName(copy, copy.service(task.service), host, leadsTo);
+  if (shared?.result === 'fails') return { ...shared, leadsTo };
+  const outcomes = leadsTo.map((service) => {
+    const [target] = copy.tasksOf(service);
+    if (!target) return stopped(copy.service(service));
+    const asked = port === undefined || hasUnknownSetup(target.container) ? 0 : port;
+    return judge(copy, traceConnection(task.engine, task.container, reached.get(service)![0]!, asked), target, asked);
+  });
+  return { ...shared, ...worstOf(outcomes), leadsTo };
+}
+
+/** Judges the trace of a connection to a task's port. Port 0 tests only the path. */
+export function judge(copy: CopyView, response: LabHttpResponse, target: RunningTask, port: number): Outcome {
+  const { outcome, isOfBalancer, troubles = [] } = response;
+  const { service, container } = target;
+  const hasArrived = outcome === 'answer' || (outcome === 'refused' && !isOfBalancer);
+  if (!hasArrived) {
+    const trouble = troubles.find(({ kind }) => !harmless.has(kind));
+    return trouble ? failsBy(trouble) : notChecked(say('The copy gives no answer, and knows no cause.'));
+  }
+  if (port === 0 || hasUnknownSetup(container)) return worksInPart;
+  if (outcome === 'answer') return surelyListens(container, port) ? works : worksInPart;
+  const others = isStarting(container, copy.trial.clock * 1_000) ? [] : portsInsteadOf(container, port);
+  if (others.length === 0)
+    return notChecked(say("The copy doesn't know whether {0} listens on port {1}.", service, port));
+  return fails(
+    'port-not-served',
+    say('{0} refuses connections on port {1}. It listens on {2}.', service, port, shortList(others.map(String))),
+    say('Use port {0}, or let {1} listen on {2}.', others[0]!, service, port),
+  );
+}
+
+const hasAlias = (spec: ServiceSpec | undefined, host: string): boolean =>
+  spec?.TaskTemplate.Networks?.some(({ Aliases }) =>
+    Aliases?.some((alias) => alias.toLowerCase() === bareName(host)),
+  ) ?? false;
+
+const staleAlias = (service: string, cause: Message): Outcome =>
+  fails('stale-alias', cause, say('Remove {0} and create it again, or use another name.', service));
+
+/** Judges a name that leads to several services, or to one that has given it up (DISC-54). */
+function sharedName(copy: CopyView, client: Service, host: string, leadsTo: readonly string[]): Outcome | undefined {
+  const services = leadsTo.map((name) => copy.service(name));
+  const former = services.find(({ Spec, PreviousSpec }) => hasAlias(PreviousSpec, host) && !hasAlias(Spec, host));
+  if (former) {
+    const { Name } = former.Spec;
+    const cause = say(
+      '{0} leads to {1}. The engine keeps the alias for {2}, which no longer has it.',
+      host,
+      leadsTo.join(', '),
+      Name,
+    );
+    // Until another service takes the name, its clients still arrive where they did.
+    return copy.names.near(client, host).length > 0 ? staleAlias(Name, cause) : { ...works, cause };
+  }
+  if (leadsTo.length < 2) return undefined;
+  const theirs = copy.networksOf(services[0]!);
+  const network = copy.networksOf(client).find((own) => theirs.includes(own))?.Spec.Name ?? '';
+  const shared = failsBy({ kind: 'ambiguous-name', name: bareName(host), network, services: leadsTo });
+  // Stacks share a short name by accident. An alias that several services got on purpose spreads the requests.
+  const isAccident =
+    new Set(services.map(stackOf)).size > 1 && leadsTo.some((name) => name.endsWith(`_${bareName(host)}`));
+  return isAccident ? shared : { ...works, cause: shared.cause };
+}
+
+/** Judges a name that leads to no service. It fails only if nothing else can have that name. */
+function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome {
+  const client = copy.service(task.service);
+  const networks = copy.networksOf(client);
+  const { DNSConfig, Hosts = [] } = client.Spec.TaskTemplate.ContainerSpec ?? {};
+  const unknown = notChecked(
+    say('No service has the name {0}. A container or a host outside the swarm may have it.', host),
+    'unknown-name',
+  );
+  if (networks.some(({ DriverState }) => (DriverState?.Name ?? 'overlay') !== 'overlay')) return unknown;
+  const name = bareName(host);
+  if (
+    isAddress(host) ||
+    Hosts.some((line) =>
+      line
+        .toLowerCase()
+        .split(/[\s:]+/)
+        .includes(name),
+    )
+  )
+    return wayOut(copy, task, host);
+  const namesOf = (services: readonly Service[]) => services.map(({ Spec }) => Spec.Name);
+  const near = copy.names.near(client, host);
+  if (near.length > 0) return { ...unresolved(copy, task, host, near), leadsTo: namesOf(near) };
+  const former = copy.earlier?.names.near(copy.earlier.services.get(task.service) ?? client, host) ?? [];
+  const isPublic = /\.[a-z\d-]+$/.test(name) && former.length === 0;
+  if (isPublic) return name.endsWith('.docker.internal') ? unknown : wayOut(copy, task, host);
+  if (DNSConfig?.Search?.length || DNSConfig?.Nameservers?.length) return unknown;
+  const stack = stackOf(client);
+  const mayBeContainer = networks.some(({ Spec }) => Spec.Attachable) && former.length === 0;
+  const owner = copy.names
+    .meant(client, host)
+    .find((other) => other !== client && (stackOf(other) === stack || !mayBeContainer));
+  if (owner) {
+    const { Name } = owner.Spec;
+    const cause = say("{0} doesn't resolve, because {1} and {2} share no network.", host, task.service, Name);
+    const theirs = shortList(copy.networksOf(owner).map(({ Spec }) => Spec.Name));
+    const fix = theirs ? say('Put both on one network. {0} is on {1}.', Name, theirs) : say('Put both on one network.');
+    return { ...fails('no-shared-network', cause, fix), leadsTo: [Name] };
+  }
+  // Only a swarm has names such as `tasks.db` or `shop_db`, but a copy may lack the other stacks on a shared network.
+  const isAlone = stack !== undefined && networks.every(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
+  if (former.length === 0 && !(isAlone && (/^tasks\./i.test(host) || name.startsWith(`${stack}_`)))) return unknown;
+  const cause = say('No service on the networks of {0} has the name {1}.', task.service, host);
+  const fix = say('Correct the name, or give it to a service as an alias.');
+  return { ...fails('unknown-name', cause, fix), leadsTo: namesOf(former) };
+}
+
+/** Explains a name that doesn't resolve although a service on the client's networks has it. */
+function unresolved(copy: CopyView, task: RunningTask, host: string, owners: readonly Service[]): Outcome {
+  const running = owners.find(({ Spec }) => copy.tasksOf(Spec.Name).length > 0);
+  if (!running) return stopped(owners[0]!);
+  const [trouble] = traceConnection(task.engine, task.container, host, 0).troubles ?? [];
+  if (trouble) return failsBy(trouble);
+  const { Spec, PreviousSpec } = running;
+  if (!PreviousSpec || hasAlias(PreviousSpec, host) || !hasAlias(Spec, host)) return unknownSetup(Spec.Name);
+  return staleAlias(
+    Spec.Name,
+    say("{0} doesn't resolve, because the engine keeps the aliases that {1} had before its update.", host, Spec.Name),
+  );
+}
+
+/** A service without tasks breaks its clients for sure only if it wants none. Otherwise its own failure is reported. */
+function stopped(service: Service): Outcome {
+  const outcome = idle(service.Spec.Name);
+  return replicasOf(service) === 0
+    ? { ...outcome, result: 'fails', fix: say('Give {0} a replica.', service.Spec.Name) }
+    : outcome;
+}
+
+function wayOut(copy: CopyView, { service, engine, container }: RunningTask, host: string): Outcome {
+  if (traceConnection(engine, container, outsideAddress, 0).cause !== 'unrouted') return worksInPart;
+  // A web proxy may be the way out, and a name that a route serves is meant for browsers.
+  const hasProxy = container.given.Env?.some((pair) => /^(?:https?|all)_proxy=./i.test(pair));
+  if (hasProxy || isAddress(host) || copy.names.isRouted(host)) return maybeUnused(service, host);
+  return fails(
+    'no-way-out',
+    say('{0} is outside the swarm, and {1} has no way out: all its networks are internal.', host, service),
+    say("Add a network that isn't internal to {0}.", service),
+  );
+}

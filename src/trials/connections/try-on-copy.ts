@@ -1,0 +1,83 @@
+// Tries a running swarm's connections on a small copy, which holds only the services that they need.
+import type { ProfileName, Service, Task } from '../../api';
+import { isRunning } from '../../diagnosis/observation';
+import { logOf } from '../../diagnosis/requests';
+import { say } from '../../formats/message';
+import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
+import type { ClusterView } from '../../stack/checks';
+import { TrialCluster } from '../copy/trial-cluster';
+import type { Declared } from './collect';
+import { connectionsOf } from './collect';
+import type { TriedConnection } from './connection';
+import { keyOf } from './connection';
+import { isProxy, maxCopiedServices, Original } from './original';
+import { notChecked } from './outcomes';
+import { copyServices, machinesFor, startTime } from './small-copy';
+import { tryConnection } from './try';
+import { inStack, tryAll, whenListening, withOutcome } from './try-all';
+
+export interface CopyTrialOptions {
+  /** The swarm's nodes, services, tasks and networks. Without the configs' contents, the proxies aren't checked. */
+  readonly cluster: ClusterView;
+  readonly stack?: string | undefined;
+  readonly host: HostTimers;
+  readonly profile?: ProfileName | undefined;
+  /** A simulated swarm's state from `client.lab.state()`, which makes the copy exact. */
+  readonly state?: readonly string[] | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Returns the results of a swarm's or a stack's connections. It makes no copy if there is nothing to try. */
+export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnection[]> {
+  const { cluster, stack, host, profile, state, signal } = options;
+  const swarm = new Original(cluster);
+  const scope = inStack(stack);
+  const declared = new Map(swarm.services.filter(scope).map((own) => [own, connectionsOf(own, swarm.names)]));
+  const { clients, copied } = swarm.select(declared);
+  const tooMany = notChecked(say('The copy holds at most {0} services. Name one stack.', maxCopiedServices));
+  let tried: TriedConnection[] = [];
+  if (clients.size > 0) {
+    const trial = await TrialCluster.open({ host, profile, state, nodes: machinesFor(copied) });
+    try {
+      if (!state) await copyServices(trial, swarm, copied);
+      const failing = copied.filter((service) => isFailing(trial, service));
+      const upstreams = await Promise.all(failing.filter(isProxy).map((proxy) => lostUpstreamOf(trial, proxy)));
+      // A plain server replaces each program that doesn't stay up, so that a crashing client can be asked too.
+      for (const { Spec } of failing) trial.changePrecedents(Spec.Name, () => [{ Kind: 'runs', When: {} }]);
+      if (failing.length > 0) await trial.pass(startTime);
+      signal?.throwIfAborted();
+      const copy = await whenListening(trial);
+      const lost = upstreams.flat().map((upstream) => withOutcome(upstream, tryConnection(copy, upstream)));
+      tried = [...(await tryAll(copy, ({ Spec }) => clients.has(Spec.Name))), ...lost];
+    } finally {
+      await trial.close();
+    }
+  }
+  const found = new Map(tried.filter(({ service }) => clients.has(service)).map((own) => [keyOf(own), own]));
+  for (const [{ Spec }, connections] of declared) {
+    const missed = clients.has(Spec.Name) ? notChecked(say("{0} couldn't be copied.", Spec.Name)) : tooMany;
+    for (const connection of connections)
+      if (!found.has(keyOf(connection))) found.set(keyOf(connection), withOutcome(connection, missed));
+  }
+  return [...found.values()].map((connection) => (state ? connection : swarm.confirm(connection)));
+}
+
+function tasksIn({ swarm: { store } }: TrialCluster, { Spec }: Service): Task[] {
+  return [...store.tasksOfService(store.named('service', Spec.Name)?.ID ?? '').values()];
+}
+
+const isFailing = (trial: TrialCluster, service: Service): boolean =>
+  tasksIn(trial, service).length > 0 && !tasksIn(trial, service).some(isRunning);
+
+/** Matches the errors with which nginx and HAProxy refuse to start, and captures the name that doesn't resolve. */
+const lostUpstream = /(?:host not found in upstream "|could not resolve address ')([\w.-]+)/;
+
+/** Finds the upstream that stops a proxy in the copy. The original may still run, because it started earlier. */
+async function lostUpstreamOf(trial: TrialCluster, proxy: Service): Promise<Declared[]> {
+  const task = tasksIn(trial, proxy).findLast(({ Status }) => Status.State === 'failed');
+  const lines = task ? await logOf(trial.client, task, 5, new AbortController().signal) : [];
+  const line = lines.find((text) => lostUpstream.test(text));
+  if (!line) return [];
+  const declaredAt = /\/[\w./-]+:\d+/.exec(line)?.[0] ?? 'command';
+  return [{ kind: 'upstream', service: proxy.Spec.Name, declaredAt, host: lostUpstream.exec(line)![1]! }];
+}

@@ -1,0 +1,94 @@
+import type { Node } from '../../api';
+import { architectureOf } from '../../api';
+import type { NodeConfig } from '../../simulation/engine/config';
+import type { ClusterView } from '../../stack/checks';
+import type { TrialCluster } from './trial-cluster';
+
+/** Matches the template for the node's hostname in a mount path. */
+export const hostnameTemplate = /\{\{\s*\.Node\.Hostname\s*\}\}/g;
+
+/**
+ * Returns a trial's machines for a described cluster: managers before workers, and down nodes last in each group. A
+ * swarm keeps the old node of a rejoined machine, so only the first node gets a duplicated name or address.
+ */
+export function machinesOf(
+  { nodes = [], tasks = [] }: ClusterView,
+  more: Pick<NodeConfig, 'folders' | 'plugins' | 'cpus' | 'memoryBytes'> = {},
+): { nodes: NodeConfig[]; managers: number } | undefined {
+  if (nodes.length === 0) return undefined;
+  const rank = ({ Spec, Status }: Node) => (Spec.Role === 'manager' ? 0 : 2) + (Status?.State === 'down' ? 1 : 0);
+  // A running task proves that its node has the folders that it mounts.
+  const mounted = new Map(nodes.map(({ ID }) => [ID, new Set(more.folders)]));
+  for (const { NodeID = '', Spec, Status } of tasks)
+    for (const { Type, Source } of Status.State === 'running' ? (Spec.ContainerSpec?.Mounts ?? []) : [])
+      if (Type === 'bind' && Source) mounted.get(NodeID)?.add(Source);
+  const taken = new Set<string>();
+  const take = (text: string | undefined): string | undefined => {
+    if (text === undefined || taken.has(text)) return undefined;
+    taken.add(text);
+    return text;
+  };
+  return {
+    managers: Math.max(1, nodes.filter(({ Spec }) => Spec.Role === 'manager').length),
+    nodes: [...nodes]
+      .sort((a, b) => rank(a) - rank(b))
+      .map((node) => {
+        const { ID, Description } = node;
+        const { NanoCPUs, MemoryBytes, GenericResources } = Description?.Resources ?? {};
+        const labels = Description?.Engine?.Labels;
+        const architecture = architectureOf(Description?.Platform?.Architecture ?? '');
+        const hostname = Description?.Hostname ?? ID;
+        const address = take(addressOf(node));
+        const name = take(hostname) ?? `${hostname}-${ID.slice(0, 5)}`;
+        const folders = [...mounted.get(ID)!].map((folder) => folder.replace(hostnameTemplate, name));
+        // Installed plugins have a tag; built-in drivers don't.
+        const plugins = Description?.Engine?.Plugins?.filter(
+          ({ Type, Name }) => Name?.includes(':') || (Type === 'Volume' && Name !== 'local'),
+        );
+        return {
+          ...more,
+          ...(folders.length > 0 && { folders }),
+          ...(plugins?.length ? { plugins } : {}),
+          name,
+          // A hand-written description uses hostnames as node IDs.
+          ...(ID === hostname ? {} : { nodeID: ID }),
+          ...(address ? { address } : {}),
+          ...(architecture ? { architecture } : {}),
+          ...(NanoCPUs ? { cpus: NanoCPUs / 1e9 } : {}),
+          ...(MemoryBytes ? { memoryBytes: MemoryBytes } : {}),
+          ...(GenericResources ? { genericResources: GenericResources } : {}),
+          ...(labels ? { labels } : {}),
+        };
+      }),
+  };
+}
+
+/** Returns the address at which other nodes reach a node. Leaders often report only 0.0.0.0 for themselves. */
+const addressOf = ({ Status, ManagerStatus }: Node): string | undefined =>
+  [Status?.Addr, ManagerStatus?.Addr?.replace(/:\d+$/, '')].find(
+    (text) => text !== undefined && /^\d+\.\d+\.\d+\.\d+$/.test(text) && !/^(0|127)\./.test(text),
+  );
+
+/** The time that managers may need to mark a node as down, in virtual milliseconds. */
+const nodeDownTimeout = 60_000;
+
+/** Copies the original nodes' labels, availability and state to a trial's nodes. */
+export async function copyNodeStates(trial: TrialCluster, { nodes = [] }: ClusterView): Promise<void> {
+  const { client } = trial;
+  const copies = new Map<string, Node>();
+  for (const node of await client.nodes.list()) copies.set(node.ID, node).set(node.Description.Hostname!, node);
+  let isDown = false;
+  // Power off only a minority of the managers, so that the copy keeps its quorum.
+  let spareManagers = Math.floor((nodes.filter(({ Spec }) => Spec.Role === 'manager').length - 1) / 2);
+  for (const { ID, Spec, Status } of nodes) {
+    const copy = copies.get(ID);
+    if (!copy) continue;
+    const { Labels, Availability = 'active' } = Spec;
+    if (Availability !== 'active' || Object.keys(Labels ?? {}).length > 0)
+      await client.nodes.update(copy.ID, copy.Version.Index, { ...copy.Spec, Labels, Availability });
+    if (Status?.State !== 'down' || (copy.Spec.Role === 'manager' && spareManagers-- <= 0)) continue;
+    await client.lab.power(copy.ID, 'off');
+    isDown = true;
+  }
+  if (isDown) await trial.pass(nodeDownTimeout);
+}

@@ -1,0 +1,52 @@
+import type { LabFile, LabFiles } from '../../api';
+import { fileOf } from '../../client/user-files/user-files';
+import type { Files } from '../../simulation/unix/files';
+import type { ComposeConfig } from '../../stack/compose/types';
+import { foldersOf, nonSystemFolders } from '../fitting/fitting-cluster';
+import type { TrialCluster } from './trial-cluster';
+
+/** A mount above these limits is taken to be data, which no server needs to start. */
+const most = { files: 500, bytes: 4 * 1024 ** 2 };
+
+/** File contents by mounted path. */
+export type MountedFiles = ReadonlyMap<string, LabFiles>;
+
+/** Reads the local files that a stack's services mount. Skips folders that are empty or hold only hidden files. */
+export function mountedFiles(config: ComposeConfig, disk?: Files): MountedFiles {
+  const found = new Map<string, LabFiles>();
+  // Every node has a /tmp, but not the files of a project that lies below it.
+  const paths = [...nonSystemFolders(config), ...foldersOf(config).filter((path) => /^\/tmp\/[^/]+\/./.test(path))];
+  for (const path of disk ? paths : []) {
+    const contents = path.startsWith('/') && contentsOf(disk!, path);
+    if (contents) found.set(path, contents);
+  }
+  return found;
+}
+
+function contentsOf(disk: Files, source: string): LabFiles | undefined {
+  const contents: Record<string, LabFile> = {};
+  let files = 0;
+  let bytes = 0;
+  const paths = [source];
+  for (const path of paths) {
+    const { kind, size = 0, mode = 0 } = disk.stat(path) ?? {};
+    if (kind === 'folder') {
+      contents[path] = true;
+      const names = disk.list(path).filter((name) => !name.startsWith('.'));
+      paths.push(...names.map((name) => `${path}/${name}`));
+    } else if (kind === 'file') {
+      files++;
+      bytes += size;
+      if (bytes <= most.bytes) contents[path] = fileOf(disk.read(path) ?? '', mode);
+    }
+    if (paths.length > most.files || bytes > most.bytes) return undefined;
+  }
+  return files > 0 ? contents : undefined;
+}
+
+/** Copies the files to every machine, as a user would have to. */
+export async function copyMountedFiles(trial: TrialCluster, files: MountedFiles): Promise<void> {
+  if (files.size === 0 || trial.isExact) return;
+  const { nodes, lab } = trial.client;
+  for (const { ID } of await nodes.list()) for (const contents of files.values()) await lab.storeFiles(ID, contents);
+}

@@ -1,0 +1,233 @@
+import type { TaskState, UpdateState } from '../../api';
+import { compareTaskStates } from '../../api';
+import { runsNow } from '../../diagnosis/observation';
+import type { StoredNode, StoredTask } from '../../simulation/swarm/objects';
+import type { ServiceNameFilter } from './settled';
+import type { TrialCluster } from './trial-cluster';
+
+/** One task's state history. Times are milliseconds since the recording began. */
+export interface RolloutTask {
+  readonly id: string;
+  /** The 1-based slot of a replicated service's task, or the node's hostname for a global service. */
+  readonly slot: number | string;
+  readonly image: string;
+  /**
+   * The version of the spec that the task was created from. A rollback's tasks have the version from before the update.
+   */
+  readonly version?: number;
+  readonly node?: string;
+  readonly states: readonly { readonly at: number; readonly state: TaskState; readonly message: string }[];
+  /** The time at which the managers decided to stop the task. */
+  readonly stopAt?: number;
+  /** The engine's latest reason why the task waits or failed. */
+  readonly error?: string;
+}
+
+/** A recording of one service: its tasks' histories, and the number of running tasks over time. */
+export interface Rollout {
+  readonly service: string;
+  readonly tasks: readonly RolloutTask[];
+  /** The number of running tasks from each point in time on. */
+  readonly capacity: readonly { readonly at: number; readonly running: number }[];
+  readonly updates: readonly { readonly at: number; readonly state: UpdateState; readonly message: string }[];
+}
+
+type Writable<T> = { -readonly [K in keyof T]: T[K] };
+
+/** After this many rejected tasks in one slot, the next task is expected to be rejected too. */
+const stuckAfterRejections = 6;
+
+interface Record {
+  name: string;
+  readonly tasks: Map<string, Writable<RolloutTask> & { states: RolloutTask['states'][number][] }>;
+  readonly capacity: Rollout['capacity'][number][];
+  readonly updates: Rollout['updates'][number][];
+  readonly running: Set<string>;
+  /** The number of tasks that each slot has had. */
+  readonly slots: Map<number | string, number>;
+}
+
+export class RolloutRecorder {
+  readonly #services = new Map<string, Record>();
+  readonly #hostnames = new Map<string, string>();
+  /** Tasks that the store shows as running, although their machine has lost power. */
+  readonly #lost = new Set<string>();
+  #begin: number;
+
+  constructor(private readonly trial: TrialCluster) {
+    this.#begin = trial.now;
+    for (const node of trial.all('node')) this.#recordNode(node);
+    for (const { ID, Spec, UpdateStatus } of trial.all('service')) this.#recordService(ID, Spec.Name, UpdateStatus);
+    this.recount();
+    trial.observe(['node', 'service', 'task'], (changes) => {
+      for (const { kind, action, object } of changes) {
+        if (kind === 'node') this.#recordNode(object);
+        else if (kind === 'service') this.#recordService(object.ID, object.Spec.Name, object.UpdateStatus);
+        else if (kind === 'task') this.#recordTask(object, action === 'remove');
+      }
+    });
+  }
+
+  /** Recounts the running tasks. Call it after a machine loses power, which the store doesn't show. */
+  recount(): void {
+    const swarm = { now: this.trial.clock, poweredOff: this.trial.poweredOff };
+    for (const task of this.trial.all('task')) {
+      if (task.Status.State === 'running' && !runsNow(task, swarm)) this.#lost.add(task.ID);
+      this.#recordTask(task, false);
+    }
+  }
+
+  /** Restarts the recording, keeping only the running tasks as the baseline. */
+  begin(): void {
+    this.#begin = this.trial.now;
+    for (const record of this.#services.values()) {
+      for (const [id, task] of record.tasks) {
+        if (!record.running.has(id)) {
+          record.tasks.delete(id);
+          record.slots.set(task.slot, record.slots.get(task.slot)! - 1);
+        } else task.states = [{ ...task.states.at(-1)!, at: 0 }];
+      }
+      record.updates.length = 0;
+      record.capacity.splice(0, record.capacity.length, { at: 0, running: record.running.size });
+    }
+  }
+
+  /** Returns the largest number of tasks that any one slot has had. */
+  maxTasksPerSlot(counts: ServiceNameFilter): number {
+    let most = 0;
+    for (const { slots } of this.#of(counts)) for (const count of slots.values()) most = Math.max(most, count);
+    return most;
+  }
+
+  /** True if some slots had many rejected tasks, and every other slot has a running or pending task. */
+  isStuck(counts: ServiceNameFilter): boolean {
+    let isRefused = false;
+    const isStill = this.#of(counts).every(({ tasks }) => {
+      const slots = new Map<number | string, { refused: number; rests: boolean }>();
+      for (const { slot, states } of tasks.values()) {
+        const known = slots.get(slot) ?? { refused: 0, rests: false };
+        slots.set(slot, known);
+        const { state } = states.at(-1)!;
+        if (state === 'rejected') known.refused++;
+        known.rests ||= state === 'running' || state === 'pending';
+      }
+      isRefused ||= [...slots.values()].some(({ refused }) => refused >= stuckAfterRejections);
+      return [...slots.values()].every(({ refused, rests }) => rests || refused >= stuckAfterRejections);
+    });
+    return isRefused && isStill;
+  }
+
+  lastChangeTime(counts: ServiceNameFilter): number {
+    let last = 0;
+    for (const { tasks } of this.#of(counts))
+      for (const { states } of tasks.values()) last = Math.max(last, states.at(-1)?.at ?? 0);
+    return last;
+  }
+
+  #of(counts: ServiceNameFilter): Record[] {
+    return [...this.#services.values()].filter(({ name }) => counts(name));
+  }
+
+  /** The rollouts of all recorded services, sorted by name. */
+  get rollouts(): Rollout[] {
+    return [...this.#services.values()]
+      .map(
+        ({ name, tasks, capacity, updates }): Rollout => ({
+          service: name,
+          tasks: [...tasks.values()].sort((a, b) => bySlot(a.slot, b.slot) || a.states[0]!.at - b.states[0]!.at),
+          capacity,
+          updates,
+        }),
+      )
+      .sort((a, b) => (a.service < b.service ? -1 : 1));
+  }
+
+  #recordOf(id: string): Record {
+    let record = this.#services.get(id);
+    if (!record) {
+      const capacity = [{ at: 0, running: 0 }];
+      record = { name: id, tasks: new Map(), capacity, updates: [], running: new Set(), slots: new Map() };
+      this.#services.set(id, record);
+    }
+    return record;
+  }
+
+  #recordNode({ ID, Description }: StoredNode): void {
+    this.#hostnames.set(ID, Description?.Hostname ?? ID);
+  }
+
+  #recordService(id: string, name: string, status?: { readonly State: UpdateState; readonly Message: string }): void {
+    const record = this.#recordOf(id);
+    record.name = name;
+    if (!status || record.updates.at(-1)?.state === status.State) return;
+    record.updates.push({ at: this.#now, state: status.State, message: status.Message });
+  }
+
+  #recordTask(task: StoredTask, removed: boolean): void {
+    if (!task.ServiceID) return;
+    const record = this.#recordOf(task.ServiceID);
+    const { State, Message = '', Err } = task.Status;
+    const node = task.NodeID && (this.#hostnames.get(task.NodeID) ?? task.NodeID);
+    let course = record.tasks.get(task.ID);
+    if (!course) {
+      if (removed) return;
+      const image = task.Spec.ContainerSpec?.Image?.replace(/@.*/, '') ?? '';
+      // The slots of a replicated job count from 0.
+      const isNumbered =
+        task.JobIteration && this.trial.swarm.store.get('service', task.ServiceID)?.Spec.Mode?.ReplicatedJob;
+      const version = task.SpecVersion?.Index;
+      course = {
+        id: task.ID,
+        slot: task.Slot || (isNumbered ? 0 : node || task.ID),
+        image,
+        states: [],
+        ...(version === undefined ? {} : { version }),
+      };
+      record.tasks.set(task.ID, course);
+      record.slots.set(course.slot, (record.slots.get(course.slot) ?? 0) + 1);
+    }
+    if (node) course.node = node;
+    if (Err) course.error = Err;
+    else delete course.error;
+    if (course.states.at(-1)?.state !== State) course.states.push({ at: this.#now, state: State, message: Message });
+    if (course.stopAt === undefined && compareTaskStates(task.DesiredState, 'complete') > 0) course.stopAt = this.#now;
+    const runs = State === 'running' && !removed && !this.#lost.has(task.ID);
+    if (runs === record.running.has(task.ID)) return;
+    if (runs) record.running.add(task.ID);
+    else record.running.delete(task.ID);
+    // Merge points at the same time, but keep the first point, which is the baseline.
+    if (record.capacity.length > 1 && record.capacity.at(-1)!.at === this.#now) record.capacity.pop();
+    record.capacity.push({ at: this.#now, running: record.running.size });
+  }
+
+  get began(): number {
+    return this.#begin;
+  }
+
+  get #now(): number {
+    return this.trial.now - this.#begin;
+  }
+}
+
+function bySlot(a: number | string, b: number | string): number {
+  return typeof a === 'number' && typeof b === 'number' ? a - b : String(a) < String(b) ? -1 : a === b ? 0 : 1;
+}
+
+/** Returns the minimum number of running tasks since `from`. */
+export function lowestCapacity({ capacity }: Rollout, from = 0): number {
+  const at = capacity.findLastIndex((point) => point.at <= from);
+  return capacity.slice(Math.max(0, at)).reduce((least, { running }) => Math.min(least, running), Infinity);
+}
+
+/**
+ * Returns the total time without a running task, after the first task ran. An unfinished outage counts up to the last
+ * change.
+ */
+export function timeWithoutTasks({ capacity, tasks }: Rollout): number {
+  const last = tasks.reduce((latest, { states }) => Math.max(latest, states.at(-1)?.at ?? 0), 0);
+  const first = capacity.findIndex(({ running }) => running > 0);
+  return capacity.reduce((sum, { at, running }, index) => {
+    if (first < 0 || index < first || running > 0) return sum;
+    return sum + Math.max(0, (capacity[index + 1]?.at ?? last) - at);
+  }, 0);
+}

@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { TrialCluster } from './trial-cluster';
+
+it('CTRL-5: a manager that has just started answers after its election', async () => {
+  const trial = await TrialCluster.open({ host: nodeTimers });
+  await trial.client.lab.power('swarm-1', 'off');
+  await trial.client.lab.power('swarm-1', 'on');
+  expect(await trial.client.nodes.list()).toHaveLength(3);
+  await trial.close();
+});

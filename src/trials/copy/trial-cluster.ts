@@ -1,0 +1,216 @@
+import type { ProfileName } from '../../api';
+import { defaultProfile } from '../../api';
+import { EngineClient } from '../../client/engine-client';
+import type { OpenSimulation } from '../../client/simulation';
+import { openSimulation } from '../../client/simulation';
+import { familiarName, isImageReference, parseReference } from '../../formats/reference';
+import { identity } from '../../simulation/daemon/images/registry';
+import type { NodeConfig } from '../../simulation/engine/config';
+import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
+import type { NodeEngine } from '../../simulation/engine/machines/node-engine';
+import type { Swarm } from '../../simulation/engine/managers/swarm';
+import type { ObjectKind, StoredObjects } from '../../simulation/swarm/objects';
+import type { Precedent } from '../../simulation/swarm/precedent';
+import type { Change, Store } from '../../simulation/swarm/store';
+
+export interface TrialOptions {
+  readonly host: HostTimers;
+  readonly seed?: number;
+  readonly profile?: ProfileName;
+  /** The number of machines (default 3), or their configurations. Managers come first. */
+  readonly nodes?: number | readonly NodeConfig[];
+  readonly managers?: number;
+  /** Extra entries for the image catalogue, as YAML. */
+  readonly images?: string | undefined;
+  /**
+   * A state from `client.lab.state()` to resume, with the same machines, engine, IDs, containers and files. The options
+   * for a new cluster are then ignored, except the seed.
+   */
+  readonly state?: readonly string[] | undefined;
+}
+
+/** Real microseconds after which the trial yields to the event loop. */
+const sliceTarget = 8_000;
+
+/** After this many virtual microseconds without a change, DNS and connections count as stable. */
+const quietPeriod = 5 * 60_000_000;
+
+/**
+ * A private, disposable cluster for trying changes. Its clock advances only on request and jumps from event to event,
+ * so hours pass in a moment.
+ */
+export class TrialCluster {
+  /** A client for the first manager's engine. */
+  readonly client: EngineClient;
+  readonly #simulation: OpenSimulation;
+  readonly #host: HostTimers;
+  readonly #begin: number;
+  /** True if the trial resumed a simulated cluster's saved state. */
+  readonly isExact: boolean;
+  #changed = true;
+  #lastYield: number;
+
+  private constructor(simulation: OpenSimulation, host: HostTimers, isExact: boolean) {
+    this.isExact = isExact;
+    this.#simulation = simulation;
+    this.#host = host;
+    this.#begin = simulation.cluster.sim.now;
+    this.#lastYield = host.now();
+    this.client = this.clientOf(this.#manager.name);
+    this.observe(['service', 'task', 'node', 'network'], () => {
+      this.#changed = true;
+    });
+  }
+
+  static async open(options: TrialOptions) {
+    const { host, seed, profile = defaultProfile, nodes = 3, managers = 1, images, state } = options;
+    const config = { seed: seed ?? 1, profile, nodes, managers, ...(images === undefined ? {} : { images }) };
+    const journal = state && (seed === undefined ? state : state.map((line) => withSeed(line, seed)));
+    const simulation = await openSimulation({ host, config, paused: true, ...(journal && { journal }) });
+    if (simulation.damage !== undefined)
+      throw new Error(`the state of the cluster can't be read: ${simulation.damage}`);
+    return new TrialCluster(simulation, host, state !== undefined);
+  }
+
+  /** The first powered-on manager, or else the first machine. */
+  get #manager(): NodeEngine {
+    const { engines } = this.#simulation.cluster;
+    return engines.find(({ isManager, power }) => isManager && power === 'on') ?? engines[0]!;
+  }
+
+  /** Virtual milliseconds since the trial began. */
+  get now(): number {
+    return (this.#simulation.cluster.sim.now - this.#begin) / 1_000;
+  }
+
+  /** The cluster's clock: milliseconds since 1970. */
+  get clock(): number {
+    return this.#simulation.cluster.sim.now / 1_000;
+  }
+
+  clientOf(machine: string): EngineClient {
+    const inner = this.#simulation.transportFor(machine);
+    const engine = this.#simulation.cluster.engines.find(({ name }) => name === machine);
+    return new EngineClient({
+      label: inner.label,
+      request: async (request) => {
+        if (engine && !request.path.startsWith('/lab/')) await this.#awaitElection(engine);
+        return inner.request(request);
+      },
+      open: (request) => inner.open(request),
+      hijack: (request) => inner.hijack(request),
+      close: () => inner.close(),
+    });
+  }
+
+  /**
+   * Advances the clock through an election, during which a manager holds requests back (CTRL-5). With a stopped clock,
+   * the election would never end.
+   */
+  async #awaitElection(engine: NodeEngine): Promise<void> {
+    const { live, cluster } = this.#simulation;
+    const until = cluster.sim.now + quietPeriod;
+    while (engine.power === 'on' && engine.membership && cluster.sim.now < until) {
+      const why = engine.managedSwarm?.leaderless(engine.membership.nodeID);
+      if (!why || why.code === 'Unknown') return;
+      await live.pacer.advanceTo(Math.min(cluster.sim.next ?? until, cluster.sim.now + 1_000_000));
+    }
+  }
+
+  /** Calls `react` on every change to objects of these kinds. `now` holds the time of the change. */
+  observe(kinds: readonly ObjectKind[], react: (changes: readonly Change[]) => void): void {
+    this.#store.observe(kinds, react);
+  }
+
+  all<K extends ObjectKind>(kind: K): readonly StoredObjects[K][] {
+    return [...this.#store.all(kind)];
+  }
+
+  get engines(): readonly NodeEngine[] {
+    return this.#simulation.cluster.engines;
+  }
+
+  get poweredOff(): ReadonlySet<string> {
+    const { engines } = this.#simulation.cluster;
+    return new Set(
+      engines.flatMap(({ power, membership }) => (power === 'off' && membership ? membership.nodeID : [])),
+    );
+  }
+
+  /** The cluster's clock as an API timestamp. */
+  get timestamp(): string {
+    return this.#simulation.cluster.sim.timestamp;
+  }
+
+  /** Adds an image that is known to exist to the simulated registry, if the registry lacks it. */
+  provideImage(image: string): void {
+    const { registry } = this.#simulation.cluster;
+    const reference = isImageReference(image) && parseReference(image);
+    if (!reference || registry.known(reference)) return;
+    const { repository, tag, digest = identity('provided', image) } = reference;
+    const definition = registry.catalogue.get(repository, tag);
+    registry.recordPush(familiarName(reference), { definition, id: identity('image', image), digest });
+  }
+
+  changePrecedents(service: string, change: (known: readonly Precedent[]) => readonly Precedent[]): void {
+    const found = this.#store.named('service', service);
+    if (found)
+      this.#store.update((tx) => tx.update('service', { ...found, Precedents: change(found.Precedents ?? []) }));
+  }
+
+  get #store(): Store {
+    return this.swarm.store;
+  }
+
+  get swarm(): Swarm {
+    return this.#simulation.cluster.managedSwarm(this.#manager);
+  }
+
+  /**
+   * Advances the clock by up to `milliseconds`, and returns true as soon as `enough` does. `enough` is called after
+   * each change in the swarm, and every `pulse` milliseconds for changes that bypass the managers.
+   */
+  async pass(
+    milliseconds: number,
+    enough: () => Promise<boolean> | boolean = () => false,
+    pulse = Number.POSITIVE_INFINITY,
+  ): Promise<boolean> {
+    const { live, cluster } = this.#simulation;
+    // Round a remainder below a microsecond up, or a loop that waits for a deadline would never end.
+    const until = cluster.sim.now + Math.max(Math.round(milliseconds * 1_000), Math.sign(milliseconds));
+    this.#changed = true;
+    let look = cluster.sim.now;
+    let changed = look;
+    for (;;) {
+      if (this.#changed || cluster.sim.now >= look) {
+        if (this.#changed) changed = cluster.sim.now;
+        this.#changed = false;
+        look = cluster.sim.now - changed < quietPeriod ? cluster.sim.now + pulse * 1_000 : Number.POSITIVE_INFINITY;
+        if (await enough()) return true;
+      }
+      if (cluster.sim.now >= until) return false;
+      await live.pacer.advanceTo(Math.min(cluster.sim.next ?? until, until, look));
+      await this.yieldToHost();
+    }
+  }
+
+  /** Yields to the event loop once per time slice, to keep the editor responsive. */
+  async yieldToHost(): Promise<void> {
+    if (this.#host.now() - this.#lastYield < sliceTarget) return;
+    await new Promise<void>((resolve) => {
+      this.#host.schedule(0, resolve);
+    });
+    this.#lastYield = this.#host.now();
+  }
+
+  close(): Promise<void> {
+    return this.#simulation.close();
+  }
+}
+
+/** Replaces the seed in a saved state's header or first record. Other lines are returned unchanged. */
+function withSeed(line: string, seed: number): string {
+  if (!/^\{"(?:swarmscope"|kind":"head")/.test(line)) return line;
+  const record = JSON.parse(line) as { readonly config: object };
+  return JSON.stringify({ ...record, config: { ...record.config, seed } });
+}

@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+import type { ServiceOptions, TestSwarm } from '../../diagnosis/testing/swarm';
+import { intercepted, testSwarm, troubles } from '../../diagnosis/testing/swarm';
+import { english } from '../../formats/message';
+import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
+import '../../imitations/guests/install';
+import { fullReport, readForReport } from './examine';
+
+const Labels = { 'com.docker.stack.namespace': 'shop' };
+const client = (network: string, script = 'sleep 1d', url = 'http://db'): ServiceOptions => ({
+  network,
+  script,
+  container: { Env: [`DB_URL=${url}`] },
+});
+
+async function swarmWith(services: Readonly<Record<string, ServiceOptions>>): Promise<TestSwarm> {
+  const swarm = await testSwarm({ managers: 3 });
+  for (const name of ['front', 'back']) await swarm.network(name);
+  for (const [name, options] of Object.entries(services)) await swarm.create(name, options);
+  await swarm.pass(40);
+  return swarm;
+}
+
+const reportOn = async ({ client }: TestSwarm, more = {}) =>
+  fullReport({ swarm: await readForReport(client), host, ...more });
+const db = { network: 'back' };
+
+describe('a broken connection', () => {
+  it('is one warning from a copy, with its question and without the note of check', async () => {
+    const { findings } = await reportOn(await swarmWith({ db, api: client('front') }));
+    expect(findings).toMatchObject([{ question: { from: 'api', name: 'db', port: 80 } }]);
+    expect(troubles(findings)).toEqual([
+      expect.stringMatching(
+        /^warning broken-connection api: api → db:80 \(DB_URL\) fails.*share no network.*simulated copy/,
+      ),
+    ]);
+  });
+
+  it('is evidence of a client that crashes, and appears there once', async () => {
+    const { findings } = await reportOn(await swarmWith({ db, api: client('front', 'exit 1') }));
+    expect(findings).toMatchObject([{ code: 'crash-loop', question: { from: 'api', name: 'db' } }]);
+    expect(
+      findings[0]!.evidence.map(english).filter((line) => line.includes('DB_URL') || line.includes('network')),
+    ).toEqual([expect.stringContaining('fails on a simulated copy: api → db:80')]);
+  });
+
+  it('of a stack leads to its file, and stays out of the report on another stack', async () => {
+    const blog = { Labels: { 'com.docker.stack.namespace': 'blog' } };
+    const swarm = await swarmWith({ db, shop_api: { ...client('front'), Labels }, blog_web: blog });
+    expect((await reportOn(swarm, { stack: 'shop' })).findings).toMatchObject([
+      { code: 'broken-connection', command: 'swarmscope plan --stack shop FILE' },
+    ]);
+    expect((await reportOn(swarm, { stack: 'blog' })).findings).toEqual([]);
+  });
+
+  it.each([false, true])('to a server that is down is only evidence (exact copy: %s)', async (isExact) => {
+    const swarm = await swarmWith({
+      db: { ...db, on: 'nowhere' },
+      api: client('back'),
+      cron: client('back', 'exit 1'),
+    });
+    const { findings } = await reportOn(swarm, isExact ? { state: await swarm.client.lab.state() } : {});
+    expect(troubles(findings)).toEqual([
+      expect.stringMatching(/^error crash-loop cron.*A server that it needs is down: cron → db/),
+      expect.stringMatching(/^error no-suitable-node db/),
+    ]);
+  });
+});
+
+it('a working connection gives no finding, and a doubtful one is not checked', async () => {
+  const report = await reportOn(
+    await swarmWith({ db, api: client('back'), job: client('back', 'sleep 1d', 'http://nas') }),
+  );
+  expect(troubles(report.findings)).toEqual([]);
+  expect(report.unchecked.map(english).filter((line) => line.includes('→'))).toEqual([
+    expect.stringContaining('job → nas'),
+  ]);
+});
+
+it('a copy that fails leaves the other findings, and says so', async () => {
+  const swarm = await swarmWith({ db, api: client('back', 'exit 1') });
+  const { findings, unchecked } = await reportOn(swarm, { state: ['broken'] });
+  expect(findings.map(({ code }) => code)).toEqual(['crash-loop']);
+  expect(unchecked.map(english).join()).toContain("Connections, because the swarm couldn't be copied");
+});
+
+it('volumes are read only for a service that has one, and may be refused', async () => {
+  const swarm = await swarmWith({ db });
+  const refused: string[] = [];
+  const guarded = intercepted(swarm.client, ({ path }) => {
+    if (/volumes|configs/.test(path) && refused.push(path)) throw new Error('forbidden');
+  });
+  await readForReport(guarded);
+  expect(refused).toEqual([]);
+  await swarm.create('store', { container: { Mounts: [{ Type: 'volume', Source: 'data', Target: '/data' }] } });
+  expect((await readForReport(guarded)).volumes).toBeUndefined();
+  expect(refused).toHaveLength(1);
+});

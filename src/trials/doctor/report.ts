@@ -1,0 +1,145 @@
+import type { Service } from '../../api';
+import type { Diagnosis, Observation } from '../../diagnosis';
+import { causeOf } from '../../diagnosis/causes';
+import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
+import { bySeverity, shortList, theSwarm, verbatim } from '../../diagnosis/finding';
+import { stackOf } from '../../diagnosis/observation';
+import type { Matrix, ProbeResult } from '../../diagnosis/probe/probe';
+import { latestChange } from '../../diagnosis/read';
+import { probeLabel } from '../../diagnosis/rules/leftovers';
+import { shownText } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { ClusterView } from '../../stack/checks';
+import type { TriedConnection } from '../connections/connection';
+import { uncheckedConnections, withBroken, withoutShown } from './broken';
+import { movedFromData } from './moved';
+import { withMutualWaits } from './mutual-wait';
+import type { Risk } from './risks';
+import { risksOf, runningStacks, withRisks } from './risks';
+import type { PowerLoss, WhatIf } from './what-if';
+
+export interface Report extends Diagnosis {
+  /** The numbers of objects that were examined; absent when one of the lists couldn't be read. */
+  readonly examined?: { readonly nodes: number; readonly services: number; readonly networks: number } | undefined;
+  /** A first line that replaces the counts of findings. */
+  readonly headline?: Message;
+  readonly whatIf?: readonly PowerLoss[];
+  readonly probe?: Matrix;
+}
+
+/** An observation with the objects that only the report needs. */
+export type ExaminedSwarm = Observation & Pick<ClusterView, 'configs' | 'volumes'>;
+
+/** The results of a swarm's connections on a copy, or the reason why there are none. */
+export interface Connections {
+  readonly tried: readonly TriedConnection[];
+  readonly failure?: Message;
+}
+
+export const ofStack = (stack: string | undefined) =>
+  stack === undefined ? undefined : (service: Service) => stackOf(service) === stack;
+
+const traffic = say('Traffic between nodes: a blocked VXLAN port and a small MTU show only in a probe (--probe).');
+const powerLoss = say('The loss of a node. Try it on a copy (--what-if).');
+
+/** Builds the doctor's report. Throws if the swarm has no such stack. */
+export function reportOf(
+  swarm: ExaminedSwarm,
+  stack?: string,
+  { tried, failure }: Connections = { tried: [] },
+): Report {
+  const { nodes, networks, tasks } = swarm;
+  const services = swarm.services?.filter(ofStack(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
+  if (stack !== undefined && services?.length === 0) {
+    const stacks = shortList(swarm.services!.flatMap((service) => stackOf(service) ?? []).sort(), 20);
+    throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
+  }
+  const diagnosis = diagnose(swarm, ofStack(stack));
+  let findings = [...diagnosis.findings, ...movedFromData(swarm, services ?? [])];
+  const unchecked = [...diagnosis.unchecked, ...(failure ? [failure] : uncheckedConnections(tried))];
+  let risks: Risk[] = [];
+  try {
+    const stacks = services && networks ? runningStacks(swarm, services) : [];
+    findings = withMutualWaits(findings, swarm, stacks);
+    risks = withoutShown(risksOf(swarm, stacks), tried);
+  } catch (error) {
+    // A spec that no stack file can express must not abort the diagnosis.
+    unchecked.push(
+      say('Risks in the specs ({0}). Run "swarmscope check" on the stack files.', shownText((error as Error).message)),
+    );
+  }
+  unchecked.push(
+    traffic,
+    powerLoss,
+    say('The disks of the nodes (run "df" there), and the answers of programs without a health check (add one).'),
+  );
+  const examined = nodes &&
+    services &&
+    networks &&
+    tasks && { nodes: nodes.length, services: services.length, networks: networks.length };
+  return { findings: withRisks(withBroken(findings, tried, swarm), risks).sort(bySeverity), unchecked, examined };
+}
+
+/** Builds the doctor's report for a file from `swarmscope snapshot`. */
+export function reportOfSnapshot(
+  { nodes, services, networks, tasks, volumes, time, lacksHistory }: ClusterView,
+  stack?: string,
+  connections?: Connections,
+): Report {
+  if (!tasks || !nodes)
+    throw new Error('the file has no tasks to examine. Save one with "swarmscope snapshot -o FILE"');
+  const now = Date.parse(time ?? '') || latestChange([...nodes, ...tasks]);
+  const trustRoot = nodes.find(({ ManagerStatus }) => ManagerStatus?.Leader)?.Description?.TLSInfo?.TrustRoot;
+  const report = reportOf(
+    { now, trustRoot, nodes, services, tasks, volumes, networks: networks?.filter(({ Scope }) => Scope === 'swarm') },
+    stack,
+    connections,
+  );
+  // Without their history, a one-shot service and one that crashes look alike.
+  const unknown = report.findings.filter(({ code }) => lacksHistory && code === 'tasks-missing');
+  const open = [
+    ...(unknown.length > 0
+      ? [
+          say(
+            'Services that lack tasks, and may have finished or failed: {0}. Take a new snapshot.',
+            shortList(unknown.map(({ subject }) => subject.name)),
+          ),
+        ]
+      : []),
+    ...(lacksHistory ? [say('Crashes: this snapshot has no tasks that ended. Take a new snapshot.')] : []),
+    say("Logs and the gossip, which a snapshot doesn't have. Ask the running swarm (--context or --host)."),
+  ];
+  return {
+    ...report,
+    findings: report.findings.filter((finding) => !unknown.includes(finding)),
+    unchecked: [...open, ...report.unchecked],
+  };
+}
+
+const replaced = ({ unchecked }: Report, old: Message, by: readonly Message[]) =>
+  unchecked.flatMap((item) => (item.text === old.text ? by : [item]));
+
+export const withWhatIf = (report: Report, { losses, unchecked }: WhatIf): Report => ({
+  ...report,
+  whatIf: losses,
+  unchecked: replaced(report, powerLoss, unchecked),
+});
+
+export const withProbe = (report: Report, { matrix, findings, unchecked }: ProbeResult): Report => ({
+  ...report,
+  probe: matrix,
+  findings: mergeByCause([...report.findings, ...findings]),
+  unchecked: replaced(report, traffic, unchecked),
+});
+
+/** Adds an error for a requested test that didn't run, so that scripts don't mistake it for a pass. */
+export function withFailure(report: Report, test: 'probe' | 'what-if', error: unknown): Report {
+  const failure = {
+    ...causeOf(`${test}-failed`),
+    severity: 'error',
+    subject: theSwarm,
+    evidence: [verbatim(shownText((error as Error).message))],
+  } as const;
+  return { ...report, findings: mergeByCause([...report.findings, failure]) };
+}

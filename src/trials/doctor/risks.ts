@@ -1,0 +1,174 @@
+import type { Service } from '../../api';
+import type { Finding } from '../../diagnosis';
+import type { FindingCode } from '../../diagnosis/causes';
+import { aboutService, shortList, theSwarm } from '../../diagnosis/finding';
+import type { Observation } from '../../diagnosis/observation';
+import { stackOf } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { compareNatural } from '../../formats/natural';
+import { quoted } from '../../formats/words';
+import { checkStacks } from '../../stack/checks';
+import type { PageCode } from '../../stack/checks/pages';
+import type { LoadedStack } from '../../stack/compose/load';
+import { loadStack } from '../../stack/compose/load';
+import { shortName } from '../../stack/convert/namespace';
+import { exportConfig, stackText } from '../../stack/export/export-stack';
+
+/**
+ * The codes of `check` that the doctor skips: they concern a file's syntax or deployment, or the running tasks show
+ * their outcome.
+ */
+const settled = new Set(
+  `yaml-syntax bad-version refused-key compose-only-key newer-key unknown-key bad-value bad-name bad-variable unset-variable old-form
+  ignored-key undeclared no-image bad-image refused-service port-conflict missing-object fixed-contents local-network subnet-overlap
+  bad-subnet no-suitable-node impossible-constraint too-many-replicas shared-name localhost-ipv6`.split(/\s+/),
+);
+
+/** The codes of `check` for mistakes that can stop a task. */
+const fatal: ReadonlySet<string> = new Set<PageCode>([
+  'bad-health-check',
+  'bad-name-server',
+  'engine-side-name',
+  'health-check-cycle',
+  'hidden-address',
+  'ignored-name',
+  'kept-quotes',
+  'missing-secret',
+  'moved-data',
+  'needs-manager',
+  'no-shared-network',
+  'no-socket',
+  'old-client',
+  'other-password',
+  'own-localhost',
+  'poor-host-name',
+  'port-not-served',
+  'search-domain',
+  'shared-data',
+  'unknown-name',
+  'unreadable-secret',
+]);
+
+/** The codes of findings about tasks that end or don't become ready. */
+const failing: ReadonlySet<string> = new Set<FindingCode>([
+  'crash-loop',
+  'task-failed',
+  'exit-loop',
+  'unhealthy',
+  'start-failed',
+  'start-stalled',
+  'update-paused',
+  'mutual-wait',
+]);
+
+/** The risk that a finding has made real. */
+const repeats: Readonly<Record<string, PageCode | undefined>> = {
+  'mutual-wait': 'health-check-cycle',
+  'data-left-behind': 'local-data',
+} satisfies Partial<Record<FindingCode, PageCode>>;
+
+/** Returns the findings about failing tasks, by the ID of their service. */
+export function failuresByService(findings: readonly Finding[]): Map<string, Finding> {
+  const failures = findings.filter(({ code, severity }) => failing.has(code) && severity !== 'note');
+  // The worst finding of a service comes first, and has to win.
+  return new Map(
+    failures.toReversed().flatMap((finding) => (finding.services ?? []).map((id) => [id, finding] as const)),
+  );
+}
+
+/** A finding of `check` in the spec of a running service. */
+export interface Risk {
+  readonly code: string;
+  readonly message: Message;
+  readonly stack: string;
+  readonly service: Service | undefined;
+  /** The name of the service, or else of the stack. */
+  readonly name: string;
+}
+
+/** A running stack as a file. The services outside of any stack form one without a name. */
+export interface RunningStack {
+  readonly stack: string;
+  readonly loaded: LoadedStack;
+  /** The services by their keys in the file. */
+  readonly byKey: ReadonlyMap<string, Service>;
+}
+
+export function runningStacks({ networks }: Observation, services: readonly Service[]): RunningStack[] {
+  const stacks = groupBy(
+    services.filter(({ Spec }) => Spec.TaskTemplate.ContainerSpec),
+    (service) => stackOf(service) ?? '',
+  );
+  return [...stacks].map(([stack, own]) => {
+    const text = stackText(exportConfig({ networks, services: own }, stack));
+    return {
+      stack,
+      loaded: loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {}, keepUnset: true }),
+      byKey: new Map(own.map((service) => [shortName(stack, service.Spec.Name), service])),
+    };
+  });
+}
+
+/** Runs `check` on the specs of running services. */
+export function risksOf(swarm: Observation, stacks: readonly RunningStack[]): Risk[] {
+  const cluster = { nodes: swarm.nodes, services: swarm.services, networks: swarm.networks };
+  const risks = stacks.flatMap(({ stack, loaded, byKey }) => {
+    const { text } = loaded.sources[0]!.document;
+    const keys = [...text.matchAll(/^ {2}["']?([\w.-]+)["']?:/gm)].slice(0, byKey.size + 1);
+    return checkStacks([{ stack: loaded, name: stack || undefined }], { cluster })
+      .filter(({ code, severity }) => severity !== 'information' && !settled.has(code))
+      .map(({ code, message, range }) => {
+        const service = byKey.get(keys.findLast(({ index }) => index <= range.start)?.[1] ?? '');
+        return { code, message, stack, service, name: service?.Spec.Name ?? stack };
+      });
+  });
+  return risks.sort((a, b) => compareNatural(a.name, b.name));
+}
+
+/** Adds each risk that can explain a failure to that failure's evidence, and the other risks as notes. */
+export function withRisks(findings: readonly Finding[], risks: readonly Risk[]): Finding[] {
+  const failures = failuresByService(findings);
+  const own = groupBy(findings, ({ subject }) => subject.id);
+  const isReported = ({ code, service }: Risk) =>
+    [failures.get(service?.ID ?? ''), ...(own.get(service?.ID ?? '') ?? [])].some(
+      (finding) => finding && repeats[finding.code] === code,
+    );
+  const explained = groupBy(
+    risks.filter((risk) => !isReported(risk)),
+    ({ code, service }) => (fatal.has(code) && service ? failures.get(service.ID) : undefined),
+  );
+  const causeOf = ({ name, code, message }: Risk) =>
+    say('Possible cause in the spec of {0} ({1}): {2}', name, code, [message]);
+  return [
+    ...findings.map((finding) => ({
+      ...finding,
+      evidence: [...finding.evidence, ...(explained.get(finding) ?? []).slice(0, 3).map(causeOf)],
+    })),
+    ...notesOf(explained.get(undefined) ?? []),
+  ];
+}
+
+/** Returns one note for each kind of risk. */
+function notesOf(risks: readonly Risk[]): Finding[] {
+  return [...groupBy(risks, ({ code }) => code)].map(([code, group]): Finding => {
+    const { service, name, message, stack } = group[0]!;
+    const others = shortList(
+      group.flatMap((risk) => (risk.name === name ? [] : [risk.name])),
+      3,
+    );
+    return {
+      code,
+      severity: 'note',
+      subject: service ? aboutService(service) : theSwarm,
+      message: others
+        ? say('{0}: {1} The same goes for {2}.', name, [message], others)
+        : say('{0}: {1}', name, [message]),
+      evidence: group.map((risk) => say('{0}: {1}', risk.name, [risk.message])),
+      fix: say('Check the stack file, or export the running stack and check that.'),
+      command: stack ? `swarmscope export ${quoted(stack)}` : undefined,
+      services: group.flatMap((risk) => risk.service?.ID ?? []),
+    };
+  });
+}

@@ -1,0 +1,122 @@
+// Waits for a stack after a deployment. It only reads, with four requests for each poll.
+import type { Task } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import type { Observation, ServiceFinding } from '../../diagnosis';
+import { read, stateOf } from '../../diagnosis';
+import { byID } from '../../diagnosis/observation';
+import { withTimeout } from '../../diagnosis/requests';
+import type { Verdict, WatchedService } from '../../diagnosis/wait';
+import { atTimeout, DeploymentWatch } from '../../diagnosis/wait';
+import { withPrunedTasks } from '../../diagnosis/wait-history';
+import { groupBy } from '../../formats/collections';
+import { shownText } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { compareNatural } from '../../formats/natural';
+import { stackLabel } from '../../stack/convert/namespace';
+import type { Report } from './report';
+import { guessesOf, reportOfWait } from './wait-report';
+
+export { progressOf } from './wait-report';
+
+export interface WaitLimits {
+  /** The timeout, in milliseconds of `clock`. */
+  readonly timeout: number;
+  /** The engine milliseconds for which a task without a health check has to run. The default is 30 seconds. */
+  readonly minUptime?: number | undefined;
+  /** The engine milliseconds for which a service may crash. By default, the limit depends on its possible dependencies. */
+  readonly gracePeriod?: number | undefined;
+}
+
+export interface StackWaitOptions extends WaitLimits {
+  readonly clock: { now(): number; sleep(milliseconds: number): Promise<unknown> };
+  /** Receives the services after each poll, or the reason why the poll failed. */
+  readonly progress?: (look: readonly WatchedService[] | Message) => void;
+  /** Receives a message when the wait first has to guess whether a service runs once. */
+  readonly hint?: (text: Message) => void;
+}
+
+/** The pause between polls, and the timeouts of a poll, of the first contact and of the final read, in milliseconds. */
+const times = { pause: 1_000, look: 15_000, contact: 5_000, explanation: 12_000 };
+/** The number of services whose logs the report reads. */
+const maxExplained = 20;
+
+/**
+ * Returns a report that has an error unless all services are well. Throws if the stack doesn't exist or was never read.
+ */
+export async function waitForStack(
+  client: EngineClient,
+  stack: string,
+  { timeout, minUptime = 30_000, gracePeriod, clock, progress, hint }: StackWaitOptions,
+): Promise<Report> {
+  const began = clock.now();
+  const elapsed = () => clock.now() - began;
+  const watch = new DeploymentWatch({ awaitsOneShots: true, followsPause: true, minUptime, gracePeriod });
+  const hinted = new Set<string>();
+  let swarm: Observation = { now: 0 };
+  let verdict: Verdict | undefined;
+  let problem: string | undefined;
+  for (;;) {
+    const requestTimeout = Math.min(times.look, Math.max(times.contact, timeout - elapsed()));
+    const seen = await withTimeout(requestTimeout, () => pollStack(client, stack)).catch((error: Error) => error);
+    if (seen instanceof Error) {
+      problem = shownText(seen.message);
+      const limit = /leader|deadline|no answer/i.test(problem) ? timeout : Math.min(timeout, times.contact);
+      if (!verdict && elapsed() >= limit) throw seen;
+      watch.interrupt();
+      progress?.(say("The swarm can't be read, and the wait goes on: {0}", problem));
+    } else {
+      if (seen.services.length === 0) throw new Error(`the swarm has no stack ${stack}`);
+      problem = undefined;
+      const tasks = withPrunedTasks(swarm.tasks ?? [], seen);
+      swarm = { ...seen, tasks };
+      verdict = watch.evaluate(seen.services, tasks, swarm);
+      const guessed = verdict.services.filter(({ service, lifetime }) => lifetime?.isGuess && !hinted.has(service.ID));
+      for (const { service } of guessed) hinted.add(service.ID);
+      for (const text of guessesOf(guessed)) hint?.(text);
+      progress?.(verdict.services);
+    }
+    if (verdict && (verdict.outcome || elapsed() >= timeout)) break;
+    await clock.sleep(Math.max(0, Math.min(times.pause, timeout - elapsed())));
+  }
+  const took = elapsed();
+  // The tasks may have crashed since the last poll that succeeded.
+  if (!verdict.outcome && problem === undefined) verdict = atTimeout(verdict);
+  const explained = problem === undefined ? await readCauses(client, verdict, swarm.tasks!) : new Map();
+  return reportOfWait({ stack, verdict, swarm, took, problem, explained });
+}
+
+async function pollStack(client: EngineClient, stack: string) {
+  const label = [`${stackLabel}=${stack}`];
+  // Tasks are read last, so that they are at least as new as the status of an update.
+  const [info, nodes, services] = await Promise.all([
+    client.system.info(),
+    client.nodes.list(),
+    client.services.list({ filters: { label } }),
+  ]);
+  const tasks = await client.tasks.list({ label });
+  const now = Date.parse(String(info.SystemTime)) || Date.now();
+  return { now, nodes, tasks, services: services.sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name)) };
+}
+
+/** Reads the whole swarm once, and returns the troubled services' findings with logs and causes outside the stack, by ID. */
+async function readCauses(
+  client: EngineClient,
+  { services, failures }: Verdict,
+  known: readonly Task[],
+): Promise<Map<string, readonly ServiceFinding[]>> {
+  const troubled = services.filter(({ state }) => state.findings.some(({ severity }) => severity !== 'note'));
+  const ids = new Set([...new Set([...failures, ...troubled].map(({ service }) => service.ID))].slice(0, maxExplained));
+  if (ids.size === 0) return new Map();
+  const swarm = await withTimeout(times.explanation, (signal) =>
+    read(client, { gossip: false, counts: ({ ID }) => ids.has(ID), signal }),
+  ).catch(() => undefined);
+  if (!swarm?.tasks) return new Map();
+  const tasks = groupBy(withPrunedTasks(known, swarm), ({ ServiceID }) => ServiceID);
+  return new Map(
+    [...ids].map((id) => {
+      const service = byID(swarm.services, id);
+      return [id, service ? stateOf(service, tasks.get(id) ?? [], swarm).findings : []];
+    }),
+  );
+}

@@ -1,0 +1,49 @@
+import { parseReference } from '../../formats/reference';
+import { closest } from '../../formats/spelling';
+import { describedNames } from '../../simulation/daemon/images/catalogue';
+import { parseCatalogue } from '../../simulation/daemon/images/catalogue-file';
+import type { Manifest } from '../../simulation/daemon/images/registry';
+import { Registry } from '../../simulation/daemon/images/registry';
+import type { ComposeConfig } from '../../stack/compose/types';
+
+/**
+ * Returns the stack's images that have no description. They are assumed to start, stay up and listen where the stack
+ * expects.
+ */
+export const assumedImages = (config: ComposeConfig, images?: string): string[] =>
+  imagesWith((manifest) => manifest?.definition.unknown ?? false, config, images);
+
+export const missingImages = (config: ComposeConfig, images?: string): string[] =>
+  imagesWith((manifest) => manifest === undefined, config, images);
+
+function imagesWith(
+  fits: (manifest: Manifest | undefined) => boolean,
+  { services }: ComposeConfig,
+  images?: string,
+): string[] {
+  const registry = new Registry(images === undefined ? {} : { images: parseCatalogue(images) });
+  const names = Object.values(services).flatMap(({ image, extras }) =>
+    image && !extras?.['x-swarmscope'] ? [image] : [],
+  );
+  return [...new Set(names)].filter((name) => {
+    try {
+      return fits(registry.known(parseReference(name)));
+    } catch {
+      return false;
+    }
+  });
+}
+
+/** Suggests popular images for likely typos: `ngnix` -> `nginx`. */
+export function suggestImages(names: readonly string[]): Readonly<Record<string, string>> {
+  const popular = describedNames.filter((name) => !name.includes('/'));
+  return Object.fromEntries(
+    names.flatMap((name) => {
+      const plain = name.replace(/[:@].*/s, '');
+      const meant = plain.length < 5 || plain.includes('/') ? undefined : closest(plain, popular);
+      return meant !== undefined && !popular.includes(plain) && Math.abs(meant.length - plain.length) <= 1
+        ? [[name, meant]]
+        : [];
+    }),
+  );
+}

@@ -1,0 +1,164 @@
+import { assumedText } from '../../api';
+import { textOf } from '../../formats/text';
+import { parseDotEnv } from '../../stack/compose/dotenv';
+import type { LoadedStack } from '../../stack/compose/load';
+import { absolute, folderOf } from '../../stack/compose/paths';
+import { lookupIn, variablesIn } from '../../stack/compose/template';
+import type { ComposeService } from '../../stack/compose/types';
+import type { StackHost } from '../../stack/deploy/deploy';
+import type { StackFiles } from '../../stack/deploy/read';
+import { readStack } from '../../stack/deploy/read';
+import { requiredLines } from './required-variables';
+import type { OpenVariable } from './variables';
+import { openVariables } from './variables';
+
+/** Inputs that the stack files need and only the user can supply. */
+export interface MissingInputs {
+  /** Required variables that are unset. */
+  readonly variables: readonly string[];
+  /** The absolute paths of missing config, secret and env files. */
+  readonly files: readonly string[];
+}
+
+export const isMissing = ({ variables, files }: MissingInputs): boolean => variables.length + files.length > 0;
+
+export function missingText({ variables, files }: MissingInputs): string {
+  const lines = [
+    ...(variables.length > 0 ? ['These variables need a value:', ...variables.map((name) => `  ${name}`)] : []),
+    ...(files.length > 0 ? ['These files are missing:', ...files.map((file) => `  ${file}`)] : []),
+  ];
+  return lines.join('\n');
+}
+
+export interface CompleteStack {
+  readonly loaded: LoadedStack;
+  /** The variables used for loading, including example values. */
+  readonly env: StackFiles['env'];
+  readonly read: StackHost['read'];
+  readonly missing: MissingInputs;
+  /** All unset variables and missing files, whether or not examples replaced them. */
+  readonly gaps: { readonly variables: readonly OpenVariable[]; readonly files: readonly string[] };
+  /** The assumptions made, as equivalent shell commands. */
+  readonly assumed: readonly string[];
+}
+
+export interface CompletionOptions {
+  /** Uses examples for unset optional variables and for missing env files, which are rarely kept with a stack. */
+  readonly fillsGaps: boolean;
+  /** Also uses examples for required variables and all other missing files. */
+  readonly fillsAll?: boolean;
+  /** Reads the `.env` file beside the first stack file before falling back to examples. */
+  readonly readsDotEnv?: boolean;
+}
+
+/**
+ * Reads stack files like `docker stack deploy`, but reports all missing inputs at once, and lists their substitutes in
+ * `assumed`. Throws a StackError if a stack file is unreadable.
+ */
+export async function completeStack(
+  names: readonly string[],
+  disk: StackFiles,
+  { fillsGaps, fillsAll = false, readsDotEnv = fillsGaps }: CompletionOptions,
+): Promise<CompleteStack> {
+  const from: StackFiles = { ...disk, documents: new Map() };
+  const assumed: string[] = [];
+  const first = await readStack(names, from, { skipInterpolation: true });
+  const folder = names[0] === '-' ? from.folder : folderOf(absolute(from.folder, names[0] ?? '-'));
+  const files = first.sources.map(({ raw }) => raw);
+  let env = from.env;
+  if (readsDotEnv && openVariables(files, lookupIn(env)).length > 0) {
+    const beside = absolute(folder, '.env');
+    const text = await from.read(beside).then(textOf, () => undefined);
+    const own = text === undefined ? undefined : variablesOf(text, env);
+    if (own) {
+      env = { ...own, ...env };
+      assumed.push('set -a; . ./.env; set +a');
+    }
+  }
+  const open = openVariables(files, lookupIn(env));
+  const filled = open.filter(({ isRequired }) => (isRequired ? fillsAll : fillsGaps));
+  env = { ...env, ...Object.fromEntries(filled.map(({ name, example }) => [name, example])) };
+  for (const { name, example } of filled) assumed.push(`export ${name}=${example}`);
+  const absent = new Set<string>();
+  /** Example contents for missing files, by path. */
+  const examples = new Map<string, string>();
+  const read = async (path: string): Promise<Uint8Array> => {
+    const example = examples.get(path);
+    return example === undefined ? from.read(path) : new TextEncoder().encode(`${example}\n`);
+  };
+  const unreadable = (path: string) =>
+    from.read(path).then(
+      () => false,
+      () => true,
+    );
+  const whole = await readStack(names, { ...from, env });
+  const variables = variableFiles(whole, folder);
+  const contents = contentFiles(whole);
+  const isFilled = (text = '') =>
+    variablesIn(text).some(({ name }) => filled.some((variable) => variable.name === name));
+  // A file whose path contains an example value can't exist, so its contents are assumed too.
+  const guessed = new Set(
+    [...contentFiles(first)].flatMap(([name, text]) => (isFilled(text) ? (contents.get(name) ?? []) : [])),
+  );
+  for (const path of [...variables.keys(), ...contents.values()]) {
+    if (absent.has(path) || !(await unreadable(path))) continue;
+    absent.add(path);
+    const services = variables.get(path);
+    // The engine rejects empty secrets and configs.
+    const lines = services?.flatMap((service) => requiredLines(service)) ?? [assumedText];
+    if (fillsAll || (fillsGaps && (services || guessed.has(path)))) examples.set(path, [...new Set(lines)].join('\n'));
+  }
+  const loaded = await readStack(names, {
+    ...from,
+    env,
+    read: async (path) => (examples.has(path) ? new TextEncoder().encode(examples.get(path)) : from.read(path)),
+  });
+  for (const [path, text] of examples)
+    assumed.push(text === '' ? `touch ${path}` : `printf '${text.replaceAll('\n', '\\n')}\\n' > ${path}`);
+  return {
+    loaded,
+    env,
+    read,
+    assumed,
+    gaps: { variables: open, files: [...absent] },
+    missing: {
+      variables: open.filter(({ isRequired }) => isRequired && !fillsAll).map(({ name }) => name),
+      files: [...absent].filter((path) => !examples.has(path)),
+    },
+  };
+}
+
+/** Returns the file paths of a stack's configs and secrets, keyed by section and name. */
+function contentFiles({ config }: LoadedStack): ReadonlyMap<string, string> {
+  return new Map(
+    (['secrets', 'configs'] as const).flatMap((section) =>
+      Object.entries(config[section]).flatMap(([name, { file, external, driver }]) =>
+        file && !external && !driver ? [[`${section} ${name}`, file] as const] : [],
+      ),
+    ),
+  );
+}
+
+/** Maps each env file to the services that use it. */
+function variableFiles({ config }: LoadedStack, folder: string): ReadonlyMap<string, readonly ComposeService[]> {
+  const found = new Map<string, ComposeService[]>();
+  for (const service of Object.values(config.services)) {
+    for (const name of service.env_file ?? []) {
+      const path = absolute(folder, name);
+      found.set(path, [...(found.get(path) ?? []), service]);
+    }
+  }
+  return found;
+}
+
+/** Parses a `.env` file, or returns undefined if Compose would reject it. */
+function variablesOf(
+  text: string,
+  env: Readonly<Record<string, string>>,
+): Readonly<Record<string, string>> | undefined {
+  try {
+    return parseDotEnv(text, lookupIn(env));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,156 @@
+import type { EnginePlugin, Node } from '../../api';
+import { formatSize } from '../../formats/size';
+import { quoted } from '../../formats/words';
+import type { ClusterView } from '../../stack/checks';
+import type { ComposeConfig } from '../../stack/compose/types';
+import { defaultNetwork, joinedNetworks } from '../../stack/convert/objects';
+import { hostnameTemplate } from '../copy/machines';
+import type { Reserved } from './demands';
+import { demandsOf, pluginsOf, reservedBy } from './demands';
+import { commandsFor, machinesFor, nodeOf } from './machines';
+
+/** A cluster on which a stack can run, with the prerequisites that the stack's files don't create. */
+export interface FittingCluster {
+  readonly view: ClusterView;
+  /**
+   * The commands that create the prerequisites on a real swarm. A prerequisite without a command is a shell comment.
+   */
+  readonly assumed: readonly string[];
+  /** The folders that must exist on every machine. */
+  readonly folders: readonly string[];
+  readonly plugins: readonly EnginePlugin[];
+}
+
+const usualMemory = 8 * 1024 ** 3;
+const usualCpus = 2;
+const ownNetworks = new Set(['bridge', 'host', 'ingress', 'none', defaultNetwork]);
+/** Matches paths that exist on every Linux machine. */
+const systemPath =
+  /^\/(?:(?:dev|proc|sys|run|var\/run|var\/lib\/(?:docker|dbus)|var\/log|lib|usr|bin|sbin|boot|tmp|etc\/(?:localtime|timezone|hostname|hosts|machine-id|passwd|group|os-release|resolv\.conf|ssl|docker))(?:\/|$)|$)/;
+
+/** Matches paths with a file extension, except folders such as `conf.d` and `.ssh`. */
+const isFile = /[^/]\.(?!d$)[a-z][a-z0-9]*$/i;
+
+const onEach = (command: string): string => `${command}  # on each node`;
+
+/**
+ * Builds the cluster that a stack expects, with its external objects and suitable machines. `files` holds the mounted
+ * paths that only need copying.
+ */
+export function fittingCluster(
+  config: ComposeConfig,
+  files: Pick<ReadonlySet<string>, 'has'> = new Set(),
+): FittingCluster {
+  const assumed: string[] = [];
+  const networks = joinedNetworks(config).flatMap((name) => {
+    const network = config.networks[name];
+    const full = network?.name ?? name;
+    return network?.external && !ownNetworks.has(full) ? [full] : [];
+  });
+  for (const name of new Set(networks)) assumed.push(`docker network create --driver overlay ${quoted(name)}`);
+  const external = (kind: 'secrets' | 'configs' | 'volumes') =>
+    Object.entries(config[kind]).flatMap(([name, object]) => (object.external ? [object.name ?? name] : []));
+  const secrets = external('secrets');
+  const configs = external('configs');
+  for (const name of secrets) assumed.push(`docker secret create ${quoted(name)} FILE`);
+  for (const name of configs) assumed.push(`docker config create ${quoted(name)} FILE`);
+  for (const name of external('volumes')) assumed.push(onEach(`docker volume create ${quoted(name)}`));
+  const plugins = pluginsOf(Object.values(config.services), config);
+  for (const { Name } of plugins) assumed.push(onEach(`docker plugin install --grant-all-permissions ${quoted(Name)}`));
+  const folders = foldersOf(config);
+  for (const path of nonSystemFolders(config)) {
+    if (files.has(path)) assumed.push(`tar c ${quoted(path)} | ssh NODE tar x -C /  # to each node`);
+    else
+      assumed.push(
+        onEach(
+          `${isFile.test(path) ? 'install -D /dev/null' : 'mkdir -p'} ${quoted(path.replace(hostnameTemplate, 'NODE'))}`,
+        ),
+      );
+  }
+  assumed.push(...sharesOf(config));
+  return {
+    view: { ...viewOf(secrets, configs, networks), nodes: nodesOf(config, assumed) },
+    assumed,
+    folders,
+    plugins,
+  };
+}
+
+/** Returns a machine size that holds the reservations and is at least the default size. */
+export function machineSizeFor({ cpus, memory, generic }: Reserved): Reserved {
+  return { cpus: Math.max(usualCpus, Math.ceil(cpus)), memory: Math.max(usualMemory, 2 * memory), generic };
+}
+
+/** Returns the size assumed for machines of unspecified size: large enough for the stack. */
+export function defaultMachineSize(config: ComposeConfig): { readonly cpus: number; readonly memoryBytes: number } {
+  const { cpus, memory } = machineSizeFor(reservedBy(config));
+  return { cpus, memoryBytes: memory };
+}
+
+/** Returns a shell comment with a machine's size, if that exceeds the default. */
+export const sizeComment = (who: string, { cpus, memory }: Pick<Reserved, 'cpus' | 'memory'>): string[] =>
+  cpus > usualCpus || memory > usualMemory ? [`# ${who} ${cpus} CPUs and ${formatSize(memory)} of memory`] : [];
+
+function nodesOf(config: ComposeConfig, assumed: string[]): Node[] {
+  const room = machineSizeFor(reservedBy(config));
+  const GenericResources = [...room.generic].map(([Kind, Value]) => ({ DiscreteResourceSpec: { Kind, Value } }));
+  const machines = machinesFor(demandsOf(config));
+  assumed.push(...machines.flatMap((machine) => commandsFor(machine, room.generic)));
+  assumed.push(...sizeComment('each machine has', room));
+  return machines.map((machine) => {
+    const node = nodeOf(machine);
+    const Resources = { NanoCPUs: room.cpus * 1e9, MemoryBytes: room.memory, GenericResources };
+    return { ...node, Description: { ...node.Description, Resources } };
+  });
+}
+
+function viewOf(secrets: readonly string[], configs: readonly string[], networks: readonly string[]): ClusterView {
+  const meta = (ID: string) => ({ ID, Version: { Index: 0 }, CreatedAt: '', UpdatedAt: '' });
+  return {
+    secrets: secrets.map((Name) => ({ ...meta(Name), Spec: { Name } })),
+    configs: configs.map((Name) => ({ ...meta(Name), Spec: { Name } })),
+    networks: [...new Set(networks)].map((Name) => ({
+      Name,
+      Id: Name,
+      Created: '',
+      Scope: 'swarm',
+      Driver: 'overlay',
+      EnableIPv6: false,
+      IPAM: { Driver: 'default', Options: null, Config: [] },
+      Internal: false,
+      Attachable: true,
+      Ingress: false,
+      ConfigFrom: { Network: '' },
+      ConfigOnly: false,
+      Containers: null,
+      Options: null,
+      Labels: null,
+    })),
+  };
+}
+
+/** Returns the mounted folders that a plain Linux machine lacks. */
+export const nonSystemFolders = (config: ComposeConfig): string[] =>
+  foldersOf(config).filter((folder) => !systemPath.test(folder));
+
+/** Returns the host folders that services mount, directly or through bind volumes. */
+export function foldersOf(config: ComposeConfig): string[] {
+  const sources = Object.values(config.services).flatMap(({ volumes = [] }) =>
+    volumes.flatMap(({ type, source }) => (type === 'bind' && source ? [source] : [])),
+  );
+  const bound = mountsOf(config).flatMap(({ o, device }) => (/(^|,)r?bind(,|$)/.test(o) ? [device] : []));
+  return [...new Set([...sources, ...bound])].sort();
+}
+
+/** Returns the mount options of local volumes that refer to a folder or file server. */
+const mountsOf = ({ volumes }: ComposeConfig) =>
+  Object.values(volumes).flatMap(({ driver = 'local', driver_opts: { type = '', o = '', device = '' } = {} }) =>
+    driver === 'local' && device !== '' ? [{ type, o, device }] : [],
+  );
+
+const sharesOf = (config: ComposeConfig): string[] =>
+  mountsOf(config).flatMap(({ type, o, device }) => {
+    const [, host = '', path = ''] = /^(?:\/\/)?([^:/]*):?(\/.*)$/.exec(device) ?? [];
+    const server = /(?:^|,)addr=([^,]+)/.exec(o)?.[1] ?? host;
+    return /^(?:nfs|cifs)/.test(type) ? [`# ${server} shares ${path} by ${type}`] : [];
+  });

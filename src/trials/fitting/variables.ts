@@ -1,0 +1,200 @@
+import type { Lookup } from '../../stack/compose/template';
+import { variablesIn } from '../../stack/compose/template';
+import type { Path, YamlValue } from '../../stack/yaml/values';
+import { isList, isMap } from '../../stack/yaml/values';
+
+export interface OpenVariable {
+  readonly name: string;
+  /** True if the files require a value (`${NAME:?why}`). Other unset variables expand to nothing. */
+  readonly isRequired: boolean;
+  /** An example value that makes the files valid. */
+  readonly example: string;
+}
+
+interface Use {
+  readonly path: Path;
+  /** The port that the service's health check connects to. */
+  readonly checked?: string | undefined;
+  readonly before: string;
+  readonly after: string;
+}
+
+/** Returns the variables with neither a value nor a default, in file order. */
+export function openVariables(files: readonly YamlValue[], lookup: Lookup): OpenVariable[] {
+  const found = new Map<string, { isRequired: boolean; uses: Use[] }>();
+  const note = (name: string, isRequired: boolean, use: Use): void => {
+    const entry = found.get(name) ?? { isRequired, uses: [] };
+    found.set(name, entry);
+    entry.isRequired ||= isRequired;
+    entry.uses.push(use);
+  };
+  const look = (value: YamlValue, path: Path): void => {
+    if (isList(value)) for (const [index, item] of value.entries()) look(item, [...path, index]);
+    else if (isMap(value)) for (const [key, item] of Object.entries(value)) look(item, [...path, key]);
+    const [section, , key, name] = path;
+    if (section === 'services' && key === 'environment' && path.length === 4) {
+      // An `environment` entry without a value takes it from the shell.
+      const item = typeof value === 'string' ? value : '';
+      const alone = typeof name === 'number' ? item : value === null ? String(name) : '';
+      if (/^\w+$/.test(alone) && lookup(alone) === undefined) note(alone, false, { path, before: '', after: '' });
+    }
+    if (typeof value !== 'string' || !value.includes('$')) return;
+    for (const { name, start, end, fallback } of variablesIn(value)) {
+      const isRequired = /^\$\{?\w+:?\?/.test(value.slice(start, end));
+      const given = lookup(name);
+      if (fallback !== undefined || (isRequired ? given : given !== undefined)) continue;
+      note(name, isRequired, { path, before: value.slice(0, start), after: value.slice(end) });
+    }
+  };
+  for (const file of files) look(file, []);
+  for (const { uses } of found.values())
+    for (const [index, use] of uses.entries()) uses[index] = { ...use, checked: checkedPort(files, use.path) };
+  let unused = 100;
+  return [...found].map(([name, { isRequired, uses }]) => {
+    const examples = uses.map((use) => exampleFor(name, use, () => unused++));
+    // Prefer the example of the most restricted use: a port or size is also valid in a path or name.
+    const bound = examples.filter(({ isBound }) => isBound);
+    const { text } = bound.find(({ isFree }) => !isFree) ?? bound[0] ?? examples[0]!;
+    return { name, isRequired, example: text };
+  });
+}
+
+type NextNumber = () => number;
+type Example = string | ((use: Use, word: string, unused: NextNumber) => string | undefined);
+
+/** Example values for fields that don't accept arbitrary text, by path. The first match wins. */
+const examplesByPath: readonly (readonly [place: RegExp, example: Example])[] = [
+  [/^version$/, '3.8'],
+  [
+    /\/(external|internal|attachable|init|privileged|read_only|stdin_open|tty|nocopy|disable|create_host_path)$/,
+    'false',
+  ],
+  [/^networks\/[^/]+\/driver$/, 'overlay'],
+  [/^networks\/.*\/ipam\/driver$/, 'default'],
+  [/^networks\/.*\/subnet$/, subnet],
+  [/^services\/[^/]+\/image$/, image],
+  [/\/(ports|expose)\/\d+$/, port],
+  [
+    /\/(published|target)$/,
+    (use, word, unused) => (use.path[2] === 'ports' ? port(use, word, unused) : `/srv/${word}`),
+  ],
+  [/\/protocol$/, 'tcp'],
+  [/\/ports\/\d+\/mode$/, 'ingress'],
+  [/\/volumes\/\d+\/type$/, 'volume'],
+  [/\/volumes\/\d+(\/source)?$/, ({ before }, word) => (before === '' || before.endsWith(':') ? `/srv/${word}` : word)],
+  [/^services\/[^/]+\/working_dir$/, (_, word) => `/srv/${word}`],
+  [/\/(user|uid|gid)$/, '1000'],
+  [/\/(configs|secrets)\/\d+\/mode$/, '292'],
+  [/\/extra_hosts\/[^/]+$/, ({ before }, word) => (/[:=]$/.test(before) || before === '' ? '192.0.2.10' : word)],
+  [/\/dns(\/\d+)?$/, '192.0.2.53'],
+  [/\/ulimits\//, '65536'],
+  [/\/cap_(add|drop)\/\d+$/, 'NET_ADMIN'],
+  [/\/stop_signal$/, 'SIGTERM'],
+  [/^services\/[^/]+\/restart$/, 'always'],
+  [/^services\/[^/]+\/command$/, ({ before, after }) => (before + after === '' ? '' : undefined)],
+  [/\/endpoint_mode$/, 'vip'],
+  [/\/deploy\/mode$/, 'replicated'],
+  [/\/order$/, 'stop-first'],
+  [/\/failure_action$/, 'pause'],
+  [/\/condition$/, 'any'],
+  [/\/constraints\/\d+$/, constraint],
+  [/\/preferences\/.*$/, (_, word) => word],
+  [/\/memory$/, '512M'],
+  [/\/cpus$/, '0.5'],
+  [/\/(retries|replicas|parallelism|max_attempts|max_failure_ratio|max_replicas_per_node|pids|value)$/, '1'],
+  [/\/(delay|monitor|window|interval|timeout|start_period|start_interval|stop_grace_period)$/, '10s'],
+];
+
+/** Returns the port that follows `localhost` or a port option in a service's health check. */
+function checkedPort(files: readonly YamlValue[], [section, name]: Path): string | undefined {
+  if (section !== 'services' || name === undefined) return undefined;
+  for (const file of files) {
+    const services = isMap(file) ? file.services : undefined;
+    const service = isMap(services) ? services[name] : undefined;
+    const check = isMap(service) ? service.healthcheck : undefined;
+    const test = isMap(check) ? check.test : undefined;
+    const text = isList(test) ? test.join(' ') : String(test ?? '');
+    const port = /(?:(?:localhost|127\.0\.0\.1)[: ]|-p |--port[ =])(\d{2,5})\b/i.exec(text)?.[1];
+    if (port !== undefined) return port;
+  }
+  return undefined;
+}
+
+interface ChosenExample {
+  readonly text: string;
+  /** True if the field doesn't accept arbitrary text. */
+  readonly isBound: boolean;
+  /** True if the example derives from the variable's name, so that any other word would do. */
+  readonly isFree: boolean;
+}
+
+function exampleFor(name: string, use: Use, unused: NextNumber): ChosenExample {
+  const word =
+    name
+      .toLowerCase()
+      .replace(/[^a-z0-9]+/g, '-')
+      .replace(/^-|-$/g, '') || 'value';
+  const place = use.path.join('/');
+  const [, example] = examplesByPath.find(([pattern]) => pattern.test(place)) ?? [];
+  const text = typeof example === 'function' ? example(use, word, unused) : example;
+  if (text !== undefined) return { text, isBound: true, isFree: text.endsWith(word) };
+  return { text: use.path[0] === 'services' ? exampleByName(name, word) : word, isBound: false, isFree: true };
+}
+
+function image({ before, after }: Use, word: string): string {
+  if (before.endsWith('@')) return `sha256:${'0'.repeat(64)}`;
+  if (before.endsWith(':') || /tag|version/.test(word)) return 'latest';
+  return before === '' && after.startsWith('/') ? 'registry.example.com' : word;
+}
+
+function port({ path, before, after, checked }: Use, _: string, unused: NextNumber): string {
+  if (before.endsWith('/')) return 'tcp';
+  // A variable that precedes two ports is an IP address.
+  const isAddress = path[2] === 'ports' && before === '' && /^:(\$\{[^}]*\}|[^:])*:/.test(after);
+  return isAddress ? '0.0.0.0' : (checked ?? String(8_000 + unused()));
+}
+
+/** Returns the missing octets and prefix length of a subnet. */
+function subnet({ before, after }: Use, _: string, unused: NextNumber): string {
+  const others = (before + after.split('/')[0]).match(/\$\{[^}]*\}|\$\w+|\d+/g)?.length ?? 0;
+  const numbers = ['10', '200', String(unused())];
+  if (others > 0) return numbers.slice(others - 1).join('.');
+  return `${numbers.join('.')}.0${after.startsWith('/') ? '' : '/24'}`;
+}
+
+/** Returns an example value that suits the constraint's key. */
+function constraint({ before, after }: Use, word: string): string {
+  if (before + after === '') return 'node.platform.os==linux';
+  const key = /^\s*([\w.]+)\s*[=!]=\s*$/.exec(before)?.[1] ?? '';
+  const known = {
+    'node.role': 'worker',
+    'node.ip': '192.0.2.1',
+    'node.platform.os': 'linux',
+    'node.platform.arch': 'x86_64',
+  };
+  return known[key as keyof typeof known] ?? word;
+}
+
+/** Typical values by variable name, for programs that validate them. The first match wins. */
+const examplesByName: readonly (readonly [name: RegExp, example: string])[] = [
+  [/^TZ$|time_?zone$/i, 'UTC'],
+  [/(^|_)P?[UG]ID$/i, '1000'],
+  [/port$/i, '8080'],
+  [/redis.*ur[il]$/i, 'redis://redis.example.com:6379'],
+  [/mongo.*ur[il]$/i, 'mongodb://mongo.example.com:27017/app'],
+  [/(rabbit|amqp|broker).*ur[il]$/i, 'amqp://user:changeme@rabbitmq.example.com:5672'],
+  [/mysql.*ur[il]$/i, 'mysql://user:changeme@mysql.example.com:3306/app'],
+  [/(database|postgres|(^|_)(db|pg)).*ur[il]$/i, 'postgres://user:changeme@postgres.example.com:5432/app'],
+  [/ur[il]$/i, 'http://example.com'],
+  [/pass|secret|token|key|salt/i, 'changeme'],
+  [/host|domain/i, 'example.com'],
+  [/(^|_)ip$/i, '192.0.2.10'],
+  [/mail/i, 'admin@example.com'],
+  [/(^|_)(env|environment)$/i, 'production'],
+  [/log_?level$/i, 'info'],
+  [/(^|_)(debug|enabled?|disabled?)$/i, 'false'],
+  [/(^|_)region$/i, 'us-east-1'],
+];
+
+const exampleByName = (name: string, word: string): string =>
+  examplesByName.find(([pattern]) => pattern.test(name))?.[1] ?? word;

@@ -1,0 +1,59 @@
+// Chooses the services and machines of the copy that gets a change.
+import type { Service, ServiceSpec } from '../../api';
+import { attachmentsOf, byID, isDown, isGlobal, isJob, isRunning } from '../../diagnosis/observation';
+import { isFailure } from '../../simulation/swarm/precedent';
+import type { ClusterView } from '../../stack/checks';
+import { machinesOf } from '../copy/machines';
+import type { TrialCluster } from '../copy/trial-cluster';
+import { servicesNear } from '../plan/neighbourhood';
+import type { WriteRequest } from './requests';
+import { subjectOf } from './requests';
+
+export interface Scope {
+  /** The swarm, without the services of a large one that the requests can't affect. */
+  readonly cluster: ClusterView;
+  readonly machines: ReturnType<typeof machinesOf>;
+  /** The services that the requests name or create, or that use a named node, secret or config. */
+  readonly names: ReadonlySet<string>;
+}
+
+export function scopeOf(whole: ClusterView, requests: readonly WriteRequest[]): Scope {
+  const { nodes = [], services = [], tasks = [] } = whole;
+  const subjects = new Set(requests.flatMap((request) => subjectOf(request).id ?? []));
+  const sent = requests.flatMap((request) =>
+    subjectOf(request).kind === 'services' && request.body ? (request.body as ServiceSpec) : [],
+  );
+  const changesNodes = nodes.some(({ ID }) => subjects.has(ID));
+  const placed = new Set(
+    tasks.flatMap(({ NodeID, ServiceID }) => ((NodeID ? subjects.has(NodeID) : changesNodes) ? ServiceID : [])),
+  );
+  const isReached = (service: Service): boolean => {
+    const { Secrets = [], Configs = [] } = service.Spec.TaskTemplate.ContainerSpec ?? {};
+    const ids = [service.ID, ...Secrets.map(({ SecretID }) => SecretID), ...Configs.map(({ ConfigID }) => ConfigID)];
+    return ids.some((id) => subjects.has(id)) || placed.has(service.ID) || (changesNodes && isGlobal(service));
+  };
+  const reached = services.filter(isReached);
+  const specs = [...sent, ...reached.flatMap(({ Spec, PreviousSpec }) => [Spec, PreviousSpec ?? Spec])];
+  const names = new Set(specs.map(({ Name }) => Name));
+  const networks = specs.flatMap((Spec) => attachmentsOf({ Spec } as Service).flatMap(({ Target }) => Target ?? []));
+  const cluster = servicesNear(whole, ({ Spec }) => names.has(Spec.Name), [...networks, ...subjects]);
+  // The API doesn't list a machine's folders, so the copy assumes them, and the forecast says so.
+  const mounts = specs.flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Mounts ?? []);
+  const folders = mounts.flatMap(({ Type = 'bind', Source }) => (Type === 'bind' && Source) || []);
+  // The trial reads the copy through its first manager, which therefore has to stay one.
+  const sorted = nodes.toSorted((a, b) => Number(subjects.has(a.ID)) - Number(subjects.has(b.ID)));
+  return { cluster, names, machines: machinesOf({ ...cluster, nodes: sorted }, { folders }) };
+}
+
+/** Names the reached services whose running tasks don't run in the copy, although they aren't known to fail. */
+export function uncopiedServices({ swarm: { store } }: TrialCluster, { cluster, names }: Scope): string[] {
+  const stranded = new Set(
+    cluster.tasks
+      ?.filter((task) => isRunning(task) && !isDown(byID(cluster.nodes, task.NodeID)))
+      .flatMap(({ ID, ServiceID }) => (store.get('task', ID)?.Status.State === 'running' ? [] : ServiceID)),
+  );
+  return (cluster.services ?? [])
+    .filter((service) => names.has(service.Spec.Name) && stranded.has(service.ID) && !isJob(service))
+    .map(({ Spec }) => Spec.Name)
+    .filter((name) => !store.named('service', name)?.Precedents?.some(isFailure));
+}

@@ -1,0 +1,68 @@
+// Tries a stack's connections before and after its deployment, and words the results for the plan.
+import { hiddenValue } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import type { Connection, TriedConnection } from '../connections/connection';
+import { inStack, tryBeforeChange } from '../connections/try-all';
+import { brokenOf, codesOf, connectionData, countsOf, isNewlyBroken, lineOf, sharedOf } from '../connections/words';
+import type { TrialCluster } from '../copy/trial-cluster';
+import type { PlanOptions } from './plan';
+
+export interface BrokenConnection extends Pick<TriedConnection, 'kind' | 'service' | 'host' | 'leadsTo' | 'question'> {
+  /** True if the deployment breaks the connection, or brings it in broken. */
+  readonly isNew: boolean;
+  /** The connection and the cause. */
+  readonly message: string;
+  readonly fix: string;
+  /** The codes with which `check` reports the same trouble. */
+  readonly codes: readonly string[];
+  /** The place of that report, as `file:line`. */
+  readonly place?: string;
+}
+
+export interface PlannedConnections {
+  /** All connections that start or end in the stack, with their results after the deployment and `before` it. */
+  readonly connections?: readonly ReturnType<typeof connectionData>[];
+  /** The failing connections, each trouble once. The new ones come first. */
+  readonly brokenConnections?: readonly BrokenConnection[];
+  /** The names that lead to several services, and a line that counts the connections which don't fail. */
+  readonly connectionNotes?: readonly string[];
+}
+
+/** Tries the connections now. The returned function tries them again and may advance the clock, so call it last. */
+export async function watchConnections(
+  trial: TrialCluster,
+  { stack, cluster }: Pick<PlanOptions, 'stack' | 'cluster'>,
+  words: (message: Message) => string,
+): Promise<() => Promise<PlannedConnections>> {
+  const variables = new Map(cluster?.services?.map(({ Spec }) => [Spec.Name, Spec.TaskTemplate.ContainerSpec?.Env]));
+  // The copy fills a hidden variable from the files, so it says nothing about the name that runs now.
+  const isHidden = ({ service, declaredAt, host }: Connection) =>
+    variables
+      .get(service)
+      ?.some(
+        (pair) =>
+          pair.startsWith(`${declaredAt}=`) && pair.includes(hiddenValue) && !pair.includes(host, declaredAt.length),
+      ) ?? false;
+  const tryAgain = await tryBeforeChange(trial, inStack(stack), isHidden);
+  return async () => {
+    const tried = await tryAgain();
+    return {
+      connections: tried.map((connection) => connectionData(connection, words)),
+      brokenConnections: brokenOf(tried).map((broken) => {
+        const { kind, service, host, leadsTo, fix, question } = broken;
+        const texts = { message: words(lineOf(broken)), fix: fix ? words(fix) : '' };
+        return {
+          kind,
+          service,
+          host,
+          leadsTo,
+          isNew: isNewlyBroken(broken),
+          ...texts,
+          codes: codesOf(broken),
+          question,
+        };
+      }),
+      connectionNotes: [...sharedOf(tried).map(lineOf), countsOf(tried) ?? []].flat().map(words),
+    };
+  };
+}

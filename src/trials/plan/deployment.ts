@@ -1,0 +1,229 @@
+// The result of deploying a stack to a swarm's copy, with the specs that Docker would send to the original.
+import type { ContainerSpec, Mount, PortConfig, Service, ServiceSpec, TaskSpec } from '../../api';
+import { isJob } from '../../diagnosis/observation';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import type { Precedent } from '../../simulation/swarm/precedent';
+import { isFailure, precedentOf } from '../../simulation/swarm/precedent';
+import { namesByID } from '../../stack/compare/compare-stack';
+import { minimalUpdateSpec } from '../../stack/compare/minimal-update-spec';
+import { imageLabel } from '../../stack/convert/namespace';
+import { deployStack } from '../../stack/deploy/deploy';
+import { pinImage, taggedImage, withDigest, withTag } from '../../stack/deploy/image';
+import type { TrialCluster } from '../copy/trial-cluster';
+import type { Guess } from './guesses';
+import { movedPorts } from './moved-ports';
+import type { PlanOptions } from './plan';
+
+export interface TrialDeployment {
+  readonly refusal?: string;
+  /** Reasons for replacing tasks that the files don't show, by service name. */
+  readonly reasons: ReadonlyMap<string, Message>;
+  /** The specs of the services that were created or updated, by name. */
+  readonly sent: ReadonlyMap<string, ServiceSpec>;
+}
+
+export const imageOf = (task: TaskSpec | undefined): string => task?.ContainerSpec?.Image ?? '';
+const withoutDigest = (image: string) => image.replace(/@.*/, '');
+
+/** True if Docker would query the registry for a service's image. */
+export const queriesRegistry = (
+  { resolveImage = 'always' }: PlanOptions,
+  image: string,
+  stored?: ServiceSpec,
+): boolean => resolveImage === 'always' || (resolveImage === 'changed' && image !== stored?.Labels?.[imageLabel]);
+
+/** Deploys the stack in the trial. `staying` names the services whose specs already match the files. */
+export async function deploy(
+  trial: TrialCluster,
+  options: PlanOptions,
+  staying: ReadonlySet<string>,
+  guesses: readonly Guess[],
+): Promise<TrialDeployment> {
+  const { stack, loaded, prune, read, signal, cluster } = options;
+  const { client } = trial;
+  const reasons = new Map<string, Message>();
+  const sent = new Map<string, ServiceSpec>();
+  const names = namesByID({ networks: await client.networks.list(), configs: await client.configs.list() });
+  const finish = async (wanted: ServiceSpec, service?: Service): Promise<ServiceSpec | undefined> => {
+    const { Name } = wanted;
+    const image = taggedImage(imageOf(wanted.TaskTemplate));
+    const resolved = await resolve(trial, options, wanted, service);
+    if (!service) {
+      sent.set(Name, wanted);
+      return resolved;
+    }
+    const stored = service.Spec;
+    let spec = withImageOf(
+      resolved.TaskTemplate,
+      staying.has(Name) ? stored : minimalUpdateSpec(stored, wanted, names),
+    );
+    const [was, is] = [imageOf(stored.TaskTemplate), imageOf(spec.TaskTemplate)];
+    const isOver = (service.UpdateStatus?.State ?? 'completed') === 'completed';
+    const part = cluster?.tasks && !trial.isExact ? rewrittenPart(stored, wanted, names) : undefined;
+    if (was !== is && withoutDigest(was) === image && is.includes('@')) {
+      reasons.set(Name, say('the tag now has the digest {0}', is.replace(/.*@(.{19}).*/, '$1')));
+    } else if (was !== is && withoutDigest(was) === is && queriesRegistry(options, image, stored)) {
+      const answer = options.registry?.get(image);
+      const isPrivate =
+        (answer?.kind === 'found' && answer.needsLogin) || (answer?.kind === 'unknown' && answer.isDenied);
+      reasons.set(
+        Name,
+        isPrivate
+          ? say('without --with-registry-auth, Docker gets no digest for this private image, and drops the present one')
+          : say('Docker gets no digest for the image, and drops the present one'),
+      );
+    } else if (part && sameSpec({ ...spec.TaskTemplate, Placement: {} }, { ...stored.TaskTemplate, Placement: {} })) {
+      reasons.set(Name, say('the swarm has "{0}" in another form or order, which Docker takes for a change', part));
+      spec = { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: (spec.TaskTemplate.ForceUpdate ?? 0) + 1 } };
+    } else if (isJob(service)) reasons.set(Name, say('a job runs again with each deployment'));
+    else if (staying.has(Name) && was === is) {
+      if (isOver && !trial.swarm.store.get('service', service.ID)?.Precedents) return undefined;
+      if (!isOver) reasons.set(Name, say('its unfinished update goes on'));
+    }
+    sent.set(Name, wanted);
+    return spec;
+  };
+  const silent = () => {};
+  // Docker deploys services in random order, so try the worst order, in which a moved port is still in use.
+  const { services } = loaded.config;
+  const taker = movedPorts(options)[0]?.to;
+  const refusal = await deployStack(
+    client,
+    { ...loaded.config, services: { ...(taker !== undefined && { [taker]: services[taker]! }), ...services } },
+    { stack, prune, finish, createsFolders: trial.isExact ? false : undefined },
+    { read, out: silent, err: silent, signal },
+  ).then(
+    () => undefined,
+    (error: Error) => error.message,
+  );
+  if (!trial.isExact) for (const spec of sent.values()) addPrecedents(trial, options, spec, guesses);
+  return { refusal, reasons, sent };
+}
+
+/**
+ * Adds the digest and platforms that the spec would get. Without a registry answer, assumes that the tag hasn't moved.
+ */
+async function resolve(
+  trial: TrialCluster,
+  options: PlanOptions,
+  given: ServiceSpec,
+  service?: Service,
+): Promise<ServiceSpec> {
+  const spec = withTag(given);
+  const [written, image] = [imageOf(given.TaskTemplate), imageOf(spec.TaskTemplate)];
+  const stored = service?.Spec;
+  const answer = options.registry?.get(image);
+  if (answer?.kind === 'found' || answer?.kind === 'local') trial.provideImage(image);
+  if (!queriesRegistry(options, written, stored))
+    return stored?.Labels?.[imageLabel] === written ? withImageOf(stored.TaskTemplate, spec) : spec;
+  if (answer?.kind === 'found') {
+    if (answer.needsLogin && !options.withRegistryAuth) return spec;
+    const result = withDigest(spec, answer.found);
+    trial.provideImage(imageOf(result.TaskTemplate));
+    return result;
+  }
+  if (answer && (answer.kind !== 'unknown' || (answer.isDenied && !options.withRegistryAuth))) return spec;
+  const tasks = service ? [...trial.swarm.store.tasksOfService(service.ID).values()] : [];
+  const known = [stored?.TaskTemplate, ...tasks.map(({ Spec }) => Spec), service?.PreviousSpec?.TaskTemplate].find(
+    (task) => task && [imageOf(task), withoutDigest(imageOf(task))].map(taggedImage).includes(image),
+  );
+  return known && !trial.isExact ? withImageOf(known, spec) : (await pinImage(trial.client, spec)).spec;
+}
+
+function withImageOf(other: TaskSpec, spec: ServiceSpec): ServiceSpec {
+  const { ContainerSpec, Placement } = spec.TaskTemplate;
+  const Platforms = other.Placement?.Platforms;
+  const TaskTemplate = {
+    ...spec.TaskTemplate,
+    ContainerSpec: { ...ContainerSpec, Image: imageOf(other) },
+    ...(!sameSpec(Platforms, Placement?.Platforms) && { Placement: { ...Placement, Platforms } }),
+  };
+  return { ...spec, TaskTemplate };
+}
+
+/**
+ * Returns a field that is equivalent in both specs but that SwarmKit sees as changed, because it distinguishes empty
+ * from absent and respects order. `docker service update` leaves such fields behind.
+ */
+function rewrittenPart(
+  stored: ServiceSpec,
+  wanted: ServiceSpec,
+  names: ReadonlyMap<string, string>,
+): string | undefined {
+  const formOf = ({ TaskTemplate: task, EndpointSpec }: ServiceSpec): Readonly<Record<string, unknown>> => ({
+    resources: [!task.Resources?.Limits, !task.Resources?.Reservations],
+    restart_policy: !task.RestartPolicy,
+    dns: !task.ContainerSpec?.DNSConfig,
+    healthcheck: !task.ContainerSpec?.Healthcheck,
+    stop_grace_period: task.ContainerSpec?.StopGracePeriod,
+    networks: task.Networks?.map(({ Target = '' }) => names.get(Target) ?? Target).filter(
+      (network) => !/^(host|bridge|[a-z0-9]{25})$/.test(network),
+    ),
+    secrets: task.ContainerSpec?.Secrets?.map(({ SecretName }) => SecretName),
+    configs: task.ContainerSpec?.Configs?.map(({ ConfigName }) => ConfigName),
+    ports: EndpointSpec?.Ports?.map(({ PublishedPort = 0 }) => PublishedPort),
+  });
+  const [storedForm, other] = [formOf(stored), formOf(wanted)];
+  const sorted = (part: unknown) => [part].flat().sort();
+  // Different ports are a real change, which the files already show.
+  if (!sameSpec(sorted(storedForm.ports), sorted(other.ports))) return undefined;
+  return Object.keys(storedForm).find((part) => !sameSpec(storedForm[part], other[part]));
+}
+
+/** Returns the mount whose files the health check reads. */
+export function healthCheckMount({ Healthcheck, Mounts = [], Dir = '/' }: ContainerSpec = {}): Mount | undefined {
+  const words = (Healthcheck?.Test ?? []).slice(1).flatMap((text) => text.split(/[\s"'=<>;&|()]+/));
+  const readsFiles = words.some((word) => /^(test|\[|cat|grep|ls|stat|find)$/.test(word));
+  const paths = [...words, ...(readsFiles ? [Dir] : [])];
+  return Mounts.find(
+    ({ Type, Source, Target = '' }) =>
+      Type !== 'tmpfs' && Source && paths.some((path) => `${path}/`.startsWith(Target.replace(/\/*$/, '/'))),
+  );
+}
+
+export const portHolder = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanOptions['cluster']) =>
+  cluster?.manager?.ports?.find(({ port, protocol }) => port === PublishedPort && protocol === (Protocol || 'tcp'));
+
+/** Adds precedents (known outcomes) for a service's new tasks before any of them starts. */
+function addPrecedents(
+  trial: TrialCluster,
+  { cluster, registry, withRegistryAuth }: PlanOptions,
+  { Name: name, TaskTemplate }: ServiceSpec,
+  guesses: readonly Guess[],
+): void {
+  const image = taggedImage(imageOf(TaskTemplate));
+  const service = trial.swarm.store.named('service', name);
+  if (!service) return;
+  const { TaskTemplate: Spec, EndpointSpec } = service.Spec;
+  const task = { Spec, Endpoint: { Spec: EndpointSpec }, NodeID: cluster?.manager?.nodeID };
+  const answer = registry?.get(image);
+  const known = service.Precedents ?? [];
+  const canPull = answer?.kind === 'found' && withRegistryAuth;
+  const all: Precedent[] = known.filter(
+    (precedent) => isFailure(precedent) && !(canPull && precedent.Kind === 'rejected' && precedent.When.Image),
+  );
+  if (answer?.kind === 'missing' && imageOf(Spec) === image)
+    all.push(precedentOf(task, ['Image'], { Kind: 'rejected', Err: `No such image: ${imageOf(Spec)}` }));
+  for (const port of EndpointSpec?.Ports ?? []) {
+    const held = portHolder(port, cluster);
+    if (port.PublishMode !== 'host' || !held) continue;
+    const Err = `Bind for 0.0.0.0:${held.port} failed: port is already allocated by the container ${held.container}`;
+    all.push(precedentOf(task, ['Ports', 'NodeID'], { Kind: 'failed', Err }));
+  }
+  // If the simulation misjudged the current containers, its verdict on the new ones isn't trusted either.
+  const standIns = known.filter((precedent) => !isFailure(precedent));
+  const own = guesses.filter((guess) => guess.service === name);
+  const kinds = [
+    ...standIns.map(({ Kind }) => Kind),
+    ...own.map(({ kind }) => kind),
+    healthCheckMount(Spec.ContainerSpec) && 'healthy',
+  ];
+  const Kind = (['runs', 'healthy', 'starts'] as const).find((kind) => kinds.includes(kind));
+  const Waived = own.flatMap(({ waives }) => waives ?? []);
+  if (Kind) all.push(precedentOf(task, ['ContainerSpec', 'LogDriver'], { Kind, Waived }));
+  // Keep the old precedents too, because a rollback starts the old spec again.
+  all.push(...standIns.map((precedent) => ({ ...precedent, When: {} })));
+  if (all.length + known.length > 0) trial.changePrecedents(name, () => all);
+}

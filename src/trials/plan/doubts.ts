@@ -1,0 +1,336 @@
+// Lists the assumptions behind a plan's verdict, shown under "Not checked".
+
+import type { Node } from '../../api';
+import { hostnameOf, shortList, verbatim } from '../../diagnosis/finding';
+import { isJob } from '../../diagnosis/observation';
+import { replicasOf } from '../../diagnosis/slots';
+import { withoutCredentials } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import { isFailure } from '../../simulation/swarm/precedent';
+import { sharedFolder } from '../../stack/checks/rules/local-data';
+import { scopedName } from '../../stack/convert/namespace';
+import { taggedImage } from '../../stack/deploy/image';
+import { mayComplete } from '../copy/failures';
+import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
+import type { ChangedService, Evidence, TrialService } from './evidence';
+import { distinctSpecs, nodesFor, openRisks } from './evidence';
+import { isRaised, settingsOf, universalPath } from './fields';
+import { dataMountsOf, isLocalVolume } from './left-data';
+import type { PlanOptions } from './plan';
+import { mentions } from './risky-changes';
+
+/**
+ * An unverified assumption. A specific doubt concerns this deployment; a standing doubt applies to most deployments and
+ * gets one line per code.
+ */
+export interface Doubt<Text = Message> {
+  readonly kind: 'specific' | 'standing';
+  readonly code: string;
+  readonly services: readonly string[];
+  readonly message: Text;
+}
+
+export const specific = (code: string, service: string, message: Message): Doubt => ({
+  kind: 'specific',
+  code,
+  services: [service],
+  message,
+});
+
+const standing = (code: string, services: readonly Pick<TrialService, 'name'>[], message: Message): Doubt => ({
+  kind: 'standing',
+  code,
+  services: services.map(({ name }) => name),
+  message,
+});
+
+const maxNames = 12;
+const namesOf = (services: readonly TrialService[]) => shortList(services.map(({ name }) => name));
+const imagesOf = (services: readonly TrialService[]) =>
+  shortList(
+    services.map(({ image }) => taggedImage(image)),
+    maxNames,
+  );
+const hostnamesOf = (nodes: readonly Node[]) => shortList(nodes.map(hostnameOf).sort());
+
+/** Yields the doubts about the tried services. `unknown` lists the images without a description. */
+export function* doubtsOf(
+  options: PlanOptions,
+  services: readonly TrialService[],
+  evidence: Evidence,
+  unknown: readonly string[],
+): Generator<Doubt> {
+  const { cluster, state } = options;
+  const starting = services.filter(({ starts }) => starts);
+  for (const service of starting) {
+    const { name, after, rollout } = service;
+    if (isJob(after) && rollout!.capacity.at(-1)!.running > 0)
+      yield specific('job', name, say('whether the job {0} completes', name));
+    if (state) continue;
+    yield* settingDoubts(service, options, evidence, unknown.includes(service.image));
+    yield* portDoubts(service, options);
+    yield* writerDoubts(service, options, rollout!.updates.length > 0);
+    if (unknown.includes(service.image)) yield* targetPortDoubts(service);
+    if (after.Precedents?.some(isFailure) && !rollout!.tasks.some(({ error }) => error))
+      yield specific(
+        'earlier-failure',
+        name,
+        say('whether the new tasks of {0} avoid the failure that its tasks had in the swarm', name),
+      );
+  }
+  const isReal = cluster && !state;
+  // Scaling up a spec that already runs needs no assumption.
+  const programs = starting.filter(
+    ({ image, before, rollout }) =>
+      (isReal || unknown.includes(image)) && (!before || rollout!.updates.length > 0 || rollout!.before === 0),
+  );
+  if (programs.length > 0)
+    yield standing(
+      'programs',
+      programs,
+      say('whether the programs of {0} work: the simulation only imitates {1}', namesOf(programs), imagesOf(programs)),
+    );
+  if (!isReal) return;
+  yield* imageDoubts(options, services);
+  yield* contentDoubts(options);
+  for (const { name, before, running } of cluster.lacksHistory ? services : []) {
+    if (
+      before &&
+      !isJob(before) &&
+      (running.length < replicasOf(before) || /paused|rollback/.test(before.UpdateStatus?.State ?? ''))
+    )
+      yield specific(
+        'history',
+        name,
+        say('why tasks of {0} failed or ended: the snapshot has no ended tasks, so take a new one', name),
+      );
+  }
+}
+
+/** Yields doubts about settings that depend on a node or a program, unless a running task proves that they work. */
+export function* settingDoubts(
+  { name, image, before, running, wanted }: ChangedService,
+  { cluster, showValues }: Pick<PlanOptions, 'cluster' | 'showValues'>,
+  evidence: Evidence,
+  isUnknown: boolean,
+): Generator<Doubt> {
+  const nodes = nodesFor(wanted, cluster);
+  yield* healthMountDoubts({ name, running, wanted }, nodes);
+  const settings = settingsOf(wanted.TaskTemplate);
+  const shown = showValues || settings.length === 0 ? settings : settingsOf(withoutCredentials(wanted).TaskTemplate);
+  // A job has no running task to prove its settings. If its last run failed, the copy knows that.
+  const hasEnded = before !== undefined && running.length === 0 && mayComplete(before);
+  const current = (hasEnded ? [before.Spec.TaskTemplate] : distinctSpecs(running)).flatMap(settingsOf);
+  const present = new Set(current.map(({ text }) => text));
+  const oldNodes = before ? nodesFor(before.Spec, cluster) : [];
+  const risks = openRisks({ before, running, wanted });
+  const ofProgram = risks.flatMap((risk) => risk.with ?? []);
+  const ofNodes: string[] = [];
+  const unproven = new Set<Node>();
+  for (const [index, setting] of settings.entries()) {
+    if (current.some((old) => isRaised(old, setting))) continue;
+    const { on, key, text } = setting;
+    const proven = evidence.get(key);
+    const whole = shown[index]?.text ?? '';
+    const short = whole.length > 100 ? `${whole.slice(0, 100)}…` : whole;
+    if (on === 'program') {
+      if (!proven && !present.has(text) && (cluster || isUnknown)) ofProgram.push(short);
+      continue;
+    }
+    const isUnchanged =
+      on === 'node' && (hasEnded || running.some(({ NodeID }) => proven?.has(NodeID))) && present.has(text);
+    const open = nodes.filter((node) => !proven?.has(node.ID) && !(isUnchanged && oldNodes.includes(node)));
+    // Without a swarm, the assumed commands already cover folders and volumes.
+    if (cluster?.nodes ? open.length === 0 : on === 'place' && !cluster) continue;
+    ofNodes.push(short);
+    for (const node of open) unproven.add(node);
+  }
+  if (ofProgram.length > 0)
+    yield specific(
+      'program-settings',
+      name,
+      say('whether {0} ({1}) works with {2}', name, image, ofProgram.join('; ')),
+    );
+  const removed = risks.flatMap((risk) => risk.without ?? []);
+  if (removed.length > 0)
+    yield specific(
+      'removed-settings',
+      name,
+      say('whether {0} ({1}) works without {2}', name, image, removed.join('; ')),
+    );
+  if (ofNodes.length === 0) return;
+  yield specific(
+    'node-settings',
+    name,
+    unproven.size > 0
+      ? say('whether {0} can start on {1} with {2}', name, hostnamesOf([...unproven]), ofNodes.join('; '))
+      : say('whether the nodes can start {0} with {1}', name, ofNodes.join('; ')),
+  );
+}
+
+/** Yields a doubt about a health check that reads a mount, unless it passes with that mount on each of the `nodes`. */
+function* healthMountDoubts(
+  { name, running, wanted }: Pick<ChangedService, 'name' | 'running' | 'wanted'>,
+  nodes: readonly Node[],
+): Generator<Doubt> {
+  const container = wanted.TaskTemplate.ContainerSpec;
+  const mount = healthCheckMount(container);
+  if (!mount) return;
+  const passing = running.filter(
+    ({ Spec: { ContainerSpec: old } }) =>
+      sameSpec(old?.Healthcheck?.Test, container?.Healthcheck?.Test) && healthCheckMount(old)?.Source === mount.Source,
+  );
+  const proven = new Set(passing.map(({ NodeID }) => NodeID));
+  if (nodes.length > 0 && nodes.every(({ ID }) => proven.has(ID))) return;
+  yield specific(
+    'health-check',
+    name,
+    say('whether the health check of {0} passes: it reads {1} in {2}', name, mount.Target!, mount.Source!),
+  );
+}
+
+/** Yields doubts about host ports, because a manager reports only its own containers' ports. */
+export function* portDoubts(
+  { name, before, wanted, running }: ChangedService,
+  { cluster }: Pick<PlanOptions, 'cluster'>,
+): Generator<Doubt> {
+  for (const port of wanted.EndpointSpec?.Ports ?? []) {
+    if (port.PublishMode !== 'host' || !port.PublishedPort) continue;
+    const holders = before?.Spec.EndpointSpec?.Ports?.some((old) => sameSpec(old, port)) ? running : [];
+    const known = new Set([cluster?.manager?.ports && cluster.manager.nodeID, ...holders.map(({ NodeID }) => NodeID)]);
+    const others = nodesFor(wanted, cluster).filter(({ ID }) => !known.has(ID));
+    if (others.length > 0)
+      yield specific(
+        'host-port',
+        name,
+        say('whether the host port {0} of {1} is free on {2}', port.PublishedPort, name, hostnamesOf(others)),
+      );
+  }
+}
+
+/** Yields a doubt for each published port that now leads to a port which the program was never told about. */
+export function* targetPortDoubts({ name, before, wanted }: ChangedService): Generator<Doubt> {
+  const old = before?.Spec.EndpointSpec?.Ports ?? [];
+  for (const { PublishedPort, TargetPort } of wanted.EndpointSpec?.Ports ?? []) {
+    const isMoved =
+      old.some((port) => port.PublishedPort === PublishedPort) && !old.some((port) => port.TargetPort === TargetPort);
+    if (isMoved && !mentions(wanted.TaskTemplate.ContainerSpec ?? {}, String(TargetPort)))
+      yield specific('target-port', name, say('whether {0} listens on the port {1}', name, TargetPort ?? 0));
+  }
+}
+
+/** Yields a doubt if two tasks may write to the same files of a node for the first time, as a database doesn't allow. */
+export function* writerDoubts(
+  { name, before, running, wanted }: ChangedService,
+  { cluster }: Pick<PlanOptions, 'cluster'>,
+  isReplaced: boolean,
+): Generator<Doubt> {
+  const isAlone = wanted.TaskTemplate.Placement?.MaxReplicas === 1;
+  const sharesNode = new Set(running.map(({ NodeID }) => NodeID)).size < running.length;
+  if (!before || !cluster || running.length === 0 || isAlone || sharesNode) return;
+  const overlaps = isReplaced && wanted.UpdateConfig?.Order === 'start-first';
+  const replicas = wanted.Mode?.Replicated?.Replicas ?? 0;
+  const isCrowded = replicas > replicasOf(before) && replicas > nodesFor(wanted, cluster).length;
+  if (!overlaps && !isCrowded) return;
+  const shared = dataMountsOf(wanted.TaskTemplate).filter((mount) => {
+    const { Type, Source, Target = '', ReadOnly } = mount;
+    // The old and the new task of a slot differ only in their ID and name.
+    if (!Source || ReadOnly || (overlaps ? /\.Task\.(ID|Name)/ : /\.Task\./).test(Source)) return false;
+    if (Type === 'volume') return isLocalVolume(mount, cluster);
+    return !universalPath.test(Source) && !sharedFolder.test(Source) && !/^\/etc\/|\.\w+$/.test(Target);
+  });
+  if (shared.length === 0) return;
+  const sources = shortList(shared.map(({ Source }) => Source!));
+  yield specific(
+    'shared-data',
+    name,
+    overlaps
+      ? say(
+          'whether the new task of {0} can use {1} while the old one still does, which start-first requires',
+          name,
+          sources,
+        )
+      : say('whether two tasks of {0} can use {1} on one node', name, sources),
+  );
+}
+
+function* imageDoubts(options: PlanOptions, services: readonly TrialService[]): Generator<Doubt> {
+  const [present, added]: TrialService[][] = [[], []];
+  let why: string | undefined;
+  for (const service of services) {
+    const { name, before, starts } = service;
+    const image = taggedImage(service.image);
+    const answer = options.registry?.get(image);
+    const isPresent = imageOf(before?.Spec.TaskTemplate).replace(/@.*/, '') === image.replace(/@.*/, '');
+    if (starts && answer?.kind === 'local')
+      yield specific('local-image', name, say('whether each node has {0} for {1}: its registry doesn’t', image, name));
+    if (starts && answer?.kind === 'found' && answer.needsLogin && !options.withRegistryAuth)
+      yield specific('private-image', name, say('whether the nodes have a login to pull {0} for {1}', image, name));
+    if (answer && answer.kind !== 'unknown') continue;
+    if (isPresent && !image.includes('@')) {
+      if (!queriesRegistry(options, service.image, before?.Spec) || (answer?.isDenied && !options.withRegistryAuth))
+        continue;
+      present!.push(service);
+      why ??= answer?.why;
+    } else if (!starts || imageOf(before?.Spec.TaskTemplate) === image) continue;
+    else if (answer)
+      yield specific(
+        'new-image',
+        name,
+        say('whether the registry has {0} for {1}: it answered "{2}"', image, name, answer.why),
+      );
+    else added!.push(service);
+  }
+  if (added!.length > 0)
+    yield standing(
+      'new-images',
+      added!,
+      say('whether the registry has {0}, for the platforms of the nodes', imagesOf(added!)),
+    );
+  if (present!.length === 0) return;
+  const moved = say('whether a tag has moved in its registry, which replaces its tasks: {0}', imagesOf(present!));
+  yield standing('moved-tags', present!, why ? say('{0} (the registry gave no answer: {1})', [moved], why) : moved);
+}
+
+function* contentDoubts({ stack, loaded, cluster }: PlanOptions): Generator<Doubt> {
+  const unread = (['secrets', 'configs'] as const).flatMap((kind) => {
+    const present = new Map(cluster?.[kind]?.map(({ Spec }) => [Spec.Name, Spec]));
+    return Object.entries(loaded.config[kind]).flatMap(([key, { external, file, name = scopedName(stack, key) }]) => {
+      if (external || !file || !present.has(name)) return [];
+      if (kind === 'secrets') return `secret ${name}`;
+      return present.get(name)!.Data === undefined && !cluster?.fingerprints?.[name] ? `config ${name}` : [];
+    });
+  });
+  if (unread.length > 0)
+    yield standing(
+      'contents',
+      [],
+      say('whether a file differs from its {0}: Docker then refuses the deployment', shortList(unread, maxNames)),
+    );
+}
+
+/** Returns a doubt about the values that a snapshot hides. `hidden` names them by service. */
+export function hiddenValueDoubts(hidden: ReadonlyMap<string, string>): Doubt[] {
+  const values = [...hidden].slice(0, maxNames).map(([service, names]) => verbatim(`${names} (${service})`));
+  const services = [...hidden.keys()].map((name) => ({ name }));
+  if (hidden.size > maxNames) values.push(say('and {0} more', hidden.size - maxNames));
+  const message = say('whether values change that the snapshot hides: {0}', values);
+  return hidden.size > 0 ? [standing('hidden-values', services, message)] : [];
+}
+
+export const uncopiedDoubts = (errors: readonly string[]): Doubt[] =>
+  errors.map((error) => ({ kind: 'specific', code: 'uncopied', services: [], message: verbatim(error) }));
+
+/** Returns doubts about misspelled images. `meant` maps each such name to the suggested image. */
+export const spellingDoubts = (services: readonly TrialService[], meant: Readonly<Record<string, string>>): Doubt[] =>
+  services
+    .filter(({ image }) => Object.hasOwn(meant, image))
+    .map(({ name, image }) =>
+      specific(
+        'image-name',
+        name,
+        say('whether there is an image {0} (did you mean {1}?) for {2}', image, meant[image]!, name),
+      ),
+    );

@@ -1,0 +1,86 @@
+import { expect, it } from 'vitest';
+import type { ContainerSpec, Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
+import type { TrialCluster } from '../copy/trial-cluster';
+import { evidenceOf, nodesFor, openRisks, trialServices } from './evidence';
+import { settingsOf } from './fields';
+import type { PlanOptions } from './plan';
+
+const specOf = (container: ContainerSpec): TaskSpec => ({ ContainerSpec: { Image: 'api:1', ...container } });
+const taskOf = (Spec: TaskSpec, NodeID = 'a', State = 'running', DesiredState = 'running') =>
+  ({ Spec, NodeID, DesiredState, Status: { State } }) as Task;
+const provenOn = (wanted: TaskSpec, ...tasks: Task[]) => [
+  ...(evidenceOf({ tasks }).get(settingsOf(wanted)[0]!.key) ?? []),
+];
+const user = { User: 'app' };
+const admin = { CapabilityAdd: ['CAP_NET_ADMIN'] };
+const logTo = (address: string): TaskSpec => ({ LogDriver: { Name: 'gelf', Options: { address } } });
+const volumeAt = (device: string) =>
+  specOf({ Mounts: [{ Type: 'volume', Source: 'a', VolumeOptions: { DriverConfig: { Options: { device } } } }] });
+
+it.each<[string, TaskSpec, TaskSpec, boolean]>([
+  ['the same user and image', specOf(user), specOf(user), true],
+  ['the same user, with a digest', specOf({ ...user, Image: 'api:1@sha256:ab' }), specOf(user), true],
+  ['the same user in another image', specOf({ ...user, Image: 'db:1' }), specOf(user), false],
+  ['another user', specOf({ User: 'root' }), specOf(user), false],
+  ['the same capability in another image', specOf({ ...admin, Image: 'db:1' }), specOf(admin), true],
+  ['the same log server', logTo('a'), logTo('a'), true],
+  ['the same volume on another device', volumeAt('b'), volumeAt('a'), false],
+  ['another log server', logTo('b'), logTo('a'), false],
+])('judges whether a task with %s proves a setting', (_, running, wanted, isProven) => {
+  expect(provenOn(wanted, taskOf(running))).toEqual(isProven ? ['a'] : []);
+});
+
+it.each([
+  ['failed', 'shutdown'],
+  ['complete', 'shutdown'],
+  ['starting', 'running'],
+  ['running', 'shutdown'],
+])('takes no evidence from a task that is %s and should be %s', (state, desired) => {
+  expect(provenOn(specOf(user), taskOf(specOf(user), 'a', state, desired))).toEqual([]);
+});
+
+it('lists every node on which a setting runs', () => {
+  const spec = specOf(admin);
+  expect(provenOn(spec, taskOf(spec, 'a'), taskOf(spec, 'b'), taskOf(specOf({}), 'c'))).toEqual(['a', 'b']);
+});
+
+it.each([
+  [[['A=1', 'B=1']], ['A', 'B']],
+  [[['A=1', 'B=1'], ['B=2']], ['B']],
+  [[['A=1'], []], []],
+  [[], ['OLD']],
+])('counts a variable as removed only if each of the tasks %j has it', (environments, removed) => {
+  const running = environments.map((Env) => taskOf(specOf({ Env })));
+  const before = { Spec: { TaskTemplate: specOf({ Env: ['OLD=1'] }) } } as Service;
+  const wanted = { TaskTemplate: specOf({}) } as ServiceSpec;
+  expect(openRisks({ before, running, wanted })).toEqual(removed.map((name) => ({ without: `environment: ${name}` })));
+  expect(openRisks({ before: undefined, running: [], wanted })).toEqual([]);
+});
+
+it('offers new tasks only the nodes that are ready, active and meet the constraints', () => {
+  const nodes = [
+    ['a', 'worker', 'active', 'ready'],
+    ['b', 'manager', 'active', 'ready'],
+    ['c', 'worker', 'drain', 'ready'],
+    ['d', 'worker', 'active', 'down'],
+  ].map(([ID, Role, Availability, State]) => ({ ID, Spec: { Role, Availability }, Status: { State } }) as Node);
+  const spec: ServiceSpec = { Name: 'api', TaskTemplate: { Placement: { Constraints: ['node.role==worker'] } } };
+  expect(nodesFor(spec, { nodes }).map(({ ID }) => ID)).toEqual(['a']);
+});
+
+it('gives a service only its own running tasks', () => {
+  const service = { ID: 'a', Spec: { Name: 'shop_api' } } as Service;
+  const tasks = [
+    { ...taskOf({}), ServiceID: 'a' },
+    { ...taskOf({}, 'a', 'failed', 'shutdown'), ServiceID: 'a' },
+    { ...taskOf({}), ServiceID: 'b' },
+  ];
+  const trial = { swarm: { store: { named: () => service } } } as unknown as TrialCluster;
+  const options = {
+    stack: 'shop',
+    loaded: { config: { services: { api: {} } } },
+    cluster: { services: [service], tasks },
+  };
+  const [found] = trialServices(trial, options as unknown as PlanOptions, new Map(), [], new Set());
+  expect(found).toMatchObject({ before: service, running: [tasks[0]], starts: false });
+});

@@ -1,0 +1,280 @@
+import { describe, expect, it } from 'vitest';
+import type { EngineClient } from '../../client/engine-client';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import type { ClusterView } from '../../stack/checks';
+import { checkStacks, readCluster as readSnapshot } from '../../stack/checks';
+import { loadStack } from '../../stack/compose/load';
+import { deployStack } from '../../stack/deploy/deploy';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import { TrialCluster } from '../copy/trial-cluster';
+import { withFlaws } from './flaws';
+import { planMarkdown } from './markdown';
+import type { Plan, PlanOptions } from './plan';
+import { planStack } from './plan';
+import { queryRegistries } from './registry';
+import { planText, verdictText } from './text';
+import { hasChanges, isCertain, isSound } from './verdict';
+
+const read = async () => new TextEncoder().encode('server { location / { proxy_pass http://legacy; } }');
+const load = (stack: object) =>
+  loadStack({ files: [{ name: 'shop.yml', text: JSON.stringify(stack) }], folder: '/shop', env: {} });
+const web = (service: object = {}, more: object = {}) => ({
+  services: { web: { image: 'acme/web:1', ...service } },
+  ...more,
+});
+const on = (node: string) => ({ deploy: { placement: { constraints: [`node.hostname==${node}`] } } });
+const changed = { environment: { A: '2' } };
+const specificOf = ({ notChecked = [] }: Plan) =>
+  notChecked.flatMap(({ kind, message }) => (kind === 'specific' ? message : []));
+
+async function plan(stack: object, cluster: ClusterView, more: Partial<PlanOptions> = {}) {
+  const loaded = load(stack);
+  const tried = await planStack({ stack: 'shop', loaded, cluster, host: nodeTimers, read, ...more });
+  return withFlaws(tried, loaded, checkStacks([{ stack: loaded, name: 'shop' }], { cluster }));
+}
+
+/** Returns a two-node swarm that runs a stack. Only this original, not its copies, knows that acme/bad crashes. */
+async function swarmWith(stack: object): Promise<ClusterView> {
+  const images = 'images: [{name: acme/bad, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
+  const trial = await TrialCluster.open({ host: nodeTimers, nodes: 2, images });
+  await deployStack(trial.client, load(stack).config, { stack: 'shop' }, { read, out() {}, err() {} });
+  await trial.pass(60_000);
+  return readCluster(trial.client).finally(() => trial.close());
+}
+
+/** Edits a swarm so that its tasks appear to run with a setting that the simulation rejects. */
+const withSetting = (cluster: ClusterView, from: string, to: string): ClusterView =>
+  JSON.parse(JSON.stringify(cluster).replaceAll(from, to));
+
+describe('the fields of a spec', () => {
+  it.each([
+    [{ ulimits: { nofile: { soft: 65_536, hard: 4_096 } } }, 'rlimit type 7: invalid argument'],
+    [{ sysctls: { 'net.core.rmem_max': 1 } }, 'permission denied'],
+    [{ hostname: '{{.Node.Hostname}}-{{.Task.Name}}-{{.Task.ID}}' }, 'sethostname: invalid argument'],
+    [{ dns: ['dns.internal'] }, 'bad nameserver address dns.internal'],
+    [{ logging: { driver: 'local', options: { 'max-size': 'ten' } } }, 'invalid value for max-size'],
+  ])('fails %j, and says so once', async (service, error) => {
+    const found = await plan(web(service), await swarmWith(web()));
+    expect([isSound(found), found.failures!.length]).toEqual([false, 1]);
+    expect(planText(found).split(error)).toHaveLength(2);
+    expect(planText(found)).not.toMatch(/Wrong in the files|Correct the cause/);
+  });
+
+  it('doubts a new value on the nodes where no task runs with it', async () => {
+    const sysctls = { 'net.core.somaxconn': 1_024 };
+    const stack = (api: object) => ({
+      services: { ...web({ sysctls, ...on('swarm-1') }).services, api: { image: 'acme/api:1', ...api } },
+    });
+    const cluster = await swarmWith(stack({}));
+    expect(specificOf(await plan(stack({ sysctls }), cluster))).toEqual([
+      'whether shop_api can start on swarm-2 with sysctls: net.core.somaxconn=1024',
+    ]);
+    expect(isCertain(await plan(stack({ sysctls, ...on('swarm-1'), ...changed }), cluster))).toBe(true);
+  });
+
+  it('has no specific doubt about values that stay, and one line for each standing doubt', async () => {
+    const service = { user: 'app', command: 'serve', ulimits: { nofile: 4_096 } };
+    const stack = (more: object) => ({
+      services: Object.fromEntries(
+        ['a', 'b', 'c'].map((name) => [name, { image: `acme/${name}:1`, ...service, ...more }]),
+      ),
+    });
+    const cluster = await swarmWith(stack({}));
+    const found = await plan(stack(changed), cluster);
+    expect(found.notChecked!.map(({ kind, code }) => `${kind} ${code}`)).toEqual([
+      'standing programs',
+      'standing moved-tags',
+    ]);
+    const other = await plan(stack({ user: '1000' }), cluster);
+    expect([other.doubts[0], isCertain(other)]).toEqual(['whether shop_a (acme/a:1) works with user: 1000', false]);
+  });
+
+  it('lets a running task overrule a guess, and still finds a sure failure behind it', async () => {
+    const logging = (driver: string) => ({ logging: { driver } });
+    const stack = (first: object, api: object) => ({
+      services: { ...web({ ...first, deploy: { mode: 'global' } }).services, api: { image: 'acme/api:1', ...api } },
+    });
+    const cluster = withSetting(
+      await swarmWith(stack(logging('journald'), {})),
+      '"LogDriver":{"Name":"journald"',
+      '"LogDriver":{"Name":"fluentd"',
+    );
+    const proven = await plan(stack(logging('fluentd'), logging('fluentd')), cluster);
+    expect([isSound(proven), isCertain(proven), proven.warnings]).toEqual([true, true, []]);
+    const guessed = await plan(web(logging('fluentd')), await swarmWith(web()));
+    expect([isSound(guessed), isCertain(guessed)]).toEqual([true, false]);
+    expect(guessed.warnings![0]!.message).toMatch(/127\.0\.0\.1:24224.*guesses/);
+    const wrong = await plan(stack({ ...logging('fluentd'), ulimits: { nofile: -1 } }, {}), cluster);
+    expect(wrong.failures![0]!.evidence[0]).toContain('rlimit');
+  });
+});
+
+describe('the verdict has one voice', () => {
+  const checked = (image: string, test: string, more = {}) =>
+    web({ image, healthcheck: { test, interval: '2s' }, ...more });
+
+  it.each([
+    [checked('nginx', "grep -q ':0050 ' /proc/net/tcp"), true],
+    [checked('redis:7', 'redis-cli --tls ping', { command: 'redis-server --port 0 --tls-port 6379' }), true],
+    [web({ image: 'alpine', command: "sh -c 'cat /data/x && sleep 1d'", volumes: ['/srv/x:/data'] }), true],
+    [web({ image: 'alpine', command: "sh -c 'wget -q http://api.corp.example && sleep 1d'" }), true],
+    [checked('nginx:alpine', 'wget -q --spider 127.0.0.1:81'), false],
+    [checked('redis:7', 'curl localhost'), false],
+    [checked('nginx', 'false'), false],
+    [web({ image: 'alpine', command: "sh -c 'cat /x && sleep 1d'" }), false],
+  ])('takes the failure of %j for a gap: %s', async (stack, isGap) => {
+    const found = await plan(stack, await swarmWith(web()));
+    expect(isSound(found)).toBe(isGap);
+    if (isGap) expect(specificOf(found)[0]).toMatch(/shop_web.*(simulation|api\.corp\.example)/);
+  });
+
+  it('guesses that a standalone container has a name, but only on an attachable network', async () => {
+    const proxy = { image: 'nginx', configs: [{ source: 'site', target: '/etc/nginx/conf.d/default.conf' }] };
+    for (const attachable of [true, false]) {
+      const networks = { default: { attachable } };
+      const found = await plan(
+        web(proxy, { networks, configs: { site: { file: 'site.conf' } } }),
+        await swarmWith(web({}, { networks })),
+      );
+      expect([isSound(found), /legacy.*guesses that a standalone/.test(planText(found))]).toEqual([
+        attachable,
+        attachable,
+      ]);
+    }
+  });
+
+  it('fails an error of the files that stops a task, and says of the others what they are', async () => {
+    const cluster = await swarmWith(web());
+    const stopped = await plan(
+      web({ healthcheck: { test: ['CMD', 'cat /data/ready'] }, volumes: ['/srv/x:/data'] }),
+      cluster,
+    );
+    expect([isSound(stopped), stopped.failures![0]!.code]).toEqual([false, 'bad-health-check']);
+    const apart = {
+      services: { ...web({ environment: { DB_HOST: 'db' } }).services, db: { image: 'redis', networks: ['b'] } },
+      networks: { b: {} },
+    };
+    const unlinked = await plan(apart, cluster);
+    expect(verdictText(unlinked)).toMatch(/^the tasks would start, .*but a connection would fail$/);
+    const flaws = unlinked.flaws!.map((flaw) => ({ ...flaw, isRepeated: false }));
+    expect(verdictText({ ...unlinked, brokenConnections: [], flaws })).toMatch(/but the files have an error$/);
+    const guess = await plan(web({ environment: { DB_URL: 'postgres://legacy:5432/x' } }), cluster);
+    expect(planText(guess)).toMatch(/would work.*Warnings:\n.*"legacy".*This is a guess/s);
+    const deploy = { mode: 'global', update_config: { order: 'start-first' } };
+    const later = {
+      services: { edge: { image: 'nginx', ports: [{ target: 80, published: 80, mode: 'host' }], deploy } },
+    };
+    expect(planText(await plan(later, cluster))).toMatch(
+      /would work.*a later one can be: Updates of "edge" never end/s,
+    );
+  });
+
+  it('has room for a job whose tasks take turns', async () => {
+    const deploy = { mode: 'replicated-job', replicas: 5, placement: { max_replicas_per_node: 1 } };
+    const found = await plan(
+      { services: { job: { image: 'alpine', command: 'true', deploy } } },
+      await swarmWith(web()),
+    );
+    expect([isSound(found), found.flaws]).toEqual([true, []]);
+  });
+
+  it('names the swarm as the cause of a known crash, and not the log of a stand-in', async () => {
+    const bad = web({ image: 'acme/bad' });
+    const found = await plan(bad, await swarmWith(bad));
+    expect(found.failures).toMatchObject([{ evidence: ['exits with 3, as its tasks do in the swarm'] }]);
+    for (const text of [planText(found), planMarkdown(found)])
+      expect(text).not.toMatch(/isn't simulated|would not run/);
+  });
+});
+
+describe('data', () => {
+  const stack = (service: object, data = {}) =>
+    web({ volumes: ['data:/data'], ...service }, { volumes: { data, other: {} } });
+  const nfs = { driver_opts: { type: 'nfs', o: 'addr=10.1.1.1', device: ':/x' } };
+
+  it('stays behind on a node that a task leaves, or under another name', async () => {
+    const cluster = await swarmWith(stack(on('swarm-1')));
+    const moved = await plan(stack(on('swarm-2')), cluster);
+    expect(planText(moved)).toMatch(
+      /but data stays behind\n.*leaves swarm-1, and its volume shop_data stays behind.*Goes down/s,
+    );
+    expect([isSound(moved), isCertain(moved)]).toEqual([true, false]);
+    const left = async (next: object) =>
+      (await plan(next, cluster, { prune: true })).leftData!.map(({ volume, isCertain }) => [volume, isCertain]);
+    expect(await left(stack({ ...on('swarm-1'), volumes: ['other:/data'] }))).toEqual([['shop_data', true]]);
+    expect(await left(stack({ ...on('swarm-1'), volumes: [] }))).toEqual([['shop_data', true]]);
+    expect(await left({ services: { renamed: stack(on('swarm-2')).services.web }, volumes: { data: {} } })).toEqual([
+      ['shop_data', true],
+    ]);
+    expect(await left(stack(changed))).toEqual([['shop_data', false]]);
+    expect(await left(stack({ ...on('swarm-1'), ...changed }))).toEqual([]);
+  });
+
+  it('goes with a task if the nodes share the volume, or if each has its own task', async () => {
+    const shared = await plan(stack(on('swarm-2'), nfs), await swarmWith(stack(on('swarm-1'), nfs)));
+    const deploy = { mode: 'global' };
+    const global = await plan(stack({ deploy, ...changed }), await swarmWith(stack({ deploy })));
+    for (const found of [shared, global]) expect([found.services![0]!.change, found.leftData]).toEqual(['replace', []]);
+  });
+});
+
+describe('refusals', () => {
+  const ports = (a: string[], b: string[]) => ({
+    services: { a: { image: 'nginx', ports: a }, b: { image: 'nginx', ports: b } },
+  });
+
+  it('needs an ingress network for a port, and says that a part may be deployed', async () => {
+    const cluster = await swarmWith(web());
+    const networks = cluster.networks!.filter(({ Ingress }) => !Ingress);
+    const saved = readSnapshot(JSON.stringify({ snapshot: 1, ...cluster, networks }));
+    expect(planText(await plan(web({ ports: ['80:80'] }), saved))).toMatch(
+      /no ingress network is present\n.*a part of the stack may already be deployed/,
+    );
+    expect(isSound(await plan(web(changed), saved))).toBe(true);
+  });
+
+  it('come by chance for a port that moves, and always for two that swap', async () => {
+    const cluster = await swarmWith(ports(['80:80'], ['81:80']));
+    const moved = await plan(ports([], ['80:80']), cluster);
+    expect(planText(moved)).toMatch(
+      /by chance\n.*port '80' is already in use.*\n.*first only remove the port from shop_a/,
+    );
+    expect(verdictText(await plan(ports(['81:80'], ['80:80']), cluster))).toBe('the deployment would be refused');
+    expect(isSound(await plan(ports(['82:80'], ['81:80']), cluster))).toBe(true);
+  });
+});
+
+describe('a registry', () => {
+  /** Plans with a registry that gives `answer` to a login, and refuses other requests. */
+  async function planned(cluster: ClusterView, stack: object, answer: object, withRegistryAuth: boolean) {
+    const request = async ({ headers }: { headers?: object }) =>
+      headers ? answer : { status: 401, body: { message: 'unauthorized' } };
+    const client = { transport: { request }, images: { inspect: () => Promise.reject() } } as unknown as EngineClient;
+    const registry = await queryRegistries(client, load(stack).config, cluster, async () => ({
+      registry: 'r',
+      auth: 'a',
+    }));
+    return plan(stack, cluster, { registry, withRegistryAuth });
+  }
+
+  it('gives no digest for a private image without --with-registry-auth', async () => {
+    const cluster = await swarmWith(web());
+    const digest = cluster.services![0]!.Spec.TaskTemplate.ContainerSpec!.Image!.split('@')[1];
+    const answer = { status: 200, body: { Descriptor: { digest } } };
+    const dropped = await planned(cluster, web(), answer, false);
+    expect(dropped.services).toMatchObject([
+      { change: 'replace', reason: expect.stringContaining('--with-registry-auth') },
+    ]);
+    expect(specificOf(dropped)).toEqual(['whether the nodes have a login to pull acme/web:1 for shop_web']);
+    expect((await planned(cluster, web(), answer, true)).services![0]!.change).toBe('none');
+  });
+
+  it('may say "not found" with status 500, which other errors have too', async () => {
+    const cluster = await swarmWith(web());
+    const answered = (message: string) =>
+      planned(cluster, web({ image: 'acme/web:2' }), { status: 500, body: { message } }, true);
+    expect(isSound(await answered('unknown: artifact acme/web:2 not found'))).toBe(false);
+    const silent = await answered('proxy: host not found');
+    expect([isSound(silent), hasChanges(silent), isCertain(silent)]).toEqual([true, true, false]);
+  });
+});

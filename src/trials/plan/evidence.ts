@@ -1,0 +1,76 @@
+// Collects what the real swarm's tasks prove about each service in the stack files.
+import type { Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
+import { isRunning, takesTasks } from '../../diagnosis/observation';
+import { meets } from '../../diagnosis/slots';
+import { groupBy } from '../../formats/collections';
+import type { StoredService } from '../../simulation/swarm/objects';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import type { ClusterView } from '../../stack/checks';
+import { scopedName } from '../../stack/convert/namespace';
+import type { TrialCluster } from '../copy/trial-cluster';
+import { risksOf, settingsOf } from './fields';
+import type { PlannedRollout, PlanOptions } from './plan';
+import type { RiskyChange } from './risky-changes';
+
+export interface ChangedService {
+  readonly name: string;
+  /** The image as written in the files. */
+  readonly image: string;
+  readonly before: Service | undefined;
+  /** The tasks that were running before the trial. */
+  readonly running: readonly Task[];
+  /** The deployed spec. The service has another one after a rollback. */
+  readonly wanted: ServiceSpec;
+}
+
+export interface TrialService extends ChangedService {
+  readonly after: StoredService;
+  readonly rollout: PlannedRollout | undefined;
+  /** True if the deployment starts tasks of this service. */
+  readonly starts: boolean;
+}
+
+export function trialServices(
+  trial: TrialCluster,
+  { stack, loaded, cluster }: PlanOptions,
+  sent: ReadonlyMap<string, ServiceSpec>,
+  rollouts: readonly PlannedRollout[],
+  oldTasks: ReadonlySet<string>,
+): TrialService[] {
+  const services = new Map(cluster?.services?.map((service) => [service.Spec.Name, service]));
+  const tasks = groupBy(cluster?.tasks?.filter(isRunning) ?? [], ({ ServiceID }) => ServiceID);
+  const courses = new Map(rollouts.map((rollout) => [rollout.service, rollout]));
+  return Object.entries(loaded.config.services).flatMap(([key, { image = '' }]) => {
+    const name = scopedName(stack, key);
+    const [before, after, rollout] = [services.get(name), trial.swarm.store.named('service', name), courses.get(name)];
+    if (!after) return [];
+    const starts = rollout?.tasks.some(({ id }) => !oldTasks.has(id)) ?? false;
+    const running = (before && tasks.get(before.ID)) ?? [];
+    return { name, image, before, running, wanted: sent.get(name) ?? after.Spec, after, rollout, starts };
+  });
+}
+
+/** Maps each setting's key to the IDs of the nodes on which a task runs with that setting. */
+export type Evidence = ReadonlyMap<string, ReadonlySet<string | undefined>>;
+
+export function evidenceOf(cluster: ClusterView | undefined): Evidence {
+  const evidence = new Map<string, Set<string | undefined>>();
+  for (const { Spec, NodeID } of cluster?.tasks?.filter(isRunning) ?? [])
+    for (const { key } of settingsOf(Spec)) evidence.set(key, (evidence.get(key) ?? new Set()).add(NodeID));
+  return evidence;
+}
+
+export const distinctSpecs = (tasks: readonly Task[]): TaskSpec[] => [
+  ...new Map(tasks.map(({ Spec }) => [JSON.stringify(Spec), Spec])).values(),
+];
+
+/** Returns the risky changes of a service, without those that one of its running tasks has already survived. */
+export function openRisks({ before, running, wanted }: Omit<ChangedService, 'name' | 'image'>): RiskyChange[] {
+  const specs = running.length > 0 ? distinctSpecs(running) : before ? [before.Spec.TaskTemplate] : [];
+  const [first = [], ...others] = specs.map((spec) => risksOf(spec, wanted.TaskTemplate));
+  return first.filter((risk) => others.every((risks) => risks.some((other) => sameSpec(other, risk))));
+}
+
+/** Returns all nodes eligible for a spec's new tasks, not just the nodes that the trial picked. */
+export const nodesFor = ({ TaskTemplate }: ServiceSpec, cluster: ClusterView | undefined): Node[] =>
+  cluster?.nodes?.filter((node) => takesTasks(node) && meets(TaskTemplate.Placement?.Constraints, node)) ?? [];

@@ -1,0 +1,144 @@
+import { describe, expect, it } from 'vitest';
+import type { ContainerSpec, NetworkResource, Service, Task, TaskSpec } from '../../api';
+import { english } from '../../formats/message';
+import { loadStack } from '../../stack/compose/load';
+import { evidenceOf } from './evidence';
+import { guessFor, isSameGuess } from './guesses';
+import type { Failure } from './outcome';
+
+const loaded = loadStack({ files: [{ name: 's.yml', text: 'services: {db: {image: db}}' }], folder: '/', env: {} });
+const cluster = {
+  services: [{ Spec: { Name: 'other_api' } } as Service],
+  networks: [{ Name: 'open', Attachable: true }, { Name: 'closed' }] as NetworkResource[],
+};
+
+type End = Partial<NonNullable<Failure['end']>>;
+
+/** Returns the guess as text, or `sure` if the failure stands. With `isRunning`, a real task has the spec `Spec`. */
+function guess(
+  end: End,
+  TaskTemplate: TaskSpec,
+  { isRunning = false, hasSwarm = true, Spec = TaskTemplate } = {},
+): string {
+  const task = { Spec, DesiredState: 'running', Status: { State: 'running' } } as Task;
+  const found = guessFor(
+    { name: 'api', image: 'nginx', wanted: { Name: 'api', TaskTemplate } },
+    { reason: 'exit', exitCode: 1, output: '', message: '', isProven: false, ...end },
+    { loaded, cluster: hasSwarm ? cluster : undefined },
+    evidenceOf({ tasks: isRunning ? [task] : [] }),
+  );
+  if (!found) return 'sure';
+  const { kind, waives, doubt, warning } = found;
+  return [kind, waives, doubt && `${doubt.code}: ${english(doubt.message)}`, warning && 'and a warning']
+    .filter(Boolean)
+    .join(' ');
+}
+
+const of = (container: ContainerSpec): TaskSpec => ({ ContainerSpec: { Image: 'nginx', ...container } });
+const Mounts = [{ Type: 'volume', Source: 'data', Target: '/data' }] as const;
+const Configs = [{ ConfigID: 'a', ConfigName: 'a' }];
+
+describe('an error of the engine', () => {
+  const fluentd = { LogDriver: { Name: 'fluentd' } };
+  const refused = 'logging driver: dial tcp 127.0.0.1:24224: connect: connection refused';
+  const ulimit = of({ Ulimits: [{ Name: 'nofile', Soft: 1, Hard: 1 }] });
+
+  it.each([
+    [refused, fluentd, false, 'starts LogConfig and a warning'],
+    [refused, fluentd, true, 'starts LogConfig'],
+    ['logging driver: lookup logs: no such host', fluentd, false, 'sure'],
+    ['error setting rlimit type 7', ulimit, false, 'sure'],
+    ['error setting rlimit type 7', ulimit, true, 'starts Ulimits'],
+    ['write sysctl: denied', of({ Sysctls: { a: '1' } }), true, 'starts Sysctls'],
+    ['unable to find user app', of({ User: 'app' }), true, 'runs'],
+    ['unable to find user app', of({ User: 'app' }), false, 'sure'],
+    ['mount: no route to host', ulimit, true, 'sure'],
+  ])('"%s" with %j, which runs in the swarm: %s', (output, spec, isRunning, expected) => {
+    expect(guess({ reason: 'engine-error', output }, spec, { isRunning })).toBe(expected);
+  });
+
+  it('stands if a running task proves only some of the settings that may cause it', () => {
+    const Ulimits = [...ulimit.ContainerSpec!.Ulimits!, { Name: 'nproc', Soft: 1, Hard: 1 }];
+    expect(
+      guess({ reason: 'engine-error', output: 'rlimit' }, of({ Ulimits }), { isRunning: true, Spec: ulimit }),
+    ).toBe('sure');
+  });
+});
+
+describe('a program that ends', () => {
+  const missing = 'cannot load certificate "/certs/a.pem": BIO_new_file() failed (No such file or directory)';
+  const script = { ...Configs[0]!, File: { Name: '/docker-entrypoint.d/a.sh', UID: '0', GID: '0', Mode: 0o555 } };
+
+  it.each<[string, ContainerSpec, RegExp]>([
+    ['bad option', {}, /^sure/],
+    ["this isn't simulated", {}, /^runs program: .*keeps running/],
+    ['connect: timed out', {}, /^runs program/],
+    ['cat: /proc/x: No such file', {}, /^runs program: .*finds \/proc\/x/],
+    ["cat: can't open '/data/x': No such file", { Mounts }, /^runs program: .*finds \/data\/x:/],
+    ["cat: can't open '/database/x': No such file", { Mounts }, /^sure/],
+    ['cat: /data/x: No such file', { Mounts: [{ Type: 'tmpfs', Target: '/data' }] }, /^sure/],
+    ['bad certificate', { Configs }, /^runs program/],
+    ['bad certificate', {}, /^sure/],
+    [missing, { Configs }, /^sure/],
+    [missing, { Configs, Image: 'acme/nginx' }, /finds \/certs\/a\.pem:/],
+    [missing, { Configs, Args: ['make-certificate'] }, /finds \/certs\/a\.pem:/],
+    [missing, { Configs, Command: ['make-certificate'] }, /finds \/certs\/a\.pem:/],
+    [missing, { Configs: [script] }, /finds \/certs\/a\.pem:/],
+  ])('with "%s" and %j', (output, container, expected) => {
+    expect(guess({ output }, of(container))).toMatch(expected);
+  });
+
+  it('surely fails if real tasks ended the same way, or if it lacks memory', () => {
+    const ends: End[] = [{ isProven: true }, { reason: 'out-of-memory' }];
+    for (const end of ends) expect(guess({ output: 'timed out', ...end }, of({}))).toBe('sure');
+  });
+
+  it('surely lacks a stored file when there is no swarm to have it', () => {
+    expect(guess({ output: 'cat: /data/x: No such file' }, of({ Mounts }), { hasSwarm: false })).toBe('sure');
+  });
+
+  it.each([
+    ['db', 'open', 'sure'],
+    ['tasks.other_api', 'open', 'sure'],
+    ['db.open', 'open', 'sure'],
+    ['legacy', 'closed', 'sure'],
+    ['legacy', 'open', 'runs name: whether api can resolve legacy and a warning'],
+    ['api.example.com', 'closed', 'runs name: whether api can resolve api.example.com'],
+  ])('without the name %s, on the network %s', (host, Target, expected) => {
+    expect(guess({ output: `wget: bad address '${host}'` }, { Networks: [{ Target }] })).toBe(expected);
+  });
+});
+
+describe('a health check that fails', () => {
+  const refused = { output: 'Connection refused' };
+
+  it.each<[string, End, ContainerSpec, boolean]>([
+    ['', {}, {}, true],
+    ['false', {}, {}, false],
+    ['test -f /ready && echo "a; b"', {}, { Mounts }, false],
+    ['test -f /run/a.pid', {}, {}, true],
+    ['pg_isready', {}, {}, true],
+    ['true && pg_isready', {}, {}, true],
+    ['pg_isready', { exitCode: 127 }, {}, false],
+    ['pg_isready', { exitCode: 126 }, {}, false],
+    ['pg_isready', { exitCode: -1 }, {}, false],
+    ['pg_isready || exit 1', { output: 'sh: pg_isready: not found' }, {}, false],
+    ['redis-cli ping', refused, {}, false],
+    ['redis-cli --tls ping', refused, {}, true],
+    ['curl localhost:81', refused, { Env: ['A=1'] }, false],
+    ['curl localhost:81', refused, { Env: ['APP_PORT=81'] }, true],
+    ['curl localhost:81', refused, { Configs }, true],
+    ['curl localhost:81', refused, { Args: ['serve'] }, true],
+    ['curl localhost:81', refused, { Command: ['serve'] }, true],
+    ['curl localhost:81', refused, { Mounts }, true],
+  ])('"%s" with %j and %j is a gap of the simulation: %s', (test, end, container, isGap) => {
+    const spec = of({ ...container, ...(test && { Healthcheck: { Test: ['CMD-SHELL', test] } }) });
+    expect(guess({ reason: 'unhealthy', ...end }, spec)).toMatch(isGap ? /^healthy health-check: / : /^sure/);
+  });
+});
+
+it('distinguishes guesses by their service, their kind and the setting that they waive', () => {
+  const first = { service: 'a', kind: 'starts', waives: 'Ulimits' } as const;
+  const others = [{}, { service: 'b' }, { kind: 'runs' }, { waives: 'Sysctls' }] as const;
+  expect(others.map((other) => isSameGuess(first, { ...first, ...other }))).toEqual([true, false, false, false]);
+});

@@ -1,0 +1,132 @@
+// Finds trial failures that rest only on the simulation's guesses, so that the plan can retry without them.
+import type { ContainerSpec } from '../../api';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { NodeSetting } from '../../simulation/swarm/precedent';
+import { unknownHost } from '../fitting/neighbours';
+import type { Doubt } from './doubts';
+import { specific } from './doubts';
+import type { Evidence, TrialService } from './evidence';
+import { settingsOf } from './fields';
+import type { Failure } from './outcome';
+import type { PlanOptions } from './plan';
+
+/**
+ * An assumption that lets a service's new tasks get further. `doubt` is absent if a running task or another doubt
+ * covers it.
+ */
+export interface Guess {
+  readonly service: string;
+  /** The kind of precedent to add. */
+  readonly kind: 'starts' | 'healthy' | 'runs';
+  readonly waives?: NodeSetting;
+  readonly doubt?: Doubt;
+  readonly warning?: Message;
+}
+
+export const isSameGuess = (a: Guess, b: Guess): boolean =>
+  a.service === b.service && a.kind === b.kind && a.waives === b.waives;
+
+/** Returns the assumption that would avoid a failure, or undefined if the failure is certain. */
+export function guessFor(
+  { name, image, wanted }: Pick<TrialService, 'name' | 'image' | 'wanted'>,
+  { reason, exitCode, output, isProven }: NonNullable<Failure['end']>,
+  { cluster, loaded }: Pick<PlanOptions, 'cluster' | 'loaded'>,
+  evidence: Evidence,
+): Guess | undefined {
+  if (isProven) return undefined;
+  const container = wanted.TaskTemplate.ContainerSpec ?? {};
+  const settings = settingsOf(wanted.TaskTemplate).filter((setting) => setting.error?.test(output));
+  if (settings.length > 0) {
+    const { waives } = settings[0]!;
+    const guess = { service: name, kind: waives ? 'starts' : 'runs', waives } as const;
+    if (settings.every(({ key }) => evidence.has(key))) return guess;
+    const address = /dial tcp (\S+): connect: connection refused/.exec(output)?.[1];
+    if (address === undefined) return undefined;
+    const warning = say(
+      'The tasks of {0} start only if a log server listens on {1}. No service does, so the plan guesses that a program on the nodes does.',
+      name,
+      address,
+    );
+    return { ...guess, warning };
+  }
+  const isUnhealthy = reason === 'unhealthy';
+  if (!isUnhealthy && reason !== 'exit') return undefined;
+  const guess = { service: name, kind: isUnhealthy ? 'healthy' : 'runs' } as const;
+  const host = unknownHost.exec(output)?.[1];
+  if (host !== undefined) {
+    const swarmNames = [
+      ...Object.keys(loaded.config.services),
+      ...(cluster?.services ?? []).map(({ Spec }) => Spec.Name),
+    ];
+    if (swarmNames.includes(host.replace(/^tasks\./, '').split('.')[0]!)) return undefined;
+    const isAttachable = wanted.TaskTemplate.Networks?.some(({ Target }) =>
+      cluster?.networks?.some(({ Name, Attachable }) => Attachable && Name === Target),
+    );
+    if (!isAttachable && !host.includes('.')) return undefined;
+    const warning = isAttachable
+      ? say(
+          '{0} needs the name {1}, which no service has. The plan guesses that a standalone container has it.',
+          name,
+          host,
+        )
+      : undefined;
+    return { ...guess, warning, doubt: specific('name', name, say('whether {0} can resolve {1}', name, host)) };
+  }
+  const file = missingFileIn(output);
+  const isGap =
+    needsRealMachine(output, container, cluster !== undefined) ||
+    (isUnhealthy && isImitated(container, exitCode, output));
+  if (!isGap) return undefined;
+  const doubt = isUnhealthy
+    ? say('whether the health check of {0} passes: it doesn’t in the simulation, which only imitates {1}', name, image)
+    : file
+      ? say('whether {0} finds {1}: in the simulation, its program ends because that file is missing', name, file)
+      : say('whether {0} keeps running: its program needs something that the simulation doesn’t have', name);
+  return { ...guess, doubt: specific(isUnhealthy ? 'health-check' : 'program', name, doubt) };
+}
+
+/** Returns the path in a program's complaint about a missing file. */
+const missingFileIn = (output: string): string | undefined =>
+  /no such file|not found|not exist/i.test(output) ? output.match(/(?<![\w/.:-])\/[^\s"':,()]+/g)?.at(-1) : undefined;
+
+/** True if an error refers to resources that only real machines have: kernel files, stored files or outside hosts. */
+function needsRealMachine(error: string, container: ContainerSpec, hasData: boolean): boolean {
+  const { Image = '', Command, Args, Mounts = [], Secrets, Configs } = container;
+  if (/(n't|not) simulated|\/(proc|sys)\/|timed out|unreachable|no route to host/i.test(error)) return true;
+  const file = missingFileIn(error);
+  const stored = hasData ? Mounts.filter(({ Type, Source }) => Type !== 'tmpfs' && Source) : [];
+  if (stored.some(({ Target }) => file?.startsWith(`${Target}/`))) return true;
+  // A stock image that starts in its usual way has no certificate besides the mounted ones.
+  const targets = [...Mounts.map(({ Target }) => Target), ...(Configs ?? []).map(({ File }) => File?.Name)];
+  const isStock =
+    !Image.includes('/') && !Command && !Args && !targets.some((path) => path?.startsWith('/docker-entrypoint'));
+  return Boolean(Secrets ?? Configs) && /\b(tls|ssl|x509|pem|certificate)/i.test(error) && !(file && isStock);
+}
+
+/** Commands that the simulation reproduces faithfully. The last three contact a server. */
+const exactCommands = /^(true|false|exit|test|\[|cat|grep|ls|stat|echo|sleep|sh|bash|curl|wget|nc)$/;
+
+/** True if a health check's result depends on an imitated program. */
+function isImitated(container: ContainerSpec, exitCode: number | undefined, error: string): boolean {
+  // A missing program is a real failure, because the catalogue lists each image's programs.
+  if (exitCode === 127 || exitCode === 126 || exitCode === -1 || /: not found$|executable file not found/.test(error))
+    return false;
+  const test = container.Healthcheck?.Test?.slice(1).join(' ');
+  if (!test || /\/(proc|sys|dev\/tcp)\/|\.(pid|sock)\b/.test(test)) return true;
+  const programs = test
+    .replace(/^\S*sh -c |'[^']*'|"[^"]*"|\d?>&\d/g, '')
+    .split(/[;|&]+/)
+    .flatMap((command) => /[^\s/]+(?=\s|$)/.exec(command) ?? []);
+  // An imitated server knows its port, but it has no TLS.
+  if (!programs.every((program) => exactCommands.test(program)))
+    return !/connection refused/i.test(error) || /tls|ssl/i.test(JSON.stringify(container));
+  if (!programs.some((program) => /^(curl|wget|nc)$/.test(program))) return false;
+  const { Command, Args, Configs, Mounts = [], Env = [] } = container;
+  // An imitated server honours only some of its settings.
+  return (
+    Boolean(Command ?? Args ?? Configs) ||
+    Mounts.length > 0 ||
+    Env.some((variable) => /^[^=]*(_PORT|LISTEN|ADDR|BIND|TLS|SSL|HTTP|CONF)/i.test(variable))
+  );
+}

@@ -1,0 +1,201 @@
+// Finds the values that unset variables empty or replace with a default, and the errors that they cause.
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { ClusterView } from '../../stack/checks';
+import type { FieldChange } from '../../stack/compare/compare-stack';
+import { compareStack } from '../../stack/compare/compare-stack';
+import type { LoadedStack } from '../../stack/compose/load';
+import { loadStack } from '../../stack/compose/load';
+import { lookupIn, substitute, variablesIn } from '../../stack/compose/template';
+import { scopedName } from '../../stack/convert/namespace';
+import { beforeDeploy } from '../../stack/deploy/read';
+import type { Path } from '../../stack/yaml/values';
+import type { OpenVariable } from '../fitting/variables';
+import { openVariables } from '../fitting/variables';
+
+type Environment = Readonly<Record<string, string>>;
+
+export const unsetVariables = ({ sources }: LoadedStack, env: Environment): OpenVariable[] =>
+  openVariables(
+    sources.map(({ raw }) => raw),
+    lookupIn(env),
+  );
+
+/** A use of an unset variable in the string `text`. */
+interface UnsetUse {
+  readonly name: string;
+  readonly path: Path;
+  readonly text: string;
+}
+
+/** A use that expands to its default. `before` and `after` are the expanded parts of the string around it. */
+interface DefaultUse extends UnsetUse {
+  readonly fallback: string;
+  readonly before: string;
+  readonly after: string;
+}
+
+function defaultUses({ sources }: LoadedStack, env: Environment): DefaultUse[] {
+  const lookup = lookupIn(env);
+  return sources
+    .flatMap(({ templates }) => templates)
+    .flatMap(({ path, text }) =>
+      variablesIn(text).flatMap(({ name, start, end, fallback }) => {
+        const expand = (from: number, to?: number) => substitute(text.slice(from, to), lookup);
+        if (!fallback || lookup(name) || expand(start, end) !== fallback) return [];
+        return { name, path, text, fallback, before: expand(0, start), after: expand(end) };
+      }),
+    );
+}
+
+function emptiedVariables({ sources, config }: LoadedStack, env: Environment): UnsetUse[] {
+  const inTexts = sources
+    .flatMap(({ templates }) => templates)
+    .flatMap(({ path, text }) =>
+      variablesIn(text).flatMap(({ name, fallback }) =>
+        fallback || Object.hasOwn(env, name) ? [] : { name, path, text },
+      ),
+    );
+  // An `environment` entry without a value takes it from the shell.
+  const alone = Object.entries(config.services).flatMap(([service, { environment = {} }]) =>
+    Object.entries(environment).flatMap(([name, value]) =>
+      value === null ? { name, path: ['services', service, 'environment', name], text: '' } : [],
+    ),
+  );
+  return [...inTexts, ...alone];
+}
+
+const isPairs = (path: Path): boolean => path.some((key) => key === 'environment' || key === 'labels');
+
+/** True if a service's changed field comes from the string with the unset variable. */
+function comesFrom(field: FieldChange, service: string, { path, text }: UnsetUse, env: Environment): boolean {
+  const [section, key = '', ...rest] = path;
+  if (section === 'services' && key !== service) return false;
+  if (section === 'volumes' && field.path[0] === 'volume') return field.path[1] === key;
+  if (section !== 'services') return field.path[0] === section && rest.includes('name');
+  const isListed = isPairs(rest) && typeof rest.at(-1) === 'number';
+  const place = [...rest.filter((part) => typeof part === 'string'), ...(isListed ? text.split('=', 1) : [])];
+  if (place.some((part, at) => at < field.path.length && part !== field.path[at])) return false;
+  // A later file may override the text.
+  return !isPairs(rest) || substitute(text, lookupIn(env)).endsWith(String(field.new ?? ''));
+}
+
+/** Lists the changed fields whose values `isAffected` blames on a use, by the name of its variable. */
+function placesOf<Use extends UnsetUse>(
+  cluster: ClusterView,
+  loaded: LoadedStack,
+  stack: string,
+  env: Environment,
+  find: (loaded: LoadedStack, env: Environment) => Use[],
+  isAffected: (changes: readonly FieldChange[], use: Use) => boolean,
+): [variable: string, places: string][] {
+  const places = new Map<string, Set<string>>();
+  try {
+    const uses = groupBy(loaded.refusal === undefined ? find(loaded, env) : [], ({ path: [section, key] }) =>
+      section === 'services' ? key : undefined,
+    );
+    for (const { service, fields } of uses.size > 0 ? compareStack(cluster, loaded.config, stack, true) : []) {
+      for (const use of [...(uses.get(service) ?? []), ...(uses.get(undefined) ?? [])]) {
+        const own = fields.filter((field) => comesFrom(field, service, use, env));
+        for (const [path, changes] of groupBy(own, (field) => field.path.join('.'))) {
+          if (changes.some(({ old }) => (old ?? '') !== '') && isAffected(changes, use))
+            places.set(use.name, (places.get(use.name) ?? new Set()).add(`${scopedName(stack, service)} ${path}`));
+        }
+      }
+    }
+  } catch {
+    // The deployment reports an invalid service or template.
+  }
+  return [...places].map(([variable, found]) => [variable, [...found].join(', ')]);
+}
+
+/** Returns a warning for each unset variable that empties all or part of a running service's value. */
+export const emptiedValues = (cluster: ClusterView, loaded: LoadedStack, stack: string, env: Environment): Message[] =>
+  placesOf(cluster, loaded, stack, env, emptiedVariables, () => true).map(([variable, places]) =>
+    say(
+      'The variable {0} isn’t set, so it empties a value that is set now: {1}. docker stack deploy doesn’t read .env.',
+      variable,
+      places,
+    ),
+  );
+
+/** True if a field's running value has something else where the new one has the default. A list has several changes. */
+function replacesValue(changes: readonly FieldChange[], { path, fallback, before, after }: DefaultUse): boolean {
+  const textOf = (value: unknown) =>
+    [value]
+      .flat()
+      .map((part) => (typeof part === 'object' ? JSON.stringify(part) : String(part ?? '')))
+      .join(' ');
+  const [old, now] = [changes.map((change) => textOf(change.old)), changes.map((change) => textOf(change.new))];
+  const head = isPairs(path) && typeof path.at(-1) === 'number' ? before.replace(/^[^=]*=/, '') : before;
+  const isScalar = changes.every(
+    (change) => typeof change.old !== 'object' && change.old !== undefined && change.new !== undefined,
+  );
+  const isWhole = isScalar || now.includes(head + fallback + after);
+  if (isWhole && old.some((text) => text !== '' && text.startsWith(head) && text.endsWith(after))) return true;
+  // Other parts of the value change too, so the default is news only if the running value has it less often.
+  const words = (text: string) => ` ${text.replace(/[^\p{L}\p{N}]+/gu, '  ').trim()} `;
+  const count = (texts: readonly string[]) => words(texts.join(' ')).split(words(fallback)).length;
+  return count(now) > count(old);
+}
+
+/** Returns the unset variables whose defaults replace other values of running services. No message shows a value. */
+export const defaultedValues = (
+  cluster: ClusterView,
+  loaded: LoadedStack,
+  stack: string,
+  env: Environment,
+): { readonly variable: string; readonly message: Message }[] =>
+  placesOf(cluster, loaded, stack, env, defaultUses, replacesValue).map(([variable, places]) => ({
+    variable,
+    message: say(
+      'The variable {0} isn’t set, so its default replaces another value that runs now: {1}. docker stack deploy doesn’t read .env.',
+      variable,
+      places,
+    ),
+  }));
+
+/** Reloads the files with example values for the given variables. Doesn't read `env_file` files. */
+function withExamples(loaded: LoadedStack, env: Environment, variables: readonly OpenVariable[]): LoadedStack {
+  return loadStack({
+    files: loaded.sources.map(({ name, document }) => ({ name, text: document.text })),
+    folder: loaded.folder,
+    env: { ...env, ...Object.fromEntries(variables.map(({ name, example }) => [name, example])) },
+  });
+}
+
+/**
+ * Names the unset variables that cause a refusal, or returns undefined if example values don't avoid it. `refusalOf`
+ * tries a deployment, and is needed only for the engine's refusals.
+ */
+export async function variablesBehind(
+  refusal: string,
+  loaded: LoadedStack,
+  env: Environment,
+  refusalOf?: (loaded: LoadedStack) => Promise<string | undefined>,
+): Promise<Message | undefined> {
+  const unset = unsetVariables(loaded, env);
+  if (unset.length === 0) return undefined;
+  const filled = withExamples(loaded, env, unset);
+  const { refusal: remaining } = beforeDeploy(filled);
+  const refusalWithout = (variable: OpenVariable) => {
+    const others = unset.filter((other) => other !== variable);
+    return beforeDeploy(withExamples(loaded, env, others)).refusal;
+  };
+  let causes: readonly OpenVariable[] = [];
+  if (beforeDeploy(loaded).refusal !== undefined) {
+    causes = unset.filter((variable) => refusalWithout(variable) !== remaining);
+  } else if (refusalOf) {
+    // The engine accepts any text in these fields.
+    const isFreeText = (path: Path) => isPairs(path) || path[2] === 'command' || path[2] === 'entrypoint';
+    const suspects = new Set(emptiedVariables(loaded, env).flatMap(({ name, path }) => (isFreeText(path) ? [] : name)));
+    if (suspects.size > 0 && (await refusalOf(filled)) !== refusal)
+      causes = unset.filter(({ name }) => suspects.has(name));
+  }
+  const names = causes.map(({ name }) => name).join(', ');
+  if (names === '') return undefined;
+  return causes.length === 1
+    ? say('The variable {0} isn’t set. docker stack deploy doesn’t read .env.', names)
+    : say('The variables {0} aren’t set. docker stack deploy doesn’t read .env.', names);
+}

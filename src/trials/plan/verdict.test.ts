@@ -1,0 +1,223 @@
+import { describe, expect, it } from 'vitest';
+import type { EngineClient } from '../../client/engine-client';
+import { withoutCredentials } from '../../formats/credentials';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import type { ClusterView } from '../../stack/checks';
+import { loadStack } from '../../stack/compose/load';
+import { deployStack } from '../../stack/deploy/deploy';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import { TrialCluster } from '../copy/trial-cluster';
+import { planMarkdown } from './markdown';
+import type { PlanOptions } from './plan';
+import { planStack } from './plan';
+import { queryRegistries } from './registry';
+import { planText } from './text';
+import { hasChanges, isSound, outagesOf } from './verdict';
+
+const read = async () => new TextEncoder().encode('contents');
+const load = (stack: object) =>
+  loadStack({ files: [{ name: 'shop.yml', text: JSON.stringify(stack) }], folder: '/shop', env: {} });
+const web = (service: object = {}, more: object = {}) => ({
+  services: { web: { image: 'acme/web:1', ...service } },
+  ...more,
+});
+const plan = (stack: object, cluster: ClusterView, more: Partial<PlanOptions> = {}) =>
+  planStack({ stack: 'shop', loaded: load(stack), cluster, host: nodeTimers, read, ...more });
+const changed = { environment: { A: '2' } };
+
+/**
+ * Returns a one-node swarm after these deployments. Only this original, not its copies, knows that acme/bad crashes.
+ */
+async function swarmAfter(...stacks: object[]) {
+  const images = 'images: [{name: acme/bad, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
+  const trial = await TrialCluster.open({ host: nodeTimers, nodes: 1, images });
+  for (const stack of stacks) {
+    await deployStack(
+      trial.client,
+      load(stack).config,
+      { stack: 'shop', createsFolders: true },
+      { read, out() {}, err() {} },
+    );
+    await trial.pass(60_000);
+  }
+  return readCluster(trial.client).finally(() => trial.close());
+}
+
+describe('the verdict of a plan', () => {
+  const update_config = { order: 'start-first' };
+  const hostPort = { ports: [{ target: 80, published: 80, mode: 'host' }] };
+
+  it.each([
+    ['a host port', { ...hostPort, deploy: { update_config } }, {}],
+    ['one replica for each node', { deploy: { update_config, placement: { max_replicas_per_node: 1 } } }, {}],
+    ['no memory left', { deploy: { update_config, resources: { reservations: { memory: '5G' } } } }, {}],
+    [
+      'a full subnet',
+      { deploy: { update_config, replicas: 3 } },
+      { networks: { default: { ipam: { config: [{ subnet: '10.9.0.0/29' }] } } } },
+    ],
+  ])('fails start-first with %s', async (_, service, more) => {
+    const found = await plan(web({ ...service, ...changed }, more), await swarmAfter(web(service, more)));
+    expect([isSound(found), found.failures![0]!.code]).toEqual([false, 'update-stuck']);
+  });
+
+  it('fails a rollback, and passes an update that takes hours', async () => {
+    const cluster = await swarmAfter(web({ deploy: { replicas: 3 } }));
+    const back = await plan(
+      web({ command: 'false', deploy: { replicas: 3, update_config: { failure_action: 'rollback' } } }),
+      cluster,
+    );
+    expect([isSound(back), back.failures![0]!.code]).toEqual([false, 'rolled-back']);
+    expect(
+      isSound(await plan(web({ ...changed, deploy: { replicas: 3, update_config: { delay: '1h' } } }), cluster)),
+    ).toBe(true);
+  });
+
+  it('fails a spec that fails in the swarm until it changes, also by a snapshot without ended tasks', async () => {
+    const deploy = { replicas: 2, update_config: { delay: '10s' } };
+    const [good, bad] = [web({ deploy }), web({ deploy, image: 'acme/bad' })];
+    const cluster = await swarmAfter(good, bad);
+    const tasks = cluster.tasks.filter(({ DesiredState }) => DesiredState === 'running');
+    for (const view of [cluster, { ...cluster, tasks, time: undefined, lacksHistory: true }]) {
+      expect(outagesOf(await plan(bad, view))).toEqual([{ service: 'shop_web' }]);
+      const cured = await plan(good, view);
+      expect([isSound(cured), outagesOf(cured)]).toEqual([true, []]);
+    }
+  });
+
+  it('DISC-110: says that open connections outlast the start of an outage, where the old task uses its grace period', async () => {
+    const slow = { image: 'alpine', command: ['sleep', '9d'], stop_grace_period: '30s' };
+    const textOf = async (before: object) =>
+      planText(await plan(web({ ...before, environment: { A: '1' } }), await swarmAfter(web(before))));
+    expect(await textOf(slow)).toMatch(/is down for about 3\d.*; open connections last until the old task ends/);
+    expect(await textOf({ image: 'nginx' })).toMatch(/is down for about [\d.]+s\n/);
+  });
+
+  it('comes first, before the outage of a single replica and the assumptions', async () => {
+    const deploy = { resources: { limits: { memory: '512M' } } };
+    const stack = web({ deploy, stop_grace_period: '1m', networks: ['back'] }, { networks: { back: {} } });
+    const found = await plan(stack, await swarmAfter(web()));
+    for (const text of [planText(found), planMarkdown(found).split('<details>')[0]!]) {
+      expect(text).toMatch(/^[^\n]*would work.*is down for about [2-9].*Not checked.*acme\/web:1.*tasks are replaced/s);
+      for (const value of [/memory: added 512M/, /period: added 1m\b/, /networks.back: added(?! )/])
+        expect(text).toMatch(value);
+    }
+    const services = Array.from({ length: 3_000 }, () => found.services![0]!);
+    const long = planMarkdown({ ...found, services });
+    expect(long.length).toBeLessThan(65_536);
+    expect(long).toContain(found.doubts.at(-1));
+  });
+
+  it('knows that a job runs again, and that a limit set by hand is another spec', async () => {
+    const job = web({ command: 'true', deploy: { mode: 'replicated-job' } });
+    const again = await plan(job, await swarmAfter(job));
+    const failed = web({ command: 'false', deploy: { mode: 'replicated-job' } });
+    expect(isSound(await plan(job, await swarmAfter(failed)))).toBe(true);
+    expect([isSound(again), again.services![0]!.change]).toEqual([true, 'replace']);
+    const limited = web({ volumes: ['/srv/a:/a'], deploy: { resources: { limits: { memory: '200M' } } } });
+    const cluster = await swarmAfter(limited);
+    expect(hasChanges(await plan(limited, cluster))).toBe(false);
+    const byHand = JSON.parse(JSON.stringify(cluster).replaceAll('"Limits":', '"Reservations":{},"Limits":'));
+    expect((await plan(limited, byHand)).services![0]!.change).toBe('replace');
+  });
+
+  it('keeps a task through constraints that its node meets, and remembers a spec that was rolled back', async () => {
+    const on = (constraint: string) => web({ deploy: { placement: { constraints: [constraint] } } });
+    const moved = await plan(on('node.role==manager'), await swarmAfter(web(), on('node.platform.os==linux')));
+    expect(moved).toMatchObject({ services: [{ change: 'update' }], rollouts: [] });
+    const bad = web({ image: 'acme/bad', deploy: { update_config: { failure_action: 'rollback' } } });
+    const cluster = await swarmAfter(web(), bad);
+    expect([isSound(await plan(bad, cluster)), isSound(await plan(web(), cluster))]).toEqual([false, true]);
+  });
+
+  it('follows a running update to its end when the same file is deployed again', async () => {
+    const deploy = { replicas: 3, update_config: { delay: '2m' } };
+    const found = await plan(
+      web({ deploy, ...changed }),
+      await swarmAfter(web({ deploy }), web({ deploy, ...changed })),
+    );
+    expect(found.services![0]!.change).toBe('replace');
+    expect(found.settledAt).toBeGreaterThan(120_000);
+  });
+
+  it('keeps the old task of an update that a constraint holds up', async () => {
+    const stuck = web({ deploy: { update_config, placement: { constraints: ['node.labels.ssd==true'] } } });
+    const found = await plan(web({ ...changed, deploy: { update_config } }), await swarmAfter(web(), stuck));
+    expect(found.rollouts[0]).toMatchObject({ before: 1, lowest: 1 });
+  });
+
+  it('follows the registry, which is asked with the login', async () => {
+    const cluster = await swarmAfter(web());
+    const answered = async (status: number, body: object, stack = web()) => {
+      const request = async ({ headers }: { headers?: object }) => (headers ? { status, body } : { status: 401 });
+      const client = { transport: { request }, images: { inspect: () => Promise.reject() } } as unknown as EngineClient;
+      const registry = await queryRegistries(client, load(stack).config, cluster, async () => ({
+        registry: 'r',
+        auth: 'a',
+      }));
+      return plan(stack, cluster, { registry, withRegistryAuth: true });
+    };
+    const moved = await answered(200, { Descriptor: { digest: `sha256:${'b'.repeat(64)}` } });
+    expect([isSound(moved), moved.services![0]!.change]).toEqual([true, 'replace']);
+    expect(
+      (await answered(404, { message: 'manifest unknown' }, web({ image: 'acme/web:2' }))).failures![0]!.evidence,
+    ).toEqual(['No such image: acme/web:2']);
+    const silent = await answered(500, { message: 'no route' });
+    expect([hasChanges(silent), silent.doubts]).toEqual([false, [expect.stringMatching(/acme\/web:1.*no route/)]]);
+  });
+
+  it('fails a host port that a container of the manager holds, and doubts one elsewhere', async () => {
+    const cluster = await swarmAfter(web());
+    const manager = { ...cluster.manager!, ports: [{ container: 'held', port: 80, protocol: 'tcp' }] };
+    expect(isSound(await plan(web(hostPort), { ...cluster, manager }))).toBe(false);
+    expect((await plan(web(hostPort), { ...cluster, manager: undefined })).doubts.join()).toContain('host port 80');
+  });
+
+  it('names secrets, health checks that read volumes, and edits that Docker ignores', async () => {
+    const service = { image: 'alpine', command: 'sleep 1d', volumes: ['data:/data'], secrets: ['key'] };
+    const secrets = { key: { file: 'key.txt' } };
+    const edits = {
+      secrets,
+      volumes: { data: { driver_opts: { type: 'tmpfs', device: 'tmpfs' } } },
+      networks: { default: { internal: true } },
+    };
+    const cluster = await swarmAfter(web(service, { secrets, volumes: { data: {} } }));
+    const found = await plan(web({ ...service, healthcheck: { test: 'test -f /data/ready' } }, edits), cluster);
+    expect(isSound(found)).toBe(true);
+    expect(found.doubts.join()).toMatch(/reads \/data in shop_data.*secret shop_key/);
+    expect(found.warnings!.map(({ code }) => code)).toEqual(['ignored-network-edit', 'ignored-volume-edit']);
+  });
+
+  it('warns of a login that the nodes don’t get, and of a proxy that lists tasks late', async () => {
+    const stack = (more: object, labels = {}) => ({
+      services: {
+        proxy: { image: 'traefik:v3.3' },
+        ...web({ ...more, deploy: { labels: { 'traefik.enable': 'true', ...labels } } }).services,
+      },
+    });
+    const [cluster, logins] = [await swarmAfter(stack({})), new Map([['acme/web:1', 'docker.io']])];
+    expect((await plan(stack(changed), cluster, { logins })).warnings!.map(({ code }) => code)).toEqual([
+      'registry-auth',
+      'stale-proxy',
+    ]);
+    const mended = stack(changed, { 'traefik.swarm.lbswarm': 'true' });
+    expect((await plan(mended, cluster, { logins, withRegistryAuth: true })).warnings).toEqual([]);
+  });
+
+  it('reports a changed credential without showing it, also where a program prints it', async () => {
+    const stack = (word: string, more = {}) =>
+      web({ environment: { LICENCE: `${word}a` }, command: `serve --password ${word}b`, ...more });
+    const cluster = await swarmAfter(stack('Zq7-old'));
+    const found = await plan(stack('Zq7-new'), cluster);
+    expect(planText(found)).toContain('environment.LICENCE: changed (hidden)');
+    const printed = await plan(stack('Zq7-new', { command: ['sh', '-c', 'echo bad $$LICENCE; exit 1'] }), cluster);
+    expect(printed.pending[0]!.message).toContain('bad (hidden)');
+    expect(JSON.stringify([found, printed])).not.toContain('Zq7');
+    expect(planText(await plan(stack('Zq7-new'), cluster, { showValues: true }))).toContain('Zq7-olda → Zq7-newa');
+    const saved = await plan(stack('Zq7-old'), withoutCredentials(cluster));
+    expect([hasChanges(saved), saved.doubts.at(-1)]).toEqual([
+      false,
+      expect.stringContaining('command, LICENCE (shop_web)'),
+    ]);
+  });
+});

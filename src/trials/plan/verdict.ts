@@ -1,0 +1,128 @@
+import type { RolloutTask } from '../copy/rollout';
+import type { BrokenConnection } from './connections';
+import type { Plan, PlanFlaw } from './plan';
+
+/** True if the engine accepts the deployment, its updates complete and all its tasks run. */
+export const isSound = ({ refusal, settledAt }: Plan): boolean => refusal === undefined && settledAt !== undefined;
+
+/** Returns the reasons for which `--strict` stops a deployment that would work. */
+export function objectionsTo(plan: Plan): string[] {
+  const { notChecked = [], leftData = [], flaws = [] } = plan;
+  const { emptied, defaulted } = warningTexts(plan);
+  const objections = {
+    'an unset variable changes a running value': emptied.length + defaulted.length > 0,
+    'a connection would fail': brokenConnectionsOf(plan, true).length > 0,
+    'the change brings in an error of check': flaws.some(({ isNew, isRepeated }) => isNew && !isRepeated),
+    'data stays behind': leftData.length > 0,
+    'the plan has a specific doubt': notChecked.some(({ kind }) => kind === 'specific'),
+  };
+  return Object.entries(objections).flatMap(([text, holds]) => (holds ? text : []));
+}
+
+export const isCertain = (plan: Plan): boolean => objectionsTo(plan).length === 0;
+
+/** True if the refusal depends on the random order in which Docker deploys services. */
+export const isRefusedByChance = ({ notChecked = [] }: Plan): boolean =>
+  notChecked.some(({ code }) => code === 'service-order');
+
+/** Returns the flaws of one severity that the plan doesn't report elsewhere. */
+export const flawsOf = ({ flaws = [] }: Plan, severity: PlanFlaw['severity']): PlanFlaw[] =>
+  flaws.filter((flaw) => flaw.severity === severity && !flaw.isRepeated);
+
+/** Returns the waiting tasks of services that have no reported failure. */
+export const unexplainedTasks = ({ pending, failures = [] }: Plan): Plan['pending'] =>
+  pending.filter((task) => !failures.some(({ service }) => service === task.service));
+
+/** Returns the connections that the deployment breaks or brings in broken, or else those that fail already. */
+export const brokenConnectionsOf = ({ brokenConnections = [] }: Plan, areNew: boolean): BrokenConnection[] =>
+  brokenConnections.filter(({ isNew }) => isNew === areNew);
+
+/** Returns the lost names that no broken connection reports. */
+export function unexplainedNames({ lostNames, brokenConnections = [] }: Plan): Plan['lostNames'] {
+  const reported = new Set(brokenConnections.map(({ service, host }) => `${service} ${host}`));
+  return lostNames.filter(({ from, name }) => !reported.has(`${from} ${name}`));
+}
+
+export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
+  objects.length > 0 || services.some(({ change }) => change !== 'none' && change !== 'leave');
+
+export const emptiedCode = 'emptied-value';
+export const defaultedCode = 'defaulted-value';
+
+/** Returns a plan's warning texts. Those about unset variables are separate, to be shown right below the verdict. */
+export function warningTexts({ warnings = [] }: Plan): Record<'emptied' | 'defaulted' | 'others', string[]> {
+  const texts = (fits: (code: string) => boolean) =>
+    warnings.flatMap(({ code, message }) => (fits(code) ? message : []));
+  return {
+    emptied: texts((code) => code === emptiedCode),
+    defaulted: texts((code) => code === defaultedCode),
+    others: texts((code) => code !== emptiedCode && code !== defaultedCode),
+  };
+}
+
+/** A period in which a currently running service has no running task. */
+export interface Outage {
+  readonly service: string;
+  /** The outage's duration; absent if the service never recovers. */
+  readonly milliseconds?: number;
+  /** True if an old task keeps serving its open connections during its grace period (DISC-110). */
+  readonly keepsConnections?: true;
+}
+
+export const outagesOf = ({ rollouts, pending }: Pick<Plan, 'rollouts' | 'pending'>): Outage[] =>
+  rollouts
+    .filter(({ before, lowest, isJob }) => before > 0 && lowest === 0 && !isJob)
+    .map(({ service, capacity, tasks }) => {
+      // A crash-looping task may happen to be running at the end, so it doesn't count as recovered.
+      const failing = new Set(pending.flatMap((task) => (task.service === service ? task.slot : [])));
+      const isBack = capacity.at(-1)!.running > 0 && tasks.some(({ slot }) => !failing.has(slot));
+      if (!isBack) return { service };
+      const milliseconds = downtime(tasks, acceptsAfterStop);
+      const keepsConnections = milliseconds - downtime(tasks, Infinity) > promptStopTime;
+      return { service, milliseconds, ...(keepsConnections && { keepsConnections }) };
+    });
+
+/** Milliseconds after a stop request until a task gets no new connections, however long it keeps running (ORCH-120). */
+const acceptsAfterStop = 1_000;
+
+/** A task that handles its stop signal exits within this many milliseconds. */
+const promptStopTime = 3_000;
+
+/**
+ * Returns the milliseconds in which no task serves, if each task serves for `lasts` milliseconds after its stop
+ * request.
+ */
+function downtime(tasks: readonly RolloutTask[], lasts: number): number {
+  const spans = tasks.flatMap(({ states, stopAt = Infinity }) => {
+    const at = states.findIndex(({ state }) => state === 'running');
+    return at < 0 ? [] : { from: states[at]!.at, to: Math.min(states[at + 1]?.at ?? Infinity, stopAt + lasts) };
+  });
+  let [sum, served] = [0, 0];
+  for (const { from, to } of spans.sort((a, b) => a.from - b.from)) {
+    sum += Math.max(0, from - served);
+    served = Math.max(served, to);
+  }
+  return Math.round(sum);
+}
+
+/** Returns a plan's JSON form, with the verdict, outages and assumptions first. */
+export function planReport(plan: Plan): object {
+  const { stack, refusal, failures, leftData = [], doubts, notChecked = [], assumed, assumedImages, ...rest } = plan;
+  const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
+  const verdict = isSound(plan) ? 'works' : 'fails';
+  const outages = outagesOf(plan);
+  return {
+    stack,
+    verdict,
+    refusal,
+    failures,
+    leftData,
+    outages,
+    doubts,
+    notChecked,
+    assumed,
+    assumedImages,
+    connections,
+    ...details,
+  };
+}

@@ -1,0 +1,173 @@
+// A surprising effect of a deployment that doesn't make it fail.
+import type { Labels, NetworkResource, ServiceSpec } from '../../api';
+import { shortList } from '../../diagnosis/finding';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { routeLabel } from '../../stack/checks/rules/proxies';
+import { withWantedValues } from '../../stack/compare/hidden-values';
+import { scopedName, stackLabel } from '../../stack/convert/namespace';
+import { convertNetwork, joinedNetworks } from '../../stack/convert/objects';
+import { taggedImage } from '../../stack/deploy/image';
+import { imageOf, portHolder } from './deployment';
+import type { TrialService } from './evidence';
+import type { PlanOptions } from './plan';
+
+export interface Warning {
+  readonly code: string;
+  readonly message: Message;
+}
+
+/** Returns a deployment's warnings. `all` holds the specs of the whole swarm after the deployment. */
+export const warningsOf = (
+  options: PlanOptions,
+  services: readonly TrialService[],
+  all: readonly ServiceSpec[],
+): Warning[] => [
+  ...ignoredNetworkEdits(options),
+  ...ignoredVolumeEdits(options, services),
+  ...missingLogins(options, services),
+  ...heldPorts(options, services),
+  ...staleProxies(services, all),
+];
+
+/** Returns the keys whose values differ, without the values, which may be credentials. */
+function differing(section: string, present: Labels | null | undefined, wanted: Labels | null | undefined): string[] {
+  const known = withWantedValues(present, wanted);
+  return Object.keys({ ...present, ...wanted })
+    .filter((key) => known?.[key] !== wanted?.[key] && !key.endsWith('vxlanid_list'))
+    .map((key) => `${section}.${key}`);
+}
+
+function* ignoredNetworkEdits({ stack, loaded: { config }, cluster }: PlanOptions): Generator<Warning> {
+  const networks = new Map<string, NetworkResource>(cluster?.networks?.map((network) => [network.Name, network]));
+  for (const key of joinedNetworks(config)) {
+    const wanted = convertNetwork(stack, key, config.networks[key]);
+    const present = networks.get(wanted.Name);
+    if (config.networks[key]?.external || present?.Labels?.[stackLabel] !== stack) continue;
+    const subnets = present.IPAM.Config?.map(({ Subnet }) => Subnet);
+    const edits = [
+      ...(['Driver', 'Internal', 'Attachable'] as const).flatMap((field) =>
+        present[field] === wanted[field] || present[field] === '' ? [] : `${field.toLowerCase()}: ${wanted[field]}`,
+      ),
+      ...(wanted.IPAM?.Config ?? []).flatMap(({ Subnet }) =>
+        !Subnet || subnets?.includes(Subnet) ? [] : `subnet: ${Subnet}`,
+      ),
+      ...differing('driver_opts', present.Options, wanted.Options),
+      ...differing('labels', present.Labels, wanted.Labels),
+    ];
+    if (edits.length === 0) continue;
+    const message = say(
+      'The network {0} exists, so Docker ignores these edits: {1}. Give the network a new name to apply them.',
+      wanted.Name,
+      edits.join(', '),
+    );
+    yield { code: 'ignored-network-edit', message };
+  }
+}
+
+/**
+ * Warns of volume edits that Docker ignores. Only the manager's volumes can be listed, so other nodes' options are
+ * inferred from the current mounts.
+ */
+function* ignoredVolumeEdits(
+  { stack, loaded, cluster }: PlanOptions,
+  services: readonly TrialService[],
+): Generator<Warning> {
+  const mounts = services.flatMap(({ before }) => before?.Spec.TaskTemplate.ContainerSpec?.Mounts ?? []);
+  const present = groupBy(
+    [
+      ...(cluster?.volumes ?? []),
+      ...mounts.map(({ Source, VolumeOptions: { DriverConfig } = {} }) => ({
+        Name: Source,
+        Driver: DriverConfig?.Name || 'local',
+        Options: DriverConfig?.Options,
+      })),
+    ],
+    ({ Name }) => Name,
+  );
+  const plain = (driver = 'local') => driver.replace(/:latest$/, '');
+  for (const [key, { external, driver, driver_opts, name = scopedName(stack, key) }] of Object.entries(
+    loaded.config.volumes,
+  )) {
+    const [volume] = present.get(name) ?? [];
+    if (external || !volume) continue;
+    const edits = [
+      ...(plain(volume.Driver) === plain(driver) ? [] : ['driver']),
+      ...differing('driver_opts', volume.Options, driver_opts),
+    ];
+    if (edits.length === 0) continue;
+    const message = say(
+      'Nodes that have the volume {0} ignore these edits: {1}. Give the volume a new name to apply them.',
+      name,
+      edits.join(', '),
+    );
+    yield { code: 'ignored-volume-edit', message };
+  }
+}
+
+function* missingLogins(
+  { logins, withRegistryAuth, registry: answers }: PlanOptions,
+  services: readonly TrialService[],
+): Generator<Warning> {
+  // Skip images that the registry found: its answer shows whether they are private, which a doubt then covers.
+  const isOpen = ({ starts, image }: TrialService) => starts && answers?.get(taggedImage(image))?.kind !== 'found';
+  const pulling = withRegistryAuth ? [] : services.filter(isOpen);
+  for (const [registry, users] of groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {
+    if (registry === undefined) continue;
+    const message = say(
+      'You have a login for {0}, and the nodes get it only with --with-registry-auth. Without a login they can’t pull {1}, unless it is public.',
+      registry,
+      shortList(users.map(({ image }) => image)),
+    );
+    yield { code: 'registry-auth', message };
+  }
+}
+
+function* heldPorts({ cluster }: PlanOptions, services: readonly TrialService[]): Generator<Warning> {
+  for (const { name, after } of services) {
+    for (const port of after.Spec.EndpointSpec?.Ports ?? []) {
+      const held = portHolder(port, cluster);
+      if (!held) continue;
+      yield {
+        code: 'held-port',
+        message: say(
+          '{0} publishes the port {1}, which the container {2} holds on the manager.',
+          name,
+          held.port,
+          held.container,
+        ),
+      };
+    }
+  }
+}
+
+/** Warns that Traefik may send requests to stopped tasks, because it routes directly to tasks and polls their list. */
+function* staleProxies(services: readonly TrialService[], all: readonly ServiceSpec[]): Generator<Warning> {
+  const proxies = all.filter(({ TaskTemplate }) => /(^|\/)traefik([:@]|$)/.test(imageOf(TaskTemplate)));
+  for (const { name, after, rollout } of services) {
+    if (!rollout?.tasks.some(({ states, stopAt }) => states[0]!.state === 'running' && stopAt !== undefined)) continue;
+    const labels = Object.entries(after.Spec.Labels ?? {});
+    const says = (text: RegExp) => labels.some((pair) => text.test(pair.join('=')));
+    const isRouted = says(/^traefik\.enable=true/i) || labels.some(([key]) => routeLabel.test(key));
+    if (!isRouted || says(/^traefik\.(enable=false|.*(lbswarm|loadbalancer\.swarm)=true)/i)) continue;
+    const networks = new Set(after.Spec.TaskTemplate.Networks?.map(({ Target }) => Target));
+    const proxy = proxies.find(({ TaskTemplate }) => TaskTemplate.Networks?.some(({ Target }) => networks.has(Target)));
+    if (!proxy || proxy.Name === name) continue;
+    const { Image = '', Args = [], Env = [] } = proxy.TaskTemplate.ContainerSpec!;
+    const period = /refreshseconds[= ](\w+)/i.exec([...Args, ...Env].join(' '))?.[1] ?? '15';
+    const label = /:v?1\./.test(Image)
+      ? 'backend.loadbalancer.swarm'
+      : /:v?(2\b|3\.[01]\b)/.test(Image)
+        ? 'docker.lbswarm'
+        : 'swarm.lbswarm';
+    const message = say(
+      'Requests to {0} can fail during the update: Traefik ({1}) lists tasks every {2}, and sends to stopped ones until then. With the label traefik.{3}=true it uses the virtual address.',
+      name,
+      proxy.Name,
+      period.replace(/\d$/, '$&s'),
+      label,
+    );
+    yield { code: 'stale-proxy', message };
+  }
+}
