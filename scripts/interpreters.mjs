@@ -27,6 +27,10 @@ function modulesIn(below, prefix = '') {
   );
 }
 
+/** Returns a language's modules by their file names. Programs see its three folders as one. */
+const libraryOf = (language) =>
+  Object.assign({}, ...['internal', 'standard', 'packages'].map((kind) => modulesIn(`${language}/modules/${kind}`)));
+
 /** Packages of npm that programs of the simulation may use as they are. */
 const packages = [
   'async',
@@ -124,7 +128,7 @@ const python = () =>
   `{ make: function (${parameters}) {\n` +
   'var process, require, Module, setModule = function (given) { Module = given; };\n' +
   `${changedFile(`${microPython}/micropython.mjs`, inPython)}\nreturn loadMicroPython;\n},\n` +
-  `program: ${literal(metered(orderedPython()))}, modules: ${JSON.stringify(modulesIn('python/modules'))} }`;
+  `program: ${literal(metered(orderedPython()))}, modules: ${JSON.stringify(libraryOf('python'))} }`;
 
 const inJavaScript = [
   [/async function QuickJSRaw\(/, 'function QuickJSRaw('],
@@ -157,7 +161,7 @@ async function javaScript() {
   const { text, metafile } = await bundled(contents, { plugins: [own] });
   const npm = await npmPackages();
   const translated = ['go', 'java', 'php'].map((name) => modulesIn(`${name}/modules`, `_${name}/`));
-  const modules = Object.assign({}, npm.texts, modulesIn('node/modules'), ...translated);
+  const modules = Object.assign({}, npm.texts, libraryOf('node'), ...translated);
   const source =
     '{ make: function (program, Date, performance, mostBytes) {\nvar process, require, module = {};\n' +
     `${text}\nreturn module.exports.made;\n},\n` +

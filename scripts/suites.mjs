@@ -16,7 +16,10 @@ const frozen = [
     (name) => `src/simulation/daemon/images/${name}`,
   ),
   ...['src/simulation/daemon/build/application-dockerfiles', 'src/simulation/daemon/build/static-sites'],
-  ...['src/simulation/daemon/containers/service-commands', 'src/simulation/daemon/containers/several-servers'],
+  ...[
+    'src/simulation/daemon/containers/processes/service-commands',
+    'src/simulation/daemon/containers/processes/several-servers',
+  ],
 ];
 
 /** These tests of frozen parts run in the quick suite, so that a change of the core that breaks them all shows early. */

@@ -4,7 +4,7 @@ import http from 'node:http';
 import https from 'node:https';
 import { bytesOf, contentOf } from '../../formats/octets';
 import type { HttpOutcome, HttpRequest } from '../../simulation/unix';
-import { headerName } from '../../simulation/unix/programs/http-client';
+import { headerName } from '../../simulation/unix/programs/http/http-client';
 
 type Answer = Extract<HttpOutcome, { kind: 'answer' }>;
 

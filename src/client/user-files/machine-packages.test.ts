@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { FileSystem } from '../../simulation/unix/files/file-system';
-import { bringFiles } from '../../simulation/unix/programs/package-files';
+import { bringFiles } from '../../simulation/unix/programs/packages/package-files';
 import { MachineDisk, withMachineDisk } from './machine-disk';
 
 it("a machine's package leaves the user's real files as they are, also in folders that the user owns", () => {

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { mistakeIn } from '../../terminal/aliases/mistake';
 import { t } from '../../views/model/l10n';
-import { describe } from '../../views/model/rows';
+import { describe } from '../../views/model/rows/rows';
 import { dailyAliases } from './daily';
 import { editAliases, ownAliases } from './edit';
 import type { Shell } from './model';

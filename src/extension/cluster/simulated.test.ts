@@ -7,13 +7,13 @@ import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { readJournalFile } from '../../simulation/engine/listeners/journal-file';
 import { ClusterModel } from '../../views/model/cluster-model';
-import { NetworkRows } from '../../views/model/network-rows';
-import { NodeRows } from '../../views/model/node-rows';
-import type { RowSource } from '../../views/model/rows';
-import { ServiceRows } from '../../views/model/service-rows';
-import { applyForm } from '../../views/model/service-settings';
-import { emptyService, networkRequest, scaled } from '../../views/model/spec';
-import { hasVersionOf } from '../../views/model/task-rows';
+import { applyForm } from '../../views/model/forms/service-settings';
+import { emptyService, networkRequest, scaled } from '../../views/model/forms/spec';
+import { NetworkRows } from '../../views/model/rows/network-rows';
+import { NodeRows } from '../../views/model/rows/node-rows';
+import type { RowSource } from '../../views/model/rows/rows';
+import { ServiceRows } from '../../views/model/rows/service-rows';
+import { hasVersionOf } from '../../views/model/rows/task-rows';
 import { Session } from '../../views/session';
 
 const host: HostTimers = {

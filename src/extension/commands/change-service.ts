@@ -1,9 +1,9 @@
 import type { Service, ServiceSpec } from '../../api';
-import { checkCount, checkImage } from '../../views/model/checks';
+import { checkCount, checkImage } from '../../views/model/forms/checks';
+import { mainSettings } from '../../views/model/forms/service-settings';
+import { forced, isGlobal, replicas, scaled } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
-import { networkName } from '../../views/model/service-rows';
-import { mainSettings } from '../../views/model/service-settings';
-import { forced, isGlobal, replicas, scaled } from '../../views/model/spec';
+import { networkName } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
 import { dockerCommand } from '../forms/docker-command';
 import { updateCommand } from '../forms/service-command';

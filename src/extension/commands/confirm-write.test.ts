@@ -5,7 +5,7 @@ import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterModel } from '../../views/model/cluster-model';
-import { emptyService, forced } from '../../views/model/spec';
+import { emptyService, forced } from '../../views/model/forms/spec';
 import type { App } from '../app';
 import { withoutLab } from '../cluster/real';
 import type { Command } from '../manifest/commands';

@@ -1,9 +1,9 @@
 import { overlaps } from '../../simulation/network/ipam';
-import { checkGateway, checkNetworkName, checkSubnet, suggestSubnet } from '../../views/model/checks';
+import { checkGateway, checkNetworkName, checkSubnet, suggestSubnet } from '../../views/model/forms/checks';
+import type { NetworkForm } from '../../views/model/forms/spec';
+import { networkRequest } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
-import { subnetOf } from '../../views/model/network-rows';
-import type { NetworkForm } from '../../views/model/spec';
-import { networkRequest } from '../../views/model/spec';
+import { subnetOf } from '../../views/model/rows/network-rows';
 import type { App } from '../app';
 import type { Flag } from '../forms/docker-command';
 import { dockerCommand } from '../forms/docker-command';

@@ -1,6 +1,6 @@
 import type { ServiceSpec } from '../../api';
+import { emptyService, withMode } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
-import { emptyService, withMode } from '../../views/model/spec';
 import type { App } from '../app';
 import { converge, showConvergence } from '../ui/convergence';
 import { quickInput } from '../wizard/quick-input';

@@ -13,7 +13,7 @@ import { changesOf, deploymentChanges } from '../../trials/forecast/changes';
 import { forecastDeployment } from '../../trials/forecast/deployment';
 import { forecast } from '../../trials/forecast/forecast';
 import { requestsOf } from '../../trials/forecast/requests';
-import { forced, scaled } from '../../views/model/spec';
+import { forced, scaled } from '../../views/model/forms/spec';
 import type { Write } from './confirm-write';
 import { forecastText } from './forecast-text';
 

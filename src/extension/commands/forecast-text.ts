@@ -7,8 +7,8 @@ import { formatValue } from '../../stack/compare/format-value';
 import type { Change } from '../../trials/forecast/changes';
 import type { Forecast, TaskCounts } from '../../trials/forecast/forecast';
 import type { Outage } from '../../trials/plan/verdict';
+import { plainWords } from '../../views/model/forms/plain-words';
 import { t } from '../../views/model/l10n';
-import { plainWords } from '../../views/model/plain-words';
 
 export interface Findings {
   readonly changes: readonly Change[];

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
-import type { ObjectType, RowObject } from '../../views/model/rows';
+import type { ObjectType, RowObject } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import type { ExplanationDocuments } from '../documents/explanation';
 import type { InspectDocuments } from '../documents/inspect';

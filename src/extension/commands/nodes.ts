@@ -1,7 +1,7 @@
 import type { NodeAvailability, NodeRole, NodeSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { parsePairs } from '../../views/model/forms/units';
 import { t } from '../../views/model/l10n';
-import { parsePairs } from '../../views/model/units';
 import type { App } from '../app';
 import { changedEntries, dockerCommand, pairsOf } from '../forms/docker-command';
 import { checkedPairs, listQuestion } from '../forms/list-question';

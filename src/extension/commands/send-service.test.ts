@@ -2,8 +2,8 @@ import { afterAll, expect, it, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import { applyForm } from '../../views/model/service-settings';
-import { emptyService } from '../../views/model/spec';
+import { applyForm } from '../../views/model/forms/service-settings';
+import { emptyService } from '../../views/model/forms/spec';
 import type { App } from '../app';
 import { sendService } from './send-service';
 

@@ -1,7 +1,7 @@
 import type { Service, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { pinImage } from '../../stack/deploy/image';
-import { networkRequest } from '../../views/model/spec';
+import { networkRequest } from '../../views/model/forms/spec';
 import type { App } from '../app';
 import type { Sender } from '../cluster/logins';
 import { loginsFor } from '../cluster/logins';

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { LabClock } from '../../api';
 import { parseDuration } from '../../formats/duration';
 import { moment } from '../../views/model/age';
-import { checkDuration } from '../../views/model/checks';
+import { checkDuration } from '../../views/model/forms/checks';
 import { t } from '../../views/model/l10n';
 import { speeds, speedText } from '../../views/model/status';
 import { setPace, stepTime } from '../../views/timeline/pace';

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { Change } from '../../views/model/cluster-state';
 import { isData } from '../../views/model/data-listing';
-import type { ObjectType, RowObject } from '../../views/model/rows';
+import type { ObjectType, RowObject } from '../../views/model/rows/rows';
 import type { App } from '../app';
 
 const SCHEME = 'swarmscope-inspect';

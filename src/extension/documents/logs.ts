@@ -4,7 +4,7 @@ import { wordsOf } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import { logLines, splitLine, whyNoLog } from '../../views/model/logs';
 import { OrderedLog } from '../../views/model/ordered-log';
-import { nodeName, taskName } from '../../views/model/task-rows';
+import { nodeName, taskName } from '../../views/model/rows/task-rows';
 import type { App } from '../app';
 
 /** The time after which an empty log shows why it is empty, in milliseconds. */

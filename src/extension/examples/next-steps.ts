@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
-import { hostname } from '../../views/model/node-rows';
+import { hostname } from '../../views/model/rows/node-rows';
 import type { App } from '../app';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import type { LabPlane } from '../../api';
 import { t } from '../../views/model/l10n';
-import { hostname } from '../../views/model/node-rows';
-import { byName } from '../../views/model/rows';
+import { hostname } from '../../views/model/rows/node-rows';
+import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { notify } from '../ui/notify';
 import { planeDetail, planeLabel } from './model/fault-text';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { plainWords } from '../../views/model/plain-words';
+import { plainWords } from '../../views/model/forms/plain-words';
+import { allSettings } from '../../views/model/forms/service-settings';
+import { emptyService } from '../../views/model/forms/spec';
 import { remediesOf } from '../../views/model/remedies';
-import { allSettings } from '../../views/model/service-settings';
-import { emptyService } from '../../views/model/spec';
 import type { PickRequest, WizardUi } from '../wizard/wizard';
 import { runWizard, typedValue } from '../wizard/wizard';
 import { checkedPairs, listQuestion } from './list-question';

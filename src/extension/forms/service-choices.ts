@@ -1,9 +1,9 @@
 import type { Service, ServiceSpec } from '../../api';
-import { checkEndpoint, checkImage, checkNetworkName, checkServiceName } from '../../views/model/checks';
+import { checkEndpoint, checkImage, checkNetworkName, checkServiceName } from '../../views/model/forms/checks';
+import { plainWords } from '../../views/model/forms/plain-words';
+import { mainSettings, moreSettings } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
-import { plainWords } from '../../views/model/plain-words';
-import { describe } from '../../views/model/rows';
-import { mainSettings, moreSettings } from '../../views/model/service-settings';
+import { describe } from '../../views/model/rows/rows';
 import type { PickItem } from '../wizard/wizard';
 import type { TypedService } from './typed-service';
 

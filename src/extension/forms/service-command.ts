@@ -2,8 +2,8 @@ import type { ConfigReference, Mount, PortConfig, SecretReference, ServiceSpec, 
 import { csvFields } from '../../formats/csv';
 import { formatDuration } from '../../formats/duration';
 import { formatCpus, formatSize, parseSize } from '../../formats/size';
-import { healthCommand } from '../../views/model/service-settings';
-import { joinWords } from '../../views/model/units';
+import { healthCommand } from '../../views/model/forms/service-settings';
+import { joinWords } from '../../views/model/forms/units';
 import type { DockerCommand, Flag } from './docker-command';
 import { chainCommands, changedEntries, dockerCommand, pairsOf } from './docker-command';
 

@@ -1,12 +1,12 @@
 import type { Service, ServiceSpec } from '../../api';
 import { splitWords } from '../../formats/words';
 import type { FormPlace } from '../../terminal/docker/service/typed';
+import type { NewService } from '../../views/model/forms/new-service';
+import { newServices, withSleep } from '../../views/model/forms/new-service';
+import { container, inContainer, mainSettings } from '../../views/model/forms/service-settings';
+import { emptyService, withNetwork } from '../../views/model/forms/spec';
+import { joinWords } from '../../views/model/forms/units';
 import { t } from '../../views/model/l10n';
-import type { NewService } from '../../views/model/new-service';
-import { newServices, withSleep } from '../../views/model/new-service';
-import { container, inContainer, mainSettings } from '../../views/model/service-settings';
-import { emptyService, withNetwork } from '../../views/model/spec';
-import { joinWords } from '../../views/model/units';
 
 export interface TypedService {
   readonly label: string;

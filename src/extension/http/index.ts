@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import type { LabHttpRequest } from '../../api';
-import { parseUrl } from '../../simulation/unix/programs/http-client';
+import { parseUrl } from '../../simulation/unix/programs/http/http-client';
 import { t } from '../../views/model/l10n';
-import { byName } from '../../views/model/rows';
+import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import type { CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';

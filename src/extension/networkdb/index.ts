@@ -1,5 +1,5 @@
 import { t } from '../../views/model/l10n';
-import { byName } from '../../views/model/rows';
+import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { registerAll, target } from '../commands/command';
 import { MarkdownPages } from '../documents/pages';

@@ -1,7 +1,7 @@
 import type * as vscode from 'vscode';
 import type { Service } from '../../api';
 import { t } from '../../views/model/l10n';
-import { nodeName } from '../../views/model/task-rows';
+import { nodeName } from '../../views/model/rows/task-rows';
 import type { App } from '../app';
 import { setStatusPart } from '../status-bar';
 import type { UpdateHistory } from './model/rollout-chart';

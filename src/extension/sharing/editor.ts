@@ -4,7 +4,7 @@ import { openInBackground } from '../../client/background/open';
 import { EngineClient } from '../../client/engine-client';
 import type { HostedSimulation } from '../../client/hosted-simulation';
 import { t } from '../../views/model/l10n';
-import { replicasOf } from '../../views/model/service-rows';
+import { replicasOf } from '../../views/model/rows/service-rows';
 import type { OpenCluster } from '../../views/session';
 import type { SharedCluster } from '../../views/sharing/file';
 import { fromFile, maxFileBytes } from '../../views/sharing/file';

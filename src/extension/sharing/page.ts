@@ -1,6 +1,6 @@
 import type { LabTimeline, Node, Service } from '../../api';
 import { t } from '../../views/model/l10n';
-import { modeOf } from '../../views/model/service-rows';
+import { modeOf } from '../../views/model/rows/service-rows';
 import { clockTime } from '../../views/model/status';
 import type { SharedCluster } from '../../views/sharing/file';
 import { eventText, toneOf, whoText, whyText } from '../../views/timeline/model/texts';

@@ -14,8 +14,8 @@ import {
 import { assumedImageAdvice } from '../../views/model/assumed-images';
 import { t } from '../../views/model/l10n';
 import { code, escapeMarkdown } from '../../views/model/markdown';
-import { outageNote } from '../../views/model/outage-rows';
-import { isHistory } from '../../views/model/task-group';
+import { outageNote } from '../../views/model/rows/outage-rows';
+import { isHistory } from '../../views/model/rows/task-group';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import { eachSecond } from '../ui/each-second';

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import { TreeElement } from '../../views/model/row-tree';
-import { stackOf } from '../../views/model/stack-rows';
+import { TreeElement } from '../../views/model/rows/row-tree';
+import { stackOf } from '../../views/model/rows/stack-rows';
 
 /** A stack command's argument: a file, a tree row, the fields of a program's call, or nothing. */
 export interface StackCall {

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
 import { t } from '../../views/model/l10n';
-import { selectedRows } from '../../views/model/row-tree';
-import { stackOf } from '../../views/model/stack-rows';
+import { selectedRows } from '../../views/model/rows/row-tree';
+import { stackOf } from '../../views/model/rows/stack-rows';
 import type { App } from '../app';
 import { isExample } from '../examples/files';
 import type { StackDocuments } from '../stack-files/documents';

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
-import type { ObjectType } from '../../views/model/rows';
+import type { ObjectType } from '../../views/model/rows/rows';
 import { clockTime } from '../../views/model/status';
 import { eventText, whyText } from '../../views/timeline/model/texts';
 import type { App } from '../app';

@@ -1,8 +1,8 @@
 import type { ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { networkRequest, withNetwork } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
-import type { RowObject } from '../../views/model/rows';
-import { networkRequest, withNetwork } from '../../views/model/spec';
+import type { RowObject } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { namesOf } from '../commands/command';
 import { sendWrite, undoWrite } from '../commands/confirm-write';

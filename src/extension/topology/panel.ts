@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
-import { TreeElement } from '../../views/model/row-tree';
+import { TreeElement } from '../../views/model/rows/row-tree';
 import { markText } from '../../views/model/status';
 import { dropCommands, emptyStateOf, TopologyHost } from '../../views/topology/host';
 import { topologyHtml } from '../../views/topology/html';

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
-import { DataRows } from '../../views/model/data-rows';
-import { NetworkRows } from '../../views/model/network-rows';
-import { NodeRows } from '../../views/model/node-rows';
-import type { Row, RowSource } from '../../views/model/rows';
-import { StackRows } from '../../views/model/stack-rows';
+import { DataRows } from '../../views/model/rows/data-rows';
+import { NetworkRows } from '../../views/model/rows/network-rows';
+import { NodeRows } from '../../views/model/rows/node-rows';
+import type { Row, RowSource } from '../../views/model/rows/rows';
+import { StackRows } from '../../views/model/rows/stack-rows';
 import type { App, RowTexts, TreeName } from '../app';
 import { registerAll } from '../commands/command';
 import type { StackDocuments } from '../stack-files/documents';

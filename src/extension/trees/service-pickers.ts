@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import type { ClusterModel } from '../../views/model/cluster-model';
 import { t } from '../../views/model/l10n';
-import type { RowObject } from '../../views/model/rows';
-import { isSick } from '../../views/model/service-rows';
-import { matchesText, searchText } from '../../views/model/service-search';
-import type { ServiceFilter } from '../../views/model/service-tree';
+import type { RowObject } from '../../views/model/rows/rows';
+import { isSick } from '../../views/model/rows/service-rows';
+import { matchesText, searchText } from '../../views/model/rows/service-search';
+import type { ServiceFilter } from '../../views/model/rows/service-tree';
 import type { App } from '../app';
 import { candidates } from '../commands/command';
 

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
-import { describe } from '../../views/model/rows';
-import type { ServiceFilter } from '../../views/model/service-tree';
-import { filterText, ServiceTree } from '../../views/model/service-tree';
+import { describe } from '../../views/model/rows/rows';
+import type { ServiceFilter } from '../../views/model/rows/service-tree';
+import { filterText, ServiceTree } from '../../views/model/rows/service-tree';
 import type { App } from '../app';
 import type { Command, CommandInput } from '../commands/command';
 import { target } from '../commands/command';

@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import { commandLink } from '../../views/model/markdown';
-import { OutageRows, outageNote, outageRowID } from '../../views/model/outage-rows';
-import type { TreeElement } from '../../views/model/row-tree';
-import { RowTree } from '../../views/model/row-tree';
-import type { RowSource } from '../../views/model/rows';
-import { describe } from '../../views/model/rows';
+import { OutageRows, outageNote, outageRowID } from '../../views/model/rows/outage-rows';
+import type { TreeElement } from '../../views/model/rows/row-tree';
+import { RowTree } from '../../views/model/rows/row-tree';
+import type { RowSource } from '../../views/model/rows/rows';
+import { describe } from '../../views/model/rows/rows';
 import { sicknessText } from '../../views/model/sickness';
 import { markText } from '../../views/model/status';
 import type { App } from '../app';

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
+import { plainWords } from '../../views/model/forms/plain-words';
 import { t } from '../../views/model/l10n';
 import { plainText } from '../../views/model/markdown';
-import { plainWords } from '../../views/model/plain-words';
 import type { DockerCommand } from '../forms/docker-command';
 import { notify } from '../ui/notify';
 import { showPickError, showPickPrompt } from '../ui/older-editors';

@@ -1,6 +1,6 @@
 import { unitMark } from '../../formats/paths';
 import type { Program } from '../../simulation/unix';
-import { cronDaemon, crontab as keep } from '../../simulation/unix/programs/cron';
+import { cronDaemon, crontab as keep } from '../../simulation/unix/programs/processes/cron';
 import type { Run } from '../../simulation/unix/run-command';
 import { call, derive, finish } from '../../simulation/unix/run-command';
 import { startJob } from '../../simulation/unix/shell/jobs';

@@ -3,7 +3,7 @@ import { reloadMark } from '../../formats/paths';
 import { settingsFile } from '../../simulation/daemon/engine-settings';
 import type { Process, Program } from '../../simulation/unix';
 import { ProcessTable } from '../../simulation/unix';
-import { enginePid } from '../../simulation/unix/programs/listeners';
+import { enginePid } from '../../simulation/unix/programs/network/listeners';
 import type { Run } from '../../simulation/unix/run-command';
 import { call, derive, finish } from '../../simulation/unix/run-command';
 import { bootTime } from '../../terminal/shell/descriptors';

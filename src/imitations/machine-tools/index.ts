@@ -1,10 +1,10 @@
 import type { Program } from '../../simulation/unix';
-import { ethtool } from '../../simulation/unix/programs/ethtool';
-import { ifconfig, netstat, route } from '../../simulation/unix/programs/ifconfig';
-import { ip } from '../../simulation/unix/programs/ip';
-import { kill, killall, pgrep, pidof, pkill } from '../../simulation/unix/programs/kill';
-import { ps, top } from '../../simulation/unix/programs/ps';
-import { uptime } from '../../simulation/unix/programs/uptime';
+import { ethtool } from '../../simulation/unix/programs/network/ethtool';
+import { ifconfig, netstat, route } from '../../simulation/unix/programs/network/ifconfig';
+import { ip } from '../../simulation/unix/programs/network/ip';
+import { kill, killall, pgrep, pidof, pkill } from '../../simulation/unix/programs/processes/kill';
+import { ps, top } from '../../simulation/unix/programs/processes/ps';
+import { uptime } from '../../simulation/unix/programs/system/uptime';
 import { versionProgram } from '../../simulation/unix/programs/versions';
 import { terminalOf } from '../../simulation/unix/shell/redirect';
 import type { MachineTools } from '../../terminal/shell/machine';

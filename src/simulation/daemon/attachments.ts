@@ -2,7 +2,7 @@ import type { EndpointSettings } from '../../api';
 import { DaemonError, messageOf } from '../../api/errors';
 import { second } from '../runtime';
 import type { Container } from './containers/container';
-import { targetOf, wantedNetworks } from './containers/networking';
+import { targetOf, wantedNetworks } from './containers/network/networking';
 import type { Daemon } from './daemon';
 
 export interface Attachment {

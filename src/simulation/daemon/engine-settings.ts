@@ -2,7 +2,7 @@ import type { GenericResource } from '../../api';
 import { parsePrefix } from '../network/ipam';
 import type { BridgeSettings } from '../network/libnetwork';
 import type { FileSystem } from '../unix/files/file-system';
-import type { LogConfig } from './containers/check-log-config';
+import type { LogConfig } from './containers/validation/check-log-config';
 
 /** Settings that an engine reads from its machine's files. */
 export interface EngineSettings {

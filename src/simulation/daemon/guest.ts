@@ -3,10 +3,10 @@ import type { TlsAnswer, Trouble } from '../../api';
 import type { Micros, Simulation } from '../runtime';
 import type { GuestPrograms, HttpOutcome, HttpRequest, Process, Program, Wait } from '../unix';
 import type { Files } from '../unix/files';
-import type { DatabaseQuery } from '../unix/programs/http';
+import type { DatabaseQuery } from '../unix/programs/http/http';
 import type { Run } from '../unix/run-command';
 import type { Container, StartedServer } from './containers/container';
-import type { Neighbours } from './containers/neighbours';
+import type { Neighbours } from './containers/network/neighbours';
 import type { Behaviour, ImageDefinition } from './images/definition';
 
 /** One imitated product. The daemon consults all guests, so each must answer only for its own commands and texts. */

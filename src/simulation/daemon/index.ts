@@ -21,41 +21,46 @@ export {
   type Wait,
 } from '../unix';
 export { readTar } from '../unix/archive/tar';
-export { decompressed, isCompressed } from '../unix/programs/gzip';
+export { decompressed, isCompressed } from '../unix/programs/archives/gzip';
 export type { JoinOptions, StoredAgent } from './agent/agent';
 export type { StoredAgentTask } from './agent/task-controller';
 export { Build } from './build/build';
 export type { BuildLine } from './build/request';
-export type { PathStat } from './containers/archive';
-export { exportArchive, filesForCopy, readArchive, statPath, writeArchive } from './containers/archive';
-export { changesOf, ownLayerOf } from './containers/changes';
-export { warningsOf } from './containers/check-resources';
 export type { Container } from './containers/container';
 export { normalizedConfiguration } from './containers/create';
-export { networkingErrors } from './containers/endpoint-errors';
-export type { Exec, ExecConfig } from './containers/execs';
+export type { PathStat } from './containers/files/archive';
+export { exportArchive, filesForCopy, readArchive, statPath, writeArchive } from './containers/files/archive';
+export { changesOf, ownLayerOf } from './containers/files/changes';
+export { emitVolumeEvents } from './containers/files/volume-events';
+export { writtenBytes } from './containers/files/written-at-start';
 export { logDriverOf } from './containers/host-config-view';
-export type { LogLine } from './containers/log-buffer';
-export { attributesText, logAttributes } from './containers/log-options';
-export { hostNetworkError, noneNetworkError, sharedNetworkError, wantedNetworks } from './containers/networking';
-export { signalNumber } from './containers/signals';
+export type { LogLine } from './containers/logs/log-buffer';
+export { attributesText, logAttributes } from './containers/logs/log-options';
+export { networkingErrors } from './containers/network/endpoint-errors';
+export {
+  hostNetworkError,
+  noneNetworkError,
+  sharedNetworkError,
+  wantedNetworks,
+} from './containers/network/networking';
+export type { Exec, ExecConfig } from './containers/processes/execs';
+export { signalNumber } from './containers/processes/signals';
+export { TypedInput } from './containers/processes/stdin';
+export { containerTop } from './containers/processes/top';
 export { containerStats } from './containers/stats';
-export { TypedInput } from './containers/stdin';
 export {
   restoredContainer,
   restoredRequest,
   type StoredContainer,
   storedContainer,
 } from './containers/stored-container';
-export { containerTop } from './containers/top';
+export { warningsOf } from './containers/validation/check-resources';
 export {
   containerInspect,
   containerSummary,
   healthSummary,
   layerIdOf,
 } from './containers/views';
-export { emitVolumeEvents } from './containers/volume-events';
-export { writtenBytes } from './containers/written-at-start';
 export { Daemon, type NetworkAttacher, type StoredDaemon } from './daemon';
 export { defaultLogging, engineSettings, serviceFiles, serviceText } from './engine-settings';
 export { unpackError } from './errors';

@@ -1,6 +1,6 @@
 import type { HttpOutcome, HttpRequest } from '../unix';
-import { hostAddresses } from '../unix/programs/dns-client';
-import { hostLines } from '../unix/programs/getent';
+import { hostAddresses } from '../unix/programs/dns/dns-client';
+import { hostLines } from '../unix/programs/dns/getent';
 import type { Containers } from './containers/containers';
 import { engineSettings } from './engine-settings';
 import type { HostDisk } from './host-disk';

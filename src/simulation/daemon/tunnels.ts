@@ -8,7 +8,7 @@ import { vxlanIDList } from '../swarm/allocator/networks';
 import type { Store } from '../swarm/store';
 import type { Exchange, Tap } from '../unix/capture';
 import { inBatches } from '../unix/capture';
-import { packetsOn } from '../unix/programs/tcpdump/packets';
+import { packetsOn } from '../unix/programs/network/tcpdump/packets';
 
 interface TunnelWire {
   nodeOf(networkID: string, address: string): string | undefined;

@@ -3,7 +3,7 @@ import type { Micros } from '../runtime';
 import { millisecond, second } from '../runtime';
 import type { Process } from './process';
 import { sleep } from './process';
-import type { Holder, HttpOutcome } from './programs/http';
+import type { Holder, HttpOutcome } from './programs/http/http';
 import type { Run } from './run-command';
 
 /** The time that programs have waited for the answer that is being made. */

@@ -1,7 +1,7 @@
 import type { DnsReply, LabPacket } from '../../api';
 import type { Sandbox } from '../network/libnetwork';
 import type { Micros, Simulation } from '../runtime';
-import type { HttpOutcome, HttpRequest } from './programs/http';
+import type { HttpOutcome, HttpRequest } from './programs/http/http';
 
 /** The numbers that `ping` puts into a packet. */
 export interface Ping {

@@ -3,10 +3,10 @@
 import { bridgePrograms, libraryProgram } from './library/command';
 import type { Process, Program } from './process';
 import { programs } from './programs';
-import type { TextProtocol } from './programs/connection';
-import { textProtocols } from './programs/connection';
-import { diff } from './programs/diff';
-import { socatLine } from './programs/socat';
+import type { TextProtocol } from './programs/network/connection';
+import { textProtocols } from './programs/network/connection';
+import { socatLine } from './programs/network/socat';
+import { diff } from './programs/text/diff';
 import { install, installInterpreter, programNames } from './table';
 
 /** Programs that the library does, at least a part of. */
@@ -54,10 +54,10 @@ export {
 } from './process';
 export { ProcessTable } from './process-table';
 export { folderOf, toolsOf, type Userland } from './programs';
-export { hostAddresses, isAddress } from './programs/dns-client';
-export { type HttpOutcome, type HttpRequest, httpRequest } from './programs/http';
-export { base64, parseUrl, type Target } from './programs/http-client';
-export { loadOf } from './programs/stress';
+export { hostAddresses, isAddress } from './programs/dns/dns-client';
+export { type HttpOutcome, type HttpRequest, httpRequest } from './programs/http/http';
+export { base64, parseUrl, type Target } from './programs/http/http-client';
+export { loadOf } from './programs/processes/stress';
 export { daemons } from './programs/unsimulated';
 export { parseShell, ShellSyntaxError } from './shell/syntax';
 export { findProgram, install, isSimulated, toolName } from './table';

@@ -1,6 +1,6 @@
 import type { Micros } from '../runtime';
 import type { Files } from './files';
-import { formattedTime } from './programs/date';
+import { formattedTime } from './programs/system/date';
 
 /** A log keeps its last 100,000 letters at most. */
 const longestLog = 100_000;

@@ -1,6 +1,6 @@
 import type { Micros } from '../runtime';
 import { timestamp } from '../runtime';
-import type { HttpRequest } from './programs/http';
+import type { HttpRequest } from './programs/http/http';
 
 const months = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 

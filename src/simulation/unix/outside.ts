@@ -2,10 +2,10 @@ import type { LabFiles, LabNode, LabWrittenFiles } from '../../api';
 import { Connections } from '../network/connections';
 import type { QueryOptions } from '../network/libnetwork';
 import type { Echo, Process } from './process';
-import type { Found } from './programs/dns-client';
+import type { Found } from './programs/dns/dns-client';
 import { throughProxy } from './programs/engine-socket';
-import type { HttpAnswer, HttpOutcome, HttpRequest } from './programs/http';
-import type { Place } from './programs/kept-connections';
+import type { HttpAnswer, HttpOutcome, HttpRequest } from './programs/http/http';
+import type { Place } from './programs/http/kept-connections';
 import type { Run } from './run-command';
 
 /** A bridge that the engine made on its machine. */

@@ -11,10 +11,10 @@ import type { Outside } from './outside';
 import type { Descriptor } from './pipe';
 import { BrokenPipe } from './pipe';
 import type { ProcessTable } from './process-table';
-import type { HttpAnswer, HttpOutcome, HttpRequest } from './programs/http';
+import type { HttpAnswer, HttpOutcome, HttpRequest } from './programs/http/http';
 import type { Run } from './run-command';
 
-export type { HttpAnswer } from './programs/http';
+export type { HttpAnswer } from './programs/http/http';
 
 import type { CommandReader } from './line-editor/editor';
 import type { Shell } from './shell/shell';

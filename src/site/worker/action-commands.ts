@@ -1,8 +1,8 @@
-import { shellQuoted } from '../../simulation/unix/programs/printf';
+import { shellQuoted } from '../../simulation/unix/programs/text/printf';
 import type { ClusterState } from '../../views/model/cluster-state';
-import { hostname } from '../../views/model/node-rows';
-import type { RowObject } from '../../views/model/rows';
-import { byName } from '../../views/model/rows';
+import { hostname } from '../../views/model/rows/node-rows';
+import type { RowObject } from '../../views/model/rows/rows';
+import { byName } from '../../views/model/rows/rows';
 import type { DemoAction } from '../protocol';
 
 /** The docker command for a button or drop in the topology, shown so that users learn to type it. */

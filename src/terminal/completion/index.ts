@@ -1,5 +1,5 @@
 import type { Choices } from '../../simulation/unix/line-editor/choices';
-import { builtins } from '../../simulation/unix/shell/builtins';
+import { builtins } from '../../simulation/unix/shell/builtins/builtins';
 import type { Shell } from '../../simulation/unix/shell/shell';
 import type { ShellMachine } from '../shell/machine';
 import { programsOf } from '../shell/programs';

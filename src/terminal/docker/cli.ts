@@ -1,6 +1,6 @@
 import { EngineClient } from '../../client/engine-client';
 import { VersionedTransport } from '../../client/versioned-transport';
-import { callersSettings } from '../../simulation/unix/programs/sudo';
+import { callersSettings } from '../../simulation/unix/programs/accounts/sudo';
 import type { HostProcess } from '../host-process';
 import { Api } from './api';
 import { cli28, cliFor } from './cli-version';

@@ -3,7 +3,7 @@ import { hostOf } from '../../simulation/network/address';
 import { mtuOf } from '../../simulation/network/controller/endpoint';
 import { formatAddress, parsePrefix } from '../../simulation/network/ipam/prefix';
 import type { Bridge } from '../../simulation/unix/outside';
-import { bridgeName } from '../../simulation/unix/programs/machine-links';
+import { bridgeName } from '../../simulation/unix/programs/network/machine-links';
 
 /** The address of a bridge when its user gave a subnet alone: the first there. */
 function firstIn(subnet: string): string {

@@ -1,6 +1,6 @@
 import type { EngineClient } from '../../client/engine-client';
 import type { Listener } from '../../simulation/unix/outside';
-import { enginePid } from '../../simulation/unix/programs/listeners';
+import { enginePid } from '../../simulation/unix/programs/network/listeners';
 
 type Protocol = Listener['protocol'];
 

@@ -1,4 +1,4 @@
-import { TypedInput } from '../../simulation/daemon/containers/stdin';
+import { TypedInput } from '../../simulation/daemon/containers/processes/stdin';
 import { FileSystem } from '../../simulation/unix/files/file-system';
 import type { CommandReader } from '../../simulation/unix/line-editor/editor';
 import type { Running } from '../../simulation/unix/process';

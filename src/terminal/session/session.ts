@@ -1,4 +1,4 @@
-import { TypedInput } from '../../simulation/daemon/containers/stdin';
+import { TypedInput } from '../../simulation/daemon/containers/processes/stdin';
 import type { Choices } from '../../simulation/unix/line-editor/choices';
 import type { CommandReader, Typed } from '../../simulation/unix/line-editor/editor';
 import { Editor } from '../../simulation/unix/line-editor/editor';

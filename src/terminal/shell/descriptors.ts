@@ -11,8 +11,8 @@ import { pipeBit } from '../../simulation/unix/files/file-facts';
 import { FileSystem } from '../../simulation/unix/files/file-system';
 import { hardwareFile, usualMachine } from '../../simulation/unix/machine';
 import { enough } from '../../simulation/unix/programs/chance';
-import { mountsText } from '../../simulation/unix/programs/mount';
-import { usualSetting } from '../../simulation/unix/programs/sysctl';
+import { mountsText } from '../../simulation/unix/programs/files/mount';
+import { usualSetting } from '../../simulation/unix/programs/system/sysctl';
 
 /** The engine's socket is that of the simulated node, whatever the machine has there. */
 const sockets: readonly string[] = ['/var/run/docker.sock', '/run/docker.sock'];

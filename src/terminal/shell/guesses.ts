@@ -1,7 +1,7 @@
 import type { EngineClient } from '../../client/engine-client';
 import type { Micros } from '../../simulation/runtime';
 import type { HttpOutcome, Process, Running } from '../../simulation/unix';
-import type { Side } from '../../simulation/unix/programs/copy-sides';
+import type { Side } from '../../simulation/unix/programs/files/copy-sides';
 import type { Run } from '../../simulation/unix/run-command';
 
 export interface Pasted {

@@ -15,7 +15,7 @@ import { refusalOf } from '../../client/transport';
 import { bytesOf } from '../../formats/octets';
 import { StreamDecoder } from '../../formats/stream-decoder';
 import { socketCommand } from '../../simulation/unix/programs/engine-socket';
-import type { HttpRequest } from '../../simulation/unix/programs/http';
+import type { HttpRequest } from '../../simulation/unix/programs/http/http';
 import { ownEnginePort } from '../../simulation/unix/remote-commands';
 import { toolName } from '../../simulation/unix/table';
 import { CliError } from '../docker/errors';

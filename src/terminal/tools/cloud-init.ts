@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import { shellQuoted } from '../../simulation/unix/programs/printf';
+import { shellQuoted } from '../../simulation/unix/programs/text/printf';
 
 interface CloudConfig {
   readonly bootcmd?: readonly unknown[];

@@ -1,6 +1,6 @@
 import type { Process } from '../../simulation/unix';
-import { formattedTime } from '../../simulation/unix/programs/date';
-import { enginePid } from '../../simulation/unix/programs/listeners';
+import { enginePid } from '../../simulation/unix/programs/network/listeners';
+import { formattedTime } from '../../simulation/unix/programs/system/date';
 
 /** Lines that systemd and the engine write while the engine starts. */
 export const ofEngine: readonly (readonly [from: string, text: string])[] = [

@@ -2,7 +2,7 @@ import { hostOf } from '../../simulation/network/address';
 import type { Sandbox } from '../../simulation/network/libnetwork';
 import { hashText } from '../../simulation/runtime/hash';
 import type { Balancer, Bridge, Overlay } from '../../simulation/unix/outside';
-import { neighbourMac } from '../../simulation/unix/programs/ip';
+import { neighbourMac } from '../../simulation/unix/programs/network/ip';
 
 /** A hardware address that the kernel chose. */
 const chosenMac = (text: string): string =>

@@ -3,7 +3,7 @@ import { normalizePath } from '../../simulation/unix/files/file-system';
 import { readAll } from '../../simulation/unix/input';
 import { readOptions } from '../../simulation/unix/options';
 import { textInput } from '../../simulation/unix/process';
-import { formattedTime } from '../../simulation/unix/programs/date';
+import { formattedTime } from '../../simulation/unix/programs/system/date';
 import { call, derive } from '../../simulation/unix/run-command';
 import { behindOptions, rowsOf } from './login';
 

@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../simulation/unix';
 import { ofMachineMark } from '../../simulation/unix/gnu';
-import { enginePid } from '../../simulation/unix/programs/listeners';
-import { machineLinks } from '../../simulation/unix/programs/machine-links';
+import { enginePid } from '../../simulation/unix/programs/network/listeners';
+import { machineLinks } from '../../simulation/unix/programs/network/machine-links';
 import type { Run } from '../../simulation/unix/run-command';
 import { derive, finish } from '../../simulation/unix/run-command';
 import { withPiped } from '../shell/descriptors';

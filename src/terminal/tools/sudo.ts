@@ -1,6 +1,6 @@
 import type { Program } from '../../simulation/unix';
 import { readOptions } from '../../simulation/unix/options';
-import { sudoKeeping } from '../../simulation/unix/programs/sudo';
+import { sudoKeeping } from '../../simulation/unix/programs/accounts/sudo';
 import { call, derive } from '../../simulation/unix/run-command';
 import { isInLogin } from './login';
 

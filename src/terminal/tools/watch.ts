@@ -3,7 +3,7 @@ import type { Process, Program, Wait } from '../../simulation/unix';
 import { sleep } from '../../simulation/unix';
 import { hostnameOf } from '../../simulation/unix/machine';
 import { either } from '../../simulation/unix/process';
-import { dateText } from '../../simulation/unix/programs/date';
+import { dateText } from '../../simulation/unix/programs/system/date';
 import type { Run } from '../../simulation/unix/run-command';
 import { call, derive } from '../../simulation/unix/run-command';
 import type { Screen } from '../shell/machine';

@@ -2,7 +2,7 @@ import type { Service } from '../../api';
 import { attachmentsOf, isRunning } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import type { Container } from '../../simulation/daemon';
-import { isStockNginx } from '../../simulation/daemon/containers/listening';
+import { isStockNginx } from '../../simulation/daemon/containers/network/listening';
 import type { Server } from '../../simulation/daemon/guest';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import type { NodeEngine } from '../../simulation/engine/machines/node-engine';

@@ -2,9 +2,9 @@
 import { assumedText } from '../../api';
 import { hiddenValue } from '../../formats/credentials';
 import { standIn } from '../../simulation/daemon/agent/stand-in';
-import { configuredPorts } from '../../simulation/daemon/containers/answered-ports';
 import type { Container } from '../../simulation/daemon/containers/container';
-import { isAssumed } from '../../simulation/daemon/containers/main-process';
+import { configuredPorts } from '../../simulation/daemon/containers/network/answered-ports';
+import { isAssumed } from '../../simulation/daemon/containers/processes/main-process';
 import { httpRequest } from '../../simulation/unix';
 
 /** Matches the places of configuration files and start scripts. */

@@ -2,7 +2,7 @@
 import type { Service } from '../../api';
 import { stackOf } from '../../diagnosis/observation';
 import { say } from '../../formats/message';
-import { isStarting } from '../../simulation/daemon/containers/unknown-work';
+import { isStarting } from '../../simulation/daemon/containers/processes/unknown-work';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Declared } from './collect';

@@ -7,7 +7,7 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isAddress } from '../../simulation/daemon';
-import { isStarting } from '../../simulation/daemon/containers/unknown-work';
+import { isStarting } from '../../simulation/daemon/containers/processes/unknown-work';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import { hostAddresses } from '../../simulation/unix';
 import { bareName } from '../../stack/checks/discovery/names';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { scaled } from '../model/spec';
+import { scaled } from '../model/forms/spec';
 import type { Panel } from './testing/testbed';
 import { openPanel } from './testing/testbed';
 

@@ -1,7 +1,7 @@
 import { messageOf } from '../../api/errors';
 import { t } from '../model/l10n';
-import type { RowObject } from '../model/rows';
-import { byName } from '../model/rows';
+import type { RowObject } from '../model/rows/rows';
+import { byName } from '../model/rows/rows';
 import type { ViewContext } from '../view-context';
 import type { Follower } from './follow';
 import { followAnswer, followTable } from './follow';

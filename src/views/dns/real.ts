@@ -3,7 +3,7 @@ import { EngineApiError } from '../../client/transport';
 import type { DnsQuestion, RealAnswer } from '../../diagnosis/probe/ask';
 import type { ClusterModel } from '../model/cluster-model';
 import { t } from '../model/l10n';
-import { nodeName, taskName } from '../model/task-rows';
+import { nodeName, taskName } from '../model/rows/task-rows';
 import { answerText } from './model/answer-table';
 import { isRunning } from './model/directory';
 import type { QueryContext, Reply } from './model/finding';

@@ -1,8 +1,8 @@
 import type { ContainerSummary, NetworkResource, Node, Service, Task } from '../../api';
 import type { Scope } from './object-table';
 import { ObjectTable } from './object-table';
-import type { TaskCounts } from './task-group';
-import { TaskGroup } from './task-group';
+import type { TaskCounts } from './rows/task-group';
+import { TaskGroup } from './rows/task-group';
 
 /** The IDs of the objects that one refresh changed. A task also counts for its service and its old and new nodes. */
 export interface Change {

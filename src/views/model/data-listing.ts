@@ -1,7 +1,7 @@
 import type { EngineClient } from '../../client/engine-client';
 import { outageOf, wordsOf } from './connection';
-import type { DataType, RowObject } from './rows';
-import { byName } from './rows';
+import type { DataType, RowObject } from './rows/rows';
+import { byName } from './rows/rows';
 
 export const dataTypes: readonly DataType[] = ['secret', 'config', 'volume'];
 export const isData = (type: string): type is DataType => dataTypes.some((candidate) => candidate === type);

@@ -7,7 +7,7 @@ import { formatMessage } from '../../formats/message';
 import type { ClusterModel } from './cluster-model';
 import { observationOf, quickStateOf } from './health';
 import { t } from './l10n';
-import { describe } from './rows';
+import { describe } from './rows/rows';
 
 /** The docker command's polling interval (API-110), in wall milliseconds. */
 const pollInterval = 200;

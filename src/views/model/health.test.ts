@@ -5,10 +5,10 @@ import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterModel } from './cluster-model';
 import { followServices } from './follow';
-import { ServiceRows } from './service-rows';
-import { applyForm } from './service-settings';
+import { applyForm } from './forms/service-settings';
+import { emptyService, withMode } from './forms/spec';
+import { ServiceRows } from './rows/service-rows';
 import { sicknessText } from './sickness';
-import { emptyService, withMode } from './spec';
 
 const simulation = await openSimulation({ host: nodeTimers, paused: true });
 const client = new EngineClient(simulation.transportFor('swarm-1'));

@@ -1,7 +1,7 @@
 import { formatMessage } from '../../formats/message';
 import type { ClusterModel } from './cluster-model';
 import { t } from './l10n';
-import { nodeName } from './task-rows';
+import { nodeName } from './rows/task-rows';
 
 export { type LogLine, logLines } from '../../client/log-lines';
 

@@ -5,8 +5,8 @@ import { ColorSchemes } from '../topology/model/color-schemes';
 import { Feed } from '../topology/model/feed';
 import { Keys } from '../topology/model/keys';
 import { ClusterModel } from './cluster-model';
-import { NodeRows } from './node-rows';
-import { taskRow } from './task-rows';
+import { NodeRows } from './rows/node-rows';
+import { taskRow } from './rows/task-rows';
 import { FakeCluster } from './testing/fake-cluster';
 
 const GiB = 2 ** 30;

@@ -5,8 +5,8 @@ import { ClusterModel } from './cluster-model';
 import { whyNoLog } from './logs';
 import { commandLink } from './markdown';
 import { remediesOf } from './remedies';
-import { sickFirst } from './service-rows';
-import { ServiceTree } from './service-tree';
+import { sickFirst } from './rows/service-rows';
+import { ServiceTree } from './rows/service-tree';
 import { sicknessText } from './sickness';
 import { makeSickSwarm, sickServices } from './testing/sick-swarm';
 

@@ -1,6 +1,6 @@
 import type { ContainerSummary, PortSummary } from '../../api';
 import type { ClusterModel } from '../model/cluster-model';
-import { hostname, shortImage } from '../model/node-rows';
+import { hostname, shortImage } from '../model/rows/node-rows';
 import type { PortItem, ServiceItem, TaskItem } from './model/items';
 import { addressNumber, packTasks, standaloneSlot } from './model/items';
 import type { Keys } from './model/keys';

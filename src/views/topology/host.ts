@@ -1,8 +1,8 @@
 import { EngineApiError } from '../../client/transport';
 import { outageTexts } from '../model/connection';
 import { t } from '../model/l10n';
-import { menuContext } from '../model/menu-row';
-import type { Row } from '../model/rows';
+import { menuContext } from '../model/rows/menu-row';
+import type { Row } from '../model/rows/rows';
 import type { ViewContext } from '../view-context';
 import { ContainerFeed } from './container-feed';
 import { detailsOf } from './details';

@@ -1,10 +1,10 @@
 import type { ClusterModel } from '../model/cluster-model';
-import { containerRow } from '../model/container-rows';
-import { NetworkRows } from '../model/network-rows';
-import { NodeRows } from '../model/node-rows';
-import type { Row } from '../model/rows';
-import { serviceRow } from '../model/service-rows';
-import { taskRow } from '../model/task-rows';
+import { containerRow } from '../model/rows/container-rows';
+import { NetworkRows } from '../model/rows/network-rows';
+import { NodeRows } from '../model/rows/node-rows';
+import type { Row } from '../model/rows/rows';
+import { serviceRow } from '../model/rows/service-rows';
+import { taskRow } from '../model/rows/task-rows';
 import type { Keys } from './model/keys';
 
 /** Returns the tree row of an object in the diagram, so that both share menus and commands. */

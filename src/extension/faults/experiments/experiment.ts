@@ -1,6 +1,6 @@
 import type { LabFaultRequest, Node, Service, Task } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
-import { hostname } from '../../../views/model/node-rows';
+import { hostname } from '../../../views/model/rows/node-rows';
 
 export interface ClusterSnapshot {
   readonly nodes: readonly Node[];

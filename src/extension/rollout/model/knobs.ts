@@ -1,6 +1,6 @@
 import type { ServiceSpec } from '../../../api';
-import type { Setting } from '../../../views/model/service-settings';
-import { allSettings } from '../../../views/model/service-settings';
+import type { Setting } from '../../../views/model/forms/service-settings';
+import { allSettings } from '../../../views/model/forms/service-settings';
 import type { KnobName, Knobs } from './knob-names';
 import { knobNames } from './knob-names';
 

@@ -1,7 +1,7 @@
 import { timestamp } from '../../../simulation/runtime';
 import type { Process } from '../../../simulation/unix';
 import { hostAddresses, httpRequest } from '../../../simulation/unix';
-import { formattedTime } from '../../../simulation/unix/programs/date';
+import { formattedTime } from '../../../simulation/unix/programs/system/date';
 
 /** Facts about a line that was logged. */
 export type LogEvent = Readonly<Record<string, unknown>>;

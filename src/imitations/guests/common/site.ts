@@ -3,8 +3,8 @@ import { millisecond } from '../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../simulation/unix';
 import { httpRequest } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
-import { mediaTypes } from '../../../simulation/unix/programs/file-server';
-import { httpDate } from '../../../simulation/unix/programs/http-client';
+import { mediaTypes } from '../../../simulation/unix/programs/http/file-server';
+import { httpDate } from '../../../simulation/unix/programs/http/http-client';
 
 /** The name that a client asks for, without a port. */
 export const askedHost = ({ headers }: HttpRequest): string => (headers.host ?? '').replace(/:\d+$/, '').toLowerCase();

@@ -1,7 +1,7 @@
 // Parts of a start that several servers share.
 
-import { hasCapability } from '../../../simulation/daemon/containers/capabilities';
 import type { Container } from '../../../simulation/daemon/containers/container';
+import { hasCapability } from '../../../simulation/daemon/containers/validation/capabilities';
 import type { FailedStart, GuestHost, GuestServer, Start } from '../../../simulation/daemon/guest';
 import type { Process } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';

@@ -2,8 +2,8 @@
 import { Connections } from '../../../simulation/network/connections';
 import { noteTroubles } from '../../../simulation/network/troubles';
 import type { HttpOutcome, HttpRequest, Process } from '../../../simulation/unix';
-import { candidatesOf, known } from '../../../simulation/unix/programs/dns-client';
-import { staysOpen } from '../../../simulation/unix/programs/kept-connections';
+import { candidatesOf, known } from '../../../simulation/unix/programs/dns/dns-client';
+import { staysOpen } from '../../../simulation/unix/programs/http/kept-connections';
 
 /** A proxy's keep-alive. It closes a connection after `idleLimit` seconds of silence. `setting` spreads the requests. */
 export class KeepAlive {

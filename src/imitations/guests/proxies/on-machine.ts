@@ -10,7 +10,7 @@ import { httpRequest } from '../../../simulation/unix';
 import { timed } from '../../../simulation/unix/answer-time';
 import type { Files } from '../../../simulation/unix/files';
 import { addToLog } from '../../../simulation/unix/log-file';
-import { certificatesIn, tlsHello } from '../../../simulation/unix/programs/http';
+import { certificatesIn, tlsHello } from '../../../simulation/unix/programs/http/http';
 import { Haproxy } from './haproxy/haproxy';
 import { Nginx } from './nginx/nginx';
 

@@ -12,7 +12,7 @@ import { readOptions } from '../../../simulation/unix/options';
 import { BrokenPipe } from '../../../simulation/unix/pipe';
 import { textInput } from '../../../simulation/unix/process';
 import { given } from '../../../simulation/unix/programs/given';
-import { writeFile } from '../../../simulation/unix/programs/tee';
+import { writeFile } from '../../../simulation/unix/programs/text/tee';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive } from '../../../simulation/unix/run-command';
 import { ciphers, countOf, locked, lockOf, noData } from './message';

@@ -4,7 +4,7 @@ import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { readOptions } from '../../../simulation/unix/options';
 import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
-import { builtins } from '../../../simulation/unix/shell/builtins';
+import { builtins } from '../../../simulation/unix/shell/builtins/builtins';
 import { hasOutlived } from '../../../simulation/unix/shell/interruption';
 import { inFront, startJob } from '../../../simulation/unix/shell/jobs';
 import type { Command, Rule } from './makefile';

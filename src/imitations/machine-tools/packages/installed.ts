@@ -2,7 +2,7 @@
 import { askedPackagesFile } from '../../../formats/paths';
 import type { Process, Program } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
-import { bringFiles, clearPlace } from '../../../simulation/unix/programs/package-files';
+import { bringFiles, clearPlace } from '../../../simulation/unix/programs/packages/package-files';
 import type { Run } from '../../../simulation/unix/run-command';
 import { gluster, glusterPackage } from '../storage/gluster';
 import { startUnit } from '../systemd/units';

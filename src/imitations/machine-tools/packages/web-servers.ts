@@ -6,7 +6,7 @@ import type { Process, Program } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../simulation/unix/option-value';
-import { addressesOf, isAddress } from '../../../simulation/unix/programs/dns-client';
+import { addressesOf, isAddress } from '../../../simulation/unix/programs/dns/dns-client';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
 import { keep } from '../../../terminal/tools/login';

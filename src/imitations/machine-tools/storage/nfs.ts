@@ -6,7 +6,7 @@ import { exportedAs, mountTable, readShares, sharesText } from '../../../formats
 import type { Process, Program } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
-import { mount as listMounts } from '../../../simulation/unix/programs/mount';
+import { mount as listMounts } from '../../../simulation/unix/programs/files/mount';
 import type { Run } from '../../../simulation/unix/run-command';
 import { bringOver, diskOf } from '../../../terminal/tools/disks';
 import { machineOf, rowsOf } from '../../../terminal/tools/login';

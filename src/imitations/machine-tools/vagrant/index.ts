@@ -6,7 +6,7 @@ import { moreInput } from '../../../simulation/unix/input';
 import { Expression } from '../../../simulation/unix/library/expression';
 import { optionValue } from '../../../simulation/unix/option-value';
 import { BrokenPipe } from '../../../simulation/unix/pipe';
-import { formattedTime } from '../../../simulation/unix/programs/date';
+import { formattedTime } from '../../../simulation/unix/programs/system/date';
 import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
 import { ownMachine } from '../../../terminal/tools/own-machine';

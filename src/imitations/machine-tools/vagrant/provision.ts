@@ -3,8 +3,8 @@
 import type { Files } from '../../../simulation/unix/files';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { noInput } from '../../../simulation/unix/process';
-import { copy } from '../../../simulation/unix/programs/copy-sides';
-import { shellQuoted } from '../../../simulation/unix/programs/printf';
+import { copy } from '../../../simulation/unix/programs/files/copy-sides';
+import { shellQuoted } from '../../../simulation/unix/programs/text/printf';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive } from '../../../simulation/unix/run-command';
 import type { Value } from '../../guests/languages/ruby/values';

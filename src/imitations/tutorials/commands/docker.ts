@@ -1,4 +1,4 @@
-import { madeUpPassword } from '../../../simulation/unix/programs/passwords';
+import { madeUpPassword } from '../../../simulation/unix/programs/accounts/passwords';
 import type { DockerGuesses } from '../../../terminal/docker/guesses';
 import type { HostProgram } from '../../../terminal/host-process';
 import type { Say } from '../notes';

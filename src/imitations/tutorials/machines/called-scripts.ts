@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { disk, shownPath } from '../../../client/user-files/node/disk';
-import { glob } from '../../../simulation/unix/shell/glob';
+import { glob } from '../../../simulation/unix/shell/expansion/glob';
 import { withoutPrompts } from '../pages/prompts';
 import { keptIn } from './named-nodes';
 import { commandsOf, onWorkers, ownFile, ownFolder, withPlainPrograms } from './script-text';

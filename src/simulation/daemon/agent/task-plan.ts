@@ -22,7 +22,7 @@ import type { FileFacts } from '../../unix/files/file-facts';
 import { normalizePath } from '../../unix/files/file-system';
 import type { TaskFile, TaskPlan } from '../containers/container';
 import type { CreateRequest } from '../containers/create';
-import { hostNetworkError, sharedNetworkError } from '../containers/networking';
+import { hostNetworkError, sharedNetworkError } from '../containers/network/networking';
 import { checkMounts } from './task-mounts';
 import type { TemplateContext } from './template';
 import { expand } from './template';

@@ -6,8 +6,8 @@ import { readTar } from '../../unix/archive/tar';
 import type { FileFacts } from '../../unix/files/file-facts';
 import type { FileSystem } from '../../unix/files/file-system';
 import { normalizePath } from '../../unix/files/file-system';
-import { changedMode } from '../../unix/programs/chmod';
-import { decompressed, isCompressed } from '../../unix/programs/gzip';
+import { decompressed, isCompressed } from '../../unix/programs/archives/gzip';
+import { changedMode } from '../../unix/programs/files/chmod';
 
 export interface Copy {
   readonly from: FileSystem;

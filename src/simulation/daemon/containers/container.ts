@@ -19,12 +19,12 @@ import type { LocalImage } from '../images/image-store';
 import { describedBy } from '../images/label';
 import type { Volume } from '../volumes/volume-store';
 import { mergeArgv, mergeConfig } from './configuration';
-import type { Exec } from './execs';
 import type { HealthMonitor } from './health';
-import type { Chunk } from './log-buffer';
-import { LogBuffer } from './log-buffer';
-import { serverLines, serverWrites } from './server-log';
-import type { Traffic } from './traffic';
+import type { Chunk } from './logs/log-buffer';
+import { LogBuffer } from './logs/log-buffer';
+import { serverLines, serverWrites } from './logs/server-log';
+import type { Traffic } from './network/traffic';
+import type { Exec } from './processes/execs';
 
 const noChunks: readonly Chunk[] = [];
 

@@ -8,28 +8,28 @@ import type { Ping } from '../../unix/capture';
 import type { FileSystem } from '../../unix/files/file-system';
 import type { Link } from '../../unix/machine';
 import type { Echo } from '../../unix/process';
-import { bridgeName, machineLinks } from '../../unix/programs/machine-links';
+import { bridgeName, machineLinks } from '../../unix/programs/network/machine-links';
 import { asDaemonError } from '../errors';
-import { endGuestServers } from './background-server';
 import type { Container } from './container';
-import { filesOf } from './container-files';
 import { ContainerTable } from './container-table';
 import type { ContainerContext } from './context';
 import type { CreateRequest } from './create';
 import { makeContainer } from './create';
-import { thaw } from './freezer';
+import { filesOf } from './files/container-files';
+import { emitVolumeEvents, emptyUnusedTmpfs } from './files/volume-events';
 import { watchHealth } from './health-checks';
 import { checkName } from './names';
-import { NodePorts } from './node-ports';
+import { NodePorts } from './network/node-ports';
+import { Traffic } from './network/traffic';
+import { endGuestServers } from './processes/background-server';
+import { thaw } from './processes/freezer';
+import { deliverSignal, exitWhenStopped, signalNumber, stopSignal } from './processes/signals';
+import { outerPid } from './processes/top';
 import { restartLater, restarts, restartsWithEngine } from './restart-policy';
-import { deliverSignal, exitWhenStopped, signalNumber, stopSignal } from './signals';
 import type { StartHost } from './start';
 import { networkingError, resumeContainer, startContainer } from './start';
 import type { StoredContainer } from './stored-container';
-import { outerPid } from './top';
-import { Traffic } from './traffic';
 import { updateContainer } from './update';
-import { emitVolumeEvents, emptyUnusedTmpfs } from './volume-events';
 
 /** The next PID and the next automatically published ports. */
 export interface Counters {

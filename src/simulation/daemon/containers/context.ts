@@ -10,7 +10,7 @@ import type { VolumeStore } from '../volumes/volume-store';
 import type { Wire } from '../wire';
 import type { Container } from './container';
 import type { HealthStatus } from './health';
-import type { Networking } from './networking';
+import type { Networking } from './network/networking';
 
 export interface ContainerContext {
   readonly sim: Simulation;

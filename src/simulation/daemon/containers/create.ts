@@ -4,19 +4,19 @@ import { normalizePath } from '../../unix/files/file-system';
 import { loggingOf } from '../engine-settings';
 import { contentsOf } from '../images/contents';
 import { describedBy } from '../images/label';
-import { checkConfig } from './check-config';
-import { checkHostConfig, checkReferencedContainers, completeHostConfig } from './check-host-config';
-import type { LogConfig } from './check-log-config';
-import { checkLogConfig } from './check-log-config';
-import { checkModes, checkSecurityOptions, checkStorageOptions } from './check-modes';
 import { mergeArgv } from './configuration';
 import type { TaskPlan } from './container';
 import { Container } from './container';
-import { filesOf } from './container-files';
 import type { ContainerTable } from './container-table';
 import type { ContainerContext } from './context';
-import { planMounts } from './mounts';
+import { filesOf } from './files/container-files';
+import { planMounts } from './files/mounts';
 import { checkName, randomName } from './names';
+import { checkConfig } from './validation/check-config';
+import { checkHostConfig, checkReferencedContainers, completeHostConfig } from './validation/check-host-config';
+import type { LogConfig } from './validation/check-log-config';
+import { checkLogConfig } from './validation/check-log-config';
+import { checkModes, checkSecurityOptions, checkStorageOptions } from './validation/check-modes';
 
 export interface CreateRequest {
   readonly name?: string;

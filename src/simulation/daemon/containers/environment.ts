@@ -1,7 +1,7 @@
 import { contentsOf } from '../images/contents';
 import { mergeEnv } from './configuration';
 import type { Container } from './container';
-import { linkVariables } from './link-variables';
+import { linkVariables } from './network/link-variables';
 
 /** Returns a user's home folder from the image's /etc/passwd, by name or ID, or `/` for an unknown user. */
 function homeOf({ definition }: Container, user = ''): string {

@@ -1,18 +1,18 @@
 import type { Micros } from '../../runtime';
 import type { Program } from '../../unix';
 import { noInput, Running } from '../../unix';
-import { connect } from '../../unix/programs/connection';
+import { connect } from '../../unix/programs/network/connection';
 import type { LocalEvent } from '../events/event-log';
-import { withTimePlaceholders } from './check-log';
 import type { Container } from './container';
-import type { ProbeNotes, ProcessHost } from './container-process';
-import { ContainerProcess } from './container-process';
 import type { ContainerContext } from './context';
-import { commandText } from './execs';
 import type { HealthHost, ProbeResult, StoredHealth } from './health';
 import { HealthMonitor, healthPlan } from './health';
-import type { Chunk } from './log-buffer';
-import { isAssumed, isOneOfMany, programOf } from './main-process';
+import { withTimePlaceholders } from './logs/check-log';
+import type { Chunk } from './logs/log-buffer';
+import type { ProbeNotes, ProcessHost } from './processes/container-process';
+import { ContainerProcess } from './processes/container-process';
+import { commandText } from './processes/execs';
+import { isAssumed, isOneOfMany, programOf } from './processes/main-process';
 
 const nothingToStop = () => {};
 

@@ -4,8 +4,8 @@ import type { Micros } from '../../runtime';
 import { fromNanoseconds, millisecond, second, timestamp } from '../../runtime';
 import { parseShell, ShellSyntaxError } from '../../unix';
 import type { CommandNode, ScriptNode } from '../../unix/shell/syntax';
-import type { CheckWrites } from './check-log';
-import { literalText } from './last-commands';
+import type { CheckWrites } from './logs/check-log';
+import { literalText } from './processes/last-commands';
 
 export type HealthStatus = 'starting' | 'healthy' | 'unhealthy';
 

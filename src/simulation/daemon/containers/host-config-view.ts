@@ -1,7 +1,7 @@
 import type { HostConfig, Profile } from '../../../api';
-import type { LogConfig } from './check-log-config';
 import type { Container } from './container';
-import { networkMode } from './networking';
+import { networkMode } from './network/networking';
+import type { LogConfig } from './validation/check-log-config';
 
 /** The paths that are hidden from containers that aren't privileged. */
 const maskedPaths = [

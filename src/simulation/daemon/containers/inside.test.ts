@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { HostConfig } from '../../../api';
 import { second } from '../../runtime';
 import { exec, run, testNode } from '../testing/node';
-import { changesOf } from './changes';
+import { changesOf } from './files/changes';
 import { containerInspect } from './views';
 
 describe('inside of containers', () => {

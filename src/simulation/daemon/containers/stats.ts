@@ -2,10 +2,10 @@ import type { Profile } from '../../../api';
 import type { Micros } from '../../runtime';
 import { second, timestamp, zeroTime } from '../../runtime';
 import type { Container } from './container';
-import { processesIn } from './first-processes';
-import { mainOf } from './main-process';
-import type { Usage } from './neighbours';
-import { loads, processorUse, quotaOf } from './processors';
+import type { Usage } from './network/neighbours';
+import { processesIn } from './processes/first-processes';
+import { mainOf } from './processes/main-process';
+import { loads, processorUse, quotaOf } from './processes/processors';
 
 export interface StatsHost {
   readonly profile: Profile;

@@ -5,14 +5,14 @@ import type { Micros } from '../../runtime';
 import type { StoredFiles } from '../../unix/files/file-system';
 import type { LocalImage } from '../images/image-store';
 import type { Volume } from '../volumes/volume-store';
-import type { CheckRow } from './check-log';
 import type { LastRun, MountPoint, PublishedPort, ShellServer, TaskFile, TaskPlan } from './container';
 import { Container } from './container';
 import type { CreateRequest } from './create';
-import type { StoredExec } from './execs';
 import type { StoredHealth } from './health';
-import { linkVariables, setLinkVariables } from './link-variables';
-import type { Chunk } from './log-buffer';
+import type { CheckRow } from './logs/check-log';
+import type { Chunk } from './logs/log-buffer';
+import { linkVariables, setLinkVariables } from './network/link-variables';
+import type { StoredExec } from './processes/execs';
 
 export interface StoredPlan extends Omit<TaskPlan, 'files'> {
   readonly files?: Readonly<Record<string, TaskFile>>;

@@ -1,9 +1,9 @@
 import type { HostConfig, Profile } from '../../../api';
 import { DaemonError } from '../../../api/errors';
-import { checkRestartPolicy } from './check-host-config';
-import type { CheckHost } from './check-resources';
-import { checkResources } from './check-resources';
 import type { Container } from './container';
+import { checkRestartPolicy } from './validation/check-host-config';
+import type { CheckHost } from './validation/check-resources';
+import { checkResources } from './validation/check-resources';
 
 /**
  * Updates a container's limits and restart policy; zero or absent fields are kept. Throws 400 or 409 without changing

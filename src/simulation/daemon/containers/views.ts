@@ -14,10 +14,10 @@ import type { Micros } from '../../runtime';
 import { second, timestamp, zeroTime } from '../../runtime';
 import { layersOf, manifestOf } from '../images/layers';
 import type { Container, MountPoint } from './container';
+import { containerSizes } from './files/written-at-start';
 import { hostConfigView, shownNetworkMode, taskPorts } from './host-config-view';
-import { containersFolder, logPathOf } from './log-files';
-import { networkMode, wantedNetworks } from './networking';
-import { containerSizes } from './written-at-start';
+import { containersFolder, logPathOf } from './logs/log-files';
+import { networkMode, wantedNetworks } from './network/networking';
 
 const time = (at: Micros) => (at === 0 ? zeroTime : timestamp(at));
 

@@ -4,7 +4,7 @@ import { familiarName } from '../../../formats/reference';
 import { toBase64 } from '../../runtime/base64';
 import type { HttpOutcome, HttpRequest } from '../../unix';
 import { httpRequest } from '../../unix';
-import { engineLogin } from '../../unix/programs/passwords';
+import { engineLogin } from '../../unix/programs/accounts/passwords';
 import type { ImageDefinition } from './definition';
 import type { LocalImage } from './image-store';
 import { layersOf } from './layers';

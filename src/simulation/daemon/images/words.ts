@@ -1,5 +1,5 @@
 import { DaemonError } from '../../../api/errors';
-import { removeFitting } from '../../unix/shell/pattern';
+import { removeFitting } from '../../unix/shell/expansion/pattern';
 
 /** Parses the words of a Dockerfile, with their quotes, backslashes and variables. */
 

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { second } from '../../runtime';
-import { ContainerProcess } from '../containers/container-process';
+import { ContainerProcess } from '../containers/processes/container-process';
 import { exec, run, testNode } from '../testing/node';
 
 /** Starts an Alpine container with curl, and beside it a server `who` on port 8000. */

@@ -1,6 +1,6 @@
 import type { LabDiskMark, LabFiles, LabRaftLog } from '../../../api';
 import { isAppended, isLink, isOwned, shellHeader } from '../../../api';
-import { emptyLog, logFiles } from '../../daemon/containers/log-files';
+import { emptyLog, logFiles } from '../../daemon/containers/logs/log-files';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';

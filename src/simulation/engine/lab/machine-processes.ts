@@ -1,6 +1,6 @@
 import type { LabProcess } from '../../../api';
-import { loads, processorUse, quotaOf } from '../../daemon/containers/processors';
-import { processesOf, shimOf } from '../../daemon/containers/top';
+import { loads, processorUse, quotaOf } from '../../daemon/containers/processes/processors';
+import { processesOf, shimOf } from '../../daemon/containers/processes/top';
 import { loadOf } from '../../unix';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';

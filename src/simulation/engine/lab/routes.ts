@@ -2,7 +2,7 @@ import type { LabAddNode, LabContainer, LabDnsLookup, LabDnsRequest, LabImage, L
 import { vxlanPort } from '../../../api';
 import { bootMark, notesFile, vagrantNameFile } from '../../../formats/paths';
 import { parseReference } from '../../../formats/reference';
-import { doesUnknownWork, isAboutToExit, isStarting } from '../../daemon/containers/unknown-work';
+import { doesUnknownWork, isAboutToExit, isStarting } from '../../daemon/containers/processes/unknown-work';
 import { timestamp } from '../../runtime';
 import { uncheckedIn } from '../../runtime/unchecked';
 import type { StoredTask } from '../../swarm/objects';

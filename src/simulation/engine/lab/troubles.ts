@@ -5,7 +5,7 @@ import type { Trouble } from '../../../api';
 import { overlaps } from '../../network/ipam';
 import type { StoredService, StoredTask } from '../../swarm/objects';
 import { pullsAnonymously } from '../../swarm/pull-options';
-import { skippedSearch } from '../../unix/programs/dns-client';
+import { skippedSearch } from '../../unix/programs/dns/dns-client';
 import type { NodeEngine } from '../machines/node-engine';
 import type { Swarm } from '../managers/swarm';
 import type { FoundContainer } from './find-container';

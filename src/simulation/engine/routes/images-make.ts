@@ -24,7 +24,7 @@ import {
 import { basicLogin } from '../../daemon/images/own-registry';
 import { second, timestamp } from '../../runtime';
 import { fromBase64 } from '../../runtime/base64';
-import { engineLogin, madeUpPassword } from '../../unix/programs/passwords';
+import { engineLogin, madeUpPassword } from '../../unix/programs/accounts/passwords';
 import type { EngineResponse, Route, StreamSink } from '../http';
 import { archiveIn, bodyText } from '../router/body';
 import type { ContainerContext, ContainerEngine } from './containers-context';

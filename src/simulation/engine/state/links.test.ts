@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { minute } from '../../runtime';
 import { httpRequest } from '../../unix';
-import { databaseQuery } from '../../unix/programs/http';
+import { databaseQuery } from '../../unix/programs/http/http';
 import type { Cluster } from '../cluster';
 import { MemoryBlobs } from '../journal/blobs';
 import { Lab } from '../testing/lab';

@@ -1,9 +1,9 @@
 import { second } from '../../runtime';
 import { Expression } from '../library/expression';
 import { checkLimit } from '../limit';
-import { formattedTime } from '../programs/date';
-import { floating, padded } from '../programs/printf';
-import { utcTime } from '../programs/time-text';
+import { formattedTime } from '../programs/system/date';
+import { utcTime } from '../programs/system/time-text';
+import { floating, padded } from '../programs/text/printf';
 import type { Value } from './values';
 import { numberOf, seen, textOf, unusual } from './values';
 

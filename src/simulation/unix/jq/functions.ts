@@ -2,9 +2,9 @@ import { bytesOf, contentOf } from '../../../formats/octets';
 import { second } from '../../runtime';
 import type { Match } from '../library/expression';
 import { Expression } from '../library/expression';
-import { formattedTime } from '../programs/date';
-import { base64 } from '../programs/http-client';
-import { utcTime } from '../programs/time-text';
+import { base64 } from '../programs/http/http-client';
+import { formattedTime } from '../programs/system/date';
+import { utcTime } from '../programs/system/time-text';
 import type { Json, JsonObject } from './json';
 import { byCodePoint, compareJson, JsonError, jsonText, numberText, parseJson, typeOf } from './json';
 

@@ -3,8 +3,8 @@ import type { Process, Program } from '../process';
 import { namedEngine, ownEnginePort } from '../remote-commands';
 import type { Run } from '../run-command';
 import { finish } from '../run-command';
-import { addressesOf, serverOf } from './dns-client';
-import { httpRequest } from './http';
+import { addressesOf, serverOf } from './dns/dns-client';
+import { httpRequest } from './http/http';
 
 /** Looks an engine's TCP address up on the container's own networks. */
 function* wayTo(process: Process, host: string, port: number): Run<EngineLookup> {

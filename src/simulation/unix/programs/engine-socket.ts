@@ -4,7 +4,7 @@ import { BrokenPipe } from '../pipe';
 import type { Process, Program } from '../process';
 import type { Run } from '../run-command';
 import { finish } from '../run-command';
-import type { HttpAnswer, HttpOutcome, HttpRequest } from './http';
+import type { HttpAnswer, HttpOutcome, HttpRequest } from './http/http';
 
 /**
  * A remote command with this first word is a request to the engine. Its second word is the request in JSON, and it prints the answer so.

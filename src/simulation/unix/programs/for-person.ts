@@ -1,7 +1,7 @@
 // A person goes on typing after these programs, which scripts find unsimulated. A shell would run those keys as commands.
 import { hasPerson } from '../input';
 import type { Process, Program } from '../process';
-import { changePassword, setsPassword } from './account-questions';
+import { changePassword, setsPassword } from './accounts/account-questions';
 
 /** The hint of an editor that can't open its file. */
 export const withoutEditor = (words: readonly string[]): string =>

@@ -3,11 +3,11 @@ import { toBase64 } from '../../runtime/base64';
 import { standsIn } from '../built-program';
 import { normalizePath } from '../files/file-system';
 import type { Process, Program } from '../process';
+import { opensslPasswd } from './accounts/passwords';
 import { chance } from './chance';
-import { connect } from './connection';
-import { hashes, sumOf } from './digests';
-import { opensslPasswd } from './passwords';
-import { writeFile } from './tee';
+import { connect } from './network/connection';
+import { hashes, sumOf } from './text/digests';
+import { writeFile } from './text/tee';
 
 function randomBytes({ sim, pid }: Process, size: number, nth = 0): Uint8Array {
   const next = chance(sim.now, pid + nth);

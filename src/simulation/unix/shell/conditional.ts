@@ -1,9 +1,9 @@
 import type { Files } from '../files';
 import { normalizePath } from '../files/file-system';
 import { Expression, hasPerlGroup, withoutPerl } from '../library/expression';
-import { testFile } from '../programs/test-program';
+import { testFile } from '../programs/files/test-program';
 import type { Run } from '../run-command';
-import { unescapePattern } from './pattern';
+import { unescapePattern } from './expansion/pattern';
 import type { Shell } from './shell';
 import type { Condition, WordNode } from './syntax';
 import { trace } from './trace';

@@ -1,5 +1,5 @@
 import type { Run } from '../run-command';
-import { nextLine } from './builtins-read';
+import { nextLine } from './builtins/read';
 import { Interrupted } from './control';
 import type { Shell } from './shell';
 

@@ -6,25 +6,25 @@ import { Source } from '../pipe';
 import type { Process, Wait } from '../process';
 import { onTerminal } from '../process';
 import type { Run } from '../run-command';
-import { ArithmeticError, Calculator } from './arithmetic';
 import { background, noteFiles } from './background';
 import type { Frame } from './bash';
 import { hasBashWords, wording } from './bash';
 import type { Beside } from './beside';
 import { finished } from './beside';
-import { builtins } from './builtins';
+import { builtins } from './builtins/builtins';
 import { dispatch, external, runCommand, runSimple } from './commands';
 import { Discarded, Exit, Interrupted, ShellFailure } from './control';
-import { Expander } from './expand';
+import { ArithmeticError, Calculator } from './expansion/arithmetic';
+import { Expander } from './expansion/expand';
+import { fitsPattern } from './expansion/pattern';
+import { parameterOf } from './expansion/special';
 import { afterInterruption, hasOutlived } from './interruption';
 import type { Job } from './jobs';
 import { inFront } from './jobs';
 import { Pace } from './pace';
-import { fitsPattern } from './pattern';
 import { runPipeline, tellStatus, tellTime } from './pipeline';
 import { RandomNumbers } from './random';
 import { added, redirected, restored } from './redirect';
-import { parameterOf } from './special';
 import type {
   CommandNode,
   FunctionDefinition,

@@ -1,6 +1,6 @@
 import type { Descriptor } from '../pipe';
 import { Pipe, Source } from '../pipe';
-import { connect, failureText, talk } from '../programs/connection';
+import { connect, failureText, talk } from '../programs/network/connection';
 import type { Run } from '../run-command';
 import { derive } from '../run-command';
 import { ShellFailure } from './control';

@@ -1,7 +1,7 @@
 import { messageOf } from '../../../api/errors';
-import { ArithmeticError } from './arithmetic';
 import { hasBashWords, isLine } from './bash';
 import { Discarded, FunctionReturn, Interrupted, LoopControl, ShellFailure } from './control';
+import { ArithmeticError } from './expansion/arithmetic';
 import type { Shell } from './shell';
 import { ShellSyntaxError } from './syntax';
 import { OutOfMemory, ReadOnlyError } from './variables';

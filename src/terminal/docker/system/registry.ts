@@ -9,7 +9,7 @@ import {
 } from '../../../client/registry-login';
 import { shortestHubPassword } from '../../../formats/reference';
 import { toBase64 } from '../../../simulation/runtime/base64';
-import { madeUpPassword } from '../../../simulation/unix/programs/passwords';
+import { madeUpPassword } from '../../../simulation/unix/programs/accounts/passwords';
 import { DaemonError } from '../api';
 import type { Cli, Handler } from '../cli';
 import { CliError } from '../errors';

@@ -1,6 +1,6 @@
 import { messageOf } from '../../../api/errors';
 import type { Program } from '../../../simulation/unix';
-import { opensslPasswd } from '../../../simulation/unix/programs/passwords';
+import { opensslPasswd } from '../../../simulation/unix/programs/accounts/passwords';
 import type { Run } from '../../../simulation/unix/run-command';
 import { finish } from '../../../simulation/unix/run-command';
 import { CliError } from '../../docker/errors';

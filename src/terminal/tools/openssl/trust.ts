@@ -3,9 +3,9 @@ import { attempt } from '../../../api/errors';
 import type { Process } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import type { Handshake } from '../../../simulation/unix/outside';
-import { isAddress } from '../../../simulation/unix/programs/dns-client';
-import type { OwnCertificate } from '../../../simulation/unix/programs/http';
-import { otherCertificates } from '../../../simulation/unix/programs/http';
+import { isAddress } from '../../../simulation/unix/programs/dns/dns-client';
+import type { OwnCertificate } from '../../../simulation/unix/programs/http/http';
+import { otherCertificates } from '../../../simulation/unix/programs/http/http';
 import type { Certificate } from './certificates';
 import { day, isFor, readCertificate, time } from './certificates';
 import {

@@ -1,6 +1,6 @@
 import type { Service } from '../../../api';
 import { stackLabel } from '../../../stack/convert/namespace';
-import { byName } from '../../model/rows';
+import { byName } from '../../model/rows/rows';
 import type { Asker } from '../protocol';
 import type { Directory } from './directory';
 

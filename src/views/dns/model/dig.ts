@@ -1,5 +1,5 @@
-import { reverseName } from '../../../simulation/unix/programs/dns-client';
-import { shellQuoted } from '../../../simulation/unix/programs/printf';
+import { reverseName } from '../../../simulation/unix/programs/dns/dns-client';
+import { shellQuoted } from '../../../simulation/unix/programs/text/printf';
 import { isAddress } from './query-input';
 
 /** Converts an address to its PTR name, like `dig -x`: `10.0.1.2` becomes `2.1.0.10.in-addr.arpa`. */

@@ -4,7 +4,7 @@ import { isTerminal } from '../../../api';
 import { familyOf, hostOf } from '../../../simulation/network/address';
 import type { ClusterState } from '../../model/cluster-state';
 import { t } from '../../model/l10n';
-import { hostname } from '../../model/node-rows';
+import { hostname } from '../../model/rows/node-rows';
 import type { Asker, Target } from '../protocol';
 
 export interface Membership {

@@ -1,7 +1,7 @@
 /** Turns a DNS reply into a summary sentence, the owners of its addresses, and the cause of a failure. */
 import type { DnsReply, Trouble } from '../../../api';
 import { t } from '../../model/l10n';
-import { byName } from '../../model/rows';
+import { byName } from '../../model/rows/rows';
 import type { Asker, Cause, Finding, Question, Target } from '../protocol';
 import { notLearned, troubleCauses, whyNoTask, whyUnknown } from './causes';
 import { questionName } from './dig';

@@ -5,7 +5,7 @@ import { openSimulation } from '../../../client/simulation';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { stackLabel } from '../../../stack/convert/namespace';
 import { ClusterModel } from '../../model/cluster-model';
-import { withNetwork } from '../../model/spec';
+import { withNetwork } from '../../model/forms/spec';
 import type { DnsEnvironment } from '../host';
 import { DnsHost } from '../host';
 import type { ToPage } from '../protocol';

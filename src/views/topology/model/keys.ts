@@ -1,4 +1,4 @@
-import type { ObjectType } from '../../model/rows';
+import type { ObjectType } from '../../model/rows/rows';
 
 interface KeyedObject {
   readonly type: ObjectType;

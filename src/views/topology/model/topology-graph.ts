@@ -1,4 +1,4 @@
-import { byName } from '../../model/rows';
+import { byName } from '../../model/rows/rows';
 import type { NetworkItem, NodeItem, ServiceItem, TaskItem } from './items';
 import { isStandalone } from './items';
 import { TaskSet } from './task-set';

@@ -5,7 +5,7 @@ import { openSimulation } from '../../../client/simulation';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { second } from '../../../simulation/runtime';
 import { ClusterModel } from '../../model/cluster-model';
-import { taskName } from '../../model/task-rows';
+import { taskName } from '../../model/rows/task-rows';
 import type { Path } from '../protocol';
 import { ColorSchemes } from './color-schemes';
 import { Feed } from './feed';

@@ -4,7 +4,7 @@ import { traceText } from '../../dns/model/trace-text';
 import type { ClusterState } from '../../model/cluster-state';
 import { outcomeText } from '../../model/http-outcome';
 import { t } from '../../model/l10n';
-import { hostname } from '../../model/node-rows';
+import { hostname } from '../../model/rows/node-rows';
 import type { Path, Stop } from '../protocol';
 import type { Keys } from './keys';
 

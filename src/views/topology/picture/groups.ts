@@ -1,6 +1,6 @@
 /** Groups a node's tasks by stack and service, for swarms in which single tasks would be too small for their names. */
 import { shortName } from '../../../stack/convert/namespace';
-import { byName } from '../../model/rows';
+import { byName } from '../../model/rows/rows';
 import { isTrouble } from '../model/items';
 import type { TaskSet } from '../model/task-set';
 import type { TopologyGraph } from '../model/topology-graph';

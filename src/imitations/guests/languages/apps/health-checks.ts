@@ -1,7 +1,7 @@
 // Runs the files of an application that a health check or an exec names.
 
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { isAssumed, isOneOfMany } from '../../../../simulation/daemon/containers/main-process';
+import { isAssumed, isOneOfMany } from '../../../../simulation/daemon/containers/processes/main-process';
 import { contentsOf } from '../../../../simulation/daemon/images/contents';
 import type { HttpOutcome, Process, Program } from '../../../../simulation/unix';
 import { looksStandIn } from '../../../../simulation/unix/built-program';

@@ -1,9 +1,9 @@
 // The user's own applications, in all languages.
 
-import { endServer } from '../../../../simulation/daemon/containers/background-server';
-import { isJob } from '../../../../simulation/daemon/containers/command-kinds';
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { unwrapped } from '../../../../simulation/daemon/containers/entry-scripts';
+import { endServer } from '../../../../simulation/daemon/containers/processes/background-server';
+import { isJob } from '../../../../simulation/daemon/containers/processes/command-kinds';
+import { unwrapped } from '../../../../simulation/daemon/containers/processes/entry-scripts';
 import type { Applications, Guest, Server } from '../../../../simulation/daemon/guest';
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import { millisecond } from '../../../../simulation/runtime';
@@ -11,7 +11,7 @@ import type { Process } from '../../../../simulation/unix';
 import { sleep } from '../../../../simulation/unix';
 import { derive } from '../../../../simulation/unix/derive';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { isPythonServer } from '../../../../simulation/unix/programs/file-server';
+import { isPythonServer } from '../../../../simulation/unix/programs/http/file-server';
 import { interpreterOf } from '../../../../simulation/unix/table';
 import { goProgramOf } from '../go/build';
 import { nodeLine } from '../node/node';

@@ -5,7 +5,7 @@ import type { Program } from '../../../../simulation/unix';
 import { sleep } from '../../../../simulation/unix';
 import { noteImitated, standsIn } from '../../../../simulation/unix/built-program';
 import { ofLibraries, unlisted } from '../../../../simulation/unix/process';
-import { installServers } from '../../../../simulation/unix/programs/yum';
+import { installServers } from '../../../../simulation/unix/programs/packages/yum';
 import { switchModules } from '../../servers/apache/command';
 import { buildGo } from '../go/build';
 import { buildJava } from '../java/build';

@@ -2,7 +2,7 @@
 
 import { isAtOrBelow, mountAround } from '../../../../formats/paths';
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { hasUnlistedFiles, packageFolders } from '../../../../simulation/daemon/containers/unknown-files';
+import { hasUnlistedFiles, packageFolders } from '../../../../simulation/daemon/containers/files/unknown-files';
 import { contentsOf, resolvedIn } from '../../../../simulation/daemon/images/contents';
 import type { BuildStep, ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import type { Process } from '../../../../simulation/unix';

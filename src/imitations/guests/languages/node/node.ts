@@ -5,7 +5,7 @@ import { readAll } from '../../../../simulation/unix/input';
 import { hostnameOf } from '../../../../simulation/unix/machine';
 import type { Process, Program, Wait } from '../../../../simulation/unix/process';
 import { either, forever, sleep } from '../../../../simulation/unix/process';
-import type { HttpAnswer, HttpRequest } from '../../../../simulation/unix/programs/http';
+import type { HttpAnswer, HttpRequest } from '../../../../simulation/unix/programs/http/http';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { finish } from '../../../../simulation/unix/run-command';
 import { isOpenTo } from '../runtime/bound-address';

@@ -4,7 +4,7 @@ import { second } from '../../../../simulation/runtime';
 import { formatted } from '../../../../simulation/unix/awk/functions';
 import { numberOf, textOf } from '../../../../simulation/unix/awk/values';
 import type { Process } from '../../../../simulation/unix/process';
-import { floating } from '../../../../simulation/unix/programs/printf';
+import { floating } from '../../../../simulation/unix/programs/text/printf';
 
 export type Scalar = number | string | undefined;
 

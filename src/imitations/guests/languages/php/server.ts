@@ -7,7 +7,7 @@ import { looksStandIn } from '../../../../simulation/unix/built-program';
 import { clientPort } from '../../../../simulation/unix/capture';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { formattedTime } from '../../../../simulation/unix/programs/date';
+import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { askedPath, below, typeOf } from '../../common/site';
 import { JavaScript } from '../node/quickjs';

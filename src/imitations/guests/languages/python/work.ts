@@ -1,8 +1,8 @@
 import { millisecond, second } from '../../../../simulation/runtime';
 import type { Wait } from '../../../../simulation/unix/process';
 import { either, sleep } from '../../../../simulation/unix/process';
-import { connect } from '../../../../simulation/unix/programs/connection';
-import { signalled } from '../../../../simulation/unix/programs/kill';
+import { connect } from '../../../../simulation/unix/programs/network/connection';
+import { signalled } from '../../../../simulation/unix/programs/processes/kill';
 import type { Run } from '../../../../simulation/unix/run-command';
 import type { Interpreter } from '../runtime/interpreter';
 import { interpreterLibrary } from '../runtime/library';

@@ -1,6 +1,6 @@
 import type { Process } from '../../../../simulation/unix';
 import { hostnameOf } from '../../../../simulation/unix/machine';
-import { hostAddresses } from '../../../../simulation/unix/programs/dns-client';
+import { hostAddresses } from '../../../../simulation/unix/programs/dns/dns-client';
 
 /** Whether a server that listens on an address or a name takes a client. The address of the host name isn't loopback. */
 export function isOpenTo(client: string, address: string, process: Process): boolean {

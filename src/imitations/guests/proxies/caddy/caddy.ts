@@ -1,5 +1,5 @@
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import type { Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Backend, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { millisecond } from '../../../../simulation/runtime';
 import { fromBase64 } from '../../../../simulation/runtime/base64';
@@ -8,9 +8,9 @@ import type { HttpRequest, Process, Program } from '../../../../simulation/unix'
 import { hostAddresses, httpRequest } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { ownCertificate, wantsTls } from '../../../../simulation/unix/programs/http';
-import { statusText } from '../../../../simulation/unix/programs/http-client';
-import { isLoggedIn } from '../../../../simulation/unix/programs/passwords';
+import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
+import { ownCertificate, wantsTls } from '../../../../simulation/unix/programs/http/http';
+import { statusText } from '../../../../simulation/unix/programs/http/http-client';
 import { passedHeaders, passOn } from '../../common/forward';
 import { ofGo, parsePath, withoutHandshake } from '../../common/http';
 import { Turns } from '../../common/round-robin';

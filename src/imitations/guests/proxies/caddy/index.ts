@@ -1,6 +1,6 @@
-import { hasUnknownSettings } from '../../../../simulation/daemon/containers/unknown-files';
+import { hasUnknownSettings } from '../../../../simulation/daemon/containers/files/unknown-files';
 import type { FailedStart, Guest, GuestHost } from '../../../../simulation/daemon/guest';
-import { caddyPassword } from '../../../../simulation/unix/programs/passwords';
+import { caddyPassword } from '../../../../simulation/unix/programs/accounts/passwords';
 import { failsWith, isCustom } from '../../common/start';
 import { Caddy, caddyCommand, caddyTrouble, hasCaddyfile, isPlainCaddy } from './caddy';
 

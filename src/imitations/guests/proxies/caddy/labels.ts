@@ -1,4 +1,4 @@
-import type { Labelled } from '../../../../simulation/daemon/containers/neighbours';
+import type { Labelled } from '../../../../simulation/daemon/containers/network/neighbours';
 
 /** The Caddyfile that caddy-docker-proxy makes of labels: `caddy=HOST` and `caddy.reverse_proxy={{upstreams 80}}`. */
 export function caddyfileOf(all: readonly Labelled[]): string {

@@ -4,7 +4,7 @@ import { hostOf } from '../../../../simulation/network/address';
 import { second, timestamp } from '../../../../simulation/runtime';
 import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';
 import { base64, hostAddresses, sleep } from '../../../../simulation/unix';
-import { isAddress } from '../../../../simulation/unix/programs/dns-client';
+import { isAddress } from '../../../../simulation/unix/programs/dns/dns-client';
 import { json, parsePath, unknownApi } from '../../common/http';
 import type { Fields } from '../../common/json-file';
 import { fieldsOf, objectIn } from '../../common/json-file';

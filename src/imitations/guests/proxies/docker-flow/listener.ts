@@ -1,4 +1,4 @@
-import type { Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { second } from '../../../../simulation/runtime';
 import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';

@@ -1,5 +1,5 @@
-import type { Neighbours } from '../../../../simulation/daemon/containers/neighbours';
-import { variablesOf } from '../../../../simulation/daemon/containers/neighbours';
+import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
+import { variablesOf } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest } from '../../../../simulation/daemon/guest';
 import { hostOf } from '../../../../simulation/network/address';
 import { second } from '../../../../simulation/runtime';

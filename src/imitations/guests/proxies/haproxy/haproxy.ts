@@ -6,7 +6,7 @@ import { hostAddresses } from '../../../../simulation/unix';
 import { clientPort } from '../../../../simulation/unix/capture';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { logTime } from '../../../../simulation/unix/log-time';
-import { base64, givenCookies } from '../../../../simulation/unix/programs/http-client';
+import { base64, givenCookies } from '../../../../simulation/unix/programs/http/http-client';
 import { passOn } from '../../common/forward';
 import { Turns } from '../../common/round-robin';
 import { askedPath, checkRequest } from '../../common/site';

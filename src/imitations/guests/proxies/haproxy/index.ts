@@ -1,4 +1,4 @@
-import { hasUnknownSettings } from '../../../../simulation/daemon/containers/unknown-files';
+import { hasUnknownSettings } from '../../../../simulation/daemon/containers/files/unknown-files';
 import type { Guest, GuestHost } from '../../../../simulation/daemon/guest';
 import { failsWith, isCustom } from '../../common/start';
 import { Haproxy, haproxyCheck } from './haproxy';

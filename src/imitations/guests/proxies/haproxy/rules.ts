@@ -1,7 +1,7 @@
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import { overlaps } from '../../../../simulation/network/ipam';
 import type { HttpRequest } from '../../../../simulation/unix';
-import { isLoggedIn } from '../../../../simulation/unix/programs/passwords';
+import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
 import { parsePath } from '../../common/http';
 import { askedPath } from '../../common/site';
 

@@ -6,7 +6,7 @@ import type { Micros } from '../../../../simulation/runtime';
 import { second } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { delayAnswer } from '../../../../simulation/unix/answer-time';
-import { isLoggedIn } from '../../../../simulation/unix/programs/passwords';
+import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
 import { all, valueIn } from './conf';
 import { logError } from './log';
 import type { Question, Scope } from './request';

@@ -1,6 +1,6 @@
 import type { Process, Program } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
-import { formattedTime } from '../../../../simulation/unix/programs/date';
+import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import { readConfiguration } from './conf';
 import { emergency } from './log';
 import { configurationOf, Nginx } from './nginx';

@@ -1,7 +1,7 @@
 // The entry script of nginx's image runs scripts and fills templates before nginx starts.
 
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { scriptOf } from '../../../../simulation/daemon/containers/last-commands';
+import { scriptOf } from '../../../../simulation/daemon/containers/processes/last-commands';
 import type { Process, Program } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';

@@ -1,10 +1,10 @@
-import { endServer } from '../../../../simulation/daemon/containers/background-server';
 import { usualArgv } from '../../../../simulation/daemon/containers/configuration';
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { unwrapped } from '../../../../simulation/daemon/containers/entry-scripts';
-import { isOneOfMany } from '../../../../simulation/daemon/containers/main-process';
-import { hasUnknownSettings } from '../../../../simulation/daemon/containers/unknown-files';
-import { notFoundLine } from '../../../../simulation/daemon/containers/wrapped-failure';
+import { hasUnknownSettings } from '../../../../simulation/daemon/containers/files/unknown-files';
+import { endServer } from '../../../../simulation/daemon/containers/processes/background-server';
+import { unwrapped } from '../../../../simulation/daemon/containers/processes/entry-scripts';
+import { isOneOfMany } from '../../../../simulation/daemon/containers/processes/main-process';
+import { notFoundLine } from '../../../../simulation/daemon/containers/processes/wrapped-failure';
 import type { FailedStart, Guest, GuestHost, GuestServer, Start } from '../../../../simulation/daemon/guest';
 import { installedServer } from '../../../../simulation/daemon/images/catalogue/packages';
 import type { Program } from '../../../../simulation/unix';

@@ -2,7 +2,7 @@
 
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
-import { httpDate, statusText } from '../../../../simulation/unix/programs/http-client';
+import { httpDate, statusText } from '../../../../simulation/unix/programs/http/http-client';
 import type { Question, Scope } from './request';
 import { expanded, inherited, setting } from './request';
 

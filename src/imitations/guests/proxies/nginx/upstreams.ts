@@ -9,7 +9,7 @@ import {
   failureText,
   failureWithin,
   kernelTimeout,
-} from '../../../../simulation/unix/programs/connection';
+} from '../../../../simulation/unix/programs/network/connection';
 import { passedHeaders } from '../../common/forward';
 import { Turns } from '../../common/round-robin';
 import { KeepAlive, noteCachedAddress } from '../../common/upstreams';

@@ -2,7 +2,7 @@ import { millisecond } from '../../../../simulation/runtime';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { certificatesIn, otherCertificates, ownCertificate } from '../../../../simulation/unix/programs/http';
+import { certificatesIn, otherCertificates, ownCertificate } from '../../../../simulation/unix/programs/http/http';
 import { routesInFiles } from './files';
 import type { Routes } from './routes';
 import type { Setup } from './setup';

@@ -1,5 +1,5 @@
 // The names in Traefik's labels for HTTP. A name counts if any release of versions 2 and 3 has it.
-import { headerName } from '../../../../simulation/unix/programs/http-client';
+import { headerName } from '../../../../simulation/unix/programs/http/http-client';
 
 /** Each group with its fields. Marks: `[]` a list, `?` true or false, `#` a number, `{}` headers, `*` a group that isn't looked into. */
 const table = `http: routers services middlewares models* serversTransports*

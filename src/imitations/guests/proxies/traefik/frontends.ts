@@ -1,5 +1,5 @@
 // The labels of Traefik 1, as those of later versions.
-import type { Labelled } from '../../../../simulation/daemon/containers/neighbours';
+import type { Labelled } from '../../../../simulation/daemon/containers/network/neighbours';
 
 /** Labels of a frontend, each with the kind and the label of its middleware. */
 const ofMiddleware = {

@@ -1,10 +1,10 @@
 // Shows the outcome of a router's label as data, for the trials of connections.
 
 import { hiddenValue } from '../../../../formats/credentials';
-import type { Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Backend, LabelRoute } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
-import { parseUrl } from '../../../../simulation/unix/programs/http-client';
+import { parseUrl } from '../../../../simulation/unix/programs/http/http-client';
 import type { Protocol, Router, Routes } from './routes';
 import { faultOf, routesOf, unchained } from './routes';
 import { normalized } from './rule';

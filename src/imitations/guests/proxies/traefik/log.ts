@@ -3,7 +3,7 @@ import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { addToLog } from '../../../../simulation/unix/log-file';
 import { logTime } from '../../../../simulation/unix/log-time';
-import { byteLength } from '../../../../simulation/unix/programs/http-client';
+import { byteLength } from '../../../../simulation/unix/programs/http/http-client';
 import { askedHost } from '../../common/site';
 import { listOf } from './fields';
 import type { Complaint } from './routes';

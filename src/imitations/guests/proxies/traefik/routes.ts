@@ -1,7 +1,7 @@
 // Routers, middlewares and services of Traefik, from labels and files.
 
 import { proxyPasses } from '../../../../api';
-import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import { hostOf } from '../../../../simulation/network/address';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';

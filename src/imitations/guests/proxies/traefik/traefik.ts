@@ -1,13 +1,13 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { noteTroubles } from '../../../../simulation/network/troubles';
 import { timestamp } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import { parseUrl } from '../../../../simulation/unix/programs/http-client';
+import { parseUrl } from '../../../../simulation/unix/programs/http/http-client';
 import { passedHeaders } from '../../common/forward';
 import { goError, json, ofGo, parsePath } from '../../common/http';
 import { Turns } from '../../common/round-robin';

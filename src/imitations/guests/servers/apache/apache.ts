@@ -3,7 +3,7 @@ import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { logTime } from '../../../../simulation/unix/log-time';
-import { byteLength } from '../../../../simulation/unix/programs/http-client';
+import { byteLength } from '../../../../simulation/unix/programs/http/http-client';
 import { passOn } from '../../common/forward';
 import { parsePath, unknownReply } from '../../common/http';
 import { Turns } from '../../common/round-robin';

@@ -5,7 +5,7 @@ import { toolName } from '../../../../simulation/unix';
 import { looksStandIn } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { glob } from '../../../../simulation/unix/shell/glob';
+import { glob } from '../../../../simulation/unix/shell/expansion/glob';
 import { ofUnknownWork } from '../../languages/apps/libraries';
 import patterns from './directives.json';
 

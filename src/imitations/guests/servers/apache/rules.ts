@@ -3,8 +3,8 @@
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { statusText } from '../../../../simulation/unix/programs/http-client';
-import { basicAccount, isLoggedIn } from '../../../../simulation/unix/programs/passwords';
+import { basicAccount, isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
+import { statusText } from '../../../../simulation/unix/programs/http/http-client';
 import { askedHost, below } from '../../common/site';
 import { isWithin } from '../../proxies/haproxy/rules';
 import type { ApacheConf, Block, Directive } from './conf';

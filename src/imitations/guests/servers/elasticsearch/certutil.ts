@@ -6,9 +6,9 @@ import type { Process, Program } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
 import { standsIn } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { unzip, zipped } from '../../../../simulation/unix/programs/archives/zip';
 import { pemStandIn } from '../../../../simulation/unix/programs/openssl';
-import { writeFile } from '../../../../simulation/unix/programs/tee';
-import { unzip, zipped } from '../../../../simulation/unix/programs/zip';
+import { writeFile } from '../../../../simulation/unix/programs/text/tee';
 
 /** The tool takes its paths from here, wherever it is called. */
 const home = '/usr/share/elasticsearch';

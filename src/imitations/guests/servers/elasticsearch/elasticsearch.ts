@@ -5,7 +5,7 @@ import { hostOf } from '../../../../simulation/network/address';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest } from '../../../../simulation/unix';
-import { basicAccount } from '../../../../simulation/unix/programs/passwords';
+import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
 import { parsePath } from '../../common/http';
 import type { Document, Index } from './search';
 import { idOf, isAmong, pretty, search } from './search';

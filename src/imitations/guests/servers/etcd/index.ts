@@ -9,7 +9,7 @@ import { hostAddresses, httpRequest, parseUrl, sleep } from '../../../../simulat
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { readOptions } from '../../../../simulation/unix/options';
-import { hashes } from '../../../../simulation/unix/programs/digests';
+import { hashes } from '../../../../simulation/unix/programs/text/digests';
 import { goError, json, parsePath, unknownReply } from '../../common/http';
 import type { Fields } from '../../common/json-file';
 import { objectIn } from '../../common/json-file';

@@ -1,6 +1,6 @@
 // Node Exporter and cAdvisor, whose figures are those of `docker stats`, and the exporters of databases.
 
-import type { Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { Micros } from '../../../../simulation/runtime';
 import { second } from '../../../../simulation/runtime';
@@ -8,8 +8,8 @@ import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { usualMachine } from '../../../../simulation/unix/machine';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { databaseQuery } from '../../../../simulation/unix/programs/http';
-import { diskBlocks } from '../../../../simulation/unix/programs/mount';
+import { diskBlocks } from '../../../../simulation/unix/programs/files/mount';
+import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
 import { askedPath } from '../../common/site';
 import type { Labels } from '../prometheus/promql';
 import { sum } from '../prometheus/promql';

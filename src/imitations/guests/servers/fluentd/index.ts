@@ -1,7 +1,7 @@
 import { messageOf } from '../../../../api/errors';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
-import { formattedTime } from '../../../../simulation/unix/programs/date';
+import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import type { LogEvent } from '../../common/log-events';
 import { dated, index, sentLine } from '../../common/log-events';
 

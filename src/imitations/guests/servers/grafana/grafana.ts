@@ -4,7 +4,7 @@ import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { HttpRequest, Process, Program } from '../../../../simulation/unix';
 import { httpRequest } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { basicAccount } from '../../../../simulation/unix/programs/passwords';
+import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
 import { parsePath, unknownReply } from '../../common/http';
 import { isAssumed, Kept, lowered, objectIn } from '../../common/json-file';
 import { askedPath } from '../../common/site';

@@ -1,7 +1,7 @@
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { clientPort } from '../../../../simulation/unix/capture';
-import { formattedTime } from '../../../../simulation/unix/programs/date';
+import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import { askedPath } from '../../common/site';
 import { startLog } from '../../common/start';
 

@@ -1,7 +1,7 @@
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
-import { basicAccount } from '../../../../simulation/unix/programs/passwords';
+import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
 import { goError, json, parsePath, unknownReply } from '../../common/http';
 import { isAssumed, Kept } from '../../common/json-file';
 import { Influxdb2 } from './influxdb2';

@@ -1,5 +1,5 @@
 import { listOf, textOf } from '../../../../formats/json';
-import type { Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest, HttpReply, Memory, Server } from '../../../../simulation/daemon/guest';
 import { second } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';

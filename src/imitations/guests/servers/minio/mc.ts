@@ -9,9 +9,9 @@ import { readOptions } from '../../../../simulation/unix/options';
 import { askHttp } from '../../../../simulation/unix/outside';
 import type { Process, Program } from '../../../../simulation/unix/process';
 import { sleep } from '../../../../simulation/unix/process';
-import { addressesOf } from '../../../../simulation/unix/programs/dns-client';
-import { httpRequest } from '../../../../simulation/unix/programs/http';
-import { parseUrl, statusText } from '../../../../simulation/unix/programs/http-client';
+import { addressesOf } from '../../../../simulation/unix/programs/dns/dns-client';
+import { httpRequest } from '../../../../simulation/unix/programs/http/http';
+import { parseUrl, statusText } from '../../../../simulation/unix/programs/http/http-client';
 import type { Run } from '../../../../simulation/unix/run-command';
 
 /** An `error` follows the command's usual words, and `fatal` stands alone. An empty answer means "not simulated". */

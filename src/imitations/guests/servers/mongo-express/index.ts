@@ -1,6 +1,6 @@
 import type { Guest, Server } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
-import { basicAccount } from '../../../../simulation/unix/programs/passwords';
+import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
 import { unknownReply } from '../../common/http';
 import { askedPath } from '../../common/site';
 

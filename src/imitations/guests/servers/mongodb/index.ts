@@ -1,5 +1,5 @@
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { say } from '../../../../simulation/daemon/containers/server-log';
+import { say } from '../../../../simulation/daemon/containers/logs/server-log';
 import type { Guest, GuestServer, Lock } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';

@@ -2,7 +2,7 @@ import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { second } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import type { DatabaseQuery } from '../../../../simulation/unix/programs/http';
+import type { DatabaseQuery } from '../../../../simulation/unix/programs/http/http';
 import { givenTo } from '../../common/start';
 import type { Document, Index } from './documents';
 import { checkUnique, fits, found, idIndex, Refusal, updated } from './documents';

@@ -2,7 +2,7 @@ import { hostOf } from '../../../../simulation/network/address';
 import { second } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import { databaseQuery } from '../../../../simulation/unix/programs/http';
+import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
 import { Refusal } from './documents';
 
 export interface SetMember {

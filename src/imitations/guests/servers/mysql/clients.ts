@@ -4,7 +4,7 @@ import { readPassword } from '../../../../simulation/unix/input';
 import type { OptionSpec } from '../../../../simulation/unix/options';
 import { readOptions } from '../../../../simulation/unix/options';
 import type { Process, Program } from '../../../../simulation/unix/process';
-import { writeFile } from '../../../../simulation/unix/programs/tee';
+import { writeFile } from '../../../../simulation/unix/programs/text/tee';
 import { lacks } from '../../../../simulation/unix/programs/without';
 import type { Run } from '../../../../simulation/unix/run-command';
 import type { SqlAnswer, SqlPlace, SqlResult, SqlValue } from '../sql/client';

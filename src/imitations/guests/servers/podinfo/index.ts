@@ -5,8 +5,8 @@ import { derive } from '../../../../simulation/unix/derive';
 import { readOptions } from '../../../../simulation/unix/options';
 import type { Program } from '../../../../simulation/unix/process';
 import { sleep } from '../../../../simulation/unix/process';
-import { connect } from '../../../../simulation/unix/programs/connection';
-import { curl } from '../../../../simulation/unix/programs/curl';
+import { curl } from '../../../../simulation/unix/programs/http/curl';
+import { connect } from '../../../../simulation/unix/programs/network/connection';
 import { finish } from '../../../../simulation/unix/run-command';
 
 /** `podcli check http|tcp ADDRESS`, the health check of podinfo's image. Its line lacks the place in the source and the details. */

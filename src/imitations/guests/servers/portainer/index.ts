@@ -4,7 +4,7 @@ import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { base64 } from '../../../../simulation/unix';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { isLoggedIn } from '../../../../simulation/unix/programs/passwords';
+import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
 import { json, unknownReply } from '../../common/http';
 import { askedPath } from '../../common/site';
 

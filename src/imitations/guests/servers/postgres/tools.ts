@@ -2,7 +2,7 @@ import { derive } from '../../../../simulation/unix/derive';
 import { hasPerson, readNewPassword } from '../../../../simulation/unix/input';
 import { readOptions } from '../../../../simulation/unix/options';
 import type { Program } from '../../../../simulation/unix/process';
-import { connect } from '../../../../simulation/unix/programs/connection';
+import { connect } from '../../../../simulation/unix/programs/network/connection';
 import { psql } from './psql';
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;

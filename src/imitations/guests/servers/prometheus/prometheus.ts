@@ -1,5 +1,5 @@
 import { parse, parseDocument } from 'yaml';
-import type { Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { Micros } from '../../../../simulation/runtime';
 import { second, timestamp } from '../../../../simulation/runtime';

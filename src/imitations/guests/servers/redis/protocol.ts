@@ -1,5 +1,5 @@
 import { askHttp } from '../../../../simulation/unix/outside';
-import type { TextProtocol } from '../../../../simulation/unix/programs/connection';
+import type { TextProtocol } from '../../../../simulation/unix/programs/network/connection';
 import type { Headers } from './reply';
 import { commandsOf, headersAfter, redisRequest, replyOf, wireReply } from './reply';
 

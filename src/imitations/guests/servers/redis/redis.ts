@@ -6,7 +6,7 @@ import { second } from '../../../../simulation/runtime';
 import type { Process, Wait } from '../../../../simulation/unix';
 import { hostAddresses, sleep } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import type { DatabaseQuery } from '../../../../simulation/unix/programs/http';
+import type { DatabaseQuery } from '../../../../simulation/unix/programs/http/http';
 import { pushed } from '../../common/pushes';
 import { givenTo } from '../../common/start';
 import { RedisAccounts } from './accounts';

@@ -1,7 +1,7 @@
 import { bytesOf } from '../../../../formats/octets';
 import type { Process } from '../../../../simulation/unix/process';
-import type { HttpOutcome, HttpRequest } from '../../../../simulation/unix/programs/http';
-import { databaseQuery } from '../../../../simulation/unix/programs/http';
+import type { HttpOutcome, HttpRequest } from '../../../../simulation/unix/programs/http/http';
+import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
 
 /** An answer of Redis: a number, a text, nothing, several of them, a state such as OK, or an error. */
 export type Reply = number | string | null | readonly Reply[] | { readonly state?: string; readonly error?: string };

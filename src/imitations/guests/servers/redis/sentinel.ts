@@ -4,7 +4,7 @@ import { millisecond } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses, isAddress } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { formattedTime } from '../../../../simulation/unix/programs/date';
+import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import { newRedisId } from './cluster';
 import { lacks, ok, read } from './data';
 import type { RedisFiles } from './files';

@@ -4,7 +4,7 @@ import { writeConfiguration } from '../../../../simulation/daemon/images/image-c
 import { identity } from '../../../../simulation/daemon/images/registry';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { logTime } from '../../../../simulation/unix/log-time';
-import { engineLogin, isLoggedIn } from '../../../../simulation/unix/programs/passwords';
+import { engineLogin, isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
 import { goError, ofGo, parsePath } from '../../common/http';
 import { isDigest, objectIn, partsOf, RegistryStore } from './store';
 

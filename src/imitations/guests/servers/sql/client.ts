@@ -4,9 +4,9 @@ import { readAtPrompt } from '../../../../simulation/unix/line-editor/prompt';
 import { askHttp } from '../../../../simulation/unix/outside';
 import type { Process } from '../../../../simulation/unix/process';
 import { sleep } from '../../../../simulation/unix/process';
-import { failureOf } from '../../../../simulation/unix/programs/connection';
-import { addressesOf } from '../../../../simulation/unix/programs/dns-client';
-import { databaseQuery, httpRequest } from '../../../../simulation/unix/programs/http';
+import { addressesOf } from '../../../../simulation/unix/programs/dns/dns-client';
+import { databaseQuery, httpRequest } from '../../../../simulation/unix/programs/http/http';
+import { failureOf } from '../../../../simulation/unix/programs/network/connection';
 import type { Run } from '../../../../simulation/unix/run-command';
 
 export type SqlValue = string | number | boolean | null;

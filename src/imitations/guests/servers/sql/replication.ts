@@ -1,6 +1,6 @@
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import { databaseQuery } from '../../../../simulation/unix/programs/http';
+import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
 import type { SqlResult } from './client';
 import { settingOf } from './mysql-settings';
 import type { Reader, Value } from './reader';

@@ -1,6 +1,6 @@
 // Schemas of PostgreSQL. A database keeps the tables of all its schemas in one record.
 
-import { fitsPattern } from '../../../../simulation/unix/shell/pattern';
+import { fitsPattern } from '../../../../simulation/unix/shell/expansion/pattern';
 import type { SqlResult } from './client';
 import type { Reader } from './reader';
 import { SqlError } from './reader';

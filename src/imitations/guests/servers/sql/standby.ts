@@ -2,8 +2,8 @@
 import { timestamp } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import { databaseQuery } from '../../../../simulation/unix/programs/http';
-import { routeFor } from '../../../../simulation/unix/programs/interfaces';
+import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
+import { routeFor } from '../../../../simulation/unix/programs/network/interfaces';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
 

@@ -1,6 +1,6 @@
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { runsOwnEntrypoint } from '../../../../simulation/daemon/containers/main-process';
-import { say, serverLog } from '../../../../simulation/daemon/containers/server-log';
+import { say, serverLog } from '../../../../simulation/daemon/containers/logs/server-log';
+import { runsOwnEntrypoint } from '../../../../simulation/daemon/containers/processes/main-process';
 import type { GuestServer } from '../../../../simulation/daemon/guest';
 import type { Behaviour } from '../../../../simulation/daemon/images/definition';
 import { millisecond } from '../../../../simulation/runtime';

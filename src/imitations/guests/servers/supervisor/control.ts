@@ -2,7 +2,7 @@ import { millisecond, second } from '../../../../simulation/runtime';
 import { readOptions } from '../../../../simulation/unix/options';
 import type { Process, Program } from '../../../../simulation/unix/process';
 import { sleep } from '../../../../simulation/unix/process';
-import { formattedTime } from '../../../../simulation/unix/programs/date';
+import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { Child } from './child';
 import type { Daemon } from './daemon';

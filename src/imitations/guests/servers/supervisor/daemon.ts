@@ -1,7 +1,7 @@
 import type { Process, Program, Wait } from '../../../../simulation/unix/process';
 import { either, sleep } from '../../../../simulation/unix/process';
 import type { ProcessTable } from '../../../../simulation/unix/process-table';
-import { formattedTime } from '../../../../simulation/unix/programs/date';
+import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import { startJob } from '../../../../simulation/unix/shell/jobs';
 import { signalNames } from '../../../../simulation/unix/signal-names';
 import type { Parent } from './child';

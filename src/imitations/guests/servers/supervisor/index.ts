@@ -1,8 +1,8 @@
-import { startedDaemon } from '../../../../simulation/daemon/containers/commands';
+import { startedDaemon } from '../../../../simulation/daemon/containers/processes/commands';
 import type { Guest } from '../../../../simulation/daemon/guest';
 import { derive } from '../../../../simulation/unix/derive';
 import type { Process, Program } from '../../../../simulation/unix/process';
-import { sampleSettings } from '../../../../simulation/unix/programs/package-files';
+import { sampleSettings } from '../../../../simulation/unix/programs/packages/package-files';
 import { finish } from '../../../../simulation/unix/run-command';
 import { toolName } from '../../../../simulation/unix/table';
 import { hasSupervisor } from '../../languages/apps/libraries';

@@ -3,7 +3,7 @@ import { splitWords } from '../../../../formats/words';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import type { Process } from '../../../../simulation/unix/process';
-import { glob } from '../../../../simulation/unix/shell/glob';
+import { glob } from '../../../../simulation/unix/shell/expansion/glob';
 import { signalOf } from '../../../../simulation/unix/signal-names';
 
 /** A mistake in the settings, in Supervisor's words. */

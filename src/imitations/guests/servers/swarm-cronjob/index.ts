@@ -1,13 +1,13 @@
 import { durationOf } from '../../../../formats/duration';
-import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/neighbours';
+import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { second } from '../../../../simulation/runtime';
 import type { Process, Wait } from '../../../../simulation/unix';
 import { sleep } from '../../../../simulation/unix';
-import { isDue, shorthands } from '../../../../simulation/unix/programs/cron';
-import { formattedTime } from '../../../../simulation/unix/programs/date';
 import { docker } from '../../../../simulation/unix/programs/docker';
-import { zoneOf } from '../../../../simulation/unix/programs/time-zone';
+import { isDue, shorthands } from '../../../../simulation/unix/programs/processes/cron';
+import { formattedTime } from '../../../../simulation/unix/programs/system/date';
+import { zoneOf } from '../../../../simulation/unix/programs/system/time-zone';
 import { derive, finish } from '../../../../simulation/unix/run-command';
 import { unknownReply } from '../../common/http';
 

@@ -4,7 +4,7 @@ import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { delayAnswer } from '../../../../simulation/unix/answer-time';
 import { clientPort } from '../../../../simulation/unix/capture';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { headerName } from '../../../../simulation/unix/programs/http-client';
+import { headerName } from '../../../../simulation/unix/programs/http/http-client';
 import { startLog } from '../../common/start';
 
 /** `traefik/whoami`: tells who it is and how it was asked. */

@@ -2,7 +2,7 @@ import { assumedText } from '../../../../api';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import { databaseQuery } from '../../../../simulation/unix/programs/http';
+import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
 import { unknownReply } from '../../common/http';
 import { askedPath, below, isOfRootAlone } from '../../common/site';
 import { givenTo } from '../../common/start';

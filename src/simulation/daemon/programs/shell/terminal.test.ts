@@ -1,7 +1,7 @@
 import { Terminal as Xterm } from '@xterm/headless';
 import { describe, expect, it } from 'vitest';
 import { second } from '../../../runtime';
-import { TypedInput } from '../../containers/stdin';
+import { TypedInput } from '../../containers/processes/stdin';
 import { run, testNode } from '../../testing/node';
 
 /** Opens a shell on a container's terminal. `type` returns the screen after the input. */

@@ -1,0 +1,86 @@
+import { passedOn } from '../../file-locks';
+import { hasPerson } from '../../input';
+import type { Process } from '../../process';
+import type { Run } from '../../run-command';
+import { call, derive } from '../../run-command';
+import { findProgram } from '../../table';
+import { userId } from './accounts';
+
+/** Variables that a command gets from the person who asks, if nothing more is wanted. */
+const kept =
+  /^(?:PATH|HOME|PWD|SHELL|TERM|COLORTERM|LANG|LANGUAGE|LC_\w+|TZ|MAIL|HOSTNAME|LS_COLORS|DISPLAY|XAUTHORITY)$/;
+
+/**
+ * The home folder that a process gets on a machine when it becomes a user; undefined where it keeps its own. The shell's own home
+ * is that of root, unless a login has brought another one.
+ */
+export function homeOnMachine({ env, fs, outside }: Process, user: string): string | undefined {
+  const isGuest =
+    env.has('DOCKER_MACHINE_NAME') && env.get('HOME') === `/home/${env.get('SUDO_USER') ?? env.get('USER')}`;
+  if (!outside || (user === 'root' && !isGuest)) return undefined;
+  const home = fs
+    .read('/etc/passwd')
+    ?.split('\n')
+    .find((line) => line.startsWith(`${user}:`))
+    ?.split(':')[5];
+  return home && fs.isFolder(home) ? home : undefined;
+}
+
+/** This variable names the folder with Docker's settings that a process had before it became another user. */
+export const callersSettings = 'SWARMSCOPE_DOCKER_CONFIG';
+
+/** Gives the variables of a machine's process another home. Docker still finds the logins of the first one, which a script's author had. */
+export function moveHome(env: Map<string, string>, home: string): void {
+  const before = env.get('HOME') ?? home;
+  if (before !== home && !env.has(callersSettings)) env.set(callersSettings, `${before}/.docker`);
+  env.set('HOME', home);
+}
+
+/** `sudo [OPTIONS] [NAME=VALUE...] COMMAND`: runs a command as root, or as the user of `-u`, without most variables. It keeps `more` of them. */
+export function* sudoKeeping(process: Process, more?: RegExp): Run {
+  const words = process.argv.slice(1);
+  let wantsShell = false;
+  let letters = '';
+  let user = 'root';
+  let keeps = (name: string) => kept.test(name);
+  while (words[0]?.startsWith('-')) {
+    const option = words.shift()!;
+    if (option === '--') break;
+    // Passwords that are kept or forgotten.
+    if (/^(?:-[vkKl]|--(?:validate|reset-timestamp|remove-timestamp|list))$/.test(option) && words.length === 0)
+      return 0;
+    letters += { '--login': 'i', '--set-home': 'H', '--preserve-env': 'E' }[option] ?? /^-([^-ugp]*)/.exec(option)![1];
+    wantsShell ||= /^(?:-[A-Za-z]*[is]|--login|--shell)$/.test(option);
+    const [, list] = /^--preserve-env(?:=(.*))?$/.exec(option) ?? [];
+    if (list !== undefined) keeps = (name) => kept.test(name) || list.split(',').includes(name);
+    else if (/^(?:-[A-Za-z]*E[A-Za-z]*|--preserve-env)$/.test(option)) keeps = () => true;
+    user = /^(?:--user=|-u(?=.))(.*)/.exec(option)?.[1] ?? user;
+    if (!/^(?:-[A-Za-z]*[ughprtCDRTU]|--(?:user|group|host|prompt|chdir))$/.test(option)) continue;
+    const value = words.shift() ?? '';
+    if (/u$|^--user$/.test(option)) user = value;
+  }
+  const env = new Map([...process.env].filter(([name]) => keeps(name) || more?.test(name)));
+  for (const name of ['USER', 'LOGNAME']) env.set(name, user);
+  const setsHome = /[Hi]/.test(letters) || (user !== 'root' && !letters.includes('E'));
+  const home = setsHome ? homeOnMachine(process, user) : undefined;
+  if (home) moveHome(env, home);
+  const cwd = (letters.includes('i') && home) || process.cwd;
+  if (cwd !== process.cwd) env.set('PWD', cwd);
+  env.set('SUDO_USER', process.user);
+  for (const name of ['SUDO_UID', 'SUDO_GID']) env.set(name, String(userId(process)));
+  while (/^\w+=/.test(words[0] ?? '')) {
+    const [name = '', value = ''] = words.shift()!.split(/=(.*)/s);
+    env.set(name, value);
+  }
+  const [name = wantsShell ? 'bash' : undefined] = words;
+  if (name === undefined) {
+    process.stderr('usage: sudo [-u USER] [NAME=VALUE] COMMAND\n');
+    return 1;
+  }
+  const isLogin = words.length === 0 && letters.includes('i') && hasPerson(process);
+  const argv = [name, ...(isLogin ? ['-l'] : words.slice(1))];
+  const inner = derive(process, { argv, env, user, cwd, descriptors: passedOn(process) });
+  if (typeof findProgram(inner, name) !== 'string') return yield* call(inner);
+  process.stderr(`sudo: ${name}: command not found\n`);
+  return 1;
+}

@@ -1,0 +1,33 @@
+import type { TarEntry } from '../../archive/tar';
+import { Expression, fromBasic } from '../../library/expression';
+import { replacementText } from '../../sed/script';
+
+const substitution = /^(?:flags=(\w*);)?s(.)((?:\\.|(?!\2)[^\\])*)\2((?:\\.|(?!\2)[^\\])*)\2([gixrsShH]*)(?:;|$)/s;
+
+/** Renames entries as the expressions of `tar --transform` say. Throws for one that it can't read. */
+export function renamer(expressions: readonly string[] = []): (entry: TarEntry) => TarEntry {
+  const steps: ((entry: TarEntry) => TarEntry)[] = [];
+  for (let rest of expressions)
+    for (let scope = 's'; rest !== ''; ) {
+      const [all, given, , from = '', to = '', flags = ''] = substitution.exec(rest) ?? [];
+      if (all === undefined) throw new Error(`--transform with '${rest}' isn't simulated`);
+      [rest, scope] = [rest.slice(all.length), given ?? scope];
+      const expression = Expression.of(flags.includes('x') ? from : fromBasic(from), {
+        ignoreCase: flags.includes('i'),
+      });
+      const changed = (name: string): string =>
+        [...expression.all(name)]
+          .slice(0, flags.includes('g') ? undefined : 1)
+          .reduceRight(
+            (text, { start, end, groups }) => text.slice(0, start) + replacementText(to, groups) + text.slice(end),
+            name,
+          );
+      const withTargets = /s[^S]*$/.test(scope + flags);
+      steps.push((entry) => ({
+        ...entry,
+        name: changed(entry.name).replace(/\/+$/, '') || '.',
+        ...(withTargets && entry.target && { target: changed(entry.target) }),
+      }));
+    }
+  return (entry) => steps.reduce((before, step) => step(before), entry);
+}

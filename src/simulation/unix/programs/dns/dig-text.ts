@@ -1,0 +1,142 @@
+/** What dig of BIND 9.18 prints: in containers, and in the DNS panel. */
+import type { DnsRecord, DnsReply } from '../../../../api';
+import type { Micros } from '../../../runtime';
+import { dateText } from '../system/date';
+
+export const version = '9.18.49-1~deb12u3-Debian';
+const withoutRecursion = ';; WARNING: recursion requested but not available\n';
+/** Bytes of a reply that is a header alone. */
+const headerSize = 12;
+
+type Part = 'cmd' | 'comments' | 'question' | 'answer' | 'authority' | 'additional' | 'stats';
+export const parts: readonly Part[] = ['cmd', 'comments', 'question', 'answer', 'authority', 'additional', 'stats'];
+
+/** All parts of what is printed, or none. */
+export function everything(shown: boolean): Record<Part, boolean> {
+  return Object.fromEntries(parts.map((part) => [part, shown])) as Record<Part, boolean>;
+}
+
+/** What was asked, as far as the text tells of it. */
+export interface Asked {
+  readonly type: string;
+  readonly dnsClass: string;
+  readonly opcode: string;
+  /** EDNS payload size; undefined: no EDNS. */
+  readonly edns: number | undefined;
+  readonly recurse: boolean;
+  readonly authenticData: boolean;
+  readonly checkingDisabled: boolean;
+  readonly show: Readonly<Record<Part, boolean>>;
+}
+
+/** A question without any option. */
+export const usualQuestion: Asked = {
+  type: 'A',
+  dnsClass: 'IN',
+  opcode: 'QUERY',
+  edns: 1_232,
+  recurse: true,
+  authenticData: true,
+  checkingDisabled: false,
+  show: everything(true),
+};
+
+/** A reply to the name that was asked for last. */
+export interface Received {
+  readonly reply: DnsReply;
+  /** An upstream server made it. */
+  readonly forwarded: boolean;
+  readonly name: string;
+  readonly tcp: boolean;
+}
+
+/** Who answered, when, and how long that took. */
+interface Occasion {
+  readonly server: string;
+  readonly now: Micros;
+  readonly took: Micros;
+}
+
+/** The lines above the first answer, with the command line after `dig`. */
+export function banner(args: string): string {
+  return `\n; <<>> DiG ${version} <<>> ${args}\n;; global options: +cmd\n`;
+}
+
+/** What `dig` with these words prints for a reply that came at once; `now` is when. */
+export function digText(reply: DnsReply, now: Micros, args: string): string {
+  const { server, question } = reply;
+  if (reply.silent) {
+    const error = `;; communications error to ${server}#53: timed out\n`;
+    return `${error.repeat(3)}${banner(args)};; no servers could be reached\n`;
+  }
+  const received = { reply, forwarded: reply.edns !== undefined, name: question.name, tcp: false };
+  return banner(args) + answerText({ ...usualQuestion, type: question.type }, received, { server, now, took: 0 });
+}
+
+/** Text filled up to a column, or one further where it is there already, with tabs as far as they reach. */
+function upTo(text: string, column: number): string {
+  let width = 0;
+  for (const char of text) width = char === '\t' ? (Math.floor(width / 8) + 1) * 8 : width + 1;
+  const end = Math.max(column, width + 1);
+  const tabs = Math.floor(end / 8) - Math.floor(width / 8);
+  return text + '\t'.repeat(tabs) + ' '.repeat(tabs > 0 ? end % 8 : end - width);
+}
+
+function recordLine({ name, ttl, type, data }: DnsRecord): string {
+  return `${upTo(upTo(`${upTo(`${upTo(name, 24)}${ttl}`, 32)}IN`, 40) + type, 48)}${data}\n`;
+}
+
+function section(title: string, records: readonly DnsRecord[], question: Asked): string {
+  if (records.length === 0) return '';
+  const lines = records.map(recordLine).join('');
+  return question.show.comments ? `;; ${title} SECTION:\n${lines}\n` : lines;
+}
+
+function withDot(name: string): string {
+  return name.endsWith('.') ? name : `${name}.`;
+}
+
+/** A server that does not know the opcode sends the header back: no question, and what was asked for as flags. */
+export function refusalText(question: Asked, { reply, tcp }: Received, when: Occasion): string {
+  const flags = ['qr', question.recurse && 'rd', question.authenticData && 'ad', question.checkingDisabled && 'cd'];
+  const notes = question.recurse ? `${withoutRecursion}\n` : '\n';
+  const edns =
+    question.edns === undefined ? '' : ";; WARNING: EDNS query returned status NOTIMP - retry with '+noedns'\n\n";
+  const comments =
+    `;; Got answer:\n;; ->>HEADER<<- opcode: ${question.opcode}, status: NOTIMP, id: ${reply.id}\n` +
+    `;; flags: ${flags.filter(Boolean).join(' ')}; QUERY: 0, ANSWER: 0, AUTHORITY: 0, ADDITIONAL: 0\n${notes}${edns}`;
+  return (question.show.comments ? comments : '') + stats(question, when, headerSize, tcp);
+}
+
+function stats(question: Asked, { server, now, took }: Occasion, size: number, tcp: boolean): string {
+  if (!question.show.stats) return '';
+  return (
+    `;; Query time: ${Math.floor(took / 1_000)} msec\n;; SERVER: ${server}#53(${server}) (${tcp ? 'TCP' : 'UDP'})\n` +
+    `;; WHEN: ${dateText(now)}\n;; MSG SIZE  rcvd: ${size}\n\n`
+  );
+}
+
+/** A whole answer, part by part. */
+export function answerText(question: Asked, found: Received, when: Occasion): string {
+  const { reply, forwarded, tcp } = found;
+  const { show } = question;
+  const opt = forwarded && question.edns !== undefined;
+  const { qr, aa, tc, rd, ra } = reply.flags;
+  const flags = Object.entries({ qr, aa, tc, rd, ra, cd: question.checkingDisabled });
+  let text = '';
+  if (show.comments) {
+    text +=
+      `;; Got answer:\n;; ->>HEADER<<- opcode: ${question.opcode}, status: ${reply.rcode}, id: ${reply.id}\n` +
+      `;; flags: ${flags.flatMap(([name, set]) => (set ? [name] : [])).join(' ')}; QUERY: 1, ` +
+      `ANSWER: ${reply.answers.length}, AUTHORITY: ${reply.authority.length}, ADDITIONAL: ${opt ? 1 : 0}\n` +
+      `${rd && !ra ? withoutRecursion : ''}\n`;
+    if (opt) text += ';; OPT PSEUDOSECTION:\n; EDNS: version: 0, flags:; udp: 8192\n';
+  }
+  if (show.question) {
+    const line = `;${upTo(`${upTo(withDot(found.name), 32)}${question.dnsClass}`, 40)}${question.type}\n`;
+    text += show.comments ? `;; QUESTION SECTION:\n${line}\n` : line;
+  }
+  if (show.answer) text += section('ANSWER', reply.answers, question);
+  if (show.authority) text += section('AUTHORITY', reply.authority, question);
+  return text + stats(question, when, reply.size, tcp);
+}

@@ -1,0 +1,22 @@
+import { messageOf } from '../../../../api/errors';
+import { normalizePath } from '../../files/file-system';
+import type { Process } from '../../process';
+
+/** Changes something about files, and tells of each that cannot be changed. */
+export function onFiles(process: Process, names: readonly string[], change: (path: string) => void): number {
+  let status = 0;
+  for (const name of names) {
+    try {
+      if (name === '') missing();
+      change(normalizePath(name, process.cwd));
+    } catch (error) {
+      process.stderr(`${process.argv[0]}: ${name}: ${messageOf(error)}\n`);
+      status = 1;
+    }
+  }
+  return status;
+}
+
+export function missing(): never {
+  throw new Error('No such file or directory');
+}

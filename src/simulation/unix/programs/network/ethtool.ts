@@ -1,0 +1,23 @@
+import { readCard } from '../../../../api';
+import type { Program } from '../../process';
+import { lacks } from '../without';
+import { interfacesOf } from './interfaces';
+import { otherEnd } from './ip';
+
+/** `ethtool -S NAME` shows the number of a pair's other end. */
+export const ethtool: Program = (process) => {
+  const [, option = '', name] = process.argv;
+  if (process.outside && /^(?:-k|--show-(?:features|offload))$/.test(option)) {
+    const state = readCard(process.fs).offloads ? 'on' : 'off';
+    process.stdout(`Features for ${name}:\ntx-checksumming: ${state}\n\ttx-checksum-ip-generic: ${state}\n`);
+    return 0;
+  }
+  // A machine handles its outgoing checksums itself. The other features make no difference here.
+  if (process.outside && /^(?:-K|--offload)$/.test(option)) return 0;
+  if (!/^(?:-S|--statistics)$/.test(option)) return lacks(process, 'more than -S');
+  const own = interfacesOf(process).find((one) => one.name === name);
+  const other = own && otherEnd(own, process);
+  if (!other) return lacks(process, `statistics of ${name ?? 'all interfaces'}`);
+  process.stdout(`NIC statistics:\n     peer_ifindex: ${other}\n`);
+  return 0;
+};

@@ -1,0 +1,46 @@
+import { hostOf as hostAddress } from '../../../network/address';
+import { isGnu } from '../../gnu';
+import { hostnameOf } from '../../machine';
+import { usage } from '../../options';
+import type { Program } from '../../process';
+import { hostOf } from '../dns/dns-client';
+import { interfacesOf } from './interfaces';
+
+/** `hostname`: `-s` its first label, `-i` the addresses that it stands for, `-f`, `-d` and `-a` its full name, domain and aliases there. */
+export const hostname: Program = function* (process) {
+  const option = process.argv[1] ?? '';
+  const hostname = hostnameOf(process);
+  if (option === '-I') {
+    process.stdout(
+      `${interfacesOf(process)
+        .flatMap(({ address, address6 }) => [address, address6])
+        .filter((address) => address !== '')
+        .map((address) => `${hostAddress(address)} `)
+        .join('')}\n`,
+    );
+    return 0;
+  }
+  if (/^[^-]/.test(option) && process.machine?.lacks?.('SYS_ADMIN')) {
+    const why = isGnu(process) ? 'you must be root to change the host name' : 'sethostname: Operation not permitted';
+    process.stderr(`hostname: ${why}\n`);
+    return 1;
+  }
+  if (/^-(?![AdfFis]$)/.test(option) && !(option === '-a' && isGnu(process)))
+    return usage(process, 'hostname [-sidf] [HOSTNAME]', `unrecognized option '${option}'`);
+  if (!['-a', '-i', '-f', '-d'].includes(option)) {
+    process.stdout(`${option === '-s' ? hostname.split('.')[0] : hostname}\n`);
+    return 0;
+  }
+  const { names, addresses, unanswered } = yield* hostOf(process, hostname);
+  if (addresses.length === 0) {
+    const why = unanswered ? 'Host name lookup failure' : 'Unknown host';
+    process.stderr(`hostname: ${hostname}: ${why}\n`);
+    return 1;
+  }
+  const [name = ''] = names;
+  if (option === '-i') process.stdout(`${addresses.join(' ')}\n`);
+  else if (option === '-a') process.stdout(`${names.slice(1).join(' ')}\n`);
+  else if (option === '-f') process.stdout(`${name}\n`);
+  else if (name.includes('.')) process.stdout(`${name.slice(name.indexOf('.') + 1)}\n`);
+  return 0;
+};

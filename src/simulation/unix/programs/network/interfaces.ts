@@ -1,0 +1,107 @@
+import { hostOf } from '../../../network/address';
+import type { Link } from '../../machine';
+import type { Process } from '../../process';
+
+/** An interface of a container. */
+export interface Interface {
+  readonly name: string;
+  readonly index: number;
+  /** CIDR; empty without an address of IPv4. */
+  readonly address: string;
+  /** CIDR; empty without an address of IPv6. */
+  readonly address6: string;
+  /** CIDR: the addresses of services that a balancer has beside its own. */
+  readonly moreAddresses?: readonly string[] | undefined;
+  /** The number of its other end, the bridge that it is a port of, and its line of `ip -d`. Absent for a container's own. */
+  readonly pair?: { readonly index: number; readonly bridge?: string; readonly details: string } | undefined;
+  readonly isDown?: boolean | undefined;
+  /** A bridge without ports has no carrier. */
+  readonly isIdle?: boolean | undefined;
+  readonly mac: string;
+  readonly gateway: string;
+  readonly mtu: number;
+}
+
+function shown(endpoint: Link & Pick<Interface, 'moreAddresses' | 'pair' | 'isDown' | 'isIdle'>): Interface {
+  return {
+    name: endpoint.interfaceName,
+    index: endpoint.interfaceIndex,
+    ...(endpoint.address.includes(':')
+      ? { address: '', address6: endpoint.address }
+      : { address: endpoint.address, address6: endpoint.address6 ?? '' }),
+    moreAddresses: endpoint.moreAddresses,
+    pair: endpoint.pair,
+    isDown: endpoint.isDown,
+    isIdle: endpoint.isIdle,
+    mac: endpoint.macAddress,
+    gateway: endpoint.gateway,
+    mtu: endpoint.mtu,
+  };
+}
+
+/** A container's interfaces beside the loopback, by the kernel's numbers. */
+export function interfacesOf({ sandbox, machine }: Process): readonly Interface[] {
+  if (machine?.links) return machine.links.map(shown);
+  if (!sandbox) return [];
+  const gateway = sandbox.gatewayEndpoint;
+  const all = sandbox.endpoints.map(shown);
+  if (gateway) all.push(shown(gateway));
+  return all
+    .filter(({ address, address6, pair }) => address !== '' || address6 !== '' || pair)
+    .sort((a, b) => a.index - b.index);
+}
+
+/** A subnet's first address, mask and broadcast address. */
+export function subnetOf(address: string): {
+  readonly network: string;
+  readonly bits: number;
+  readonly mask: string;
+  readonly broadcast: string;
+} {
+  const [ip = '', bitsText = '32'] = address.split('/');
+  const bits = Number(bitsText);
+  const value = ip.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+  const size = 2 ** (32 - bits);
+  const first = Math.floor(value / size) * size;
+  const dotted = (number: number) => [24, 16, 8, 0].map((shift) => Math.floor(number / 2 ** shift) % 256).join('.');
+  return { network: dotted(first), bits, mask: dotted(2 ** 32 - size), broadcast: dotted(first + size - 1) };
+}
+
+/** Routes by their interfaces: the default one first, then by network. */
+export function routesOf(process: Process): readonly {
+  readonly network: string;
+  readonly bits: number;
+  readonly mask: string;
+  readonly gateway: string | undefined;
+  readonly device: string;
+  readonly source: string;
+}[] {
+  const withAddress = interfacesOf(process).filter(({ address }) => address !== '');
+  const own = withAddress.map(({ address, name }) => ({
+    ...subnetOf(address),
+    gateway: undefined,
+    device: name,
+    source: hostOf(address),
+  }));
+  own.sort((a, b) => (a.network < b.network ? -1 : a.network > b.network ? 1 : 0));
+  const way = process.machine?.links?.[0] ?? process.sandbox?.defaultRoute;
+  const first = way &&
+    !way.address.includes(':') && {
+      network: '0.0.0.0',
+      bits: 0,
+      mask: '0.0.0.0',
+      gateway: way.gateway,
+      device: way.interfaceName,
+      source: hostOf(way.address),
+    };
+  return first ? [first, ...own] : own;
+}
+
+/** The route that a packet to an address takes. */
+export function routeFor(process: Process, address: string): ReturnType<typeof routesOf>[number] | undefined {
+  const routes = routesOf(process);
+  const own = routes.find(
+    ({ bits, network, gateway }) => gateway === undefined && subnetOf(`${address}/${bits}`).network === network,
+  );
+  return own ?? routes.find(({ gateway }) => gateway !== undefined);
+}

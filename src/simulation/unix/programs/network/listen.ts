@@ -1,0 +1,55 @@
+import type { Options } from '../../options';
+import type { HttpAnswer, Process, Wait } from '../../process';
+import { noInput } from '../../process';
+import type { Run } from '../../run-command';
+import { call, derive } from '../../run-command';
+import { httpText, readReply } from '../http/http-client';
+
+/**
+ * `nc -l -p PORT`, `nc -l PORT`: writes what a client sends, and answers with its input. With `-k` to one after the other.
+ * The output of `command` (`-e`) takes the place of both. It runs before the client comes, as an answer can't wait.
+ */
+export function* listen(process: Process, options: Options, command?: readonly string[]): Run {
+  const port = Number(options.value('p') ?? options.operands.at(-1));
+  if (!(port >= 1 && port <= 65_535)) {
+    process.stderr('nc: a port is missing: nc -l -p PORT\n');
+    return 1;
+  }
+  let wake = () => {};
+  let isOver = false;
+  let output = '';
+  function* prepare(): Run<void> {
+    output = '';
+    if (command) yield* call(derive(process, { argv: command, stdin: noInput, stdout: (text) => (output += text) }));
+  }
+  yield* prepare();
+  const stop = process.listen?.(port, (request): HttpAnswer => {
+    if (!command) output += process.stdin.take();
+    // Somebody looks whether the port is open, or whether the server speaks first.
+    if (request.isProbe && (request.raw === undefined || request.raw + output === ''))
+      return { status: 200, headers: {}, body: '' };
+    if (!command) process.stdout(request.raw ?? httpText(request));
+    const answer =
+      request.raw === undefined ? readReply(output) : { status: 200, headers: {}, body: output, raw: output };
+    output = '';
+    isOver = !options.has('k');
+    if (isOver) stop?.();
+    wake();
+    return answer;
+  });
+  const called: Wait = (resume) => {
+    wake = resume;
+    return () => {
+      wake = () => {};
+    };
+  };
+  try {
+    while (!isOver) {
+      yield called;
+      if (!isOver) yield* prepare();
+    }
+  } finally {
+    stop?.();
+  }
+  return 0;
+}

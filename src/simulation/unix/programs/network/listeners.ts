@@ -1,0 +1,45 @@
+import { hashText } from '../../../runtime/hash';
+import type { Listener } from '../../outside';
+import type { Process } from '../../process';
+import type { Run } from '../../run-command';
+import { serverOf } from '../dns/dns-client';
+import { httpRequest } from '../http/http';
+
+/** Ports that programs usually listen on; a container's own are among them. */
+const usualPorts = [
+  80, 443, 1_936, 2_375, 3_000, 3_306, 4_000, 5_000, 5_001, 5_201, 5_432, 6_379, 8_000, 8_080, 8_081, 8_086, 8_300,
+  8_301, 8_302, 8_400, 8_443, 8_500, 8_600, 8_888, 9_000, 9_042, 9_090, 9_200, 9_999, 27_017,
+];
+
+/** The process of a machine's engine. */
+export const enginePid = 812;
+
+/** Whether a socket takes connections of version 6 of the protocol. */
+export const isOfSix = ({ address }: Listener): boolean => address === '*' || address === '::';
+
+/** The sockets that wait for others, on a machine or in a container. */
+export function* listenersOf(process: Process): Run<readonly Listener[]> {
+  return process.outside ? yield* process.outside.listeners(process) : inContainer(process);
+}
+
+/** The engine's resolver has ports of its own in each container of a user's network. */
+export const resolverPort = ({ hostname }: Pick<Process, 'hostname'>, protocol: Listener['protocol']): number =>
+  32_768 + ((hashText(hostname) >>> (protocol === 'udp' ? 8 : 0)) % 28_232);
+
+function inContainer(process: Process): readonly Listener[] {
+  const isOpen = (port: number) =>
+    process.http('127.0.0.1', port, httpRequest('/', { isProbe: true, isSurvey: true })).kind !== 'refused';
+  const pid = process.commandPid ?? 1;
+  const by = { pid, name: process.processes.get(pid)?.argv[0] ?? '' };
+  const servers = usualPorts
+    .filter(isOpen)
+    .map((port): Listener => ({ protocol: 'tcp', address: '0.0.0.0', port, by }));
+  if (serverOf(process) !== '127.0.0.11') return servers;
+  // Only a program of the machine sees the engine's process.
+  const resolver = { address: '127.0.0.11', ...(process.isOfMachine && { by: { pid: enginePid, name: 'dockerd' } }) };
+  return [
+    ...servers,
+    { ...resolver, protocol: 'tcp', port: resolverPort(process, 'tcp') },
+    { ...resolver, protocol: 'udp', port: resolverPort(process, 'udp') },
+  ];
+}

@@ -1,0 +1,34 @@
+import { natAddress } from '../../../../api';
+import { hostOf } from '../../../network/address';
+import type { Link } from '../../machine';
+import { neighbourMac } from './ip';
+
+/** The name of a network's bridge on its machine. */
+export const bridgeName = (id: string, name: string, options: Readonly<Record<string, string>> | null = {}): string =>
+  options?.['com.docker.network.bridge.name'] ?? (name === 'docker_gwbridge' ? name : `br-${id.slice(0, 12)}`);
+
+/** The interfaces of a machine at an address: its own, and the engine's bridges. The first has the default route. */
+export function machineLinks(
+  own: string,
+  bridges: readonly {
+    readonly name: string;
+    readonly address: string;
+    readonly mtu?: number;
+    readonly isIdle?: boolean;
+  }[],
+  hasNat: boolean,
+  ownName = hasNat ? 'eth1' : 'eth0',
+): readonly Link[] {
+  const nat = hasNat ? [{ name: 'eth0', address: `${natAddress}/24` }] : [];
+  const all: typeof bridges = [...nat, { name: ownName, address: `${own}/24` }, ...bridges];
+  return all.map(({ name, address, mtu = 1_500, isIdle }, at) => ({
+    interfaceName: name,
+    // The machine's ends of pairs have the odd numbers from 7 on.
+    interfaceIndex: Math.max(2 + at, 2 * at - 2),
+    address,
+    macAddress: neighbourMac(hostOf(address)),
+    gateway: at === 0 ? hostOf(address).replace(/\d+$/, hasNat ? '2' : '1') : '',
+    mtu,
+    isIdle,
+  }));
+}

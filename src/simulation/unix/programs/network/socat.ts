@@ -1,0 +1,45 @@
+import { derive } from '../../derive';
+import { readOptions } from '../../options';
+import type { HttpAnswer, Program } from '../../process';
+import { forever } from '../../process';
+import { hostAddresses } from '../dns/dns-client';
+import { listen } from './listen';
+import { nc } from './nc';
+
+const closed: HttpAnswer = { status: 200, headers: {}, body: '', raw: '' };
+
+/** Passes requests to a port on to another host, whose name it looks up each time. */
+const forward = (port: number, host: string, target: number): Program =>
+  function* (process) {
+    let isBusy = false;
+    const stop = process.listen?.(port, (request) => {
+      const [address] = hostAddresses(process, host);
+      // A request that comes round again would never end.
+      if (address === undefined || isBusy) return closed;
+      isBusy = true;
+      const outcome = process.http(address, target, { ...request, isConfigured: true });
+      isBusy = false;
+      return outcome.kind === 'answer' ? outcome : closed;
+    });
+    try {
+      yield forever;
+    } finally {
+      stop?.();
+    }
+    return 0;
+  };
+
+/** `socat` between TCP and TCP, a command or its own input. Undefined for other addresses and for ports of TLS. */
+export function socatLine([name = '', ...words]: readonly string[]): Program | undefined {
+  if (name !== 'socat' && !name.endsWith('/socat')) return undefined;
+  const [from = '', to = ''] = words.slice(-2);
+  const [, port, more = ''] = /^tcp4?-l(?:isten)?:(\d+)(,.*)?$/i.exec(from) ?? [];
+  const [, host, target = ''] = /^tcp4?(?:-connect)?:([^:,]+):(\d+)/i.exec(to) ?? [];
+  const [, , command] = /^(?:system|exec):(["']?)([^,]*)\1(?:,.*)?$/is.exec(to) ?? [];
+  if (target.endsWith('443')) return undefined;
+  if (port && host) return forward(Number(port), host, Number(target));
+  if (host && /^(?:-|stdio)$/i.test(from)) return (process) => nc(derive(process, { argv: ['nc', host, target] }));
+  if (!port || !command || command.includes('\\')) return undefined;
+  const options = readOptions([port, ...(more.includes(',fork') ? ['-k'] : [])], { flags: 'k' });
+  return (process) => listen(process, options, ['sh', '-c', command]);
+}

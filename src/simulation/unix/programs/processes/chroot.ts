@@ -1,0 +1,47 @@
+import type { Files } from '../../files';
+import { normalizePath } from '../../files/file-system';
+import { isGnu } from '../../gnu';
+import { readOptions } from '../../options';
+import type { Program } from '../../process';
+import { call, derive } from '../../run-command';
+import { toolName } from '../../table';
+import { docker } from '../docker';
+
+/** The functions of files that take a path first, and give none. */
+const functions = [
+  ...['read', 'write', 'isWritten', 'stat', 'change', 'link', 'readLink', 'remove', 'makeFolder', 'isFolder'],
+  ...['exists', 'list', 'isMountPoint', 'isReadOnly', 'denies', 'append', 'farBytes'],
+] as const;
+
+/** The files below a folder, as if that were the root. Devices and the files of processes stay the container's. */
+function below(files: Files, root: string): Files {
+  const outer = (path: string): string =>
+    /^\/(?:dev|proc)\//.test(path) ? path : normalizePath(`.${normalizePath(path, '/')}`, root);
+  const all = files as unknown as Readonly<Record<string, ((...words: unknown[]) => unknown) | undefined>>;
+  const moved = functions
+    .filter((name) => all[name])
+    .map((name) => [name, (path: string, ...rest: unknown[]) => all[name]!(outer(path), ...rest)]);
+  const resolve = (path: string): string => {
+    const place = files.resolve(outer(path));
+    return place.startsWith(`${root}/`) ? place.slice(root.length) : path;
+  };
+  return { ...Object.fromEntries(moved), resolve, writer: files.writer };
+}
+
+/** `chroot FOLDER [COMMAND...]`. It changes the root in a container, where the folder has a machine's system. */
+export const chroot: Program = function* (process) {
+  const { cwd, fs, outside } = process;
+  const [folder = '/', ...words] = readOptions(process.argv.slice(1), { inOrder: true }).operands;
+  const root = normalizePath(folder, cwd);
+  if (outside || root === '/' || !fs.exists(`${root}/etc/machine-id`))
+    return words.length === 0 ? 0 : yield* call(derive(process, { argv: words }), 'chroot');
+  if (process.machine?.lacks?.('SYS_CHROOT')) {
+    const how = isGnu(process) ? 'cannot' : "can't";
+    process.stderr(`chroot: ${how} change root directory to '${folder}': Operation not permitted\n`);
+    return isGnu(process) ? 125 : 1;
+  }
+  const argv = words.length > 0 ? words : ['sh'];
+  const own = { fs: below(fs, root), cwd: '/', isOfMachine: true, anyFile: false, hasTool: () => true };
+  const ownProgram = (command: string) => (toolName(command) === 'docker' ? docker : undefined);
+  return yield* call(derive(process, { argv, ...own, ownProgram, engine: process.engineAt?.() }), 'chroot');
+};

@@ -1,0 +1,156 @@
+import { readOptions, usage } from '../../options';
+import type { Process, Program } from '../../process';
+import type { ProcessEntry } from '../../process-table';
+import { signalNames, signalOf } from '../../signal-names';
+import { toolName } from '../../table';
+
+/** Takes `-9`, `-KILL` and `-s KILL` from the front of the words; undefined when it is no signal. */
+function takeSignal(words: string[]): number | string {
+  const [first = ''] = words;
+  if (first === '-s') {
+    const name = words.splice(0, 2)[1] ?? '';
+    return signalOf(name) ?? name;
+  }
+  if (!/^-[A-Z0-9]/i.test(first) || /^-[lofnv]$/.test(first)) return 15;
+  const name = words.shift()!.slice(1);
+  return signalOf(name) ?? name;
+}
+
+/** Gives a process a signal, unless it is root's and the sender is another user of a container. 0 only asks whether that is allowed. */
+export function signalled({ user, outside }: Process, entry: ProcessEntry, number: number): boolean {
+  const isRoot = (name = '') => /^(?:root|0|)(?::|$)/.test(name);
+  if (!outside && !isRoot(user) && isRoot(entry.user)) return false;
+  if (number !== 0) entry.signal(number);
+  return true;
+}
+
+/** The same for several processes; reports each refusal, and gives whether one got the signal. */
+function signalAll(process: Process, entries: readonly ProcessEntry[], number: number): boolean {
+  const refused = entries.filter((entry) => !signalled(process, entry, number));
+  for (const { pid } of refused) process.stderr(`${process.argv[0]}: can't kill pid ${pid}: Operation not permitted\n`);
+  return refused.length < entries.length;
+}
+
+function listSignals(process: Process): number {
+  process.stdout(signalNames.map((name, index) => `${String(index + 1).padStart(2)}) ${name}\n`).join(''));
+  return 0;
+}
+
+function badSignal(process: Process, name: string): number {
+  process.stderr(`${process.argv[0]}: bad signal name '${name}'\n`);
+  return 1;
+}
+
+/** `kill [-l] [-SIGNAL] PID...`, the program beside the shell's own. */
+export const kill: Program = (process) => {
+  const words = process.argv.slice(1);
+  if (words[0] === '-l') return listSignals(process);
+  const number = takeSignal(words);
+  if (typeof number === 'string') return badSignal(process, number);
+  if (words.length === 0) {
+    process.stderr('kill: you need to specify whom to kill\n');
+    return 1;
+  }
+  let status = 0;
+  for (const word of words) {
+    const entry = process.processes.get(Number(word));
+    if (entry) {
+      if (!signalAll(process, [entry], number)) status = 1;
+      continue;
+    }
+    const why = /^-?\d+$/.test(word) ? `can't kill pid ${word}: No such process` : `invalid number '${word}'`;
+    process.stderr(`kill: ${why}\n`);
+    status = 1;
+  }
+  return status;
+};
+
+/** The name of a process's program. Servers put a colon behind it: `nginx: master process`. */
+const programOf = ({ argv }: ProcessEntry): string => toolName(argv[0] ?? '').replace(/:$/, '');
+
+/** Processes of a program, but for the one that asks. */
+function named({ processes, pid }: Process, name: string): ProcessEntry[] {
+  return processes.list().filter((entry) => entry.pid !== pid && programOf(entry) === name);
+}
+
+/** `killall [-SIGNAL] NAME...`. */
+export const killall: Program = (process) => {
+  const words = process.argv.slice(1);
+  if (words[0] === '-l') return listSignals(process);
+  const quiet = words[0] === '-q';
+  if (quiet) words.shift();
+  const number = takeSignal(words);
+  if (typeof number === 'string') return badSignal(process, number);
+  let status = 0;
+  for (const name of words) {
+    const found = named(process, name);
+    if (signalAll(process, found, number)) continue;
+    if (!quiet) process.stderr(`killall: ${name}: no process killed\n`);
+    status = 1;
+  }
+  return status;
+};
+
+/** `pidof NAME...`. */
+export const pidof: Program = (process) => {
+  const options = readOptions(process.argv.slice(1), { flags: 'sx', values: 'o' });
+  const found = options.operands.flatMap((name) => named(process, name)).reverse();
+  const shown = options.has('s') ? found.slice(0, 1) : found;
+  if (shown.length === 0) return 1;
+  process.stdout(`${shown.map(({ pid }) => pid).join(' ')}\n`);
+  return 0;
+};
+
+/** Processes that fit a pattern: with `-o` the oldest of them, with `-n` the newest. */
+function matching(process: Process, options: ReturnType<typeof readOptions>): ProcessEntry[] | undefined {
+  const [pattern = ''] = options.operands;
+  const wrong =
+    options.wrong ?? (pattern === '' && options.values.size === 0 ? 'no matching criteria specified' : undefined);
+  if (wrong !== undefined) return void usage(process, `${process.argv[0]} [-flxon] [-P PPID] PATTERN`, wrong);
+  const users = (options.value('u') ?? options.value('U'))?.split(',');
+  const parents = options.value('P')?.split(',');
+  let expression: RegExp;
+  try {
+    expression = new RegExp(options.has('x') ? `^(?:${pattern})$` : pattern, options.has('i') ? 'i' : '');
+  } catch {
+    process.stderr(`${process.argv[0]}: bad regex '${pattern}'\n`);
+    return undefined;
+  }
+  const found = process.processes
+    .list()
+    .filter(
+      (one) =>
+        one.pid !== process.pid &&
+        options.has('v') !==
+          (expression.test(options.has('f') ? one.argv.join(' ') : programOf(one)) &&
+            (users?.some((user) => one.user === user.replace(/^0$/, 'root')) ?? true) &&
+            (parents?.includes(String(one.parent)) ?? true)),
+    );
+  return options.has('o') ? found.slice(0, 1) : options.has('n') ? found.slice(-1) : found;
+}
+
+/** `pgrep [-flx] PATTERN`. */
+export const pgrep: Program = (process) => {
+  const options = readOptions(process.argv.slice(1), { flags: 'Acfilaxvonw', values: 'dPsUu' });
+  const found = matching(process, options);
+  if (!found) return 2;
+  const lines = found.map(({ pid, argv }) => (options.has('l') || options.has('a') ? `${pid} ${argv.join(' ')}` : pid));
+  if (options.has('c')) process.stdout(`${found.length}\n`);
+  else if (found.length > 0) process.stdout(`${lines.join(options.value('d') ?? '\n')}\n`);
+  return found.length > 0 ? 0 : 1;
+};
+
+/** `pkill [-SIGNAL] [-fx] PATTERN`. */
+export const pkill: Program = (process) => {
+  const words = process.argv
+    .slice(1)
+    .join('\0')
+    .replace(/^--signal[=\0]/, '-')
+    .split('\0');
+  const number = /^-(\d+|[A-Z]{2,}\d?|s)$/.test(words[0] ?? '') ? takeSignal(words) : 15;
+  if (typeof number === 'string') return badSignal(process, number);
+  const options = readOptions(words, { flags: 'Acefilxvon', values: 'PsUu' });
+  const found = matching(process, options);
+  if (!found) return 2;
+  return signalAll(process, found, number) ? 0 : 1;
+};

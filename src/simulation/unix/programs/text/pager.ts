@@ -1,0 +1,13 @@
+import type { Program } from '../../process';
+import { given } from '../given';
+
+/** A pager without a keyboard passes everything on. */
+export const pager: Program = function* (process) {
+  const names = process.argv.slice(1).filter((word) => !word.startsWith('-'));
+  for (const name of names.length > 0 ? names : ['-']) {
+    const text = yield* given(process, name);
+    if (text === undefined) return 1;
+    process.stdout(text);
+  }
+  return 0;
+};

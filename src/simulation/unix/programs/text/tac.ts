@@ -1,0 +1,17 @@
+import { readOptions, usage } from '../../options';
+import type { Program } from '../../process';
+import { given } from '../given';
+
+/** `tac [-s SEPARATOR] [FILE...]`: reverses each file by itself. A last line without an end gets none. */
+export const tac: Program = function* (process) {
+  const options = readOptions(process.argv.slice(1), { values: 's', long: { separator: 's' } });
+  if (options.wrong !== undefined) return usage(process, 'tac [FILE]...', options.wrong);
+  const end = (options.value('s') ?? '\n') || '\0';
+  let status = 0;
+  for (const name of options.operands.length > 0 ? options.operands : ['-']) {
+    const lines = (yield* given(process, name))?.split(end);
+    if (!lines) status = 1;
+    else process.stdout(lines.pop() + ['', ...lines].reverse().join(end));
+  }
+  return status;
+};

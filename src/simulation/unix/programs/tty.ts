@@ -1,9 +1,0 @@
-import type { Program } from '../process';
-import { onTerminal } from '../process';
-
-/** `tty`: the terminal's name; 1 without a terminal. */
-export const tty: Program = (process) => {
-  const found = onTerminal(process, 0);
-  process.stdout(found ? '/dev/pts/0\n' : 'not a tty\n');
-  return found ? 0 : 1;
-};

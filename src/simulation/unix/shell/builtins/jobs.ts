@@ -1,0 +1,208 @@
+import { signalled } from '../../programs/processes/kill';
+import type { Run } from '../../run-command';
+import { call, derive } from '../../run-command';
+import { Exit } from '../control';
+import type { Job } from '../jobs';
+import { inFront, jobLine, reportJobs, retire } from '../jobs';
+import type { Shell } from '../shell';
+import { dies, hear, isHarmless, pendingTraps, signalName, signalOf, signalTable } from '../traps';
+
+/** The child that a process's number, `%NUMBER`, `%%`, `%-` or the first letters of a command mean. */
+function jobOf({ jobs, awaited }: Shell, word: string): Job | undefined {
+  if (!word.startsWith('%')) return [...jobs, ...awaited].find(({ pid }) => pid === Number(word));
+  const name = word.slice(1);
+  if (/^[%+-]?$/.test(name)) return jobs.at(name === '-' ? -2 : -1);
+  return jobs.find(({ number, text }) => (/^\d+$/.test(name) ? number === Number(name) : text.startsWith(name)));
+}
+
+/** `wait -n [-p VARIABLE] [CHILD...]`: the next child that ends. */
+function* waitForNext(wanted: readonly string[], variable: string | undefined, shell: Shell): Run {
+  const jobs = shell.jobs.filter((job) => wanted.length === 0 || wanted.some((word) => jobOf(shell, word) === job));
+  while (jobs.length > 0) {
+    const done = jobs.find(({ code }) => code !== undefined);
+    if (done) {
+      retire(done, shell);
+      if (variable !== undefined) shell.assign(variable, String(done.pid));
+      return done.code ?? 0;
+    }
+    yield (resume) => {
+      shell.wake = resume;
+      for (const job of jobs) job.listeners.push(resume);
+      return () => {
+        shell.wake = undefined;
+      };
+    };
+    if (shell.interrupted) return 130;
+  }
+  return 127;
+}
+
+/** Waits for children; a signal with a trap ends the waiting with 128 and its number. */
+function* wait(words: readonly string[], shell: Shell, isInFront = false): Run {
+  const variable = words.find((_, at) => /^-n?p$/.test(words[at - 1] ?? ''));
+  const wanted = words.filter((word) => !word.startsWith('-') && word !== variable);
+  if (words.some((word) => word.startsWith('-n'))) return yield* waitForNext(wanted, variable, shell);
+  const jobs = wanted.length === 0 ? [...shell.jobs] : wanted.map((word) => jobOf(shell, word));
+  let status = 0;
+  for (const job of jobs) {
+    if (!job) {
+      const word = wanted[jobs.indexOf(job)]!;
+      const why = word.startsWith('%') ? `${word}: no such job` : `pid ${word} is not a child of this shell`;
+      if (shell.isBash) shell.complain(`wait: ${why}`);
+      status = 127;
+      continue;
+    }
+    while (job.code === undefined) {
+      yield (resume) => {
+        shell.wake = resume;
+        job.listeners.push(resume);
+        return () => {
+          shell.wake = undefined;
+        };
+      };
+      shell.wake = undefined;
+      if (shell.interrupted) return 130;
+      const signal = shell.signals[0];
+      if (signal !== undefined && job.code === undefined) {
+        shell.status = 128 + signal;
+        yield* pendingTraps(shell);
+        return 128 + signal;
+      }
+    }
+    status = job.code;
+    if (!isInFront) reportJobs(shell);
+    retire(job, shell);
+  }
+  return wanted.length === 0 ? 0 : status;
+}
+
+/**
+ * The processes of the group that `0` or `-PID` means. A script leads a group, and a job does so under `set -m` or
+ * `setsid`. Any other word stands for itself.
+ */
+function groupOf(word: string, shell: Shell): readonly string[] {
+  if (!/^(?:0|-\d+)$/.test(word)) return [word];
+  const leader = word === '0' ? shell.first.process.pid : -Number(word);
+  const job = [...shell.jobs, ...shell.outerJobs].find(({ pid }) => pid === leader);
+  const leads = job
+    ? job.code === undefined && (shell.interactive || shell.options.has('monitor') || /^setsid\b/.test(job.text))
+    : leader === shell.first.process.pid && !shell.interactive;
+  if (!leads) return [word];
+  const group = [leader];
+  for (const { pid, parent } of shell.process.processes.list())
+    if (pid !== leader && group.includes(parent)) group.push(pid);
+  // Parents end first, or they would go on with their next command. The script sends the signals, so it ends last.
+  return (job ? group : [...group.slice(1), leader]).map(String);
+}
+
+function* kill(words: readonly string[], shell: Shell): Run {
+  let signal = 15;
+  const targets = [...words];
+  if (targets[0] === '-l' && targets.length > 1) {
+    // A number or the exit code of what a signal ended, or a name.
+    for (const word of targets.slice(1))
+      shell.out(`${/^\d+$/.test(word) ? signalName(Number(word) & 127) : (signalOf(word) ?? '')}\n`);
+    return 0;
+  }
+  if (targets[0] === '-l' || targets[0] === '-L') {
+    if (shell.isBash) shell.out(signalTable());
+    else shell.out(`${Array.from({ length: 31 }, (_, index) => signalName(index + 1)).join(' ')}\n`);
+    return 0;
+  }
+  if (targets[0] === '-s' || targets[0] === '-n') {
+    targets.shift();
+    signal = signalOf(targets.shift() ?? '') ?? 15;
+  } else if (/^-\w+$/.test(targets[0] ?? '')) {
+    const word = targets.shift()!.slice(1);
+    const found = signalOf(word);
+    if (found === undefined) {
+      shell.complain(`bad signal name '${word}'`);
+      return 1;
+    }
+    signal = found;
+  }
+  if (targets[0] === '--') targets.shift();
+  if (targets.length === 0 && shell.isBash) {
+    shell.err('kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]\n');
+    return 2;
+  }
+  if (targets.length === 0) {
+    shell.complain(`you need to specify whom to kill`);
+    return 1;
+  }
+  let status = 0;
+  for (const word of targets.flatMap((one) => groupOf(one, shell))) {
+    const job = word.startsWith('%') ? jobOf(shell, word) : undefined;
+    if (shell.isBash && word.startsWith('%') && job?.code !== undefined) continue;
+    if (shell.isBash && word.startsWith('%') && !job) {
+      shell.complain(`kill: ${word}: no such job`);
+      status = 1;
+      continue;
+    }
+    const pid = job?.pid ?? Number(word);
+    const { main } = shell;
+    if (pid === main.process.pid && (signal === 0 || hear(main, signal))) continue;
+    if (pid === main.process.pid && pid !== 1) {
+      if (isHarmless(signal)) continue;
+      main.process.signals.ctrlC = undefined;
+      if (shell !== main) dies(main, signal);
+      throw new Exit(128 + signal);
+    }
+    // At a prompt, `%1` means all processes of the job.
+    if (job && signal !== 0 && job.code === undefined) {
+      job.running.signal(signal);
+      continue;
+    }
+    const entry = pid === undefined ? undefined : shell.process.processes.get(pid);
+    // A member of a group may have ended with another one.
+    if (!entry && !targets.includes(word)) continue;
+    if (!entry && shell.process.outside && /^\d+$/.test(word)) {
+      // On a machine, the program knows the processes of the engine and of its containers.
+      const stderr = (text: string) => shell.complain(text.replace(/^kill: (?=can't)|\n$/g, ''));
+      status =
+        (yield* call(derive(shell.process, { argv: ['kill', `-${signal}`, word], stderr, signals: {} }))) || status;
+    } else if (!entry || !signalled(shell.process, entry, signal)) {
+      shell.complain(`can't kill pid ${word}: ${entry ? 'Operation not permitted' : 'No such process'}`);
+      status = 1;
+    }
+  }
+  return status;
+}
+
+/** The shell's commands for its children. */
+export const jobBuiltins: Readonly<Record<string, (words: readonly string[], shell: Shell) => Run | number>> = {
+  wait,
+  kill,
+  jobs(words, shell) {
+    const letters = words.filter((word) => word.startsWith('-')).join('');
+    const jobs = shell.jobs.length > 0 ? shell.jobs : shell.outerJobs;
+    for (const job of jobs) {
+      if (job.code !== undefined && /[pr]/.test(letters)) continue;
+      shell.out(letters.includes('p') ? `${job.pid}\n` : jobLine(job, jobs, shell));
+    }
+    for (const job of shell.jobs) if (job.code !== undefined) retire(job, shell);
+    return 0;
+  },
+  disown(words, shell) {
+    if (!shell.isBash) return 127;
+    const given = words.filter((word) => !word.startsWith('-'));
+    const gone =
+      given.length > 0 ? given.map((word) => jobOf(shell, word)) : words.length > 0 ? shell.jobs : shell.jobs.slice(-1);
+    shell.jobs = shell.jobs.filter((job) => !gone.includes(job));
+    return 0;
+  },
+  *fg([word], shell) {
+    const job = word === undefined ? shell.jobs.at(-1) : jobOf(shell, word);
+    if (!job) {
+      shell.complain(`fg: no current job`);
+      return 1;
+    }
+    shell.out(`${job.text}\n`);
+    // At a prompt, Ctrl-C reaches the job from now on.
+    if (shell.interactive) yield* inFront([job], shell.process);
+    return yield* wait([String(job.pid)], shell, true);
+  },
+  bg() {
+    return 0;
+  },
+};

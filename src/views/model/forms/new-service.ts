@@ -1,0 +1,92 @@
+import type { NetworkResource, Service } from '../../../api';
+import { splitWords } from '../../../formats/words';
+import { t } from '../l10n';
+
+interface Suggestion {
+  readonly image: string;
+  readonly purpose: () => string;
+}
+
+const wellKnown: readonly Suggestion[] = [
+  { image: 'nginx', purpose: () => t('web server') },
+  { image: 'httpd', purpose: () => t('web server') },
+  { image: 'traefik', purpose: () => t('proxy') },
+  { image: 'redis', purpose: () => t('cache') },
+  { image: 'mongo', purpose: () => t('database') },
+  { image: 'wordpress', purpose: () => t('website') },
+  { image: 'vfarcic/go-demo', purpose: () => t('web app that needs a database') },
+  { image: 'alpine sleep infinity', purpose: () => t('container to look around in') },
+];
+
+/** A candidate for a new service: its name, its image, and the arguments after the image. */
+export interface NewService {
+  readonly name: string;
+  readonly image: string;
+  readonly args: readonly string[];
+  readonly purpose?: string;
+}
+
+/** Derives a service name from an image: `library/postgres:16` becomes `postgres`. A taken name gets a number. */
+function nameFor(image: string, taken: ReadonlySet<string>): string {
+  const base = (image.split('@')[0]!.split('/').at(-1) ?? '').replace(/:.*$/, '').replace(/[^a-zA-Z0-9_-]/g, '-');
+  let name = base;
+  for (let number = 2; taken.has(name); number++) name = `${base}-${number}`;
+  return name;
+}
+
+/**
+ * Returns the services that a text can mean: `web` is a name with any image, `web nginx:1.27` has its image, and
+ * `my/image:2` is an image that names the service. Words after the image are its arguments.
+ */
+export function newServices(text: string, services: readonly Service[]): NewService[] {
+  const taken = new Set(services.map(({ Spec }) => Spec.Name));
+  let words: string[];
+  try {
+    words = splitWords(text);
+  } catch {
+    return []; // The text has an unclosed quote.
+  }
+  const [first, second, ...args] = words;
+  if (second !== undefined) return [{ name: first!, image: second, args }];
+  if (first !== undefined && /[/:.@]/.test(first)) return [{ name: nameFor(first, taken), image: first, args: [] }];
+  const used = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*$/, '') ?? []);
+  const known = wellKnown.map(({ image, purpose }) => ({ image, purpose: purpose() }));
+  const own = [...new Set(used)]
+    .filter((image) => !known.some((suggestion) => suggestion.image === image.replace(/:latest$/, '')))
+    .map((image) => ({ image, purpose: t('runs here already') }));
+  const isNamed = ({ image }: { image: string }) => Number(image.split(/[ :]/)[0] === first);
+  return [...known, ...own]
+    .sort((a, b) => isNamed(b) - isNamed(a))
+    .map(({ image: command, purpose }) => {
+      const [image = '', ...rest] = command.split(' ');
+      return { name: first ?? nameFor(image, taken), image, args: rest, purpose };
+    });
+}
+
+/** Official images that start a shell or an interpreter, which ends when it has no input. */
+const shellImages =
+  /^(?:docker\.io\/)?(?:library\/)?(?:alpine|busybox|ubuntu|debian|centos|fedora|(?:alma|amazon|arch|oracle|rocky)linux|bash|python|node|ruby|perl|golang|rust|nicolaka\/netshoot)(?:[:@]|$)/;
+
+/** For an image that exits at once, offers the same service with `sleep infinity` first. */
+export function withSleep(service: NewService): NewService[] {
+  if (service.args.length > 0 || !shellImages.test(service.image)) return [service];
+  return [
+    { ...service, args: ['sleep', 'infinity'], purpose: t('keeps running') },
+    { ...service, purpose: t('exits at once without a command') },
+  ];
+}
+
+/** Returns the network with the most services, so that they can find a new service. The newest network wins a tie. */
+export function commonNetwork(
+  networks: readonly NetworkResource[],
+  services: readonly Service[],
+): NetworkResource | undefined {
+  const members = new Map<string, number>();
+  for (const { Spec } of services) {
+    for (const { Target = '' } of Spec.TaskTemplate.Networks ?? Spec.Networks ?? []) {
+      members.set(Target, (members.get(Target) ?? 0) + 1);
+    }
+  }
+  const count = ({ Id, Name }: NetworkResource) => (members.get(Id) ?? 0) + (members.get(Name) ?? 0);
+  return networks.toSorted((a, b) => count(b) - count(a) || (a.Created < b.Created ? 1 : -1))[0];
+}

@@ -1,0 +1,130 @@
+import type { Service } from '../../../api';
+import { moment } from '../age';
+import type { ClusterModel } from '../cluster-model';
+import { dataTypes, isData } from '../data-listing';
+import { t } from '../l10n';
+import { escapeMarkdown, facts } from '../markdown';
+import type { DataType, Row, RowSource } from './rows';
+import { byName, colors, describe } from './rows';
+import { serviceRow, serviceTooltip } from './service-rows';
+
+/** The services that use a secret, config or volume, each with its paths in the containers. */
+type Users = Map<Service, string[]>;
+
+function usesOf({ Spec }: Service, type: DataType): [name: string, path: string][] {
+  const { Secrets = [], Configs = [], Mounts = [] } = Spec.TaskTemplate.ContainerSpec ?? {};
+  const below = (folder: string, path = '') => (/^(\/|\w:|$)/.test(path) ? path : `${folder}/${path}`);
+  if (type === 'secret') return Secrets.map(({ SecretName, File }) => [SecretName, below('/run/secrets', File?.Name)]);
+  if (type === 'config') return Configs.map(({ ConfigName, File }) => [ConfigName, below('', File?.Name)]);
+  return Mounts.flatMap(({ Type, Source, Target = '' }) =>
+    Source && (Type === 'volume' || Type === 'cluster') ? [[Source, Target]] : [],
+  );
+}
+
+export function usersByName(services: readonly Service[], type: DataType): Map<string, Users> {
+  const all = new Map<string, Users>();
+  for (const service of services) {
+    for (const [name, path] of usesOf(service, type)) {
+      const users: Users = all.get(name) ?? new Map();
+      all.set(name, users.set(service, [...(users.get(service) ?? []), path]));
+    }
+  }
+  return all;
+}
+
+export const usersText = (users: Users | undefined): string =>
+  users
+    ? t(
+        'used by {0}',
+        [...users.keys()]
+          .map(({ Spec }) => Spec.Name)
+          .sort(byName)
+          .join(', '),
+      )
+    : t('no service uses it');
+
+const icons = { secret: 'key', config: 'file-code', volume: 'database' };
+
+/** The tree of secrets, configs and volumes, each with the services that use it. */
+export class DataRows implements RowSource {
+  constructor(private readonly model: ClusterModel) {}
+
+  prepare(): Promise<void> {
+    return this.model.data.read();
+  }
+
+  roots(): Row[] {
+    const labels = { secret: t('Secrets'), config: t('Configs'), volume: t('Volumes') };
+    return dataTypes.map((type) => {
+      const failure = this.model.data.failures[type];
+      const count = this.model.data.isRead && String(this.#objects(type).length);
+      return {
+        id: type,
+        kind: 'group',
+        label: labels[type],
+        description:
+          failure ?? describe(count, type === 'volume' && t('used by services, or on {0}', this.model.nodeName)),
+        icon: failure ? { name: 'warning', color: colors.warn } : { name: icons[type] },
+        context: ` ${type}s `,
+        folding: 'unfolded',
+      };
+    });
+  }
+
+  children({ id, kind, label }: Row): Row[] {
+    if (isData(id)) return this.#objects(id);
+    const users = isData(kind) ? this.#users(kind).get(label) : undefined;
+    return [...(users ?? [])]
+      .map(
+        ([service, paths]): Row => ({
+          ...serviceRow(this.model, service),
+          id: `${id}/service:${service.ID}`,
+          description: describe(...paths),
+          folding: 'none',
+        }),
+      )
+      .sort((a, b) => byName(a.label, b.label));
+  }
+
+  tooltip({ kind, label, description, object }: Row): string {
+    if (kind === 'service') return serviceTooltip(this.model, object?.id ?? '');
+    if (!isData(kind)) return escapeMarkdown(description);
+    const { id, created, driver } = this.model.data.named(kind).find(({ name }) => name === label) ?? {};
+    const note =
+      kind === 'volume' &&
+      t('Each node has its own local volumes. This view creates and removes those of {0}.', this.model.nodeName);
+    return facts(
+      label,
+      [
+        ['ID', id === label ? '' : id],
+        [t('Driver'), driver],
+        [t('Since'), created && moment(created)],
+      ],
+      describe(description, note),
+    );
+  }
+
+  #users(type: DataType) {
+    return usersByName(this.model.objects.services.values(), type);
+  }
+
+  #objects(type: DataType): Row[] {
+    const users = this.#users(type);
+    const listed = new Map(this.model.data.named(type).map((object) => [object.name, object]));
+    // A service's volume exists on the nodes that ran its tasks.
+    const names = new Set([...listed.keys(), ...(type === 'volume' ? users.keys() : [])]);
+    return [...names].sort(byName).map((name) => {
+      const object = listed.get(name);
+      return {
+        id: `${type}:${name}`,
+        kind: type,
+        ...(object && { object }),
+        label: name,
+        description: describe(usersText(users.get(name)), !object && t('not on {0}', this.model.nodeName)),
+        icon: { name: icons[type], color: users.has(name) ? colors.good : colors.off },
+        context: object ? ` ${type} ` : ' elsewhere ',
+        folding: users.has(name) ? 'folded' : 'none',
+      };
+    });
+  }
+}

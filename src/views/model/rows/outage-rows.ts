@@ -1,0 +1,59 @@
+import type { ClusterModel } from '../cluster-model';
+import { outageTexts } from '../connection';
+import { t } from '../l10n';
+import { escapeMarkdown } from '../markdown';
+import type { Row, RowSource } from './rows';
+import { colors, describe } from './rows';
+
+export const outageRowID = 'outage';
+
+/** Returns the Markdown that starts each hover during an outage. */
+export function outageNote({ connection }: Pick<ClusterModel, 'connection'>): string {
+  const texts = outageTexts(connection);
+  return texts ? `**${escapeMarkdown(texts.text)}**\n\n` : '';
+}
+
+/** Returns a row without the colour and the motion that say that something works or progresses now. */
+function faded(row: Row): Row {
+  const { name, color } = row.icon;
+  if (color !== colors.good && color !== colors.busy) return row;
+  return { ...row, icon: { name: name.replace('~spin', ''), color: colors.off } };
+}
+
+/** Wraps a tree's rows. During an outage, a first row names the cause and the data's age, and no row is green. */
+export class OutageRows implements RowSource {
+  constructor(
+    private readonly model: Pick<ClusterModel, 'connection'>,
+    private readonly source: RowSource,
+  ) {}
+
+  /** Reads nothing during an outage, because a request that hangs would hold the tree back. */
+  async prepare(): Promise<void> {
+    if (this.model.connection.kind === 'current') await this.source.prepare?.();
+  }
+
+  roots(): Row[] {
+    const { connection } = this.model;
+    const texts = outageTexts(connection);
+    if (!texts) return this.source.roots();
+    const first: Row = {
+      id: outageRowID,
+      kind: 'fact',
+      label: texts.cause,
+      description: describe(texts.age, t('Diagnose')),
+      icon: { name: 'error', color: colors.bad },
+      context: ' outage ',
+      folding: 'none',
+    };
+    return connection.kind === 'old' ? [first, ...this.source.roots().map(faded)] : [first];
+  }
+
+  children(row: Row): Row[] {
+    const rows = this.source.children(row);
+    return this.model.connection.outage ? rows.map(faded) : rows;
+  }
+
+  tooltip(row: Row): string {
+    return row.id === outageRowID ? t('Swarmscope retries by itself.') : this.source.tooltip(row);
+  }
+}

@@ -1,0 +1,60 @@
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { deployStack, loadStack } from '../../../stack';
+import { TrialCluster } from '../../../trials/copy/trial-cluster';
+import { ClusterModel } from '../cluster-model';
+import { serviceTooltip } from './service-rows';
+import { StackRows, stackOf } from './stack-rows';
+import { taskTooltip } from './task-rows';
+
+let trial: TrialCluster;
+let model: ClusterModel;
+beforeAll(async () => {
+  trial = await TrialCluster.open({ host: nodeTimers });
+  const text = 'services: {web: {image: nginx, deploy: {replicas: 2}}, db: {image: mongo}}';
+  for (const stack of ['shop', 'blog']) {
+    const { config } = loadStack({ files: [{ name: 's.yml', text }], folder: '/', env: {} });
+    const host = { read: () => Promise.reject(new Error('none')), out: () => {}, err: () => {} };
+    await deployStack(trial.client, config, { stack }, host);
+  }
+  const own = { Image: 'acme/shop', Labels: { 'swarmscope.image': '{}' } };
+  await trial.client.services.create({ Name: 'own', TaskTemplate: { ContainerSpec: own } });
+  await trial.client.services.create({ Name: 'acme', TaskTemplate: { ContainerSpec: { Image: 'acme/shop' } } });
+  await trial.client.services.create({ Name: 'lone', TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
+  await trial.pass(30_000);
+  model = new ClusterModel(trial.client);
+  await model.start();
+});
+afterAll(async () => {
+  model.stop();
+  await trial.close();
+});
+
+it('each stack has its services under their short names; services of no stack are left out', () => {
+  const rows = new StackRows(model, (stack) => (stack === 'shop' ? 'shop.yml' : undefined));
+  const roots = rows.roots();
+  expect(roots.map(({ label, description, context }) => [label, description, context])).toEqual([
+    ['blog', '3/3', ' stack '],
+    ['shop', '3/3 · shop.yml', ' stack file '],
+  ]);
+  const services = rows.children(roots[1]!);
+  expect(services.map(({ label, object }) => [label, object?.name])).toEqual([
+    ['db', 'shop_db'],
+    ['web', 'shop_web'],
+  ]);
+  expect(services.map(stackOf)).toEqual([undefined, undefined]);
+  expect(rows.children(services[1]!)).toHaveLength(2);
+});
+
+it('hovers say which images are only assumed to work, unless the service describes them', async () => {
+  const told = (name: string) => {
+    const { ID } = model.objects.services.values().find(({ Spec }) => Spec.Name === name)!;
+    const tasks = model.objects.tasksOfService(ID).map((task) => taskTooltip(model, task.ID));
+    return [serviceTooltip(model, ID), ...tasks].map((text) => text.includes('x\\-swarmscope'));
+  };
+  await vi.waitFor(() => expect(told('acme')).toEqual([true, true]));
+  expect([told('own'), told('lone')]).toEqual([
+    [false, false],
+    [false, false],
+  ]);
+});

@@ -1,0 +1,112 @@
+import type { Service } from '../../../api';
+import { shortName, stackLabel } from '../../../stack/convert/namespace';
+import type { ClusterModel } from '../cluster-model';
+import { t } from '../l10n';
+import { facts } from '../markdown';
+import type { Row, RowIcon, RowSource } from './rows';
+import { byName, colors, describe } from './rows';
+import { byServiceName, countsOf, isSick, reasonOf, ServiceRows, serviceIcon, serviceRow } from './service-rows';
+
+const PREFIX = 'stack:';
+/** Stacks start expanded in a swarm with up to this many services. */
+const mostUnfolded = 12;
+
+export const stackNameOf = ({ Spec }: Service): string | undefined => Spec.Labels?.[stackLabel] || undefined;
+
+export function stackOf(row: Row): string | undefined {
+  return row.id.startsWith(PREFIX) ? row.id.slice(PREFIX.length) : undefined;
+}
+
+/** The tree of stacks, each with its services and their tasks. */
+export class StackRows implements RowSource {
+  readonly #services: ServiceRows;
+
+  /** `fileOf` returns the name of the file that a stack came from, if known. */
+  constructor(
+    private readonly model: ClusterModel,
+    private readonly fileOf: (stack: string) => string | undefined,
+  ) {
+    this.#services = new ServiceRows(model);
+  }
+
+  roots(): Row[] {
+    const { model } = this;
+    const stacks = this.#stacks();
+    const isUnfolded = stacks.size === 1 || model.objects.services.size <= mostUnfolded;
+    return [...stacks]
+      .sort(([a], [b]) => byName(a, b))
+      .map(([name, services]): Row => {
+        const file = this.fileOf(name);
+        return {
+          id: `${PREFIX}${name}`,
+          kind: 'group',
+          label: name,
+          description: describe(stackCount(model, services), this.#sickText(name, services), file),
+          icon: stackIcon(model, services),
+          context: ` stack ${file === undefined ? '' : 'file '}`,
+          folding: isUnfolded ? 'unfolded' : 'folded',
+        };
+      });
+  }
+
+  children(row: Row): Row[] {
+    const stack = stackOf(row);
+    if (stack === undefined) return this.#services.children(row);
+    return (this.#stacks().get(stack) ?? [])
+      .sort(byServiceName)
+      .map((service) => ({ ...serviceRow(this.model, service), label: shortName(stack, service.Spec.Name) }));
+  }
+
+  tooltip(row: Row): string {
+    const stack = stackOf(row);
+    if (stack === undefined) return this.#services.tooltip(row);
+    const services = this.#stacks().get(stack) ?? [];
+    return facts(stack, [
+      [t('Services'), services.map(({ Spec }) => shortName(stack, Spec.Name)).join(', ')],
+      [t('Tasks'), stackCount(this.model, services)],
+      [t('Sick'), this.#sickText(stack, services)],
+      [t('File'), this.fileOf(stack)],
+    ]);
+  }
+
+  #sickText(stack: string, services: readonly Service[]): string {
+    const sick = services.filter((service) => isSick(this.model, service)).sort(byServiceName);
+    return describe(
+      ...sick.map((service) => `${shortName(stack, service.Spec.Name)}: ${reasonOf(this.model, service)}`),
+    );
+  }
+
+  #stacks(): Map<string, Service[]> {
+    const stacks = new Map<string, Service[]>();
+    for (const service of this.model.objects.services.values()) {
+      const stack = stackNameOf(service);
+      if (!stack) continue;
+      const known = stacks.get(stack);
+      if (known) known.push(service);
+      else stacks.set(stack, [service]);
+    }
+    return stacks;
+  }
+}
+
+/**
+ * Formats a stack's task count, as `5/6`. One service's surplus doesn't offset another's lack, and completed tasks
+ * aren't missing.
+ */
+export function stackCount(model: ClusterModel, services: readonly Service[]): string {
+  const sum = { running: 0, wanted: 0 };
+  for (const service of services) {
+    const { running, completed, wanted } = countsOf(model, service);
+    const open = Math.max(0, wanted - completed);
+    sum.running += Math.min(running, open);
+    sum.wanted += open;
+  }
+  return `${sum.running}/${sum.wanted}`;
+}
+
+/** A stack has the colour of its worst service. */
+function stackIcon(model: ClusterModel, services: readonly Service[]): RowIcon {
+  const shown = new Set(services.map((service) => serviceIcon(model, service).color));
+  const color = [colors.bad, colors.warn, colors.busy, colors.good].find((candidate) => shown.has(candidate));
+  return { name: 'package', color: color ?? colors.off };
+}

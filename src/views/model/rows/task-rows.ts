@@ -1,0 +1,142 @@
+import type { Service, Task, TaskState } from '../../../api';
+import { isTerminal } from '../../../api';
+import { stateSince } from '../../../diagnosis/observation';
+import { capitalized } from '../../../formats/words';
+import { age, moment } from '../age';
+import { assumedImageAdvice } from '../assumed-images';
+import type { ClusterModel } from '../cluster-model';
+import { formatPorts } from '../forms/ports';
+import { t } from '../l10n';
+import { facts } from '../markdown';
+import type { Row, RowIcon } from './rows';
+import { byName, colors, describe } from './rows';
+import { isHistory } from './task-group';
+
+const stateIcons: Readonly<Record<TaskState, RowIcon>> = {
+  new: { name: 'circle-large-outline', color: colors.off },
+  pending: { name: 'clock', color: colors.warn },
+  assigned: { name: 'loading~spin', color: colors.busy },
+  accepted: { name: 'loading~spin', color: colors.busy },
+  preparing: { name: 'loading~spin', color: colors.busy },
+  ready: { name: 'debug-pause', color: colors.busy },
+  starting: { name: 'loading~spin', color: colors.busy },
+  running: { name: 'pass-filled', color: colors.good },
+  complete: { name: 'check', color: colors.off },
+  shutdown: { name: 'circle-slash', color: colors.off },
+  failed: { name: 'error', color: colors.bad },
+  rejected: { name: 'error', color: colors.bad },
+  remove: { name: 'trash', color: colors.off },
+  orphaned: { name: 'debug-disconnect', color: colors.off },
+};
+
+/** Returns a task's name, such as `web.1`. A global task has its node in place of the slot (API-112). */
+export function taskName(model: ClusterModel, task: Task): string {
+  const service = model.objects.services.get(task.ServiceID ?? '')?.Spec.Name ?? task.ServiceID ?? '';
+  return task.Slot ? `${service}.${task.Slot}` : `${service}.${task.NodeID ?? task.ID}`;
+}
+
+export function nodeName(model: ClusterModel, id: string | undefined): string {
+  return (id && (model.objects.nodes.get(id)?.Description.Hostname || id)) || '';
+}
+
+const placeOf = (model: ClusterModel, task: Task): string =>
+  task.Slot ? String(task.Slot) : nodeName(model, task.NodeID);
+
+/** Sorts tasks by slot or node, then newest first (API-112). */
+export function sortTasks(model: ClusterModel, tasks: readonly Task[]): Task[] {
+  // Compare slots as numbers, since a service may have thousands.
+  const place = (a: Task, b: Task): number =>
+    a.Slot && b.Slot ? a.Slot - b.Slot : byName(placeOf(model, a), placeOf(model, b));
+  return [...tasks].sort((a, b) => place(a, b) || (a.CreatedAt < b.CreatedAt ? 1 : a.CreatedAt > b.CreatedAt ? -1 : 0));
+}
+
+export interface TaskRowOptions {
+  /** A prefix for the row's ID, so that a task can appear in several places of a tree. */
+  readonly under: string;
+  /**
+   * The row's extra text: the node in the service tree, the image in the node tree, the address in the network tree.
+   */
+  readonly detail: string;
+}
+
+export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions): Row {
+  const { State, Err } = task.Status;
+  const service = model.objects.services.get(task.ServiceID ?? '')?.Spec.Name ?? '';
+  const over = isHistory(task);
+  const pendingWhy = over ? undefined : Err || model.waits.of(task);
+  const containerID = State === 'running' ? task.Status.ContainerStatus?.ContainerID : undefined;
+  const isRestarting = State === 'ready' && !over && model.health.of(task.ServiceID ?? '') !== undefined;
+  const parted = State === 'running' && over ? t('desired {0}', capitalized(task.DesiredState)) : undefined;
+  return {
+    id: `${options.under}/task:${task.ID}`,
+    kind: 'task',
+    object: {
+      type: 'task',
+      id: task.ID,
+      name: taskName(model, task),
+      ...(containerID && { containerID, node: nodeName(model, task.NodeID) }),
+    },
+    // A global task's full name ends in its node's ID, so the description shows the node instead.
+    label: task.Slot ? `${service}.${task.Slot}` : service || task.ID.slice(0, 12),
+    // The reason for waiting comes first, since it is more useful than the state.
+    description: describe(
+      model.health.shortfallOf(task),
+      pendingWhy,
+      isRestarting ? t('waits to start again') : capitalized(State),
+      parted,
+      over && Err,
+      !over && versionText(model, task),
+      options.detail,
+      age(stateSince(task), model.now()),
+    ),
+    icon:
+      pendingWhy && (State === 'pending' || State === 'new')
+        ? { name: 'warning', color: colors.warn }
+        : stateIcons[State],
+    context: ` task ${over ? 'past' : 'live'} ${State} ${containerID ? 'container ' : ''}`,
+    folding: containerID ? 'folded' : 'none',
+  };
+}
+
+/** Labels a task as the new or old version while its service is being updated. */
+function versionText(model: ClusterModel, task: Task): string | undefined {
+  const service = model.objects.services.get(task.ServiceID ?? '');
+  const update = service?.UpdateStatus?.State;
+  if (!service || !update || /completed$/.test(update)) return undefined;
+  return hasVersionOf(task, service) ? t('new version') : t('old version');
+}
+
+/** Returns true if a task matches its service's current spec. Ignores networks, which a service names differently. */
+export function hasVersionOf(task: Task, service: Service): boolean {
+  const { TaskTemplate } = service.Spec;
+  const fields = ['ContainerSpec', 'Resources', 'RestartPolicy', 'Placement', 'LogDriver'] as const;
+  const same = (key: (typeof fields)[number]) =>
+    JSON.stringify(task.Spec[key] ?? {}) === JSON.stringify(TaskTemplate[key] ?? {});
+  return fields.every(same) && (task.Spec.ForceUpdate ?? 0) === (TaskTemplate.ForceUpdate ?? 0);
+}
+
+export function taskTooltip(model: ClusterModel, id: string): string {
+  const task = model.objects.tasks.get(id);
+  if (!task) return '';
+  const { Status } = task;
+  const remark = model.assumed.has(task.Spec.ContainerSpec) ? assumedImageAdvice() : '';
+  const lines = [
+    [t('Task'), task.ID],
+    [t('State'), capitalized(Status.State)],
+    [t('Desired state'), capitalized(task.DesiredState)],
+    [t('Since'), moment(stateSince(task))],
+    [t('Message'), Status.Message],
+    [t('Error'), Status.Err],
+    [t('Best node'), model.health.shortfallOf(task)],
+    [t('Exit code'), isTerminal(Status.State) ? String(Status.ContainerStatus?.ExitCode ?? 0) : undefined],
+    [t('Node'), nodeName(model, task.NodeID)],
+    [t('Image'), task.Spec.ContainerSpec?.Image],
+    [t('Container'), Status.ContainerStatus?.ContainerID?.slice(0, 12)],
+    [t('Host ports'), formatPorts(Status.PortStatus?.Ports ?? [])],
+    ...(task.NetworksAttachments ?? []).map(
+      (attachment) =>
+        [attachment.Network.Spec.Name, (attachment.Addresses ?? []).join(', ')] as readonly [string, string],
+    ),
+  ] as const;
+  return facts(taskName(model, task), lines, remark);
+}
