@@ -6,10 +6,10 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import esbuild from 'esbuild';
-import { behaviourMark } from './scripts/behaviour.mjs';
-import { writeLibrary } from './scripts/just-bash.mjs';
-import { notices } from './scripts/notices.mjs';
-import { bothVariants, webLoader } from './scripts/web-bundle.mjs';
+import { behaviourMark } from './scripts/build/behaviour.mjs';
+import { writeLibrary } from './scripts/build/just-bash.mjs';
+import { notices } from './scripts/build/notices.mjs';
+import { bothVariants, webLoader } from './scripts/build/web-bundle.mjs';
 
 const { values: options } = parseArgs({
   options: {

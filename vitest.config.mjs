@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { files, root } from './scripts/lib.mjs';
-import { runsInSuite, suiteOfUnitFile, unitFiles } from './scripts/suites.mjs';
+import { runsInSuite, suiteOfUnitFile, unitFiles } from './scripts/test/suites.mjs';
 import './test/state-folder.mjs';
 
 /** The tests of the extension and the client that replace a module, a global or the timers. */
@@ -36,7 +36,7 @@ export default defineConfig({
     // Each project adds its own exclusions to these.
     exclude: otherSuite,
     execArgv: laterCompiler,
-    globalSetup: ['scripts/just-bash.mjs'],
+    globalSetup: ['scripts/build/just-bash.mjs'],
     setupFiles: ['test/seed.mjs', 'test/shell-library.mjs'],
     testTimeout: 60_000,
     // The usual second is less than one collection of garbage takes in a worker that has run many files.

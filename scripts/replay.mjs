@@ -12,7 +12,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import esbuild from 'esbuild';
-import { compareRecording, recordedStep } from './replay/compare.mjs';
+import { compareRecording, recordedStep } from './test/replay-comparison.mjs';
 
 const oracle = process.env.SWARMSCOPE_ORACLE;
 if (!oracle) {

@@ -1,5 +1,5 @@
 // Runs the tests, part after part, and ends in one line `N passed, N failed, N skipped`.
-//   node scripts/test.mjs                      the quick suite, for each commit; scripts/suites.mjs divides the files
+//   node scripts/test.mjs                      the quick suite, for each commit; scripts/test/suites.mjs divides the files
 //   node scripts/test.mjs long                 the long suite, which has the rest
 //   node scripts/test.mjs all                  both
 //   node scripts/test.mjs PART [FILTER...]     one part of both suites, with what it needs; the filter goes to its runner
@@ -8,11 +8,11 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { condaNode } from './conda.mjs';
 import { counts, files, node, root, run } from './lib.mjs';
+import { condaNode } from './test/conda.mjs';
 import '../test/state-folder.mjs';
-import { provideComparisons, provideEditor } from './needs.mjs';
-import { runsInSuite, suiteOfUnitFile, suiteOfWalk, unitFiles, walkNames } from './suites.mjs';
+import { provideComparisons, provideEditor } from './test/needs.mjs';
+import { runsInSuite, suiteOfUnitFile, suiteOfWalk, unitFiles, walkNames } from './test/suites.mjs';
 
 const [asked = 'quick', ...filters] = process.argv.slice(2);
 const only = ['quick', 'long', 'all'].includes(asked) ? undefined : asked;
@@ -111,11 +111,11 @@ const conformanceFiles = () => files('test/conformance', (file) => /^test\/confo
 // Chromium and the extension host. `beside`: it leaves a processor free, so the parts after it run beside it.
 // `suite`: the only suite that has the part.
 const parts = {
-  lint: { run: () => counted(['scripts/lint.mjs']), suite: 'quick' },
+  lint: { run: () => counted(['scripts/test/lint.mjs']), suite: 'quick' },
   build: { run: build, suite: 'long' },
   conformance: { run: conformance, needs: ['build'], suite: 'long' },
   // It replaces that build, so the hosts of a whole run load what users get.
-  package: { run: async () => asTest(await node(['scripts/package.mjs'])) },
+  package: { run: async () => asTest(await node(['scripts/release/package.mjs'])) },
   // The program as users install it, by a package and by a git address. It takes the time in which unit tests wait.
   install: { run: install, beside: true, suite: 'long' },
   unit: { run: unit },

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 // A script has no types.
-const { notices } = await import('../scripts/notices.mjs' as string);
+const { notices } = await import('../scripts/build/notices.mjs' as string);
 
 const root = path.resolve(import.meta.dirname, '..');
 const bundle = (inputs: Record<string, number>) => ({

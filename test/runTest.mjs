@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { runTests } from '@vscode/test-electron';
-import { downloadDesktop, findDesktop, hasDisplay } from '../scripts/desktop.mjs';
+import { downloadDesktop, findDesktop, hasDisplay } from '../scripts/test/desktop.mjs';
 import { hostSupported, installHost, repo } from './host/host.mjs';
 
 const isOldest = process.argv.includes('--oldest');

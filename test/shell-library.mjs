@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import { cached } from '../scripts/just-bash.mjs';
+import { cached } from '../scripts/build/just-bash.mjs';
 import { provideShellLibrary } from '../src/simulation/unix/library/library';
 
 // Tests load the shell library where they run a script, as the programs do.

@@ -3,7 +3,7 @@ import { marked } from 'marked';
 import { expect, it } from 'vitest';
 
 // A script has no types.
-const { forOtherPages } = await import('../scripts/shipped.mjs' as string);
+const { forOtherPages } = await import('../scripts/release/shipped.mjs' as string);
 
 const address = 'https://example.com/swarmscope';
 const targetsIn = (markdown: string): string[] =>

@@ -8,8 +8,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { condaNode } from '../scripts/conda.mjs';
 import { bin, root } from '../scripts/lib.mjs';
+import { condaNode } from '../scripts/test/conda.mjs';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-'));
 const shop = path.join(scratch, 'my shop ü');

@@ -7,7 +7,7 @@ import { profileNames, profiles } from '../../src/api';
 import { Router } from '../../src/simulation/engine/router/router';
 import { allRoutes } from '../../src/simulation/engine/routes';
 
-/** `scripts/api-descriptions.mjs` puts them there. */
+/** `scripts/test/api-descriptions.mjs` puts them there. */
 const cache = path.resolve('node_modules/.cache/docker-doc/usr/share');
 const folder = path.join(cache, 'doc/docker-doc/api');
 const client = path.join(cache, 'gocode/src/github.com/moby/moby/client');

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { condaProgram } from '../../scripts/conda.mjs';
 import { files, root } from '../../scripts/lib.mjs';
+import { condaProgram } from '../../scripts/test/conda.mjs';
 
 const isOnPath = spawnSync('actionlint', ['-version']).status === 0;
 const actionlint = isOnPath ? 'actionlint' : await condaProgram('actionlint', 'bin/actionlint', 'actionlint');

@@ -7,7 +7,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { node, run } from '../../scripts/lib.mjs';
-import { provideEditor } from '../../scripts/needs.mjs';
+import { provideEditor } from '../../scripts/test/needs.mjs';
 import { exitOnSignals } from '../host/host.mjs';
 import '../state-folder.mjs';
 import { runWalk } from '../ui/run-walk.mjs';
@@ -35,7 +35,7 @@ if (chosen.length > 0 && files.length === 0) stop(`No file in test/real matches 
 
 exitOnSignals();
 provideEngine();
-if (args.includes('--build') && (await node(['scripts/package.mjs'], { quiet: true })).code !== 0)
+if (args.includes('--build') && (await node(['scripts/release/package.mjs'], { quiet: true })).code !== 0)
   stop('The package could not be made. Run npm run package to see why.');
 
 const total = { passed: 0, failed: 0 };

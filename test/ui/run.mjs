@@ -2,7 +2,7 @@
 //   node test/ui/run.mjs [PART OF A FILE NAME...]
 // A walk exports `options` (see Workbench.open) and a default function that gets the workbench and `step`:
 //   export default async function walk(workbench, step) { await step('opens the trees', async () => {...}); }
-// scripts/suites.mjs names the walks of `npm test`.
+// scripts/test/suites.mjs names the walks of `npm test`.
 // `Place` is what it goes through, where that isn't the workbench.
 // A workbench takes longer to start than many walks take. So a walk may name another one in `follows`, and then gets the
 // window of that one, with a new swarm. Where that one isn't chosen, it follows the one before that. Where none is left, or
@@ -15,7 +15,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { runsInSuite, suiteOfWalk, walkNames } from '../../scripts/suites.mjs';
+import { runsInSuite, suiteOfWalk, walkNames } from '../../scripts/test/suites.mjs';
 import { exitOnSignals, installHost, repo } from '../host/host.mjs';
 import { runWalk } from './run-walk.mjs';
 

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { buildSite, serveSite } from '../../scripts/site.mjs';
+import { buildSite, serveSite } from '../../scripts/build/site.mjs';
 import { repo, startBrowser } from '../host/host.mjs';
 import { findings } from './accessibility.mjs';
 

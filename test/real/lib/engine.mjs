@@ -2,8 +2,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { aptIn, debianKeyring, debianMirror } from '../../../scripts/debian.mjs';
 import { root } from '../../../scripts/lib.mjs';
+import { aptIn, debianKeyring, debianMirror } from '../../../scripts/test/debian.mjs';
 
 const suite = process.env.DEBIAN_SUITE ?? 'sid';
 const packages =

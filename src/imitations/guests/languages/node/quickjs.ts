@@ -26,7 +26,7 @@ interface QuickJS {
   };
 }
 
-/** QuickJS as `scripts/interpreters.mjs` prepares it. */
+/** QuickJS as `scripts/build/interpreters.mjs` prepares it. */
 export interface JavaScriptLibrary {
   make(program: object, date: object, performance: object, mostBytes: number): QuickJS;
   /** Its WebAssembly, as a text. */

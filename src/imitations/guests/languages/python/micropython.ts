@@ -24,7 +24,7 @@ type Load = (options: {
   readonly stdout: (line: string) => void;
 }) => MicroPython;
 
-/** MicroPython as `scripts/interpreters.mjs` prepares it. */
+/** MicroPython as `scripts/build/interpreters.mjs` prepares it. */
 export interface PythonLibrary {
   /** Makes a loader with variables of its own, over what it sees of the world. */
   make(globals: object, date: object, console: object): Load;

@@ -11,7 +11,7 @@ const { WebAssembly } = globalThis as unknown as {
 
 const compiled = new Map<string, object>();
 
-/** An interpreter's WebAssembly from the text that `scripts/interpreters.mjs` makes of it. Throws a `ProgramError` where a browser doesn't allow it. */
+/** An interpreter's WebAssembly from the text that `scripts/build/interpreters.mjs` makes of it. Throws a `ProgramError` where a browser doesn't allow it. */
 export function compiledOnce(program: string): object {
   let module = compiled.get(program);
   try {
@@ -26,7 +26,7 @@ export function compiledOnce(program: string): object {
 /** Millions of steps that an interpreter may take before its program waits or ends: a few seconds. */
 const mostSteps = 1_200;
 
-/** An interpreter's WebAssembly with a budget: see `scripts/metered.mjs`. */
+/** An interpreter's WebAssembly with a budget: see `scripts/build/metered.mjs`. */
 export class MeteredProgram {
   #fuel = { value: 1 };
   #depth = 0;

@@ -1,7 +1,7 @@
 import type { LibraryFactory, provideShellLibrary } from '../../../unix';
 import type { FormerOpener } from '../../journal/former';
 
-/** An earlier release's simulation, packed by `scripts/former` as the body of a CommonJS module. */
+/** An earlier release's simulation, packed by `scripts/build/former` as the body of a CommonJS module. */
 export type FrozenModule = (module: { exports: unknown }, exports: unknown, require: (name: string) => unknown) => void;
 
 /** Loads the frozen module in a browser, where the editor or the page sets it. Node finds the module by itself. */

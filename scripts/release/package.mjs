@@ -1,10 +1,10 @@
 // Makes the .vsix, the extension's package: a production build with its documents and translations, as .vscodeignore says.
-//   node scripts/package.mjs            -> out/swarmscope.vsix
+//   node scripts/release/package.mjs            -> out/swarmscope.vsix
 // The same sources give the same bytes. The format is a zip file with a list of types and a manifest of the Marketplace.
 import fs from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
-import { files, node, root } from './lib.mjs';
+import { files, node, root } from '../lib.mjs';
 import { manifest, repository, shippedChangelog, shippedManifest, shippedReadme } from './shipped.mjs';
 
 const types = {
@@ -108,7 +108,7 @@ if (code !== 0) process.exit(code);
 const content = { '[Content_Types].xml': contentTypes(), 'extension.vsixmanifest': vsixManifest() };
 for (const file of shipped()) {
   const type = path.extname(documents[file] ?? file).slice(1);
-  if (!types[type]) throw new Error(`${file}: scripts/package.mjs doesn't know the type of .${type} files`);
+  if (!types[type]) throw new Error(`${file}: scripts/release/package.mjs doesn't know the type of .${type} files`);
   content[`extension/${documents[file] ?? file}`] = changed[file]?.() ?? fs.readFileSync(path.join(root, file));
 }
 const bytes = Object.fromEntries(Object.entries(content).map(([name, data]) => [name, Buffer.from(data)]));

@@ -1,5 +1,5 @@
 // Looks for texts that our parsers can't take: `npm run fuzz [-- MINUTES]`, an hour if nothing is said.
-import { bin, node } from './lib.mjs';
+import { bin, node } from '../lib.mjs';
 
 const minutes = Number(process.argv[2] ?? 60);
 if (!(minutes > 0)) {

@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { node, npm, root } from './lib.mjs';
+import { node, npm, root } from '../lib.mjs';
 import { manifest, repository } from './shipped.mjs';
 
 const { name, version } = manifest;
@@ -27,7 +27,7 @@ function notes() {
 fs.rmSync(folder, { recursive: true, force: true });
 fs.mkdirSync(folder, { recursive: true });
 fs.writeFileSync(path.join(folder, 'notes.md'), notes());
-await need(node(['scripts/package.mjs']));
+await need(node(['scripts/release/package.mjs']));
 fs.copyFileSync(path.join(root, 'out/swarmscope.vsix'), path.join(folder, `${name}-${version}.vsix`));
 await need(npm(['pack', '--silent', '--pack-destination', folder]));
 const packages = [`${name}-${version}.tgz`, `${name}-${version}.vsix`];

@@ -1,7 +1,7 @@
 // Programs for the tests, from conda-forge.
 import fs from 'node:fs';
 import path from 'node:path';
-import { root, run } from './lib.mjs';
+import { root, run } from '../lib.mjs';
 
 /** Installs a package once into a folder of `.vscode-test`, and returns the path of its program. Returns undefined without micromamba, or if that fails. */
 export async function condaProgram(folderName, programPath, ...request) {

@@ -1,9 +1,9 @@
 // Writes `contributes` and `capabilities` of package.json and their texts in both languages from src/extension/manifest.
-//   node scripts/manifest.mjs [--check]      --check writes nothing, and fails where something differs
+//   node scripts/build/manifest.mjs [--check]      --check writes nothing, and fails where something differs
 import fs from 'node:fs';
 import path from 'node:path';
 import esbuild from 'esbuild';
-import { root } from './lib.mjs';
+import { root } from '../lib.mjs';
 
 const { outputFiles } = await esbuild.build({
   entryPoints: [path.join(root, 'src/extension/manifest/manifest.ts')],

@@ -9,9 +9,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { hostSupported, installHost, installVsix, startServer } from '../test/host/host.mjs';
-import { downloadDesktop, findDesktop, hasDisplay } from './desktop.mjs';
-import { node, root } from './lib.mjs';
+import { hostSupported, installHost, installVsix, startServer } from '../../test/host/host.mjs';
+import { node, root } from '../lib.mjs';
+import { downloadDesktop, findDesktop, hasDisplay } from '../test/desktop.mjs';
 
 const { values: options } = parseArgs({
   options: {
@@ -68,7 +68,7 @@ async function serve() {
     );
   }
   installHost({ withoutCompiler: true });
-  await build('scripts/package.mjs', 'Packaging the extension');
+  await build('scripts/release/package.mjs', 'Packaging the extension');
   const extensionsDir = path.join(stateDir, 'extensions');
   await installVsix({ vsix: path.join(root, 'out/swarmscope.vsix'), dataDir: stateDir, extensionsDir });
   const tmpDir = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-')); // short, since sockets are made in it

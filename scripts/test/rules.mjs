@@ -4,7 +4,7 @@
 // cited when the title of a test names it, alone (`ORCH-24: ...`) or in a range (`ORCH-24..26`).
 import fs from 'node:fs';
 import path from 'node:path';
-import { files, root } from './lib.mjs';
+import { files, root } from '../lib.mjs';
 
 const folder = process.argv[2] ?? path.join(root, 'docs/rules');
 

@@ -8,9 +8,9 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import esbuild from 'esbuild';
+import { root } from '../lib.mjs';
 import { behaviourMark } from './behaviour.mjs';
 import { justBash } from './just-bash.mjs';
-import { root } from './lib.mjs';
 import { notices } from './notices.mjs';
 import { withoutNode } from './web-bundle.mjs';
 

@@ -1,9 +1,9 @@
 // Puts package.json and README.md into the checkout as npm's package has them, while npm packs it.
-//   node scripts/for-npm.mjs          before
-//   node scripts/for-npm.mjs --undo   after
+//   node scripts/release/for-npm.mjs          before
+//   node scripts/release/for-npm.mjs --undo   after
 import fs from 'node:fs';
 import path from 'node:path';
-import { root } from './lib.mjs';
+import { root } from '../lib.mjs';
 
 /** Where the checkout's own files are meanwhile. */
 const own = path.join(root, 'out/own-files');

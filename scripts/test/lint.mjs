@@ -1,12 +1,12 @@
 // Formatting and lint rules (Biome), types (tsc, for Node and for the webviews), whether package.json has what
 // src/extension/manifest says, and the floors of the house (dependency-cruiser). All of them run, whatever fails, and side by side: each uses little more than one core.
-//   node scripts/lint.mjs
-import { bin, files, node } from './lib.mjs';
+//   node scripts/test/lint.mjs
+import { bin, files, node } from '../lib.mjs';
 
 const checks = {
   biome: [bin('@biomejs/biome', 'biome'), 'check', '--error-on-warnings'],
   types: [bin('typescript', 'tsc'), '--noEmit', '-p', '.'],
-  manifest: ['scripts/manifest.mjs', '--check'],
+  manifest: ['scripts/build/manifest.mjs', '--check'],
   floors: [bin('dependency-cruiser', 'depcruise'), '--config', '.dependency-cruiser.cjs', 'src'],
 };
 if (files('src', (file) => /\/webview\/.*\.ts$/.test(file)).length > 0) {

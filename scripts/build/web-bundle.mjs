@@ -1,7 +1,7 @@
 // The extension for editors in a browser, which has no Node. It shares its files with the extension for the desktop.
 import fs from 'node:fs';
 import path from 'node:path';
-import { files, root } from './lib.mjs';
+import { files, root } from '../lib.mjs';
 
 /** Files that need Node have one beside them that takes their place in a browser: `name.web.ts` for `name.ts`. */
 const webVariants = {
@@ -17,7 +17,7 @@ const webVariants = {
 
 /** Options of esbuild that put browsers' ways in place of Node's, for the site and the extension's loader. */
 export const withoutNode = {
-  inject: ['src/site/worker/immediate.ts', 'scripts/web-process.mjs'],
+  inject: ['src/site/worker/immediate.ts', 'scripts/build/web-process.mjs'],
   alias: { 'node:buffer': 'buffer', 'node:path': 'path-browserify', path: 'path-browserify' },
   plugins: [webVariants],
 };
@@ -43,7 +43,7 @@ export const bothVariants = {
   },
 };
 
-/** The modules of others that scripts/web-loader.mjs offers. */
+/** The modules of others that scripts/build/web-loader.mjs offers. */
 const offered = ['vscode', 'buffer', 'crypto', 'path', 'process'];
 
 /** The files that a browser loads, by the names that others import. Throws where one needs something that a browser lacks. */
@@ -71,7 +71,7 @@ function webFiles({ outputs }, folder) {
 /** Options of esbuild for the loader. `metafile` describes the extension's modules, which are in `folder`. */
 export const webLoader = (common, metafile, folder) => ({
   ...common,
-  entryPoints: { 'extension-web': 'scripts/web-loader.mjs' },
+  entryPoints: { 'extension-web': 'scripts/build/web-loader.mjs' },
   outdir: 'dist',
   platform: 'browser',
   // VS Code loads it as it loads extensions elsewhere.

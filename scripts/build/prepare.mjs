@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { files, node, npm, root } from './lib.mjs';
+import { files, node, npm, root } from '../lib.mjs';
 
 const build = ['build.mjs', '--production', '--program', '--quiet'];
 /** Room for the packages, sources and results of a build: they take 70 MB. */
@@ -15,14 +15,14 @@ const isOwn = (file) => !/^src\/(extension|site)\/|\/testing\/|\.test\.ts$/.test
 /** The packages that the program's sources import, and the bundler: those that only the tests and the editor need stay out. */
 function needed() {
   const sources = files('src', (file) => file.endsWith('.ts') && isOwn(file));
-  const imports = [...sources, 'build.mjs', 'scripts/just-bash.mjs'].flatMap((file) =>
+  const imports = [...sources, 'build.mjs', 'scripts/build/just-bash.mjs'].flatMap((file) =>
     [...fs.readFileSync(path.join(root, file), 'utf8').matchAll(/^.*\bfrom '((?:@[^/']+\/)?[^/'.]+(?:\.js)?)/gm)]
       .filter(([line]) => !/^import type/.test(line))
       .map(([, name]) => name),
   );
   // These read files of packages, instead of importing them.
   const text = ['interpreters', 'notices']
-    .map((name) => fs.readFileSync(path.join(root, `scripts/${name}.mjs`), 'utf8'))
+    .map((name) => fs.readFileSync(path.join(root, `scripts/build/${name}.mjs`), 'utf8'))
     .join();
   const { devDependencies } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'));
   return new Set([...imports, ...Object.keys(devDependencies).filter((name) => text.includes(name))]);
@@ -111,4 +111,4 @@ const isInstalled = fs.existsSync(path.join(root, 'node_modules/esbuild'));
 process.exitCode = isInstalled ? (await node(build)).code : await buildAside();
 if (isInstalled && process.exitCode !== 0) blameDisk(root);
 // npm packs its clone of a git address without `prepack`.
-if (process.env._PACOTE_NO_PREPARE_ && process.exitCode === 0) await import('./for-npm.mjs');
+if (process.env._PACOTE_NO_PREPARE_ && process.exitCode === 0) await import('../release/for-npm.mjs');

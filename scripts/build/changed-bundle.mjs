@@ -2,7 +2,7 @@
 import path from 'node:path';
 import esbuild from 'esbuild';
 
-export const root = path.resolve(import.meta.dirname, '..');
+export const root = path.resolve(import.meta.dirname, '../..');
 
 /** A text with all changes. Throws where one has no place any more. */
 export const changed = (name, text, changes) =>

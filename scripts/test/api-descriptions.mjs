@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { aptIn, debianMirror } from './debian.mjs';
 
-const cache = path.join(import.meta.dirname, '../node_modules/.cache/docker-doc');
+const cache = path.join(import.meta.dirname, '../../node_modules/.cache/docker-doc');
 
 const packages = ['docker-doc', 'golang-github-moby-moby-client-dev', 'docker-buildx', 'docker-compose'];
 

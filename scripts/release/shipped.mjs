@@ -1,7 +1,7 @@
 // What the packages for users have in place of the checkout's own package.json and README.md.
 import fs from 'node:fs';
 import path from 'node:path';
-import { root } from './lib.mjs';
+import { root } from '../lib.mjs';
 
 export const manifest = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'));
 

@@ -1,5 +1,5 @@
 // Says which tests belong to `npm test` (the suite "quick") and which to `npm run test:long`. Each test belongs to one of them.
-import { files } from './lib.mjs';
+import { files } from '../lib.mjs';
 
 /** The imitations that no longer grow, as the beginnings of their tests' paths. */
 const frozen = [

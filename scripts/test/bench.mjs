@@ -8,8 +8,8 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import esbuild from 'esbuild';
-import { makeCached } from './just-bash.mjs';
-import { files, root } from './lib.mjs';
+import { makeCached } from '../build/just-bash.mjs';
+import { files, root } from '../lib.mjs';
 
 const { values: options, positionals: names } = parseArgs({
   allowPositionals: true,

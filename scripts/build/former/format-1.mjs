@@ -1,6 +1,6 @@
 // Makes src/simulation/engine/listeners/former/format-1.cjs.gz anew: the simulation as the first release had it, with its packages and its shell
 // library, and with what hands its state over. Nothing of today's code is needed to play a journal of format 1.
-//   node scripts/former/format-1.mjs
+//   node scripts/build/former/format-1.mjs
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -8,7 +8,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import esbuild from 'esbuild';
-import { npm, root } from '../lib.mjs';
+import { npm, root } from '../../lib.mjs';
 
 /** The code of the first release (9b3321b), after its files got today's places. */
 const commit = 'a4b0b18';

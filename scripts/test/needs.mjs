@@ -1,9 +1,9 @@
 // What the tests need from the machine besides Node and npm: Debian's packages, which are installed where that is possible.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import { findChromium, hostDir, hostSupported } from '../test/host/host.mjs';
+import { findChromium, hostDir, hostSupported } from '../../test/host/host.mjs';
+import { run } from '../lib.mjs';
 import { provideDescriptions } from './api-descriptions.mjs';
-import { run } from './lib.mjs';
 
 const succeeds = (command, ...args) => spawnSync(command, args, { stdio: 'ignore' }).status === 0;
 

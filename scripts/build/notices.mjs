@@ -37,7 +37,7 @@ function licenceText(folder, manifest) {
   const author = typeof manifest.author === 'object' ? manifest.author.name : manifest.author;
   const holder = holders[manifest.name] ?? (author && `Copyright (c) ${author}`);
   if (manifest.license !== 'MIT' || !holder)
-    throw new Error(`${manifest.name} brings no licence text: see scripts/notices.mjs`);
+    throw new Error(`${manifest.name} brings no licence text: see scripts/build/notices.mjs`);
   // The terms are the same in every MIT licence, and the bundler is always installed.
   const sample = fs.readFileSync(path.join(dependency(folder, 'esbuild'), 'LICENSE.md'), 'utf8');
   return `${holder}\n\n${sample.slice(sample.indexOf('Permission is hereby')).trim()}`;

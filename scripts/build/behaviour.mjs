@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import esbuild from 'esbuild';
+import { root } from '../lib.mjs';
 import { justBashSource } from './just-bash.mjs';
-import { root } from './lib.mjs';
 
 /**
  * Names how the simulation behaves: a digest of the code of the core and its guests, without comments, spaces and names, and of the shell library, whose

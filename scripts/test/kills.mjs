@@ -1,6 +1,6 @@
 // Kills `swarmscope serve` at random moments and looks whether all that it acknowledged is there again. Needs a build. Two releases
 // take turns on the same file: the other one has another mark, so it takes over the state instead of playing the same bytes again.
-//   node scripts/kills.mjs [TIMES] [SEED]      200 times without a number
+//   node scripts/test/kills.mjs [TIMES] [SEED]      200 times without a number
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -8,8 +8,8 @@ import http from 'node:http';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { behaviourMark } from './behaviour.mjs';
-import { root } from './lib.mjs';
+import { behaviourMark } from '../build/behaviour.mjs';
+import { root } from '../lib.mjs';
 
 const [times = 200, seed = 1] = process.argv.slice(2).map(Number);
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'kills-'));

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { downloadAndUnzipVSCode } from '@vscode/test-electron';
-import { root } from './lib.mjs';
+import { root } from '../lib.mjs';
 
 const home = os.homedir();
 const wellKnown = {
