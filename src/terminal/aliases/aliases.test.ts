@@ -8,7 +8,7 @@ it.each([
   ['docker rm -f $(docker ps -a --filter name=x)', 'docker rm -f $(docker ps -aq --filter name=x)'],
   ["alias drmai='docker rmi $(docker images -a)'", "alias drmai='docker rmi $(docker images -aq)'"],
   ['docker service rm $(docker service ls)', 'docker service rm $(docker service ls -q)'],
-])('TALK-23: %s gets a table', (text, right) => {
+])('TALK-23: the alias check adds the missing -q to %s', (text, right) => {
   expect(mistakeIn(text)?.right).toBe(right);
 });
 
@@ -18,11 +18,11 @@ it.each([
   'docker rm $(docker ps -a --format "{{.ID}}")',
   'docker images -a',
   'echo $(docker images)',
-])('%s is right', (text) => {
+])('the alias check finds no missing -q in %s', (text) => {
   expect(mistakeIn(text)).toBeUndefined();
 });
 
-it('writes an alias for each shell', () => {
+it('aliasLine writes an alias in the syntax of bash, fish and PowerShell', () => {
   const text = `docker ps --format '{{.ID}}'`;
   expect(aliasLine('d', text, 'bash')).toBe(`alias d='docker ps --format '\\''{{.ID}}'\\'''`);
   expect(aliasLine('d', text, 'fish')).toBe(`alias d 'docker ps --format \\'{{.ID}}\\''`);
@@ -32,7 +32,7 @@ it('writes an alias for each shell', () => {
   );
 });
 
-it('writes a function only where the text takes arguments', () => {
+it('aliasLine writes a function instead of an alias only if the command takes arguments', () => {
   expect(aliasLine('d', 'docker logs "$1"', 'zsh')).toBe('function d { docker logs "$1"; }');
   expect(aliasLine('d', 'docker logs "$1"', 'powershell')).toBe('function d { docker logs "$($args[0])" }');
   for (const text of [`docker ps | awk '{print $1}'`, 'awk "{print \\$1}"', 'f() { docker logs "$1"; }; f'])

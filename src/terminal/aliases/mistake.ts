@@ -1,24 +1,24 @@
-/** A command that gets a table where it wants IDs, as the talk's `drmai` (TALK-23). */
+/** A docker command that is passed a whole table where it expects IDs, like the talk's `drmai` alias (TALK-23). */
 export interface Mistake {
-  /** What lists: `docker images -a`. */
+  /** The inner command that prints the table, such as `docker images -a`. */
   readonly list: string;
-  /** What gets its words: `docker rmi`. */
+  /** The outer command that gets the table as its arguments, such as `docker rmi`. */
   readonly command: string;
-  /** The whole text as it should be. */
+  /** The whole command line, corrected. */
   readonly right: string;
 }
 
 const inner =
   /\b(docker (?:rmi?|stop|kill|start|inspect|(?:container|image|volume|network|service|node) (?:rm|inspect|stop|kill|start))\b[^;|&$]*)\$\((docker (?:images|ps|(?:container|image|volume|network|service|node) ls|container ps)\b[^)|]*)\)/;
 
-/** Whether a list prints names or IDs alone. */
+/** Returns true if a list command prints only names or IDs: it has `-q`, `--quiet` or `--format`. */
 const isPlain = (list: string): boolean => /\s-[a-z]*q|\s--quiet|\s--format\b/.test(list);
 
-/** The mistake in a command or an alias's text; undefined when there is none of this kind. */
+/** Finds a table passed in place of IDs in a command or an alias's text. Returns undefined if there is none. */
 export function mistakeIn(text: string): Mistake | undefined {
   const [whole, command = '', list = ''] = inner.exec(text) ?? [];
   if (whole === undefined || isPlain(list)) return undefined;
-  // `-a` becomes `-aq`; without an option of one letter there is one more.
+  // Turns `-a` into `-aq`, or appends `-q` if the command has no short option.
   const better = /\s-[a-z]+(?=\s|$)/.test(list) ? list.replace(/(\s-[a-z]+)(?=\s|$)/, '$1q') : `${list.trimEnd()} -q`;
   return { list: list.trim(), command: command.trim(), right: text.replace(list, better) };
 }

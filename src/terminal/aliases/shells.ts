@@ -5,13 +5,16 @@ export type Shell = (typeof shells)[number];
 
 const quoted = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/g;
 
-/** Whether a text is the body of a function: it has an argument in double quotes, such as `"$1"`, and defines no function itself. */
+/**
+ * Returns true if an alias's text must become a function: it uses an argument in double quotes, such as `"$1"`, and
+ * doesn't define a function itself.
+ */
 function takesArguments(text: string): boolean {
   if (/\(\s*\)\s*[{(]|\bfunction\s/.test(text)) return false;
   return text.match(quoted)?.some((part) => /^".*(?<!\\)\$\{?[1-9@]/.test(part)) ?? false;
 }
 
-/** How other shells write `"$@"`, `"${@:2}"` and `$1`. */
+/** The fish and PowerShell equivalents of `"$@"`, `"${@:2}"` and `$1`. */
 const argumentsIn = {
   fish: { all: '$argv', from: (number: number) => `$argv[${number}..]`, one: (number: number) => `$argv[${number}]` },
   powershell: {
@@ -33,23 +36,30 @@ function bodyFor(text: string, shell: Shell): string {
   });
 }
 
-/** A line that defines a function; its body is in that shell's language. */
+/** Returns a one-line function definition. `body` must already be in the syntax of `shell`. */
 export function functionLine(name: string, body: string, shell: Shell): string {
   const commands = body.replace(/[;\s]+$/, '');
   if (shell === 'fish') return `function ${name}; ${commands}; end`;
   return shell === 'powershell' ? `function ${name} { ${commands} }` : `function ${name} { ${commands}; }`;
 }
 
-/** The text as an alias of the Swarm terminal. Where the arguments only follow at the end, Tab still completes them. */
+/**
+ * Converts an alias's text for the Swarm terminal. If the arguments only come at the end, it stays a plain alias, so
+ * that Tab still completes them.
+ */
 export function terminalAlias(name: string, text: string): string {
   const start = text.replace(/ "\$@"$/, '');
   return takesArguments(start) ? `${functionLine(`_${name}`, text, 'bash')}; _${name}` : start;
 }
 
-/** A line of a shell's start file that defines an alias, or a function if it takes arguments; its text is written for bash. */
+/**
+ * Returns the line for a shell's startup file that defines an alias, or a function if the alias takes arguments. `text`
+ * is in bash syntax.
+ */
 export function aliasLine(name: string, text: string, shell: Shell): string {
   if (takesArguments(text)) return functionLine(name, bodyFor(text, shell), shell);
-  // Two shells have words of their own for running what a command prints, and docker-machine speaks to each in its own.
+  // Fish and PowerShell each have their own syntax for `eval`, and `docker-machine env` needs `--shell` to print for
+  // them.
   const evaluated = /^eval "?\$\((.*)\)"?$/
     .exec(text)?.[1]
     ?.replace('docker-machine env', `docker-machine env --shell ${shell}`);

@@ -12,7 +12,10 @@ const pattern =
 
 const constants: Readonly<Record<string, Value>> = { true: true, false: false, null: null };
 
-/** Reads HCL as far as such files go: blocks, lists, maps, and texts with variables. Functions are refused. */
+/**
+ * Parses the subset of HCL that bake files use: blocks, lists, maps, and strings with variables. Throws on function
+ * calls.
+ */
 class Reader {
   readonly #tokens: readonly string[];
   #next = 0;
@@ -68,7 +71,7 @@ class Reader {
     return this.#variable(token);
   }
 
-  /** `name = value` lines up to the closing bracket. */
+  /** Parses `name = value` lines up to the closing brace. */
   fields(): Fields {
     const fields: Record<string, Value> = {};
     while (!this.take('}')) {
@@ -82,11 +85,11 @@ class Reader {
   }
 }
 
-/** Reads `docker-bake.hcl`. Variables have their defaults, unless the environment says something else. */
+/** Parses `docker-bake.hcl`. Environment variables override the defaults of its variables. */
 export function readHcl(source: string, env: Readonly<Record<string, string>>): BakeFile {
   const variables = new Map<string, Value>();
   const blocks: Record<'target' | 'group', Record<string, Fields>> = { target: {}, group: {} };
-  // Variables may stand below those who use them.
+  // Two passes, because a variable may be declared below its first use.
   for (const isFirst of [true, false]) {
     const reader = new Reader(isFirst ? onlyVariables(source) : source, variables);
     while (!reader.atEnd) {
@@ -105,7 +108,7 @@ export function readHcl(source: string, env: Readonly<Record<string, string>>): 
 const onlyVariables = (source: string): string =>
   (source.match(/^\s*variable\s+"[^"]*"\s*\{[^}]*\}/gm) ?? []).join('\n');
 
-/** Names of the targets that are meant, those of groups among them. Throws for a name of none. */
+/** Resolves names of targets and groups to a list of target names. Throws on an unknown name. */
 export function targetsOf(names: readonly string[], { targets, groups }: BakeFile): readonly string[] {
   const found = names.flatMap((name): readonly string[] => {
     const inside = groups[name]?.targets;
@@ -116,7 +119,7 @@ export function targetsOf(names: readonly string[], { targets, groups }: BakeFil
   return [...new Set(found)];
 }
 
-/** A target with what it inherits. */
+/** Returns a target's fields, merged with those of the targets that it inherits from. */
 export function wholeTarget(name: string, file: BakeFile): Fields {
   const own = file.targets[name] ?? {};
   const parents = Array.isArray(own.inherits) ? own.inherits.map((one) => wholeTarget(String(one), file)) : [];
@@ -126,7 +129,7 @@ export function wholeTarget(name: string, file: BakeFile): Fields {
   return whole;
 }
 
-/** The command line of `docker buildx build` for a target. */
+/** Returns the arguments of `docker buildx build` for a bake target. */
 export function buildWords(target: Fields): readonly string[] {
   const list = (name: string) => (Array.isArray(target[name]) ? (target[name] as readonly Value[]).map(String) : []);
   const pairs = (name: string) =>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { buildWords, readHcl, targetsOf, wholeTarget } from './bake-file';
 
-it('a target has what it inherits, and variables their values from the environment', () => {
+it("a bake target inherits its parent's fields, and the environment overrides variables", () => {
   const file = readHcl(
     `target "web" {
        inherits = ["base"]

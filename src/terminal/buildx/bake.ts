@@ -7,7 +7,10 @@ import { buildWords, readHcl, targetsOf, wholeTarget } from './bake-file';
 const usualFiles = ['docker-bake.json', 'docker-bake.hcl'];
 const passed = ['load', 'push', 'no-cache', 'pull'];
 
-/** `docker buildx bake`: the targets of `docker-bake.hcl` or `.json`, one after the other. `build` runs `docker buildx build`. */
+/**
+ * Implements `docker buildx bake`: builds the targets of `docker-bake.hcl` or `.json` in sequence. The `build` callback
+ * runs `docker buildx build`.
+ */
 export const bake =
   (build: (words: readonly string[]) => Promise<number>): Handler =>
   async ({ cli, flags, operands }) => {

@@ -33,7 +33,7 @@ function checkTag(tag: string): void {
   }
 }
 
-/** Where the image goes: into the engine, to its registry, or nowhere. */
+/** Decides from the flags if the built image is loaded into the engine, pushed to its registry, both or neither. */
 function outputsOf(flags: FlagValues, alwaysLoads: boolean): { readonly load: boolean; readonly push: boolean } {
   const kinds = flags.all('output').map((text) => /(?:^|,)type=([^,]*)/.exec(text)?.[1] ?? 'local');
   const other = kinds.find((kind) => !['docker', 'image', 'registry'].includes(kind));
@@ -43,15 +43,15 @@ function outputsOf(flags: FlagValues, alwaysLoads: boolean): { readonly load: bo
   return { load: alwaysLoads || flags.is('load') || kinds.includes('docker'), push };
 }
 
-/** The names of the image: those of `--tag`, else those of `--output`. Several of these stand in quotes. */
+/** Returns the image's names from `--tag`, or else from `--output`, where a list of several names is quoted. */
 function namesOf(flags: FlagValues): readonly string[] {
   const named = (text: string) => /(?<=(?:^|,)"name=)[^"]+|(?<=(?:^|,)name=)[^,]+/.exec(text)?.[0].split(',') ?? [];
   return flags.all('tag').length > 0 ? flags.all('tag') : flags.all('output').flatMap(named);
 }
 
 /**
- * `docker build` with BuildKit. The classic builder does the work, and its answer is told in BuildKit's words. Compose names the
- * service that each step is for, and shows the steps on stdout.
+ * Implements `docker build` with BuildKit. The classic builder does the work, and its response is printed in BuildKit's
+ * format. Compose passes `service`, which labels each step and sends the progress to stdout.
  */
 export const build =
   (service = ''): Handler =>
@@ -82,7 +82,7 @@ export const build =
       const how = 'To push result image into registry use --push or to load image into docker use --load';
       cli.warn(`No output specified with ${builder.driver} driver. ${where} ${how}`);
     }
-    // One build stands for all platforms.
+    // Only the first platform is built, and the result is used for all of them.
     const wanted = { t: tags, platform: platforms[0]?.toLowerCase() ?? '' };
     const prepared = await prepareBuild(cli, flags, source, wanted).catch((error: Error) => {
       const [, path] = /lstat (.*): no such file/.exec(error.message) ?? [];
@@ -107,7 +107,7 @@ export const build =
       const instructions = readDockerfile(text);
       const plan = planOf(instructions, args, flags.text('target'));
       announce(display, { plan, dockerfile, size: data.length, archive: archive.length });
-      // A real engine would take the secrets for files of the context.
+      // Secrets are sent only to a simulated engine: a real one would treat them as files of the build context.
       const hasSecrets = before && prepared.archive && (secrets.size > 0 || text.includes('type=secret'));
       const body = hasSecrets ? writeTar(withSecrets(entries, secrets)) : undefined;
       const answer = jsonLines<AnswerLine>(await prepared.send(false, before ? 2 : 1, body));
@@ -124,7 +124,8 @@ export const build =
       if (cli.process.signal.aborted) throw failure('failed to solve: Canceled: context canceled', interrupted);
       throw failure(`failed to solve: ${(error as Error).message}`);
     } finally {
-      // BuildKit has them in its cache, not among the images. A real engine keeps what it pulled.
+      // BuildKit keeps pulled base images in its cache, not in the image list, so remove them. A real engine keeps
+      // them.
       if (before) for (const name of pulled) if (!before.has(name)) await forgetBase(cli, name, id);
       if (id) await restore?.(id);
     }
@@ -134,7 +135,7 @@ export const build =
     if (flags.text('iidfile')) await cli.process.files.write(file('iidfile'), id);
     if (flags.text('metadata-file')) {
       const known = {
-        // In containerd's store an ID isn't the digest of the configuration.
+        // In containerd's image store, an image's ID isn't the digest of its configuration.
         ...(!(await cli.isNewer()) && { 'containerimage.config.digest': id }),
         'containerimage.digest': digest ?? id,
         ...(tags.length > 0 && { 'image.name': tags.map(wholeName).join(',') }),
@@ -144,7 +145,9 @@ export const build =
     return 0;
   };
 
-/** How progress is told: as the flag or the environment says, else as the terminal allows. */
+/**
+ * Returns the progress mode from `--progress` or BUILDKIT_PROGRESS. The default is `tty` on a terminal, else `plain`.
+ */
 function modeOf({ process }: Cli, flags: FlagValues, isTerminal: boolean): 'plain' | 'tty' | 'quiet' {
   const wanted = flags.text('progress') || process.env.BUILDKIT_PROGRESS || 'auto';
   if (flags.is('quiet') || wanted === 'quiet' || wanted === 'none') return 'quiet';
@@ -153,7 +156,7 @@ function modeOf({ process }: Cli, flags: FlagValues, isTerminal: boolean): 'plai
   return isTerminal ? 'tty' : 'plain';
 }
 
-/** The steps before the first instruction. */
+/** Prints BuildKit's `[internal]` steps, which come before the Dockerfile's first instruction. */
 function announce(
   display: Display,
   about: { readonly plan: Plan; readonly dockerfile: string; readonly size: number; readonly archive: number },
@@ -170,7 +173,7 @@ function announce(
   if (plan.copies) one('load build context', `transferring context: ${humanSize(archive)}`);
 }
 
-/** The place of a command that failed in the Dockerfile. */
+/** Returns the lines of the Dockerfile around the failed instruction, which is marked with `>>>`. */
 function excerpt({ instruction: { line } }: StepFailure, dockerfile: string, text: string): string {
   const rule = '-'.repeat(20);
   const lines = text.split(/\r?\n/);
@@ -181,7 +184,7 @@ function excerpt({ instruction: { line } }: StepFailure, dockerfile: string, tex
   return `${[`${dockerfile}:${line}`, rule, ...shown, rule].join('\n')}\n`;
 }
 
-/** Pushes an image under all its names. Gives its digest in the registry of the first. */
+/** Pushes an image under all its tags. Returns its digest in the first tag's registry. */
 async function pushAll(cli: Cli, display: Display, tags: readonly string[]): Promise<string | undefined> {
   for (const tag of tags) {
     display.begin(`pushing ${wholeName(tag)} with docker`);
@@ -202,7 +205,10 @@ async function pushAll(cli: Cli, display: Display, tags: readonly string[]): Pro
 const imageNamed = async (cli: Cli, name: string) =>
   (await cli.api()).get<Pick<ImageSummary, 'Id' | 'RepoDigests'>>(`${imagePath(name)}/json`).catch(() => undefined);
 
-/** A builder in a container leaves the engine's images as they are. The result takes a new image away, and gives its tags back. */
+/**
+ * Returns a function that removes a newly built image and puts its tags back on their previous images, because a
+ * builder in a container doesn't change the engine's images.
+ */
 async function restorer(cli: Cli, tags: readonly string[]): Promise<(built: string) => Promise<void>> {
   const api = await cli.api();
   const before = await api.get<readonly ImageSummary[]>('/images/json');
@@ -218,7 +224,7 @@ async function restorer(cli: Cli, tags: readonly string[]): Promise<(built: stri
   };
 }
 
-/** Names of the images that a simulated engine has; undefined for a real engine. */
+/** Returns the names of a simulated engine's images, or undefined for a real engine. */
 async function simulatedImages(cli: Cli): Promise<ReadonlySet<string> | undefined> {
   const api = await cli.api();
   if (!(await isSimulated(api.engine).catch(() => false))) return undefined;
@@ -226,12 +232,12 @@ async function simulatedImages(cli: Cli): Promise<ReadonlySet<string> | undefine
   return new Set(images.flatMap(({ RepoTags }) => RepoTags ?? []));
 }
 
-/** Takes an image away that a builder keeps to itself. */
+/** Removes from the engine an image that a real builder would keep only in its cache. Ignores errors. */
 async function forget(cli: Cli, name: string): Promise<void> {
   await (await cli.api()).delete(imagePath(name)).catch(() => {});
 }
 
-/** The same for the base of the image `built`, which may have taken its name. */
+/** Removes the base image `name` from the engine, even if the image `built` has taken over that name. */
 async function forgetBase(cli: Cli, name: string, built: string): Promise<void> {
   const api = await cli.api();
   if ((await imageNamed(cli, name))?.Id !== built) return forget(cli, name);

@@ -4,7 +4,7 @@ import { currentContext } from '../docker/context/store';
 import { CliError } from '../docker/errors';
 import { inFolder } from '../docker/paths';
 
-/** A builder of images: the engine itself, or a container that `buildx create` made. */
+/** An image builder: the engine itself, or a container made by `buildx create`. */
 export interface Builder {
   readonly name: string;
   readonly driver: string;
@@ -35,7 +35,10 @@ async function allBuilders(cli: Cli): Promise<Builder[]> {
   return [...made.filter((one) => one !== undefined), await own(cli)];
 }
 
-/** The builder of that name; without one that which was chosen with `use`. Throws when there is none. */
+/**
+ * Returns the named builder. Without a name, uses BUILDX_BUILDER, the choice of `buildx use`, or the engine. Throws on
+ * an unknown name.
+ */
 export async function chosenBuilder(cli: Cli, name: string): Promise<Builder> {
   const wanted = name || cli.process.env.BUILDX_BUILDER || (await read<string>(cli, currentFile(cli)));
   if (!wanted) return own(cli);

@@ -1,7 +1,10 @@
 import type { Command } from '../docker';
 import { parseTree } from '../docker/tree/parse';
 
-/** `docker buildx` as data, in the form of docker's own tree. Hidden flags are those of the classic builder: they do nothing. */
+/**
+ * The commands and flags of `docker buildx`, in the format of docker's command tree. The hidden flags belong to the
+ * classic builder and do nothing.
+ */
 const tree = `
 +builder
   --builder string | Name of the builder to use
@@ -105,5 +108,5 @@ buildx version | 0 |  | Show the version of buildx
 
 export const buildxCommand: Command = parseTree([tree]).commands[0]!;
 
-/** The version that is imitated, as Docker's packages have it beside the command 28.2.2. */
+/** The imitated version of buildx, which Docker's packages ship with version 28.2.2 of the CLI. */
 export const version = { number: 'v0.24.0', commit: 'd0e5e86' };

@@ -1,7 +1,7 @@
 import type { StepDisplay } from '../../simulation/daemon/build/buildkit-progress';
 import type { HostClock, HostOutput } from '../host-process';
 
-/** A step of a build, as BuildKit names and times it. */
+/** A build step with its name and timing, as BuildKit displays it. */
 interface Step {
   readonly name: string;
   readonly began: number;
@@ -11,10 +11,10 @@ interface Step {
   cached?: true;
 }
 
-/** How long something took, or when it was printed: seconds on the swarm's clock. */
+/** Formats a duration on the swarm's clock as seconds. */
 const seconds = (milliseconds: number, digits = 1) => (milliseconds / 1_000).toFixed(digits);
 
-/** Tells of a build as BuildKit does: line by line, or on a terminal as a list that is drawn again in place. */
+/** Prints a build's progress as BuildKit does: line by line, or on a terminal as a list that is redrawn in place. */
 export class Display implements StepDisplay {
   readonly #steps: Step[] = [];
   readonly #began: number;
@@ -67,7 +67,7 @@ export class Display implements StepDisplay {
     this.#draw();
   }
 
-  /** Draws the list for the last time, with all of its lines. What is written next stands below. */
+  /** Draws the list of steps for the last time, with all its lines. Later output appears below it. */
   close(): void {
     if (!this.#closed) this.#draw(true);
     this.#closed = true;

@@ -2,7 +2,10 @@ import type { Handler } from '../docker/cli';
 import { CliError } from '../docker/errors';
 import { indexOf } from '../docker/system/registries-only';
 
-/** `docker buildx imagetools inspect`, with which scripts find the digest of a tag. Templates may name the index and its fields. */
+/**
+ * Implements `docker buildx imagetools inspect`, which scripts use to find a tag's digest. `--format` supports only
+ * `.Name`, `.Manifest` and the manifest's digest and media type.
+ */
 export const inspectImage: Handler = async (call) => {
   const { cli, flags, operands } = call;
   const { name, descriptor, index } = await indexOf(call, (whole) => `ERROR: ${whole}: not found`);

@@ -23,7 +23,10 @@ const handlers: Handlers = {
   },
 };
 
-/** `docker buildx`, which also answers for `docker build` unless DOCKER_BUILDKIT is 0; for Compose with the name of a service. */
+/**
+ * Returns the `docker buildx` plugin, which also handles `docker build` unless DOCKER_BUILDKIT is 0. Compose passes the
+ * name of the service to build.
+ */
 export const buildxFor = (service = ''): DockerPlugin => ({
   command: { ...buildxCommand, short: 'Docker Buildx' },
   version: version.number,

@@ -5,7 +5,7 @@ import { cut } from '../docker/flags/lists';
 import { resolvePath } from '../docker/paths';
 import { readAll } from '../docker/prompt';
 
-/** Reads the secrets that the values of `--secret` name, by their IDs. Throws an Error with buildx's words. */
+/** Reads the secrets named by the `--secret` values, and returns them by ID. Throws with buildx's error messages. */
 export async function readSecrets({ process }: Cli, values: readonly string[]): Promise<Map<string, Uint8Array>> {
   const secrets = new Map<string, Uint8Array>();
   for (const value of values) {
@@ -20,7 +20,7 @@ export async function readSecrets({ process }: Cli, values: readonly string[]): 
     }
     const { type, id, src, env } = Object.fromEntries(options);
     if (!id) throw new Error('secret missing ID');
-    // Without a source, the ID names a variable, or else a file.
+    // Without a source, the secret's ID names an environment variable if that is set, or else a file.
     const variable = env || (type === 'env' && src) || (!src && process.env[id] !== undefined && id);
     const [file, path] = [src || id, resolvePath(process.cwd, src || id)];
     const isPiped = path === '/dev/stdin';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { blocksOf } from './blocks';
 
-it('are what stands between blank lines; loops, functions, here-documents and quotes stay whole', () => {
+it('a script is split at blank lines, but not inside loops, functions, here-documents or quotes', () => {
   const script = [
     '#!/bin/sh',
     '',
@@ -43,7 +43,7 @@ it('are what stands between blank lines; loops, functions, here-documents and qu
   ]);
 });
 
-it('the script of the talk has its steps', () => {
+it("the talk's example script is split into one block per step", () => {
   const talk = readFileSync(path.resolve('examples/talk/talk.sh'), 'utf8');
   const blocks = blocksOf(talk);
   expect(blocks.length).toBeGreaterThan(8);

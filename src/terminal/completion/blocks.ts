@@ -1,4 +1,4 @@
-/** A run of lines that belong together. Lines from 0, the last one included. */
+/** A block of consecutive script lines. Line numbers start at 0, and `last` is inclusive. */
 export interface Block {
   readonly first: number;
   readonly last: number;
@@ -11,8 +11,8 @@ const closes = /(?:^|;)\s*(?:fi|esac|done)\b|^\s*[})]/g;
 const count = (line: string, expression: RegExp): number => line.match(expression)?.length ?? 0;
 
 /**
- * The blocks of a shell script: what stands between blank lines, with its comments. A loop, a function, a here-document and a
- * command that goes on over lines are never cut in two.
+ * Splits a shell script into blocks at blank lines, keeping comments with their block. Never splits a loop, a function,
+ * a here-document or a multi-line command.
  */
 export function blocksOf(script: string): Block[] {
   const lines = script.split(/\r?\n/);
@@ -39,7 +39,7 @@ export function blocksOf(script: string): Block[] {
     }
     first ??= index;
     const code = quote === '' ? line.replace(/(^|\s)#.*/, '$1') : line;
-    // Quotes that are open at the end of the line go on in the next one.
+    // A quote that is open at the end of a line continues on the next line.
     const bare = (quote + code).replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"/g, (piece) =>
       piece.startsWith('\\') ? '' : '""',
     );

@@ -1,14 +1,16 @@
 /** The command that a cursor is in, and the word before the cursor. */
 export interface CommandLine {
-  /** Whole words before the one at the cursor, without their quotes; assignments and keywords before the command are left out. */
+  /**
+   * The complete words before the one at the cursor, unquoted. Excludes assignments and keywords before the command.
+   */
   readonly words: readonly string[];
-  /** The word as far as the cursor, without quotes. */
+  /** The current word up to the cursor, unquoted. */
   readonly word: string;
-  /** Where the word begins in the text. */
+  /** The offset in the text at which the current word starts. */
   readonly from: number;
   /** The quote that is open at the cursor. */
   readonly quote: '' | "'" | '"';
-  /** The word is the file of a redirection. */
+  /** True if the current word is the file name of a redirection. */
   readonly redirected: boolean;
 }
 
@@ -22,7 +24,10 @@ interface State {
 const keywords = new Set(['!', '{', 'do', 'elif', 'else', 'exec', 'if', 'sudo', 'then', 'time', 'until', 'while']);
 const fresh = (): State => ({ words: [], word: undefined, from: 0, redirected: false });
 
-/** Reads a script up to a place as a shell does: quotes, substitutions, several commands, lines that go on. Never throws. */
+/**
+ * Parses a script up to the offset `at`, and returns the command there. Handles quotes, substitutions, command
+ * separators and line continuations. Never throws.
+ */
 export function commandAt(text: string, at: number): CommandLine {
   const outer: { readonly state: State; readonly quote: '' | '"' }[] = [];
   let state = fresh();
@@ -85,7 +90,10 @@ export function commandAt(text: string, at: number): CommandLine {
   };
 }
 
-/** A value as it is written into the line: behind the quote that is open, or with what is special escaped. */
+/**
+ * Quotes a completed value for the command line: uses the open quote if there is one, or else escapes special
+ * characters.
+ */
 export function written(value: string, quote: CommandLine['quote'], open: boolean): string {
   if (quote !== '') return quote + value + (open ? '' : quote);
   return value.replace(/[\s"'\\$`&|;<>()*?#![\]{}]/g, '\\$&');

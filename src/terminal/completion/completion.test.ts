@@ -40,14 +40,14 @@ beforeAll(async () => {
 
 afterAll(() => simulation.close());
 
-/** The choices at `|`, as they would be written. */
+/** Returns the completions at the `|` in `line`, as they would be inserted. */
 async function at(line: string): Promise<string[]> {
   const place = line.indexOf('|');
   const { choices } = await completeAt(line.replace('|', ''), place, context);
   return choices.map(({ text }) => text);
 }
 
-describe('TALK-19: Tab', () => {
+describe('TALK-19: Tab completion in the shell', () => {
   it.each([
     ['docker rmi my|', ['mycat', 'mysql']],
     ['docker service create --ad|', []],
@@ -86,11 +86,11 @@ describe('TALK-19: Tab', () => {
     ['echo x; docker service rm we|', ['web']],
     ['docker service create \\\n  --name x \\\n  --endpoint-mode dn|', ['dnsrr']],
     ['if docker network rm pr|', ['proxy']],
-  ])('%s', async (line, expected) => {
+  ])('Tab offers the expected completions at the | in: %s', async (line, expected) => {
     if (expected) expect(await at(line)).toEqual(expected);
   });
 
-  it('docker --a lists the options of its commands that begin so; none of them can stand there', async () => {
+  it("Tab after docker --a lists its subcommands' matching options, but inserts none", async () => {
     const { choices, onlyListed } = await completeAt('docker --a', 10, context);
     expect(onlyListed).toBe(true);
     expect(choices.map(({ text }) => text)).toEqual(expect.arrayContaining(['--all', '--attach', '--availability']));
@@ -98,7 +98,7 @@ describe('TALK-19: Tab', () => {
   });
 });
 
-describe('the command at the cursor', () => {
+describe('parsing the command at the cursor', () => {
   it.each([
     ['a | b c|', ['b'], 'c'],
     ['X=$(docker ps -q) docker rm |', ['docker', 'rm'], ''],
@@ -107,12 +107,12 @@ describe('the command at the cursor', () => {
     ["echo 'a; b' c|", ['echo', 'a; b'], 'c'],
     ['# docker rm\ndocker |', ['docker'], ''],
     ['for i in 1; do docker rm |', ['docker', 'rm'], ''],
-  ])('%s', (line, words, word) => {
+  ])('completion finds the command and current word at the last | in: %s', (line, words, word) => {
     const place = line.lastIndexOf('|');
     expect(commandAt(line.slice(0, place), place)).toMatchObject({ words, word });
   });
 
-  it('never throws', () => {
+  it('commandAt never throws on random shell syntax', () => {
     const pieces = ['$(', ')', '"', "'", '\\', '\n', '|', '#', ' ', 'a', '`', '>', '&&', '{'];
     let seed = 7;
     const next = () => (seed = (seed * 48_271) % 0x7fffffff);

@@ -1,28 +1,28 @@
 import type { EngineClient } from '../../client/engine-client';
 import type { Files } from '../../simulation/unix/files';
 
-/** What completion may look at. */
+/** The shell state, files and engine from which completions are drawn. */
 export interface CompletionContext {
   readonly cwd: string;
   readonly files: Files;
-  /** Names of commands: programs, builtins, functions, aliases. */
+  /** The names of all programs, builtins, functions and aliases. */
   readonly commands: readonly string[];
-  /** Names of variables. */
+  /** The names of the shell's variables. */
   readonly variables: readonly string[];
-  /** The value of a variable, where a shell runs. */
+  /** Returns a variable's value. Only available in a running shell. */
   variable?(name: string): string | undefined;
-  /** What an alias stands for. */
+  /** Returns the text that an alias expands to. */
   alias(name: string): string | undefined;
-  /** The engine that docker would speak with. */
+  /** Returns the engine that the `docker` command would connect to. */
   engine(): EngineClient;
 }
 
-/** A value for a word. */
+/** A completion candidate for the word at the cursor. */
 export interface Value {
   readonly text: string;
-  /** As it is listed, when that differs. */
+  /** The text shown in the list of completions, if it differs from `text`. */
   readonly label?: string;
   readonly description?: string;
-  /** More of the same word follows. */
+  /** True if the word continues after this completion, as after a folder's `/`. */
   readonly open?: boolean;
 }

@@ -1,7 +1,10 @@
 import type { FilteredList } from '../../api';
 import type { Kind } from './objects';
 
-/** What the operands of docker's commands are: one kind for all, or one after the other. */
+/**
+ * Maps each kind of operand to the docker commands that take it. A key with several kinds lists them by operand
+ * position.
+ */
 const operands: Readonly<Record<string, string>> = {
   service: 'service inspect, service logs, service ps, service rm, service rollback, service scale, service update',
   node: 'node inspect, node ps, node rm, node update, node promote, node demote',
@@ -30,14 +33,14 @@ const byCommand = new Map(
   Object.entries(operands).flatMap(([kinds, commands]) => commands.split(', ').map((path) => [path, kinds.split(' ')])),
 );
 
-/** The kind of a command's operand at a place, from 0. */
+/** Returns the kind of object that a docker command expects as its operand at `index`, counted from 0. */
 export function operandKind(path: string, index: number): Kind | 'file' | undefined {
   const kinds = byCommand.get(path);
   const kind = kinds?.[Math.min(index, kinds.length - 1)];
   return kind === 'new' ? undefined : (kind as Kind | 'file' | undefined);
 }
 
-/** Values of options that are objects or files. */
+/** The options whose value is a Docker object or a file, with the kind to complete. */
 export const optionKinds: Readonly<Record<string, Kind | 'file'>> = {
   network: 'network',
   'network-add': 'network',
@@ -61,7 +64,7 @@ export const optionKinds: Readonly<Record<string, Kind | 'file'>> = {
   input: 'file',
 };
 
-/** Values of options that are words of a list; some mean another thing for another command. */
+/** The options that have a fixed set of values. A key that starts with a command applies only to that command. */
 export const optionWords: Readonly<Record<string, string>> = {
   mode: 'replicated global replicated-job global-job',
   'endpoint-mode': 'vip dnsrr',
@@ -87,14 +90,14 @@ export const optionWords: Readonly<Record<string, string>> = {
   type: 'container image network node secret service task volume',
 };
 
-/** Beginnings of values; more of the word follows. */
+/** Prefixes to offer for an option's value. The user types the rest. */
 export const optionStarts: Readonly<Record<string, string>> = {
   constraint: 'node.role== node.hostname== node.id== node.platform.os== node.labels. engine.labels.',
   'placement-pref': 'spread=node.labels.',
   mount: 'type=volume, type=bind, type=tmpfs,',
 };
 
-/** Lists whose filters `--filter` of a command takes. */
+/** For each command with `--filter`, the list whose filter names it accepts. */
 export const filteredLists: Readonly<Record<string, FilteredList>> = {
   ps: 'containers',
   'container ls': 'containers',

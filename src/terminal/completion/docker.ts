@@ -9,7 +9,7 @@ import { filesFor } from './files';
 import { composeServices } from './neighbours';
 import { objectsOf } from './objects';
 
-/** Docker with the commands that others add to it. */
+/** Docker's command tree, including the buildx and compose plugins. */
 const whole: Command = {
   ...dockerCommand,
   commands: [
@@ -19,7 +19,7 @@ const whole: Command = {
   ].sort((a, b) => (a.name < b.name ? -1 : 1)),
 };
 
-/** Where a command line of docker has come to. */
+/** The parser's state at the end of a partly typed docker command line. */
 export interface DockerPlace {
   readonly command: Command;
   /** The option whose value comes next. */
@@ -30,11 +30,11 @@ export interface DockerPlace {
 function flagOf(command: Command, word: string): Flag | undefined {
   const all = [...command.flags, ...dockerCommand.flags];
   if (word.startsWith('--')) return all.find(({ name }) => name === word.slice(2));
-  // Of several letters together the last one may want a value.
+  // In a group of short options such as `-it`, only the last one can take a value.
   return all.find(({ short }) => short === word.at(-1));
 }
 
-/** Goes through the words behind `docker`. */
+/** Parses the arguments after `docker` to find the subcommand, its operands and any option that awaits a value. */
 export function dockerPlace(words: readonly string[]): DockerPlace {
   let command = whole;
   const operands: string[] = [];
@@ -69,7 +69,7 @@ async function valuesOf(
   if (starts) return starts.split(' ').map((text) => ({ text, open: true }));
   const list = flag.name === 'filter' ? filteredLists[path] : undefined;
   if (list) {
-    // `_up-to-date` is for clients.
+    // Hides internal filters such as `_up-to-date`, which only client programs use.
     const keys = listFilters[list].filter((key) => !key.startsWith('_'));
     return keys.map((key) => ({ text: `${key}=`, open: true }));
   }
@@ -88,7 +88,10 @@ function flagsFor(command: Command, word: string): Value[] {
   return long;
 }
 
-/** Options of other commands that begin so, each with the commands that have it: docker itself has few. */
+/**
+ * Returns the options of all docker subcommands that start with `word`, each with the commands that accept it. `docker`
+ * itself has few options.
+ */
 export function flagsElsewhere(word: string): Value[] {
   const found = new Map<string, string[]>();
   const visit = (command: Command): void => {
@@ -97,7 +100,7 @@ export function flagsElsewhere(word: string): Value[] {
         found.set(`--${name}`, [...(found.get(`--${name}`) ?? []), command.path]);
     command.commands.forEach(visit);
   };
-  // The short names of commands say it shortest.
+  // Visits top-level commands first, so that short forms such as `docker run` are listed first.
   visit({
     ...dockerCommand,
     commands: [...dockerCommand.commands].sort((a, b) => a.commands.length - b.commands.length),
@@ -110,7 +113,7 @@ export function flagsElsewhere(word: string): Value[] {
     }));
 }
 
-/** What a word behind `docker` may be. */
+/** Returns the completions for an argument of `docker`. */
 export async function dockerValues(
   words: readonly string[],
   word: string,

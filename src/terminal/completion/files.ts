@@ -1,7 +1,7 @@
 import { normalizePath } from '../../simulation/unix/files/file-system';
 import type { CompletionContext, Value } from './context';
 
-/** Files and folders that a word may lead to. */
+/** Returns the files and folders that can complete a partly typed path. */
 export function filesFor(
   word: string,
   { files, cwd, variable }: Pick<CompletionContext, 'files' | 'cwd' | 'variable'>,

@@ -14,7 +14,7 @@ export type { CompletionContext } from './context';
 
 type Source = (words: readonly string[], word: string, context: CompletionContext) => Promise<readonly Value[]>;
 
-/** Who knows the words behind a command. */
+/** The function that completes each command's arguments, by command name. */
 const sources: Readonly<Record<string, Source>> = {
   docker: dockerValues,
   'docker-compose': composeValues,
@@ -25,7 +25,7 @@ const sources: Readonly<Record<string, Source>> = {
   host: dnsValues,
 };
 
-/** The words of a command with its alias written out, so that `drit` completes as `docker exec -it` does. */
+/** Expands a command's alias, so that `drit` completes as `docker exec -it` does. */
 function plainWords(words: readonly string[], context: CompletionContext): readonly string[] {
   const [name = '', ...rest] = words;
   const text = context.alias(name);
@@ -49,18 +49,18 @@ async function valuesFor(line: CommandLine, context: CompletionContext): Promise
     if (rest.length === 0) return context.commands.map((text) => ({ text }));
     return valuesFor({ ...line, words: rest }, context);
   }
-  // Only folders are open.
+  // `cd` is offered only folders, which are the entries with `open` set.
   return filesFor(word, context).filter(({ open }) => open || name !== 'cd');
 }
 
-/** A value as it is written into the line. A variable that it begins or ends with stays one. */
+/** Quotes a completed value for the command line, but leaves a leading or trailing variable unescaped. */
 function withVariable(value: string, quote: CommandLine['quote'], open: boolean): string {
   if (/\$\{?\w*$/.test(value)) return value;
   const [start = ''] = /^\$\{?\w+\}?\//.exec(value) ?? [];
   return quote === '' ? start + written(value.slice(start.length), quote, open) : written(value, quote, open);
 }
 
-/** What the word at a place of a script may become; the same for the terminal and for files. */
+/** Returns the completions for the word at offset `at` of a script. Used by both the terminal and the editor. */
 export async function completeAt(text: string, at: number, context: CompletionContext): Promise<Choices> {
   const line = commandAt(text, at);
   const fits = ({ text: value }: Value) => value.startsWith(line.word) && value !== '';
@@ -75,13 +75,13 @@ export async function completeAt(text: string, at: number, context: CompletionCo
     ...(description ? { description } : {}),
   }));
   if (choices.length > 0 || !/^--\w/.test(line.word)) return { from: line.from, choices };
-  // TALK-19: docker itself has no option of that beginning, but its commands have.
+  // TALK-19: `docker` itself has no option with this prefix, so list the matching options of its subcommands.
   const [name, ...rest] = plainWords(line.words, context);
   const nowhere = name === 'docker' && dockerPlace(rest).command.path === '';
   return { from: line.from, choices: nowhere ? flagsElsewhere(line.word) : [], onlyListed: true };
 }
 
-/** Completion for a shell in a terminal. */
+/** Returns the completions at offset `at`, using the commands, variables and aliases of a terminal's shell. */
 export function complete(text: string, at: number, shell: Shell, machine: ShellMachine): Promise<Choices> {
   const names = new Set([
     ...programsOf(machine),

@@ -11,7 +11,7 @@ import { objectsOf } from './objects';
 const optionsOf = (options: readonly ComposeOption[]): Value[] =>
   options.map(({ name, text }) => ({ text: `--${name}`, description: text }));
 
-/** Services of the project in the working directory; rejects when there is no project that can be read. */
+/** Returns the services of the Compose project in the working directory. Rejects if no project can be read. */
 export async function composeServices({ cwd, files }: CompletionContext): Promise<Value[]> {
   const process = { cwd, env: {}, files: hostFiles(files) } as unknown as HostProcess;
   const { services, disabled } = await readProject(process, { files: [], envFiles: [], profiles: [] });
@@ -19,7 +19,7 @@ export async function composeServices({ cwd, files }: CompletionContext): Promis
   return all.map(([text, { image }]) => ({ text, description: image ?? '' }));
 }
 
-/** What a word behind `docker-compose` may be. */
+/** Returns the completions for an argument of `docker-compose`. */
 export async function composeValues(
   words: readonly string[],
   word: string,
@@ -39,7 +39,7 @@ export async function composeValues(
   return command.operands === 'none' ? [] : composeServices(context);
 }
 
-/** What a word behind `docker-machine` may be. */
+/** Returns the completions for an argument of `docker-machine`. */
 export async function machineValues(
   words: readonly string[],
   _word: string,
@@ -49,7 +49,10 @@ export async function machineValues(
   return words[0] === 'create' ? [] : objectsOf('machine', context.engine());
 }
 
-/** What a word behind `drill`, `dig` and the like may be: names of services, or behind `@` whose resolver is asked. */
+/**
+ * Completes an argument of `drill`, `dig` and similar tools with service names. After `@`, the name selects the service
+ * whose resolver is queried.
+ */
 export async function dnsValues(
   _words: readonly string[],
   word: string,

@@ -2,7 +2,7 @@ import type { EngineClient } from '../../client/engine-client';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Value } from './context';
 
-/** What operands and values of options may be. */
+/** The kinds of objects that can be completed as operands or option values. */
 export type Kind =
   | 'config'
   | 'container'
@@ -36,7 +36,7 @@ async function containers(client: EngineClient, fits: (state: string) => boolean
     .map(({ Names, Id, Image }) => ({ text: (Names?.[0] ?? Id).replace(/^\//, ''), description: Image }));
 }
 
-/** The objects of a kind that the engine has, as one would name them, sorted. */
+/** Returns the sorted names of the engine's objects of one kind, as a user would type them. */
 export async function objectsOf(kind: Kind, client: EngineClient): Promise<readonly Value[]> {
   return [...(await listed(kind, client))].sort((a, b) => (a.text < b.text ? -1 : 1));
 }
@@ -63,7 +63,7 @@ async function listed(kind: Kind, client: EngineClient): Promise<readonly Value[
       return containers(client, (state) => state !== 'running');
     case 'image': {
       const all = await get<readonly { readonly RepoTags?: readonly string[] | null }[]>(client, '/images/json');
-      // Who means the latest need not say so.
+      // Drops `:latest`, which is the default tag.
       return all.flatMap(({ RepoTags }) => (RepoTags ?? []).map((tag) => ({ text: tag.replace(/:latest$/, '') })));
     }
     case 'volume': {

@@ -7,7 +7,7 @@ import { userAgent } from './cli-version';
 import { CliError } from './errors';
 import { defaultHost } from './paths';
 
-/** The engine refused a request; the message has the words that docker puts before it (API-7). */
+/** An error response from the engine. The message starts with "Error response from daemon:", as in docker (API-7). */
 export class DaemonError extends CliError {
   constructor(
     readonly httpStatus: number,
@@ -17,7 +17,7 @@ export class DaemonError extends CliError {
   }
 }
 
-/** No engine answers. */
+/** Thrown when the engine can't be reached. */
 export class UnreachableError extends CliError {}
 
 export type Query = QueryValues;
@@ -26,21 +26,24 @@ interface Options {
   readonly query?: Query;
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Breaks the request off; without one, Ctrl-C does. */
+  /** The signal that aborts the request. By default, Ctrl-C aborts it. */
   readonly signal?: AbortSignal;
 }
 
-/** One part of a path. Dots alone would lead out of it. */
+/** Encodes one segment of a URL path. Escapes `.` and `..` too, which would otherwise change the path. */
 export function part(name: string): string {
   return /^\.+$/.test(name) ? name.replaceAll('.', '%2E') : encodeURIComponent(name);
 }
 
-/** Requests to the engine, with errors as the docker command tells them. */
+/** Sends requests to the engine, and words errors as the docker CLI does. */
 export class Api {
-  /** Where the engine is, for messages. */
+  /** The engine's address, for error messages. */
   readonly address: string;
 
-  /** Without an address the engine is the one that the shell is for: its label tells where a real one is. */
+  /**
+   * `address` is undefined for the shell's default engine. If that is a real engine, its transport's label holds the
+   * address.
+   */
   constructor(
     readonly engine: EngineClient,
     address: string | undefined,
@@ -66,12 +69,12 @@ export class Api {
     return (await this.#request<T>('DELETE', path, { query })).body;
   }
 
-  /** The names in lower case and values of an answer's headers. */
+  /** Returns a response's headers, with their names in lower case. */
   async headers(method: 'GET' | 'HEAD', path: string, query: Query = {}): Promise<Readonly<Record<string, string>>> {
     return (await this.#request(method, path, { query })).headers;
   }
 
-  /** An answer letter by letter, as the engine wrote it. */
+  /** Returns a response's body as text, exactly as the engine wrote it. */
   async text(path: string, query: Query = {}): Promise<string> {
     const decoder = new TextDecoder();
     let text = '';
@@ -80,7 +83,7 @@ export class Api {
     return text + decoder.decode();
   }
 
-  /** The bytes of an answer as they come. Resolves when the engine has said that it will answer. */
+  /** Streams a response's body. Resolves as soon as the engine has accepted the request. */
   async stream(
     method: 'GET' | 'POST' | 'PUT',
     path: string,
@@ -90,7 +93,7 @@ export class Api {
     return unbroken((await this.#tried(() => this.engine.transport.open(request))).chunks, request.signal);
   }
 
-  /** A raw connection (API-60). */
+  /** Sends a POST request and takes over its raw connection (API-60). */
   hijack(path: string, options: Options = {}): Promise<RawConnection> {
     return this.#tried(() => this.engine.transport.hijack(this.#asked('POST', path, options)));
   }
@@ -103,7 +106,7 @@ export class Api {
   }
 
   #asked(method: TransportRequest['method'], path: string, { query, headers, ...rest }: Options): TransportRequest {
-    // A signal of its own: Node warns when many requests listen to one, as `docker stats` has them.
+    // Each request gets its own signal: Node warns when many requests listen to one, as they would in `docker stats`.
     const signal = AbortSignal.any([this.signal]);
     return {
       method,
@@ -129,7 +132,9 @@ export class Api {
   }
 }
 
-/** What comes until the end; what was broken off has none, though some transports end it quietly. */
+/**
+ * Yields all chunks, then throws if the request was aborted. Some transports end an aborted stream without an error.
+ */
 async function* unbroken(chunks: AsyncIterable<Uint8Array>, signal?: AbortSignal): AsyncGenerator<Uint8Array> {
   yield* chunks;
   signal?.throwIfAborted();

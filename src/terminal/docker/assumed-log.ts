@@ -1,6 +1,9 @@
 import type { Cli } from './cli';
 
-/** Tells a script's reader why the log at `path` is empty, where a simulation only assumes its image, or lacks its lines. */
+/**
+ * In a script, prints a note on why the log at `path` is empty: the simulation doesn't know the image, or has no log
+ * lines for it.
+ */
 export async function noteAssumedLog(cli: Cli, path: string, image = ''): Promise<void> {
   if (cli.process.clock.timeout === undefined) return;
   const api = await cli.api();

@@ -3,18 +3,18 @@ import { parseReference } from '../../formats/reference';
 import { parseTimestamp } from '../../simulation/runtime';
 import type { Cli } from './cli';
 
-/** How long ago a time of the engine was: `5 minutes ago`. */
+/** Formats an engine timestamp as an age, such as `5 minutes ago`. */
 export function ago(cli: Cli, time: string | number): string {
   const then = typeof time === 'number' ? time * 1e6 : parseTimestamp(time);
   return `${humanDuration((cli.now() * 1_000 - then) * 1_000)} ago`;
 }
 
-/** The first letter in upper case, the others in lower case. */
+/** Capitalizes the first letter and lowercases the rest. */
 export function titled(text: string): string {
   return text.length < 2 ? text.toLowerCase() : text[0]!.toUpperCase() + text.slice(1).toLowerCase();
 }
 
-/** An image's name without its digest, where it has a tag; other texts as they are. */
+/** Removes the digest from an image reference that also has a tag. Returns any other string unchanged. */
 export function shortImage(image: string): string {
   try {
     const { repository, tag, digest } = parseReference(image);
@@ -30,7 +30,7 @@ function hasTag(image: string): boolean {
   return name.lastIndexOf(':') > name.lastIndexOf('/');
 }
 
-/** Labels as lists show them. */
+/** Formats labels for a table cell as sorted, comma-separated `name=value` pairs. */
 export function labelText(labels: Readonly<Record<string, string>> | null | undefined): string {
   return Object.entries(labels ?? {})
     .map(([name, value]) => `${name}=${value}`)
@@ -38,7 +38,7 @@ export function labelText(labels: Readonly<Record<string, string>> | null | unde
     .join(',');
 }
 
-/** A time in seconds since the epoch, as Go prints it. */
+/** Formats seconds since the epoch as Go prints a time. */
 export function goTime(seconds: number): string {
   return `${new Date(seconds * 1_000).toISOString().slice(0, 19).replace('T', ' ')} +0000 UTC`;
 }

@@ -1,4 +1,4 @@
-/** A docker command that is imitated. */
+/** The version details of an imitated docker CLI. */
 export interface CliVersion {
   readonly version: string;
   readonly commit: string;
@@ -6,7 +6,7 @@ export interface CliVersion {
   readonly built: string;
   readonly os: string;
   readonly arch: string;
-  /** The minor version of the newest API that it speaks. */
+  /** The minor version of the newest API that this CLI supports. */
   readonly api: number;
 }
 
@@ -30,10 +30,10 @@ const cli29: CliVersion = {
   api: 54,
 };
 
-/** The command that people have beside an engine, by the newest API that this speaks: each release brings both. */
+/** Returns the CLI version that is released together with an engine, given the engine's newest API minor version. */
 export function cliFor(engineApi: number): CliVersion {
   return engineApi > 51 ? cli29 : cli28;
 }
 
-/** How the command calls itself to engines. */
+/** The User-Agent header that the CLI sends to engines. */
 export const userAgent = `Docker-Client/${cli28.version} (${cli28.os})`;

@@ -17,9 +17,9 @@ import type { Settings } from './settings';
 import { readSettings } from './settings';
 import { contextTls, givenTls } from './tls';
 
-/** What a command works with. */
+/** The context of a running docker command: its process, global flags, settings and engine connection. */
 export class Cli implements CliOutput {
-  /** Ends requests that are still open when the command ends, as the end of a process does. */
+  /** Aborts the requests that are still open when the command ends, as a real process's exit would. */
   readonly #end = new AbortController();
   #api: Promise<Api> | undefined;
   #kind: Promise<EngineKind> | undefined;
@@ -27,9 +27,9 @@ export class Cli implements CliOutput {
 
   constructor(
     readonly process: HostProcess,
-    /** What stood before the command. */
+    /** The global flags, which come before the subcommand. */
     readonly globals: FlagValues,
-    /** The command's plugins, as `docker info` lists them. */
+    /** The CLI's plugins, as `docker info` lists them. */
     readonly plugins: readonly {
       readonly Name: string;
       readonly ShortDescription: string;
@@ -45,7 +45,7 @@ export class Cli implements CliOutput {
     this.process.stderr.write(text);
   }
 
-  /** A warning as the CLI logs it. */
+  /** Prints a warning in the docker CLI's log format, unless `--log-level` hides it. */
   warn(message: string): void {
     const level = this.globals.text('log-level') || 'info';
     if (level === 'error' || level === 'fatal') return;
@@ -53,7 +53,7 @@ export class Cli implements CliOutput {
     else this.error(`time="${this.timestamp()}" level=warning msg=${JSON.stringify(message)}\n`);
   }
 
-  /** Milliseconds since the epoch, on the engine's clock. */
+  /** Returns the time on the engine's clock, in milliseconds since the epoch. */
   now(): number {
     return this.process.clock.now();
   }
@@ -67,7 +67,7 @@ export class Cli implements CliOutput {
     return { env, cwd, readText: (path) => this.readText(path) };
   }
 
-  /** The text of a file of the user's machine. Throws with Go's text. */
+  /** Reads a text file on the user's machine. Throws with Go's error message. */
   async readText(path: string): Promise<string> {
     return new TextDecoder().decode(await this.readFile(path));
   }
@@ -80,7 +80,7 @@ export class Cli implements CliOutput {
     }
   }
 
-  /** Where settings and contexts are. */
+  /** The folder that holds the CLI's settings and contexts, by default `~/.docker`. */
   get configFolder(): string {
     const { env, cwd } = this.process;
     const folder = this.globals.text('config') || env.DOCKER_CONFIG;
@@ -92,7 +92,10 @@ export class Cli implements CliOutput {
     return this.#settings;
   }
 
-  /** A user whose own settings have no list of logins gets those of the caller of `su` or `sudo`. */
+  /**
+   * Reads the CLI's settings. After `su` or `sudo`, a user whose settings have no `auths` gets the caller's registry
+   * logins.
+   */
   async #readSettings(): Promise<Settings> {
     const { env, files } = this.process;
     const named = this.globals.text('config') || env.DOCKER_CONFIG;
@@ -108,12 +111,15 @@ export class Cli implements CliOutput {
     return this.#api;
   }
 
-  /** Requests that outlive Ctrl-C, for what ends by itself after it. */
+  /**
+   * Returns an API client whose requests survive Ctrl-C, for commands that keep running after the signal and end by
+   * themselves.
+   */
   lastingApi(): Promise<Api> {
     return this.#connect(this.#end.signal);
   }
 
-  /** Lets go of all engines. */
+  /** Aborts all open requests to engines. */
   end(): void {
     this.#end.abort();
   }
@@ -126,7 +132,7 @@ export class Cli implements CliOutput {
       const tls = await (context === 'default' ? givenTls(this) : contextTls(this, context));
       const { transport } = this.process.engine(host, tls);
       const engine = new EngineClient(new VersionedTransport(transport, () => this.#version()));
-      // A shell on a machine asks that machine's engine at the usual socket.
+      // In a shell on a machine, that machine's own engine is reported as being at the default socket.
       const { HOSTNAME, DOCKER_MACHINE_NAME: machine } = this.process.env;
       return new Api(engine, machine !== undefined && machine === HOSTNAME ? defaultHost : host, signal);
     } catch (error) {
@@ -143,18 +149,21 @@ export class Cli implements CliOutput {
     }
   }
 
-  /** The version of the API in each path: DOCKER_API_VERSION, or the newest that both sides speak. */
+  /**
+   * Returns the API version for request paths: DOCKER_API_VERSION, or the newest that both the CLI and the engine
+   * support.
+   */
   async #version(): Promise<string> {
     return this.process.env.DOCKER_API_VERSION || `1.${(await this.kind()).api}`;
   }
 
-  /** What the engine is, asked once. */
+  /** Returns the engine's API version, OS and swarm state. Pings the engine only once. */
   kind(): Promise<EngineKind> {
     this.#kind ??= this.#ask();
     return this.#kind;
   }
 
-  /** Whether the imitated command is that of 29. */
+  /** Returns true if version 29 of the docker CLI is imitated, not version 28. */
   async isNewer(): Promise<boolean> {
     return (await this.kind()).client !== cli28;
   }
@@ -179,14 +188,14 @@ export class Cli implements CliOutput {
   }
 }
 
-/** What `-H` says, or the environment. */
+/** Returns the engine address from `-H`, or else from DOCKER_HOST. */
 function givenHost({ globals, process }: Cli): string {
   if (globals.all('host').length > 1)
     throw new CliError('Failed to initialize: unable to resolve docker endpoint: Specify only one -H');
   return globals.changed('host') ? globals.text('host') : (process.env.DOCKER_HOST ?? '');
 }
 
-/** One call of a command. */
+/** One invocation of a docker subcommand, with its parsed flags and operands. */
 interface Invocation {
   readonly cli: Cli;
   readonly command: Command;
@@ -194,8 +203,8 @@ interface Invocation {
   readonly operands: readonly string[];
 }
 
-/** Does what a command says; an exit status other than 0 may be returned or thrown as a CliError. */
+/** Runs a docker subcommand. A non-zero exit code is either returned or thrown in a CliError. */
 export type Handler = (invocation: Invocation) => Promise<number | undefined>;
 
-/** Handlers by the paths of their commands. */
+/** Handlers by command path, such as `service create`. */
 export type Handlers = Readonly<Record<string, Handler>>;

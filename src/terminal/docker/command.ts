@@ -8,44 +8,44 @@ import { systemTree } from './tree/system';
 import { commonCommands, globalFlags, shortNames } from './tree/top-level';
 
 /**
- * The docker command as data: parsing, help and completion all come from it. Flags, types and conditions are those of
- * CLI 28.2.2. What needs an API up to 1.41 has no condition: engines before 20.10 are not spoken with.
+ * A node of the docker command tree, which drives parsing, help and completion. Flags, types and requirements match CLI
+ * 28.2.2. API requirements up to 1.41 are omitted, because engines before 20.10 aren't supported.
  */
 export interface Command {
-  /** Its own name: `create`. */
+  /** The command's own name, such as `create`. */
   readonly name: string;
-  /** With the names above it: `service create`. Empty for docker itself. */
+  /** The full name, such as `service create`. Empty for `docker` itself. */
   readonly path: string;
-  /** What follows its name in a usage line. */
+  /** The text after the command's name in its usage line. */
   readonly usage: string;
   readonly short: string;
-  /** Other names in the same group. */
+  /** Alternative names for the command within the same group. */
   readonly aliases: readonly string[];
-  /** The line that help has under `Aliases:`. */
+  /** The line that `--help` prints under `Aliases:`. */
   readonly alsoKnownAs?: string;
-  /** Sorted by name. */
+  /** The command's flags, sorted by name. */
   readonly flags: readonly Flag[];
-  /** Sorted by name; a group has some, a command that does something has none. */
+  /** The subcommands of a group, sorted by name. Empty for a runnable command. */
   readonly commands: readonly Command[];
-  /** How many operands it takes. */
+  /** The minimum and maximum number of operands. */
   readonly operands: { readonly least: number; readonly most: number };
-  /** It works, but neither help nor completion names it. */
+  /** True if the command works but is left out of help and completion. */
   readonly hidden: boolean;
-  /** Everything after the first operand is an operand, flags as well: `docker run alpine ls -l`. */
+  /** True if every argument after the first operand is an operand, even a flag, as in `docker run alpine ls -l`. */
   readonly verbatim: boolean;
   readonly needs: Needs;
 }
 
 export interface Flag {
   readonly name: string;
-  /** One letter. */
+  /** The flag's one-letter form. */
   readonly short?: string;
-  /** Name of its value's type, as help prints it; without one it is a switch. */
+  /** The type of the flag's value, as help prints it. Undefined for a boolean flag. */
   readonly type?: FlagType;
-  /** Lines of help, with the default. */
+  /** The flag's help text, including its default value. */
   readonly usage: string;
   readonly hidden: boolean;
-  /** What to use instead. */
+  /** For a deprecated flag, the advice on what to use instead. */
   readonly deprecated?: string;
   readonly needs: Needs;
 }
@@ -81,17 +81,17 @@ export type FlagType =
   | 'uint32'
   | 'ulimit';
 
-/** What an engine must be for a command or flag to be there. */
+/** The requirements that an engine must meet for a command or flag to be available. */
 export interface Needs {
-  /** The least minor version of API 1. */
+  /** The minimum API minor version, such as 44 for API 1.44. */
   readonly api?: number;
   readonly experimental?: true;
   readonly os?: 'linux' | 'windows';
-  /** `manager`: shown on managers only. `active`: not shown outside of a swarm. */
+  /** `manager` shows the command only on managers. `active` hides it outside a swarm. */
   readonly swarm?: 'manager' | 'active';
 }
 
-/** The whole command. */
+/** The root of the docker command tree. */
 export const dockerCommand: Command = build();
 
 function build(): Command {
@@ -103,7 +103,7 @@ function build(): Command {
     .split('\n')
     .map((line) => {
       const [name, path] = line.split(': ') as [string, string];
-      // `docker rm` kept a second name; `docker ps` and `docker rmi` have none.
+      // Of the top-level short forms, only `docker rm` keeps its alias. `docker ps` and `docker rmi` have none.
       return { ...find(path), name, path: name, aliases: name === 'rm' ? ['remove'] : [] };
     });
   return {
@@ -115,10 +115,10 @@ function build(): Command {
   };
 }
 
-/** The command of that name or alias in a group. */
+/** Finds a group's subcommand by name or alias. */
 export function findCommand(group: Command, name: string): Command | undefined {
   return group.commands.find((one) => one.name === name || one.aliases.includes(name));
 }
 
-/** The commands at the top of `docker --help`. */
+/** Returns true for the commands that `docker --help` lists first, under "Common Commands". */
 export const isCommon = (command: Command): boolean => commonCommands.includes(command.path);

@@ -1,6 +1,6 @@
 import { CliError } from './errors';
 
-/** Does something with each of several things, and tells at the end what went wrong with some of them. */
+/** Runs `act` for each name, continuing after a CliError. Throws all collected error messages at the end. */
 export async function eachOf(names: readonly string[], act: (name: string) => Promise<void>): Promise<number> {
   const errors: string[] = [];
   for (const name of names) {

@@ -3,19 +3,19 @@ import type { Command, Flag, Needs } from './command';
 import { CliError } from './errors';
 import { commandLine } from './usage';
 
-/** What the engine said of itself when it was first asked (API-5); nothing of it is known when it cannot be reached. */
+/** The engine's properties from the first ping (API-5). Defaults are used if the engine can't be reached. */
 export interface EngineKind {
-  /** The docker command that goes with the engine. */
+  /** The version of the docker CLI that matches the engine. */
   readonly client: CliVersion;
-  /** Minor version of API 1 that both sides speak. */
+  /** The minor version of the API that both the CLI and the engine support. */
   readonly api: number;
   readonly experimental: boolean;
   readonly os: string;
-  /** Undefined when the engine does not tell. */
+  /** The node's swarm state. Undefined if the engine doesn't report it. */
   readonly swarm: { readonly state: string; readonly manager: boolean } | undefined;
 }
 
-/** Whether help shows what has these needs. */
+/** Returns true if help should list a command or flag with these requirements for this engine. */
 export function isShown(needs: Needs, engine: EngineKind): boolean {
   if (needs.experimental && !engine.experimental) return false;
   if (needs.os && engine.os !== '' && needs.os !== engine.os) return false;
@@ -26,8 +26,8 @@ export function isShown(needs: Needs, engine: EngineKind): boolean {
 }
 
 /**
- * Throws when the engine is too old or of another kind for a command or one of its flags. The engine is asked only when
- * something depends on it.
+ * Throws if a command or one of its flags needs a newer API, another OS or experimental features. Contacts the engine
+ * only if there is such a requirement.
  */
 export async function checkSupport(
   commands: readonly Command[],

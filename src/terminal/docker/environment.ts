@@ -5,17 +5,17 @@ import { CliError } from './errors';
 import type { FlagValues } from './flags/flag-values';
 import { cut } from './flags/lists';
 
-/** The parts of a command's surroundings that variables come from. */
+/** The parts of the CLI that supply environment variables: file access and the process's environment. */
 export interface VariableSource extends Pick<Cli, 'readFile'> {
   readonly process: Pick<Cli['process'], 'env'>;
 }
 
-/** The variables of `--env-file` and then `--env`; of those with one name the last one counts. */
+/** Returns the variables of `--env-file` followed by those of `--env`. If a name is repeated, the last value wins. */
 export async function environment(cli: VariableSource, flags: FlagValues): Promise<string[]> {
   const variables: string[] = [];
   for (const file of flags.all('env-file')) variables.push(...(await variablesOf(cli, file, cli.process.env)));
   variables.push(...flags.all('env'));
-  /** For each name, the text that all its later variables share, or null if they differ. */
+  /** For each name, the `NAME=value` text shared by all its later entries, or null if they differ. */
   const later = new Map<string, string | null>();
   const kept = variables.reverse().filter((variable) => {
     const [name] = cut(variable, '=');
@@ -26,7 +26,10 @@ export async function environment(cli: VariableSource, flags: FlagValues): Promi
   return kept.reverse();
 }
 
-/** The lines `NAME=value` of a file; a name alone takes its value from `env`, or is left out. Throws with Docker's text. */
+/**
+ * Reads an env file as `NAME=value` strings. A bare name takes its value from `env`, or is omitted. Throws with
+ * Docker's error message.
+ */
 export async function variablesOf(
   cli: VariableSource,
   path: string,

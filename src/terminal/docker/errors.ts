@@ -2,13 +2,16 @@ import { terminated } from '../host-process';
 import type { Command } from './command';
 import { commandLine, usageLine } from './usage';
 
-/** Exit status of a program that Ctrl-C ended. */
+/** The exit code of a program that was ended by Ctrl-C. */
 export const interrupted = 130;
 
-/** Exit status of docker's own commands after a signal. Compose has one for all signals. */
+/**
+ * Returns the exit code of a docker command after a signal: 143 for SIGTERM, else 130. Compose uses one code for all
+ * signals.
+ */
 export const stoppedBy = (signal: AbortSignal): number => (signal.reason === terminated ? 143 : interrupted);
 
-/** Ends the command with a message on stderr (none when it is empty) and an exit status. */
+/** An error that ends the command with an exit code. Its message is printed to stderr unless it is empty. */
 export class CliError extends Error {
   constructor(
     message: string,
@@ -18,7 +21,7 @@ export class CliError extends Error {
   }
 }
 
-/** A command line that cannot be understood. */
+/** Returns the error for an invalid flag, with the usage line and exit code 125. */
 export function flagError(command: Command, message: string): CliError {
   return new CliError(withUsage(command, message, 'Run'), 125);
 }
@@ -36,14 +39,14 @@ export function checkOperands(command: Command, operands: readonly string[]): vo
   const many = (number: number) => `${number} argument${number === 1 ? '' : 's'}`;
   if (most === 0) throw new CliError(withUsage(command, `docker: ${name} accepts no arguments`, 'Run'));
   if (least === most) throw new CliError(withUsage(command, `docker: ${name} requires ${many(least)}`, 'Run'));
-  // The real command has these slips: `See` for `Run`, and `SRun`.
+  // The real CLI has these typos too: `See` and `SRun` in place of `Run`.
   if (most === Infinity)
     throw new CliError(withUsage(command, `docker: ${name} requires at least ${many(least)}`, 'See'));
   if (least === 0) throw new CliError(withUsage(command, `docker: ${name} requires at most ${many(most)}`, 'SRun'));
   throw new CliError(withUsage(command, `docker: ${name} requires at least ${least} and at most ${many(most)}`, 'Run'));
 }
 
-/** A group was asked for something that it does not have. */
+/** Returns the error for a subcommand that a command group doesn't have. */
 export function unknownCommand(group: Command, name: string): CliError {
   const message = `docker: unknown command: ${commandLine(group)} ${name}`;
   if (group.path === '') return new CliError(`${message}\n\nRun 'docker --help' for more information`);

@@ -15,24 +15,27 @@ interface Account {
   readonly password: string;
 }
 
-/** The places at which the docker command of a script takes a guess, and the events that those guesses follow. */
+/**
+ * Hooks that let the docker CLI guess what a tutorial's script meant, and that report the events on which those guesses
+ * are based.
+ */
 export interface DockerGuesses {
-  /** Announces a guess. */
+  /** Prints a line that explains a guess to the user. */
   say(line: string): void;
-  /** A new swarm was made. */
+  /** Forgets the join tokens that were requested so far. Called when a new swarm is created. */
   forgetRoles(cli: Cli): void;
   noteRole(cli: Cli, role: Role, isRotated: boolean): void;
   noteTokens(cli: Cli, swarm: Swarm): void;
   endTokens(cli: Cli, swarm: Swarm): void;
   noteUnlockKey(key: string): void;
-  /** Lets another machine join in this one's place, and gives its role. */
+  /** Joins another machine to the swarm in place of the current one, and returns its role. */
   joinNextMachine(cli: Cli, api: Api, body: JoinBody): Promise<Role | undefined>;
-  /** Another request for a join that was refused. */
+  /** Rewrites a refused join request to target the script's own swarm, or returns undefined if it can't. */
   joinOwnSwarm(cli: Cli, api: Api, body: JoinBody): Promise<JoinBody | undefined>;
   leaveNextMachine(cli: Cli, api: Api): Promise<boolean>;
   unlockKeyFor(cli: Cli, typed: string): string | undefined;
-  /** An account for a login that got none. */
+  /** Fills in the user name and password for a login at which none were typed. */
   accountFor(cli: Cli, given: Account): Account;
-  /** Whether a reader would type a valid password in the place of this one. */
+  /** Returns true if the password is a placeholder that a tutorial's reader would replace with a real one. */
   isPlaceholder(password: string): boolean;
 }

@@ -12,7 +12,7 @@ import { nodeHandlers } from './swarm/nodes';
 import { systemHandlers } from './system';
 import { volumeHandlers } from './volume';
 
-/** What commands do, by their paths. */
+/** The handlers of all docker subcommands, by command path. */
 export const handlers: Handlers = {
   ...clusterHandlers,
   ...containerHandlers,

@@ -2,7 +2,7 @@ import type { Cli } from './cli';
 import type { Command } from './command';
 import { helpText } from './help';
 
-/** Prints the help of a command, as wide as the terminal. */
+/** Prints a command's help, wrapped to the terminal's width. */
 export async function help(
   cli: Cli,
   command: Command,

@@ -24,8 +24,8 @@ function help(path: string, over: Partial<EngineKind> = {}, width = 80): string 
   return helpText(command, { engine: { ...engine, ...over }, width, configFolder: '/H/.docker' });
 }
 
-describe('help', () => {
-  it.each(Object.entries(recorded))('docker %s --help', (path, text) => {
+describe('the output of docker --help', () => {
+  it.each(Object.entries(recorded))("docker %s --help has the same layout as the real CLI's", (path, text) => {
     expect(helpLayout(help(path))).toBe(text);
   });
 
@@ -34,12 +34,12 @@ describe('help', () => {
     ['(default 5s)', '(default 6s)'],
     ['"on-failure"', '"always"'],
     ['--cap-add list ', '--cap-add list'],
-  ])('differs from the recording without %j', (from, to) => {
+  ])('the comparison with the recorded help detects a change to %j', (from, to) => {
     expect(helpLayout(help('service create', {}, 200))).toBe(recorded['service create']);
     expect(helpLayout(help('service create', {}, 200).replace(from, to))).not.toBe(recorded['service create']);
   });
 
-  it('leaves out what the engine does not have', () => {
+  it("docker --help hides the commands and flags that the engine doesn't support", () => {
     expect(help('service create')).toContain('--oom-score-adj');
     expect(help('service create', { api: 41 })).not.toContain('--oom-score-adj');
     expect(help('')).toContain('checkpoint ');
@@ -50,7 +50,7 @@ describe('help', () => {
     expect(help('run', { os: 'windows' })).toContain('--cpu-count');
   });
 
-  it('wraps to the terminal', () => {
+  it("docker --help wraps descriptions to the terminal's width", () => {
     expect(help('swarm leave', {}, 200)).toContain('Go even if the swarm loses a manager\n');
     expect(help('swarm leave', {}, 50)).toContain('Go even if the swarm loses\n                a manager');
     expect(help('swarm leave', {}, 30)).toContain('--force   Go even if the swarm loses a manager\n');

@@ -8,17 +8,17 @@ import { commandLine, usageLine } from './usage';
 
 export interface HelpOptions {
   readonly engine: EngineKind;
-  /** Columns of the terminal. */
+  /** The terminal's width in columns. */
   readonly width: number;
-  /** The folder of the command's settings, where texts name it. */
+  /** The CLI's settings folder, which replaces `$CONFIG` in help texts. */
   readonly configFolder: string;
-  /** Commands that others add to docker. */
+  /** The commands that plugins add to docker. */
   readonly plugins?: readonly Command[];
 }
 
 const guides = 'Guides by the makers of Docker: https://docs.docker.com/go/guides/';
 
-/** What `--help` prints. */
+/** Returns the text that `--help` prints for a command. */
 export function helpText(command: Command, options: HelpOptions): string {
   const root = command.path === '';
   const parts = [`Usage:  ${command.commands.length > 0 ? groupLine(command) : usageLine(command)}`, about(command)];
@@ -42,7 +42,7 @@ function groupLine(group: Command): string {
 }
 
 function about({ path, short, alsoKnownAs }: Command): string {
-  // The short forms tell the same as the commands that they stand for.
+  // A short form such as `docker run` has the same description as its long form, `docker container run`.
   return longTexts[path] ?? (alsoKnownAs && longTexts[alsoKnownAs.split(', ')[0]!.slice('docker '.length)]) ?? short;
 }
 
@@ -76,11 +76,11 @@ function sections(group: Command, engine: EngineKind, plugins: readonly Command[
   ];
 }
 
-/** The list of flags, with their texts wrapped. */
+/** Formats the list of flags for `--help`, wrapping their descriptions. */
 function flagUsages(flags: readonly Flag[], width: number): string {
   const heads = flags.map(({ short, name, type, usage }) => {
     const dashes = short === undefined ? `      --${name}` : `  -${short}, --${name}`;
-    // What stands between backquotes names the value, also where there is none.
+    // A backquoted word in the description names the flag's value, even if the flag takes no value.
     const value = /`([^`]*)`/.exec(usage)?.[1] ?? type;
     return value === undefined ? dashes : `${dashes} ${value}`;
   });
@@ -91,11 +91,11 @@ function flagUsages(flags: readonly Flag[], width: number): string {
   return lines.join('\n').trimEnd();
 }
 
-/** The shortest line that is worth wrapping to, and how far a line may stick out to spare a short last one. */
+/** The minimum width for wrapping, and the columns that a line may overflow to avoid a short last line. */
 const narrowest = 24;
 const slop = 5;
 
-/** Breaks a text into lines, all but the first indented. */
+/** Wraps a text to `width`, indenting all lines but the first. */
 function wrapped(text: string, column: number, width: number): string {
   let indent = column;
   let before = '';

@@ -2,8 +2,8 @@ import { goQuote } from '../../formats/template/literals';
 import { defaultHost } from './paths';
 
 /**
- * An engine's address from what people write for `-H` and DOCKER_HOST: a host alone is TCP, and its port 2375. Undefined for an
- * empty one, which means the usual engine. Throws with Docker's text.
+ * Parses a `-H` or DOCKER_HOST value into an engine address. A bare host means TCP on port 2375. Returns undefined for
+ * an empty value, which means the default engine. Throws with Docker's error message.
  */
 export function parseHost(text: string): string | undefined {
   const address = text.trim();

@@ -2,10 +2,10 @@ import type { HostProgram } from '../host-process';
 import type { DockerPlugin } from './run';
 import { runDocker } from './run';
 
-/** The docker command, as version 28.2.2 prints and behaves, speaking the Engine API to whatever engine there is. */
+/** The `docker` program. It prints and behaves like CLI 28.2.2, and works with any engine through the Engine API. */
 export const docker: HostProgram = (process) => runDocker(process);
 
-/** The same with commands that others add. */
+/** Returns the `docker` program with the given plugins. */
 export const dockerWith =
   (plugins: readonly DockerPlugin[]): HostProgram =>
   (process) =>

@@ -3,15 +3,18 @@ import { GoNumber, Template, TemplateError, typedList } from '../../formats/temp
 import { CliError } from './errors';
 import type { CliOutput } from './output';
 
-/** An object of the engine: as templates see it, and the engine's own text where the command prints that. */
+/**
+ * An inspected object: its typed value for templates, and the engine's raw JSON for commands that print it unchanged.
+ */
 export interface Found {
   readonly value: unknown;
   readonly raw?: string;
 }
 
 /**
- * Prints objects as `inspect` commands do: as indented JSON, with `json` in one line, or by a template. What cannot be found
- * is told at the end, and the others are printed all the same. `badTemplate`: the exit status for one that cannot be read.
+ * Prints objects as `inspect` commands do: as indented JSON, as one line with the format `json`, or through a template.
+ * Missing objects are reported at the end, after the others are printed. `badTemplate` is the exit code for a template
+ * that can't be parsed.
  */
 export async function inspectAll(
   output: CliOutput,
@@ -55,7 +58,7 @@ function untyped(_key: string, value: unknown): unknown {
   return typeof value === 'number' ? new GoNumber(value) : value;
 }
 
-/** Fields that only the engine's text has are found there, when the typed object does not do. */
+/** Runs a template on the typed value. If that fails, retries on the raw JSON, which may have more fields. */
 function executed(template: Template, format: string, { value, raw }: Found): string {
   try {
     try {

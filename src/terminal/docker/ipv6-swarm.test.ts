@@ -3,7 +3,7 @@ import { scriptFolder } from '../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('nodes advertise IPv6 addresses, bare or in brackets with a port', async () => {
+it('nodes can advertise IPv6 addresses, bare or in brackets with a port', async () => {
   const { out } = await run(
     `for a in '[fd00::1]' :: '[fd00::1]:2400'; do docker swarm init --advertise-addr "$a" 2>&1 | grep -o -e 'non-zero' -e '.fd00.*'; done
     docker swarm leave -f > /dev/null; docker swarm init --advertise-addr FD00:0::1 --listen-addr '[::]:2500' > /dev/null

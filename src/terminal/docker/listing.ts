@@ -6,43 +6,45 @@ import { CliError } from './errors';
 import type { FlagValues } from './flags/flag-values';
 import type { CliOutput } from './output';
 
-/** What a list shows of one object: values by the names that templates use, some of them worked out when asked for. */
+/**
+ * One row of a list command: its values by template field name. A value may be a function that computes it on demand.
+ */
 export type Row = Readonly<Record<string, unknown>>;
 
 export interface Listing {
-  /** Go's name for a row, as messages have it: `*service.serviceContext`. */
+  /** The row's Go type for error messages, such as `*service.serviceContext`. */
   readonly type: string;
-  /** What stands over each column. */
+  /** The column headers, by field name. */
   readonly headers: Readonly<Record<string, string>>;
-  /** The formats behind `table` and `raw`. */
+  /** The templates for the `table` and `raw` formats. */
   readonly table: string;
   readonly raw?: string;
-  /** With `--quiet`. */
+  /** The template for `--quiet`. Defaults to `{{.ID}}`. */
   readonly quiet?: string;
   readonly rawQuiet?: string;
 }
 
-/** One row. Only lists whose rows have `labels` know `.Label`. */
+/** A row with its labels. Templates can use `.Label` only if the row has `labels`. */
 export interface LabelledRow {
   readonly row: Row;
   readonly labels?: Readonly<Record<string, string>> | null;
 }
 
-/** The format that was asked for, that of the settings, or the table. */
+/** Returns the format from `--format`, or else from the CLI's settings, or else `table`. */
 export async function chosenFormat(cli: Cli, flags: FlagValues, setting: string): Promise<string> {
   if (flags.text('format') !== '') return flags.text('format');
   const configured = (await cli.settings())[setting];
   return !flags.is('quiet') && typeof configured === 'string' && configured !== '' ? configured : 'table';
 }
 
-/** The format that a choice stands for. */
+/** Expands the format names `table` and `raw` to their templates. Returns any other format unchanged. */
 export function formatOf(listing: Listing, chosen: string, quiet: boolean): string {
   if (chosen === 'table') return quiet ? (listing.quiet ?? '{{.ID}}') : `table ${listing.table}`;
   if (chosen === 'raw' && listing.raw !== undefined) return quiet ? (listing.rawQuiet ?? '') : listing.raw;
   return chosen;
 }
 
-/** Prints rows in a format: `json`, `table ...` or a template. Throws with Docker's text. */
+/** Prints rows in a format: `json`, `table ...` or a template. Throws with Docker's error message. */
 export function printRows(output: CliOutput, listing: Listing, format: string, rows: readonly LabelledRow[]): void {
   const isTable = format.startsWith('table');
   const text = format === 'json' ? '{{json .}}' : isTable ? format.slice('table'.length) : format;
@@ -81,8 +83,8 @@ function told(error: unknown): unknown {
 }
 
 /**
- * Runs a template over nothing, as `docker ps` does to find out which fields it wants. Throws with Docker's text when it can
- * not work.
+ * Runs a template on an empty row, as `docker ps` does, and returns the fields that it uses. Throws with Docker's error
+ * message if the template is invalid.
  */
 export function checkFormat(format: string, { type, headers }: Listing): ReadonlySet<string> {
   const used = new Set<string>();
@@ -109,14 +111,17 @@ export function checkFormat(format: string, { type, headers }: Listing): Readonl
   return used;
 }
 
-/** Names of columns; one that is not there is empty. */
+/** The column headers as template data. An unknown field is empty instead of an error. */
 class Headers extends GoObject {
   override get(name: string): readonly [unknown] {
     return [super.get(name)[0]];
   }
 }
 
-/** The template over the names of columns, as far as it goes; functions leave them as they are. */
+/**
+ * Renders the header row by running the template on the column names, up to the first error. Template functions leave
+ * the names unchanged.
+ */
 function header(text: string, { headers }: Listing): string {
   const same: TemplateFunction = { parameters: ['string'], more: true, run: (name) => name };
   const functions = Object.fromEntries(

@@ -10,7 +10,10 @@ import { fileError, inFolder, resolvePath } from './paths';
 
 type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
-/** Makes a file with a mode, in the place of any file or link. A real one is written beside it first, so a failure leaves the old one. */
+/**
+ * Writes a file with the given mode, replacing any file or link at that path. A real file is written under a temporary
+ * name and renamed, so a failure keeps the old one.
+ */
 export async function replaceFile({ files, isReal }: HostProcess, path: string, chunks: Chunks, mode: number) {
   const { near } = files;
   if (!isReal || !near?.append || !near.rename) {
@@ -33,11 +36,11 @@ export async function replaceFile({ files, isReal }: HostProcess, path: string, 
   }
 }
 
-/** Whether a path leads to a device, a socket or a named pipe. */
+/** Returns true if a path is a device, a socket or a named pipe. */
 export const isSpecial = ({ near }: HostFiles, path: string): boolean =>
   !['file', 'folder', undefined].includes(near?.stat(path)?.kind);
 
-/** The path at the end of a chain of links, which needn't exist. */
+/** Follows a chain of symbolic links and returns the final path, which needn't exist. */
 export function behindLinks({ near }: HostFiles, given: string): string {
   let path = given;
   for (let count = 0; count < 40; count++) {
@@ -48,7 +51,10 @@ export function behindLinks({ near }: HostFiles, given: string): string {
   throw new CliError(`stat ${given}: too many levels of symbolic links`);
 }
 
-/** Unpacks an archive whose top entry becomes `base`. It replaces links, and never writes through them. `into` is for messages. */
+/**
+ * Unpacks an archive, renaming its top entry to `base`. Replaces existing links and never writes through them. `into`
+ * is the destination named in error messages.
+ */
 export async function unpack(process: HostProcess, entries: readonly NearEntry[], base: string, into: string) {
   const { files } = process;
   const { near } = files;
@@ -83,12 +89,15 @@ export async function unpack(process: HostProcess, entries: readonly NearEntry[]
   }
 }
 
-/** The mode, time and owner of a real file for an archive. A simulation's archives are the same on each machine and in each run. */
+/**
+ * Returns a real file's mode, time and owner for a tar entry. Returns nothing in a simulation, so that its archives are
+ * identical on every machine and run.
+ */
 export function realFacts({ process: { files, isReal } }: Cli, path: string, isLink = false): Partial<TarEntry> {
   const facts = isReal ? files.near?.stat(path, isLink) : undefined;
   if (!facts) return {};
   const { mode, uid, gid, modified } = facts;
-  // Windows has no bit for entering a folder.
+  // Folders on Windows have no execute bit.
   const enters = facts.kind === 'folder' && !(mode & 0o100);
   return { mode: enters ? 0o755 : mode, uid, gid, time: Math.max(0, Math.floor(modified / second)) };
 }

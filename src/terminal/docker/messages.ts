@@ -3,7 +3,7 @@ import { humanSize } from '../../formats/units';
 import type { HostOutput } from '../host-process';
 import { CliError } from './errors';
 
-/** A line of the streams that pulls, pushes and the like answer with. */
+/** One JSON line of the engine's progress stream for a pull, a push or similar. */
 export interface ProgressMessage {
   readonly stream?: string;
   readonly status?: string;
@@ -21,14 +21,14 @@ export interface ProgressDetail {
   readonly units?: string;
 }
 
-/** Below this many columns there is no bar. */
+/** The progress bar is drawn only if the terminal has more columns than this. */
 const narrow = 110;
-/** Width that is assumed when there is no terminal. */
+/** The width in columns that is assumed when there is no terminal. */
 export const assumed = 200;
 
-/** Prints such lines: redrawn in place on a terminal, one after the other elsewhere. */
+/** Prints progress messages: redrawn in place on a terminal, otherwise line by line. */
 export class ProgressDisplay {
-  /** The lines of things with a name, from the top. */
+  /** The screen line of each message ID, counted from the top. */
   #lines = new Map<string, number>();
 
   constructor(private readonly output: HostOutput) {}
@@ -60,7 +60,7 @@ export class ProgressDisplay {
   }
 }
 
-/** A bar and amounts, as wide as there is room. */
+/** Formats a progress bar and its amounts. Omits the bar on a narrow terminal. */
 export function progressText(
   { current = 0, total = 0, hidecounts, units = '' }: ProgressDetail,
   width: number,
@@ -75,7 +75,10 @@ export function progressText(
   return `${bar}${amount(current).padStart(8)}${current > total ? '' : `/${amount(total)}`}`;
 }
 
-/** Shows a stream of such lines, or only waits for its end. Throws what it ends with, when that is an error. */
+/**
+ * Prints a stream of progress messages, or just drains it if `output` is undefined. Throws if the stream reports an
+ * error.
+ */
 export async function showMessages(
   chunks: AsyncIterable<Uint8Array>,
   output: HostOutput | undefined,

@@ -3,13 +3,13 @@ import type { Api } from './api';
 import { part } from './api';
 import { CliError } from './errors';
 
-/** Finds the names of nodes and services by their IDs, each once. What cannot be found keeps its ID. */
+/** Resolves node and service IDs to names, with a cache. An ID that can't be resolved is returned as is. */
 export class Names {
   readonly #known = new Map<string, string>();
 
   constructor(
     private readonly api: Api,
-    /** IDs shall stay. */
+    /** True to return IDs without resolving them. */
     private readonly plain: boolean,
   ) {}
 
@@ -37,17 +37,17 @@ export class Names {
   }
 }
 
-/** The ID of the node behind a name; `self` is the one that answers. */
+/** Resolves `self` to the ID of the engine's own node. Returns any other name unchanged. */
 export async function nodeReference(api: Api, name: string): Promise<string> {
   if (name !== 'self') return name;
   const { Swarm } = await api.get<{ readonly Swarm: { readonly NodeID: string } }>('/info');
   if (Swarm.NodeID !== '') return Swarm.NodeID;
-  // A node that is no manager has no list of nodes; asking tells why.
+  // If the engine isn't a manager, listing nodes throws an error that explains why.
   await api.get('/nodes');
   throw new CliError('node ID not found in /info');
 }
 
-/** A name or ID that was given; an empty one is refused. */
+/** Returns a name or ID, trimmed. Throws if it is empty. */
 export function nonEmpty(kind: string, id: string): string {
   if (id.trim() === '') throw new CliError(`invalid ${kind} name or ID: value is empty`);
   return id.trim();

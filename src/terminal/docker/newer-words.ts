@@ -1,4 +1,4 @@
-/** Beginnings of messages that the docker command of 29 writes with a small letter. */
+/** The prefixes of error messages that CLI 29 starts with a lower-case letter. */
 const lowered = [
   "Can't save config",
   'Cannot locate Dockerfile',
@@ -25,7 +25,7 @@ const lowered = [
   'When using secret driver',
 ];
 
-/** Messages that say the same otherwise there. */
+/** The error messages that CLI 29 words differently. */
 const changed: readonly (readonly [older: RegExp, newer: string])[] = [
   [/^the input device is not a TTY$/, 'cannot attach stdin to a TTY-enabled container because stdin is not a terminal'],
   [/^Error: (no such (?:service|network): )/, '$1'],
@@ -39,7 +39,7 @@ const changed: readonly (readonly [older: RegExp, newer: string])[] = [
 
 const small = (text: string) => text.replace(/^(?:Error: )?\w/, (begin) => begin.toLowerCase());
 
-/** A message of the docker command as that of 29 words it. */
+/** Converts an error message of CLI 28 to the wording of CLI 29. */
 export function newerWords(message: string): string {
   return message
     .split('\n')

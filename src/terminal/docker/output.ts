@@ -1,7 +1,7 @@
-/** Where a command's words go. */
+/** The output streams of a docker command. */
 export interface CliOutput {
-  /** To stdout, as it is. */
+  /** Writes text to stdout unchanged. */
   out(text: string): void;
-  /** To stderr, as it is. */
+  /** Writes text to stderr unchanged. */
   error(text: string): void;
 }

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type * as Disk from '../../client/user-files/node/disk';
 import { baseName, inFolder, resolvePath } from './paths';
 
-describe('paths that are typed', () => {
+describe("the docker CLI's helpers for Unix and Windows paths", () => {
   it.each([
     ['/home/me', 'a/../b/./c', '/home/me/b/c'],
     ['/home/me', '/etc//hosts', '/etc/hosts'],
@@ -11,18 +11,18 @@ describe('paths that are typed', () => {
     ['C:\\Users\\me', '..\\you/x', 'C:\\Users\\you\\x'],
     ['C:\\Users\\me', 'D:\\data\\', 'D:\\data'],
     ['C:\\Users', '..\\..\\..', 'C:'],
-  ])('in %s, %s is %s', (folder, typed, whole) => {
+  ])('in the folder %s, the path %s resolves to %s', (folder, typed, whole) => {
     expect(resolvePath(folder, typed)).toBe(whole);
   });
 
-  it('have the slashes of their folder, and a last part', () => {
+  it('inFolder and baseName handle both Unix and Windows separators', () => {
     expect(inFolder('C:\\a', 'b', 'c')).toBe('C:\\a\\b\\c');
     expect(inFolder('/a', 'b', 'c')).toBe('/a/b/c');
     expect([baseName('C:\\a\\b\\'), baseName('/a/b/'), baseName('b')]).toEqual(['b', 'b', 'b']);
   });
 });
 
-describe('paths of Windows in the shell', () => {
+describe('converting Windows paths for the shell', () => {
   const { platform } = process;
   let disk: typeof Disk;
   beforeAll(async () => {
@@ -32,7 +32,7 @@ describe('paths of Windows in the shell', () => {
   });
   afterAll(() => {
     Object.defineProperty(process, 'platform', { value: platform });
-    // Later files of this worker would get the module for Windows.
+    // Otherwise later test files in this worker would get the module that was loaded for Windows.
     vi.resetModules();
   });
 
@@ -40,12 +40,12 @@ describe('paths of Windows in the shell', () => {
     ['C:\\Users\\me', '/c/Users/me'],
     ['D:\\', '/d'],
     ['C:\\Program Files\\x', '/c/Program Files/x'],
-  ])('%s is shown as %s, and found again', (native, shown) => {
+  ])('the shell shows the Windows path %s as %s, and converts it back', (native, shown) => {
     expect(disk.shownPath(native)).toBe(shown);
     expect(disk.nativePath(shown)).toBe(native);
   });
 
-  it('a path without a drive is the present drive’s', () => {
+  it('on Windows, a shell path without a drive letter refers to the current drive', () => {
     expect(disk.nativePath('/tmp/x')).toBe('\\tmp\\x');
   });
 });

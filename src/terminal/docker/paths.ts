@@ -1,4 +1,4 @@
-/** An absolute path without `.` and `..`, from a path that a person typed in a folder. */
+/** Resolves a path against `cwd` to an absolute path without `.` and `..`. */
 export function resolvePath(cwd: string, path: string): string {
   const windows = /^[a-zA-Z]:[\\/]/.exec(cwd)?.[0];
   const separator = windows ? '\\' : '/';
@@ -13,12 +13,12 @@ export function resolvePath(cwd: string, path: string): string {
   return (windows ? '' : '/') + parts.join(separator);
 }
 
-/** A path in a folder that is given absolutely. */
+/** Appends names to an absolute folder path, using that path's separator. */
 export function inFolder(folder: string, ...names: readonly string[]): string {
   return [folder, ...names].join(/^[a-zA-Z]:\\/.test(folder) ? '\\' : '/');
 }
 
-/** The last part of a path. */
+/** Returns the last component of a path. */
 export function baseName(path: string): string {
   return (
     path
@@ -28,10 +28,10 @@ export function baseName(path: string): string {
   );
 }
 
-/** Where docker looks for an engine when it is told nothing. */
+/** The engine address that docker uses by default. */
 export const defaultHost = 'unix:///var/run/docker.sock';
 
-/** Why a file could not be used, in Go's words. */
+/** Returns Go's message for a file system error. */
 export function fileError(error: unknown): string {
   const { code, message } = error as { readonly code?: string; readonly message?: string };
   const words: Readonly<Record<string, string>> = {

@@ -3,14 +3,14 @@ import type { HostInput } from '../host-process';
 import type { Cli } from './cli';
 import { CliError } from './errors';
 
-/** Asks before something is lost; `y` alone means yes. */
+/** Asks the user to confirm a destructive action. Only `y` means yes. */
 export async function confirmed(cli: Cli, message: string): Promise<boolean> {
   cli.out(`${message} [y/N] `);
   const answer = await readLine(cli);
   return answer.trim().toLowerCase() === 'y';
 }
 
-/** One line of what is typed. Ctrl-C ends the command. */
+/** Reads one line from stdin. Ctrl-C ends the command. */
 export async function readLine(cli: Cli): Promise<string> {
   const { stdin, signal } = cli.process;
   const decoder = new TextDecoder();
@@ -31,7 +31,7 @@ export async function readLine(cli: Cli): Promise<string> {
   return text.split('\n')[0]!;
 }
 
-/** A line that is not shown while it is typed. */
+/** Reads one line from stdin without echoing it, as for a password. */
 export async function secretLine(stdin: HostInput): Promise<string> {
   const release = stdin.raw();
   const decoder = new TextDecoder();
@@ -51,7 +51,7 @@ export async function secretLine(stdin: HostInput): Promise<string> {
   }
 }
 
-/** All of stdin. */
+/** Reads stdin to its end. */
 export async function readAll(cli: Pick<Cli, 'process'>): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   for (;;) {

@@ -1,7 +1,10 @@
 import type { Cli } from './cli';
 import { cut } from './flags/lists';
 
-/** Filters of a prune with those that the settings add; a label that was given the other way round counts more. */
+/**
+ * Adds the settings' `pruneFilters` to the given filters. A label filter from the settings is skipped if the command
+ * line has its opposite.
+ */
 export async function pruneFilters(cli: Cli, given: Record<string, string[]>): Promise<Record<string, string[]>> {
   const filters = { ...given };
   for (const filter of (await cli.settings()).pruneFilters ?? []) {

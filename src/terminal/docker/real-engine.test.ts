@@ -1,4 +1,5 @@
-// Our docker beside a real engine. The expected results are those of docker 28 with an engine 28.
+// Tests our docker CLI in its mode for real engines, against a mock engine. The expected results are those of CLI 28
+// with engine 28.
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -57,8 +58,8 @@ async function run(script: string): Promise<string> {
 const sent = (part: string) => asked.filter(({ url }) => url.includes(part));
 const decoded = (header: unknown): unknown => JSON.parse(Buffer.from(String(header), 'base64url').toString());
 
-describe.skipIf(process.platform === 'win32')('beside a real engine', () => {
-  it('cp and save keep private files private, and write through no link', async () => {
+describe.skipIf(process.platform === 'win32')('the docker CLI with --host, against a mock of a real engine', () => {
+  it('docker cp and docker save keep private file modes, and never write through a symbolic link', async () => {
     expect(
       await run(`mkdir -p out/data; echo mine > own; ln -s ../../own out/data/key
         docker cp web:/data out; docker cp web:/data own/; docker save -o own cut 2> /dev/null; docker save -o image app
@@ -76,7 +77,7 @@ own
 `);
   });
 
-  it('cp and build send the modes and times of files, and leave out ignored ones', async () => {
+  it('docker cp and docker build send file modes and times, and build omits ignored files', async () => {
     await run(`mkdir -p app/keys; chmod 700 app/keys; touch app/secret; touch -d @${time} app/keys
       echo ./keys/../secret > app/.dockerignore; echo 'FROM alpine' > recipe; docker cp app/keys web:keys; docker build -f recipe app`);
     const [copy, build] = [sent('/archive').at(-1)!, sent('/build')[0]!];
@@ -88,7 +89,7 @@ own
     expect(Buffer.from(context.get('.dockerignore')!.data).toString()).toMatch(/secret\s+\.dockerfile\.\w+\n$/);
   });
 
-  it('a login is private, and goes with each pull and build', async () => {
+  it('docker login stores credentials with mode 0600, and each pull and build sends them', async () => {
     const said = await run(`echo 'services: {web: {image: reg.test/app}}' > compose.yml
       { echo word | docker login -u me --password-stdin reg.test; docker run reg.test/app; docker compose pull; docker-compose pull
       echo 'FROM reg.test/app' | docker build -; } &> /dev/null; stat -c %a settings/config.json`);
@@ -99,7 +100,7 @@ own
     expect(decoded(sent('/build')[0]!.headers['x-registry-config'])).toMatchObject({ 'reg.test': login });
   });
 
-  it('logins of a helper and damaged settings stay as they are', async () => {
+  it("login and logout don't change config.json if it is invalid or names a credential helper", async () => {
     const said = await run(`mkdir settings; echo '{"auths":{"reg.test":{}},"credsStore":"pass"}' > settings/config.json
       docker logout reg.test; docker login -u me --password-stdin reg.test <<< word
       docker service create --with-registry-auth reg.test/app; cat settings/config.json
@@ -107,13 +108,13 @@ own
     expect(said).toMatch(/^(?:docker-credential-pass keeps the login .*\n){3}.*reg.test.*\n\{"auths":\{\},\}\n$/);
   });
 
-  it('Compose keeps a volume that the real Compose made', async () => {
+  it('compose up keeps a volume that the real Compose created', async () => {
     await run(`echo '{name: pj, services: {web: {image: app, network_mode: none, volumes: ["data:/d"]}}, volumes: {data: {}}}' > compose.yml
       docker compose up -dy`);
     expect(sent('/volumes').map(({ method }) => method)).toEqual(['GET']);
   });
 
-  it('docker-compose speaks with the engine of the context', async () => {
+  it('docker-compose connects to the engine of the selected docker context', async () => {
     const said =
       await run(`echo 'services: {web: {image: app}}' > compose.yml; docker context create other --docker host=$engine/other
       docker-compose --context other ps; docker context use other; unset DOCKER_CONTEXT; docker context use other; docker-compose ps`);

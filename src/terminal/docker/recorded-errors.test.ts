@@ -1,4 +1,4 @@
-// Mistakes and corners of courses, with the answers that a real engine 28 gave.
+// Mistakes and edge cases from courses, with the responses recorded from a real engine 28.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../program/sh/testing/run';
 
@@ -10,7 +10,7 @@ const linesOf = async (script: string, ...options: string[]) =>
     .trimEnd()
     .split('\n');
 
-it('swarm join and swarm init read their addresses as the engine does', async () => {
+it('swarm init and swarm join accept and reject the same addresses as a real engine', async () => {
   const lines = await linesOf(
     `own=192.168.99.101; docker swarm init --advertise-addr $own --data-path-addr $own:4789; docker swarm init --advertise-addr $own:2377:2377
     docker swarm init --advertise-addr $own --listen-addr docker0:2377 > /dev/null; token=$(docker swarm join-token -q worker)
@@ -30,7 +30,7 @@ it('swarm join and swarm init read their addresses as the engine does', async ()
   ]);
 });
 
-it('the parent of a committed image stays until its child goes', async () => {
+it("a committed image's parent can't be deleted until the child image is removed", async () => {
   const lines = await linesOf(`
     make() { docker run -q --name one $1 touch /$2; docker commit one $2 > /dev/null; docker rm one > /dev/null; }
     count() { docker images -aq | wc -l; }
@@ -42,7 +42,7 @@ it('the parent of a committed image stays until its child goes', async () => {
   ]);
 });
 
-it('volumes in memory, options of logs, an unfinished line, and an export that is loaded', async () => {
+it('tmpfs volumes, log options, logs --tail and loading an export behave as on a real engine', async () => {
   const lines = await linesOf(`
     for o in size=1m uid=1000,gid=5,mode=750; do
       docker run -q --rm -v $(docker volume create -o type=tmpfs -o device=tmpfs -o o=$o):/d alpine stat -c '%u %g %a' /d
@@ -58,7 +58,7 @@ it('volumes in memory, options of logs, an unfinished line, and an export that i
   ]);
 });
 
-it('commands go on while a stop waits, and a node that has left gets no new certificate', async () => {
+it('a pending docker stop blocks no other command, and a node that left gets no new certificate', async () => {
   const lines = await linesOf(
     `docker run -dq --name one alpine sleep 99 > /dev/null; timeout 2 docker stop one; docker ps > /dev/null; docker kill one
     ssh swarm-2 docker swarm leave > /dev/null; docker swarm ca --rotate -d; sleep 8; docker node ls --format {{.TLSStatus}}`,
@@ -67,7 +67,7 @@ it('commands go on while a stop waits, and a node that has left gets no new cert
   expect(lines).toEqual(['one', 'Ready', 'Needs Rotation']);
 });
 
-it('a container and its swarm cannot have the same port', async () => {
+it("a container can't publish a port that the swarm uses, and vice versa", async () => {
   const lines = await linesOf(
     `publish() { docker run -dq --name one -p $1 nginx 2>&1 | grep -o 'address already in use' || echo free; }
     publish 2377:80; docker swarm init; docker rm -f one > /dev/null; docker swarm init --data-path-port 7777 > /dev/null
@@ -86,7 +86,7 @@ it('a container and its swarm cannot have the same port', async () => {
   ]);
 });
 
-it('tasks and networks have the names and filters of the engine', async () => {
+it('task names, a custom ingress network and network filters work as on a real engine', async () => {
   const lines = await linesOf(
     `{ echo y | docker network rm ingress; docker network create -d overlay --ingress my-ingress; docker network create -d overlay far
     docker service create -q --name web -p 80:80 nginx; docker network create used; docker run -dq --network used nginx; } > /dev/null
@@ -98,7 +98,7 @@ it('tasks and networks have the names and filters of the engine', async () => {
   expect(lines).toEqual(['1', 'gateway_ingress_sbox', 'served', 'used', 'network far not found']);
 });
 
-it("templates of inspect see Go's pointers and lists", async () => {
+it('inspect templates treat pointers and lists as Go does, with the same type errors', async () => {
   const lines = await linesOf(
     `docker service create -d --name web --replicas 0 -p 80:80 nginx > /dev/null; count=.Spec.Mode.Replicated.Replicas
     docker service inspect web -f "{{$count}} {{json $count}} {{not $count}} {{print $count}}"
@@ -115,7 +115,7 @@ it("templates of inspect see Go's pointers and lists", async () => {
   ]);
 });
 
-it('an entry point whose name says that it is missing rolls an update back', async () => {
+it('a service update rolls back if the new entrypoint has a name such as /nonexistent', async () => {
   const { out } =
     await run(`docker service create -q --name broken --update-failure-action rollback nextcloud > /dev/null
     for file in /nonexistent /does-not-exist.sh /badge.sh; do

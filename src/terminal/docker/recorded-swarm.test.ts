@@ -1,10 +1,10 @@
-// Steps of tutorials. The expectations follow what a real swarm of three engines 28.5.2 printed, with the docker command 28.2.2.
+// Steps from tutorials. The expected output is that of a real swarm of three 28.5.2 engines, with CLI 28.2.2.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('a subnet with a range may overlap the ingress network, also after a new leader', async () => {
+it('a subnet with --ip-range may overlap the ingress network, even after the leader restarts', async () => {
   const { out } = await run(`make() { docker network create -d overlay "$@" > /dev/null; }
     make --subnet 10.0.0.0/16 --ip-range 10.0.11.0/24 one; make --subnet 10.0.0.0/16 --ip-range 10.0.11.0/24 same
     make --subnet 10.0.0.0/16 whole; make next; make --subnet 10.0.1.0/24 --ip-range 10.0.1.128/25 within
@@ -15,7 +15,7 @@ it('a subnet with a range may overlap the ingress network, also after a new lead
   expect(out).toBe('10.0.11.1/16\nwhole \nnext 10.0.1.0/24\nwithin 10.0.1.0/24\nlate \n');
 });
 
-it("a swarm's network needs its configuration on the manager", async () => {
+it('a swarm network with --config-from needs that config network on the manager', async () => {
   const { out, err } =
     await run(`make() { docker network create -d macvlan --scope swarm --config-from lan wide | wc -l; }
     make; docker network create --config-only --subnet 192.168.5.0/24 lan > /dev/null; make`);
@@ -23,34 +23,34 @@ it("a swarm's network needs its configuration on the manager", async () => {
   expect(err).toContain('configuration network "lan" does not exist');
 });
 
-it('maps are in the order of their keys, whatever the order of the flags', async () => {
+it('docker inspect prints maps sorted by key, regardless of the order of the flags', async () => {
   const { out } = await run(`echo a | docker secret create -l z=1 -l a=2 key - > /dev/null
     docker network create -o z=1 -o a=2 net > /dev/null; docker create -q --name box -p 9:9 -p 1:1 --tmpfs /z --tmpfs /a -v /y -v /b busybox > /dev/null
     docker inspect key net box | jq -c '.[] | (.Spec.Labels, .Options, .HostConfig.PortBindings, .HostConfig.Tmpfs, .Config.Volumes) | values | keys_unsorted'`);
   expect(out).toBe('["a","z"]\n["a","z"]\n["1/tcp","9/tcp"]\n["/a","/z"]\n["/b","/y"]\n');
 });
 
-it("a config's data are bytes for templates", async () => {
+it("inspect templates see a config's data as a byte slice", async () => {
   const { out, err } = await run(`echo hello | docker config create text - > /dev/null
     docker config inspect -f '{{len .Spec.Data}} {{index .Spec.Data 0}}' text; docker config inspect -f '{{index (split "a" ",") 1}}' text`);
   expect(out).toBe('6 104\n\n');
   expect(err).toContain('error calling index: reflect: slice index out of range');
 });
 
-it("a repository's digest goes with its last tag", async () => {
+it("removing an image's last tag in a repository also removes that repository's digest", async () => {
   const { out } =
     await run(`docker pull -q busybox > /dev/null; docker tag busybox busybox:kept; docker tag busybox own/box
     docker rmi busybox busybox:kept | cut -d: -f2; docker inspect -f '{{.RepoDigests}}' own/box`);
   expect(out).toBe(' busybox\n busybox\n busybox@sha256\n[]\n');
 });
 
-it('engines after 20.10 refuse fluentd-async-connect', async () => {
+it('engines after 20.10 refuse the log option fluentd-async-connect', async () => {
   const line = 'docker create -q --log-driver fluentd --log-opt fluentd-async-connect=true busybox';
   expect((await run(line)).err).toContain("unknown log opt 'fluentd-async-connect' for fluentd log driver");
   expect((await run(line, '--profile', '20.10')).status).toBe(0);
 });
 
-it("Python's own server sends errors, and serves pages beside a program's own answers", async () => {
+it("a subclass of Python's SimpleHTTPRequestHandler serves files and sends error pages", async () => {
   const { out } = await run(`mkdir site; cd site; echo page > index.html; cat > app.py <<'END'
 import http.server, socketserver
 class Handler(http.server.SimpleHTTPRequestHandler):
@@ -64,7 +64,7 @@ END
   expect(out.replace(/ *<p>|<.p>/g, '')).toBe('page\nMessage: Not you.\nMessage: File not found.\nHTTP/1.0 501 ');
 });
 
-it('curl names the file that it uploads, drops a form at a redirect, and reports each try', async () => {
+it('curl -T appends the file name, -L drops POST data on a 302, and --retry reports each failure', async () => {
   const { out, err } = await run(`echo 'server { location /form { return 302 /end; } location /busy { return 503; }
     location / { return 200 "$request_method $uri $http_content_length\\n"; } }' > echo.conf
     docker run -dq -p 80:80 -v $PWD/echo.conf:/etc/nginx/conf.d/default.conf nginx > /dev/null
@@ -73,7 +73,7 @@ it('curl names the file that it uploads, drops a form at a redirect, and reports
   expect(err).toBe('curl: (22) The requested URL returned error: 503\n'.repeat(3));
 });
 
-it('buildx refuses a wrong tag itself', async () => {
+it("docker build refuses an upper-case tag with buildx's error message", async () => {
   const { status, err } = await run('echo FROM busybox | docker build -t Shop -');
   expect([status, err]).toEqual([1, 'ERROR: failed to build: invalid tag "Shop": repository name must be lowercase\n']);
 });

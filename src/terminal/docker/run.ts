@@ -13,22 +13,25 @@ import { help } from './help-command';
 import { builderArguments, tellAboutBuilder } from './image/builder-notice';
 import { newerWords } from './newer-words';
 
-/** A command that others add to docker, with all that stands behind its name. */
+/** A CLI plugin: a command that is added to docker and handles all arguments after its name. */
 export interface DockerPlugin {
-  /** As `docker --help` lists it. */
+  /** The plugin's command, as `docker --help` lists it. */
   readonly command: Command;
   readonly version: string;
-  /** `docker build` and its kind are its commands too. It imitates BuildKit, so real engines get the classic builder. */
+  /**
+   * True if the plugin also handles `docker build` and related commands. It only imitates BuildKit, so real engines use
+   * the classic builder.
+   */
   readonly builds?: true;
   run(cli: Cli, args: readonly string[]): Promise<number>;
 }
 
-/** Runs a command of a plugin that is made as docker's own are. */
+/** Runs a plugin's command through docker's own parser and dispatcher, with the plugin's command tree and handlers. */
 export async function runOwn(cli: Cli, group: Command, own: Handlers, args: readonly string[]): Promise<number> {
   return (await walk(cli, [dockerCommand, group], args, { wantsHelp: false, handlers: own })) ?? 0;
 }
 
-/** Runs one docker command line to its end. */
+/** Runs one docker command line and returns its exit code. */
 export async function runDocker(process: HostProcess, all: readonly DockerPlugin[] = []): Promise<number> {
   const plugins = all.filter(({ builds }) => !(builds && process.isReal));
   let cli = new Cli(process, new FlagValues());
@@ -51,7 +54,7 @@ export async function runDocker(process: HostProcess, all: readonly DockerPlugin
   }
 }
 
-/** A message in the words of the imitated command; the engine is asked for its version only where they differ. */
+/** Words an error message for the imitated CLI version. Asks the engine for its version only if the wordings differ. */
 async function worded(cli: Cli, message: string): Promise<string> {
   const newer = newerWords(message);
   return newer !== message && (await cli.isNewer()) ? newer : message;
@@ -94,7 +97,7 @@ interface Walk {
   readonly handlers: Handlers;
 }
 
-/** Goes down from group to group; flags may stand between their names. */
+/** Descends through the command groups to the subcommand and runs it. Flags may appear between the group names. */
 async function walk(
   cli: Cli,
   path: readonly Command[],
@@ -109,7 +112,7 @@ async function walk(
   const asked = how.wantsHelp || values.is('help');
   if (next) return walk(cli, [...path, next], args.slice(place + 1), { ...how, wantsHelp: asked });
   if (asked) return help(cli, group);
-  // Flags behind an unknown command are wrong first.
+  // An invalid flag after an unknown command is reported before the unknown command.
   if (group.path === '' && operands.length > 1) await parse(cli, group, operands, false);
   if (operands.length > 0) throw unknownCommand(group, operands[0]!);
   await checkSupport(path, [], () => cli.kind());
@@ -117,7 +120,7 @@ async function walk(
   return help(cli, group, 'error');
 }
 
-/** Whether the word after a flag of a group counts as its value. */
+/** Returns true if a command group's flag takes the next argument as its value. */
 function takesNext(flag: string | undefined): boolean {
   return flag?.startsWith('--') === true && !flag.includes('=') && flag !== '--help';
 }
@@ -137,7 +140,7 @@ async function runCommand(
   const used = command.flags.filter(({ name }) => values.changed(name));
   await checkSupport(path, used, () => cli.kind());
   checkOperands(command, operands);
-  // `docker ps` is `docker container ls`: they share what they do.
+  // A short form such as `docker ps` uses the handler of its long form, `docker container ls`.
   const own = command.alsoKnownAs?.split(', ')[0]?.slice('docker '.length) ?? command.path;
   const handler = handlers[command.path] ?? handlers[own];
   if (!handler) throw new CliError(`docker ${command.path} is not available here`);

@@ -5,7 +5,7 @@ import { behindLinks, replaceFile } from './local-files';
 import type { CliOutput } from './output';
 import { fileError, inFolder } from './paths';
 
-/** What counts of `config.json`, the docker command's settings. Names are those of the file. */
+/** The supported fields of `config.json`, the docker CLI's settings file, named as in the file. */
 export interface Settings {
   readonly currentContext?: string;
   readonly detachKeys?: string;
@@ -13,15 +13,18 @@ export interface Settings {
   readonly auths?: Readonly<
     Record<string, Readonly<Partial<Record<'auth' | 'username' | 'password' | 'identitytoken', string>>>>
   >;
-  /** Programs that keep credentials, for all registries or for single ones. */
+  /** The credential helper programs: one for all registries, and overrides for individual registries. */
   readonly credsStore?: string;
   readonly credHelpers?: Readonly<Record<string, string>>;
   readonly proxies?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Formats of lists, as `psFormat`. */
+  /** Other settings, including the default formats of list commands, such as `psFormat`. */
   readonly [name: string]: unknown;
 }
 
-/** The settings in a folder; a file that cannot be read is told of, by the name that the folder was given, and counts as empty. */
+/**
+ * Reads `config.json` in a folder. A missing or invalid file counts as empty. An invalid one prints a warning, with
+ * `named` as the folder's name.
+ */
 export async function readSettings(
   folder: string,
   named: string,
@@ -55,7 +58,10 @@ const proxyNames = {
   allProxy: 'ALL_PROXY',
 } as const;
 
-/** Variables about proxies that containers and builds of an engine get, in both spellings, unless they were given. */
+/**
+ * Returns the settings' proxy variables for an engine's containers and builds, in upper and lower case. Omits the names
+ * in `given`.
+ */
 export function proxyVariables({ proxies }: Settings, host: string, given: ReadonlySet<string>): string[] {
   const chosen = proxies?.[host] ?? proxies?.default ?? {};
   return Object.entries(proxyNames).flatMap(([key, name]) => {
@@ -65,7 +71,7 @@ export function proxyVariables({ proxies }: Settings, host: string, given: Reado
   });
 }
 
-/** Writes settings back with what else is in the file, indented as the docker command does. A new file is its owner's alone. */
+/** Writes `config.json`, including its unknown fields, indented as the docker CLI does. A new file gets mode 0600. */
 export async function writeSettings({ process, configFolder }: Cli, settings: Settings): Promise<void> {
   const { files } = process;
   const path = behindLinks(files, inFolder(configFolder, 'config.json'));

@@ -2,13 +2,13 @@ import { joinBytes } from '../../formats/octets';
 import type { HostOutput } from '../host-process';
 import { CliError } from './errors';
 
-/** The kinds of output in a multiplexed stream, by their number (API-61). */
+/** The stream types of a multiplexed stream, in the order of their numbers (API-61). */
 export type Stream = 'stdin' | 'stdout' | 'stderr' | 'system';
 const streams: readonly Stream[] = ['stdin', 'stdout', 'stderr', 'system'];
 
 const headerLength = 8;
 
-/** Takes the frames of a multiplexed stream apart (API-61); they may come in pieces of any length. */
+/** Parses a multiplexed stream into frames (API-61). A frame may be split across chunks at any point. */
 export async function* framesOf(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<{ readonly stream: Stream; readonly payload: Uint8Array }> {
@@ -27,7 +27,7 @@ export async function* framesOf(
   }
 }
 
-/** Copies a multiplexed stream to the two outputs of a program. */
+/** Copies a multiplexed stream to stdout and stderr. */
 export async function copyFrames(
   chunks: AsyncIterable<Uint8Array>,
   stdout: Pick<HostOutput, 'write'>,

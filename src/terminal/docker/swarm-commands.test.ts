@@ -18,7 +18,7 @@ const dind = (name: string) =>
 const write = (name: string, text: string) => fs.writeFileSync(path.join(cwd, name), text);
 const token = (end: string) => `SWMTKN-1-${'1a'.repeat(25)}-${end.repeat(5)}`;
 
-it('the tasks of a service find a folder that the script makes later', async () => {
+it("a service's task starts once the script creates its missing bind-mount folder", async () => {
   const { out } = await run(
     `docker service create -d --mount type=bind,src=$PWD/later,dst=/app nginx > /dev/null
     for step in mkdir ls; do sleep 20; docker service ls --format {{.Replicas}}; $step later; done`,
@@ -27,31 +27,31 @@ it('the tasks of a service find a folder that the script makes later', async () 
   expect(out).toBe('0/1\n1/1\n');
 });
 
-it("a rotation of the certificate ends the swarm's own token", async () => {
+it("rotating the root certificate invalidates the swarm's old join token", async () => {
   const { err } = await run(`old=$(docker swarm join-token -q worker); ssh swarm-3 docker swarm leave
     docker node rm -f swarm-3; docker swarm ca --rotate -q; ssh swarm-3 docker swarm join --token $old swarm-1:2377`);
   expect(err).toContain('remote CA does not match fingerprint');
 });
 
-it('the first command after a manager has stopped finds its log of raft', async () => {
+it("a manager's Raft log is on disk immediately after its engine stops", async () => {
   const { out } = await run('systemctl stop docker; cat /var/lib/docker/swarm/raft/wal*/*.wal | wc -c');
   expect(Number(out)).toBeGreaterThan(0);
 });
 
-it('docker reads a file of the machine by a path with dots, and curl brings openssl', async () => {
+it("docker reads a node's file by a path with .., and installing curl also installs openssl", async () => {
   const { out } = await run(`mkdir -p /opt/app/bin; echo 'services: {web: {image: nginx}}' > /opt/app/stack.yml
     docker stack config -c /opt/app/bin/..//stack.yml | grep image
     docker run -q debian sh -c 'apt-get update && apt-get install -y curl && which openssl' | tail -n 1`);
   expect(out).toBe('    image: nginx\n/usr/bin/openssl\n');
 });
 
-it('rotates the certificate with the same lines each time', async () => {
+it('docker swarm ca --rotate prints the same output on every run', async () => {
   const script = 'docker swarm ca --rotate; date +%s.%N';
   const [first, ...others] = [await printed(script), await printed(script), await printed(script)];
   expect(others).toEqual([first, first]);
 });
 
-it('a manager’s script that joins again where it has to stays on its manager', async () => {
+it('a script that runs swarm join only if the swarm is inactive still starts on a manager', async () => {
   const { out } = await run(`docker node ls -q | wc -l
 if ! docker info | grep -q "Swarm: active"; then
   docker swarm join --token $TOKEN $MANAGER:2377
@@ -59,7 +59,7 @@ fi`);
   expect(out).toBe('3\n');
 });
 
-it("other projects' stack files aren't simulated, and the user's copy stands for one", async () => {
+it("curl fails on other projects' stack files, unless the user has a local copy", async () => {
   const { out } = await run(`url=https://raw.githubusercontent.com/docker/example-voting-app/main/docker-stack.yml
     curl -fs dockerswarm.rocks/traefik.yml; echo $?; curl -fs $url; echo $?
     curl -fs downloads.portainer.io/ce-lts/portainer-agent-stack.yml; echo $?
@@ -67,7 +67,7 @@ it("other projects' stack files aren't simulated, and the user's copy stands for
   expect(out).toBe('6\n22\n6\nmine\n');
 });
 
-it('docker start --attach and docker wait see the end of an unknown program', async () => {
+it("docker start --attach and docker wait return when an unknown image's program exits", async () => {
   const { out } = await run(`
     docker start -a $(docker create -q acme/app ./check); echo $?
     docker run -dq --name other acme/app ./work > /dev/null; id=$(docker run -dq acme/app ./check); sleep 1
@@ -75,7 +75,7 @@ it('docker start --attach and docker wait see the end of an unknown program', as
   expect(out).toBe('0\n0\nother\n');
 });
 
-it('a script makes its swarm wherever it does so without asking whether there is one', () => {
+it('makesSwarm detects scripts that create their own swarm, but not those that reuse an existing one', () => {
   const roles = 'lead() { docker swarm init; }\ncase $1 in\n  first|m) lead ;;\n  status) docker node ls ;;\nesac';
   expect([makesSwarm(roles, ['m']), makesSwarm(roles, ['status'])]).toEqual([true, false]);
   expect(makesSwarm('docker-machine ssh one \\\n  "docker swarm init"')).toBe(true);
@@ -95,7 +95,7 @@ it('a script makes its swarm wherever it does so without asking whether there is
   expect(['init', 'status'].map((word) => makesSwarm(`./tasks.sh ${word}\n${tasks}`))).toEqual([true, false]);
 });
 
-it('reports ask for several units, inodes, packages and settings of the kernel', async () => {
+it('systemctl is-active, df -i, dpkg, sysctl and redis-cli info work as report scripts expect', async () => {
   const { out, err } = await run(`systemctl is-active docker nothing ssh; echo $?; df -i / | head -1 | xargs
     dpkg --get-selections | grep -c '^docker-ce\\s*install'; sysctl -qw vm.swappiness=1; cat /proc/sys/vm/{swappiness,max_map_count}
     read -nr1; echo $?; docker run -d --name cache redis > /dev/null 2>&1; sleep 2; docker exec cache redis-cli info | grep -c connected_clients`);
@@ -103,7 +103,7 @@ it('reports ask for several units, inodes, packages and settings of the kernel',
   expect(err).toMatch(/read: r1: invalid number\n$/);
 });
 
-it('scripts look for their services and tools before they use them', async () => {
+it('scripts can check tool versions, systemd units and the hostname on a node', async () => {
   const { out } = await run(`mkdir checks; cd checks; npm -v; mvn --version | head -c 13; go version | cut -c1-10; ls
     echo '[Unit]' | sudo tee /etc/systemd/system/own.service > /dev/null; systemctl list-unit-files | grep -c ^own
     sudo systemctl disable docker; systemctl list-unit-files | grep ^docker | xargs; systemctl --failed --no-legend
@@ -114,7 +114,7 @@ it('scripts look for their services and tools before they use them', async () =>
   );
 });
 
-it('a stored swarm keeps the lines of health checks, and goes on with them', async () => {
+it("a restored swarm keeps a container's health check log lines, and continues the checks", async () => {
   const lab = await Lab.create({ nodes: 1 });
   const { daemon } = lab.live.cluster.engines[0]!;
   daemon.images.pull('nginx', () => {});
@@ -135,7 +135,7 @@ it('a stored swarm keeps the lines of health checks, and goes on with them', asy
 });
 
 it.each(['docker swarm join --token', '<<END\ndocker swarm join --token\nEND'])(
-  'no new node stands in for one that failed at %j',
+  'no extra node is added in place of one whose join failed: %j',
   async (join) => {
     const { out, err } = await script(`ssh 10.1.0.21 docker swarm init >/dev/null
 ssh 10.1.0.24 ${join}
@@ -144,14 +144,14 @@ ssh 10.1.0.21 'docker node update --label-add a=b worker1; docker node ls -q | w
   },
 );
 
-it("other nodes have Debian's folders, and install names itself in errors", async () => {
+it("other nodes have Debian's standard folders, and install prefixes its errors with its name", async () => {
   const { err } = await run(
     `ssh swarm-2 'touch f; for d in /usr/local/sbin /etc/cron.daily /var/lock /no; do sudo install f $d/f; done'`,
   );
   expect(err).toBe("install: cannot create regular file '/no/f': No such file or directory\n");
 });
 
-it('a join with its token and address swapped fails', async () => {
+it('swarm join fails if its token and address are swapped', async () => {
   const { status } = await run(
     'docker swarm init; ssh swarm-2 docker swarm join --token swarm-1 $(docker swarm join-token -q worker):2377',
     '--no-init',
@@ -159,7 +159,7 @@ it('a join with its token and address swapped fails', async () => {
   expect(status).toBe(1);
 });
 
-it('a swarm that is made right after the node left another one publishes its ports', async () => {
+it('a swarm created right after the node left another one can publish service ports', async () => {
   function write(files: Readonly<Record<string, string>>): void {
     for (const [name, text] of Object.entries(files)) {
       fs.mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
@@ -179,7 +179,7 @@ it('a swarm that is made right after the node left another one publishes its por
 it.each([
   'cid() { docker ps -q -f name=s_db; }; ask() { docker exec "$(cid)" "$@"; }',
   'ask() {\n  docker ps -qf name=s_db | xargs -I{} docker exec {} "$@"\n}\ndocker node ls > /dev/null',
-])("a function that finds a service's container gets a swarm of one node: %j", async (functions) => {
+])("a script whose function looks up a service's local container gets a one-node swarm: %j", async (functions) => {
   const { out } = await runText(`#!/bin/bash
 ${functions}
 echo 'services: {aa: {image: nginx}, db: {image: redis}}' | docker stack deploy -d -c - s >/dev/null
@@ -190,14 +190,14 @@ sleep 20; ask redis-cli ping`);
 it.each([
   ['stop', 0],
   ['kill', 255],
-])('docker %s of an engine ends its containers with %d', async (verb, code) => {
+])('docker %s on a Docker-in-Docker container ends its inner containers with exit code %d', async (verb, code) => {
   const { out } =
     await run(`{ ${dind('dd')}; sleep 9; docker exec dd docker run -d --name web nginx; docker ${verb} dd; docker start dd; } >/dev/null
     sleep 9; docker exec dd docker inspect -f '{{.State.ExitCode}}' web`);
   expect(out).toBe(`${code}\n`);
 });
 
-it('a node keeps its own name where a stack file, an earlier constraint or a later command uses it', async () => {
+it("a node isn't renamed if a stack file, an earlier constraint or a later command uses its name", async () => {
   const service = (node: string) =>
     `  ${node}: {image: nginx, deploy: {placement: {constraints: [node.hostname == ${node}]}}}`;
   write('named.yml', `services:\n${['default', 'swarm-2'].map(service).join('\n')}`);
@@ -215,7 +215,7 @@ it('a node keeps its own name where a stack file, an earlier constraint or a lat
   expect(own.err).toContain('swarm-1 is called manager1');
 });
 
-it('a rotation ends a shortened token, and two tokens have the roles in the order of their questions', async () => {
+it('rotation invalidates an abbreviated join token, and unknown tokens get roles in the order requested', async () => {
   const join = (text: string) => `docker swarm join --token ${text} 192.168.0.8:2377\n`;
   const start = 'docker swarm init >/dev/null\n';
   const rotate = 'docker swarm join-token --rotate worker >/dev/null\n';
@@ -228,10 +228,10 @@ it('a rotation ends a shortened token, and two tokens have the roles in the orde
 
 it.each([
   ['a function', 'back() {\n  JOIN\n}\nmain() {\n  DRAIN\n  LEAVE\n  back\n}\nmain', '4'],
-  ['a second try', 'DRAIN\nJOIN || { LEAVE; JOIN; }', '4'],
-  ['a second try, without a sign of a member', 'JOIN || { LEAVE; JOIN; }', '2'],
+  ['a retry', 'DRAIN\nJOIN || { LEAVE; JOIN; }', '4'],
+  ['a retry, with no sign that it was a member', 'JOIN || { LEAVE; JOIN; }', '2'],
   ['a function, before the node leaves', 'add() {\n  JOIN\n}\nadd\nDRAIN\nLEAVE', '2'],
-])('a script whose worker joins through %s has the nodes that it expects', async (_, text, nodes) => {
+])('a script starts with the nodes it expects when its worker joins through %s', async (_, text, nodes) => {
   const script = text
     .replaceAll('JOIN', 'ssh swarm-3 docker swarm join --token $(docker swarm join-token -q worker) swarm-1:2377')
     .replace('LEAVE', 'ssh swarm-3 docker swarm leave')
@@ -240,7 +240,7 @@ it.each([
   expect((await run('bash back.sh')).out.split('\n').at(-2)).toBe(nodes);
 });
 
-it('a signal ends a loop or function in the background, also while docker runs in it', async () => {
+it('kill ends a background loop or function, even while it is running docker', async () => {
   const { out } = await run(`set -E; trap 'echo failed' ERR
     follow() { docker events; echo again; }
     while :; do docker events; echo again; done & a=$!; follow & b=$!; docker events & c=$!
@@ -248,7 +248,7 @@ it('a signal ends a loop or function in the background, also while docker runs i
   expect(out).toBe('0\n');
 });
 
-it('a swarm can be made by hand, and init says how when there is one', async () => {
+it('a script can build its swarm with --no-init, and swarm init suggests that flag if a swarm exists', async () => {
   const script = `docker swarm init > /dev/null; T=$(docker swarm join-token -q worker)
     ssh swarm-2 docker swarm join --token $T $(hostname -i | xargs):2377; docker node ls --format '{{.Hostname}}'`;
   expect((await run(script, '--no-init')).out).toBe('This node joined a swarm as a worker.\nswarm-1\nswarm-2\n');
@@ -264,14 +264,14 @@ it('a swarm can be made by hand, and init says how when there is one', async () 
   expect(managers.out).toBe('3\n');
 });
 
-it('logs of a service name what is missing while a node is down', async () => {
+it('service logs fails with "incomplete log stream" and names the node that is down', async () => {
   const script = `docker service create -d --name web --mode global nginx > /dev/null; sleep 10
     id=$(docker node inspect -f '{{.ID}}' swarm-2); docker-machine kill swarm-2 > /dev/null; docker service logs web > /dev/null 2> err; echo $?
     grep -o "incomplete log stream.*node $id is not available" err | wc -l`;
   expect((await run(script)).out).toBe('1\n1\n');
 });
 
-it('commands take time, so the first services of a loop on a small network get addresses', async () => {
+it("when a loop of new services fills a small subnet, the first service runs and the last doesn't", async () => {
   const { out } = await run(`
     docker network create -d overlay --subnet 10.5.0.0/28 small > /dev/null
     for i in $(seq 16); do docker service create -d --name s$i --network small nginx > /dev/null; done
@@ -279,7 +279,7 @@ it('commands take time, so the first services of a loop on a small network get a
   expect(out).toBe('s1 1/1\ns16 0/1\n');
 });
 
-it('a node shows the ports of its engine and of services, a worker without that of the managers', async () => {
+it("netstat and ss list engine and published ports, and a worker doesn't listen on 2377", async () => {
   const { out } = await run(`
     docker service create -d --name web -p 8080:80 nginx > /dev/null; docker run -d -p 127.0.0.1:9000:80 nginx > /dev/null 2>&1
     sleep 5; netstat -tln | awk '/LISTEN/ { print $4 }' | xargs; ssh swarm-2 ss -tulpnH | awk '{ print $5, $7 }'`);
@@ -293,14 +293,14 @@ it('a node shows the ports of its engine and of services, a worker without that 
 `);
 });
 
-it('a task that waits for a folder starts while a script sleeps after it made one', async () => {
+it('a task with a missing bind-mount folder starts during the sleep that follows mkdir', async () => {
   const { out } = await run(`
     docker service create -d --name one --constraint node.role==manager --mount type=bind,source=/data-of-test/late,target=/x nginx > /dev/null
     sleep 7; docker service ls --format '{{.Replicas}}'; mkdir -p /data-of-test/late; sleep 12; docker service ls --format '{{.Replicas}}'`);
   expect(out).toBe('0/1\n1/1\n');
 });
 
-it('an update of a global service ends after 2 minutes when no node fits it, or when the last one went down', async () => {
+it('updating a global service gives up after 2 minutes if no node matches or its last node is down', async () => {
   const { out, err } = await run(`
     docker service create -q --name g --mode global nginx > /dev/null; date +%M; docker service update --constraint-add node.labels.x==1 g | uniq; date +%M
     docker service create -q --name h --mode global nginx > /dev/null; docker-machine stop swarm-3 > /dev/null; docker service update -q --force h; date +%M`);
@@ -311,12 +311,12 @@ it('an update of a global service ends after 2 minutes when no node fits it, or 
   );
 });
 
-it('a rotation of certificates ends after 2 minutes when a node is down', async () => {
+it('swarm ca --rotate gives up after 2 minutes if a node is down', async () => {
   const { err } = await run('ssh swarm-2 sudo poweroff; sleep 20; docker swarm ca --rotate --quiet');
   expect(err).toContain("the certificates don't rotate: the old one is still on swarm-2\n");
 });
 
-it('starts the applications of a service at once only up to its tenth task', async () => {
+it('only the first ten tasks of a service start their application right away', async () => {
   const { out } = await run(`
     printf 'from flask import Flask\\nFlask("app").run("0.0.0.0", 80)\\n' | docker config create app - > /dev/null
     docker service create -q --name web --replicas 11 --config source=app,target=/app.py python:3 python /app.py > /dev/null
@@ -324,7 +324,7 @@ it('starts the applications of a service at once only up to its tenth task', asy
   expect(out).toBe('10\n');
 });
 
-it('a service of two tasks answers containers in turn', async () => {
+it("a container's requests to a service alternate between its two tasks", async () => {
   const { out } = await run(
     `docker network create -d overlay --attachable net > /dev/null
     docker service create -q --name web --network net --replicas 2 traefik/whoami > /dev/null

@@ -2,7 +2,7 @@ import { durationOf } from '../../formats/duration';
 import { goQuote } from '../../formats/template/literals';
 import { CliError } from './errors';
 
-/** A moment that a flag names, as the engine takes it. Throws with Docker's text. */
+/** Converts a `--since` or `--until` value to the engine's timestamp format. Throws with Docker's error message. */
 export function sinceQuery(value: string, now: number, flag = 'since'): string | undefined {
   try {
     return momentOf(value, now);
@@ -12,8 +12,8 @@ export function sinceQuery(value: string, now: number, flag = 'since'): string |
 }
 
 /**
- * A moment as the engine takes it, from what a person typed: a duration before now, a date and time (of the user's own place
- * without a zone), or seconds since the epoch. Throws with Docker's text.
+ * Converts a time to the engine's timestamp format. Accepts a duration before now, a date and time (local if it has no
+ * zone), or seconds since the epoch. Throws with Docker's error message.
  */
 export function momentOf(value: string, now: number): string | undefined {
   if (value === '') return undefined;

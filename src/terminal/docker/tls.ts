@@ -6,8 +6,8 @@ import { inFolder } from './paths';
 const names = ['ca', 'cert', 'key'] as const;
 
 /**
- * Certificates for an engine that was named by its address: those of `--tlscacert` and its like, or of the folder that
- * DOCKER_CERT_PATH names. Throws with Docker's text when a flag asks for one that is not there.
+ * Reads the TLS certificates for an engine given by address, from `--tlscacert` and related flags or from the
+ * DOCKER_CERT_PATH folder. Throws with Docker's error message if a required file is missing.
  */
 export async function givenTls(cli: Cli): Promise<EngineTls | undefined> {
   const { globals } = cli;
@@ -30,7 +30,7 @@ export async function givenTls(cli: Cli): Promise<EngineTls | undefined> {
   return { ...found, ...(!verify && { skipVerify: true }) };
 }
 
-/** Certificates that a context keeps. */
+/** Returns the TLS certificates and options stored in a context, or undefined if it has none. */
 export async function contextTls(cli: Cli, name: string): Promise<EngineTls | undefined> {
   const files = await readCertificates(cli, name);
   const skipVerify = (await readContext(cli, name)).Endpoints?.docker?.SkipTLSVerify === true;

@@ -15,7 +15,7 @@ import { readAll } from '../prompt';
 
 const pathOf = (name: string) => `/containers/${part(nonEmpty('container', name))}`;
 
-/** `web:/etc/hosts` as container and path; a path of this machine has no container. */
+/** Splits an operand such as `web:/etc/hosts` into container and path. For a local path, the container is empty. */
 function place(text: string): { readonly container: string; readonly path: string } {
   const colon = text.indexOf(':');
   const container = text.slice(0, Math.max(0, colon));
@@ -53,7 +53,7 @@ async function copyOut(cli: Cli, api: Api, given: Place, target: string, follows
   const { files, cwd, stdout } = cli.process;
   const named = resolvePath(cwd, target);
   if (target !== '-') await checkOutput(files, named, /\/\.?$/.exec(target)?.[0] ?? '');
-  // Where files can't be links, the copy has the content.
+  // If the local file system has no symbolic links, copy the link's target instead.
   const source = follows || (target !== '-' && !files.near) ? await followed(api, given) : given;
   const chunks: Uint8Array[] = [];
   for await (const chunk of await api.stream('GET', `${pathOf(source.container)}/archive`, {
@@ -79,7 +79,10 @@ async function copyOut(cli: Cli, api: Api, given: Place, target: string, follows
   told(archive.length, named);
 }
 
-/** Refuses a path that can't take a copy. `end` is the slash that makes it a folder's. */
+/**
+ * Throws if `path` can't be the destination of a copy. `end` is the trailing `/` or `/.` that marks it as a folder, if
+ * any.
+ */
 async function checkOutput(files: HostFiles, path: string, end: string): Promise<void> {
   const folder = resolvePath(path, '..');
   if (!(await files.kind(folder)))
@@ -89,7 +92,7 @@ async function checkOutput(files: HostFiles, path: string, end: string): Promise
     throw new CliError(`invalid output path: ${goQuote(path)} must be a directory or a regular file: got a device`);
 }
 
-/** The target of a place that is a link, else the place itself. */
+/** Resolves a container path to its target if it is a symbolic link. Otherwise returns it unchanged. */
 async function followed(api: Api, from: Place): Promise<Place> {
   try {
     const headers = await api.headers('HEAD', `${pathOf(from.container)}/archive`, { path: from.path });
@@ -101,7 +104,7 @@ async function followed(api: Api, from: Place): Promise<Place> {
   }
 }
 
-/** The highest bit of a mode of Go's says that it is a folder's. */
+/** The highest bit of a Go file mode, which marks a directory. */
 const folderBit = 2 ** 31;
 
 async function statOf(api: Api, { container, path }: Place): Promise<'folder' | 'file' | undefined> {
@@ -170,7 +173,7 @@ async function copyIn(
   told(archive.length, where);
 }
 
-/** The first part of a path that is not there, as docker writes it: folders are looked for before what is in them. */
+/** Returns the path up to its first missing component, which is the path that docker names in its error. */
 async function missingPart({ process: { files } }: Cli, path: string): Promise<string> {
   let part = path;
   let folder = resolvePath(path, '..');
@@ -206,7 +209,7 @@ async function entriesOf(cli: Cli, path: string, name: string, time: number): Pr
   return entries;
 }
 
-/** Writes a stream to a file, or to stdout when that is no terminal. */
+/** Writes a stream to `file`, or to stdout if `file` is empty. Refuses to write to a terminal. */
 export async function saveStream(cli: Cli, file: string, what: string, open: () => Promise<AsyncIterable<Uint8Array>>) {
   if (file === '' && cli.process.stdout.isTerminal) {
     throw new CliError('cowardly refusing to save to a terminal. Use the -o flag or redirect');

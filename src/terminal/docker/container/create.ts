@@ -11,12 +11,12 @@ import { registryAuth } from '../system/registry';
 import type { ContainerRequest } from './request';
 import { containerRequest } from './request';
 
-/** An error with the hint that `run` and `create` add. */
+/** Returns an error with the "Run 'docker run --help'" hint that `run` and `create` append. */
 export function withHelp(message: string, command: 'run' | 'create', status = 125): CliError {
   return new CliError(`docker: ${message}\n\nRun 'docker ${command} --help' for more information`, status);
 }
 
-/** What the flags ask for; all that is wrong with them ends the command with 125. */
+/** Builds the request to create a container from the flags. Any invalid flag ends the command with exit code 125. */
 export async function askedContainer(
   cli: Cli,
   flags: FlagValues,
@@ -34,7 +34,7 @@ export async function askedContainer(
   }
 }
 
-/** Creates a container, pulls its image when it is missing, and gives its ID. */
+/** Creates a container, pulling its image if it is missing, and returns the container's ID. */
 export async function createContainer(
   cli: Cli,
   api: Api,
@@ -52,7 +52,7 @@ export async function createContainer(
   if (platform !== '') checkPlatform(platform);
   const { api: version } = await cli.kind();
   checkVersion(request, version);
-  // Engines since API 1.44 have the address with the network, and warn of it here.
+  // Since API 1.44, the MAC address belongs in the network's settings, and engines warn about the top-level field.
   const { MacAddress, ...rest } = request;
   const body = version < 44 && MacAddress ? request : rest;
   const create = () =>
@@ -87,7 +87,7 @@ function checkPlatform(platform: string): void {
   }
 }
 
-/** Refuses what engines before API 1.44 would silently leave out. */
+/** Throws on options that engines before API 1.44 would silently ignore. */
 function checkVersion({ HostConfig, NetworkingConfig }: ContainerRequest, api: number): void {
   if (api >= 44) return;
   const endpoints = Object.values(NetworkingConfig.EndpointsConfig) as readonly { readonly MacAddress?: string }[];

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Cli } from '../cli';
 import { devices } from './devices';
 
-it('a device can be read, written and made unless its mode says otherwise', async () => {
+it('--device grants read, write and mknod permissions unless a mode is given', async () => {
   const cli = { kind: async () => ({ os: 'linux' }) } as unknown as Cli;
   const { Devices } = await devices(cli, ['/dev/a', '/dev/a:/dev/b', '/dev/a:r', '/dev/a:/dev/b:rw'], []);
   expect(Devices).toEqual([

@@ -7,7 +7,10 @@ function isMode(text: string): boolean {
   return /^[rwm]+$/.test(text) && new Set(text).size === text.length;
 }
 
-/** `--device` and `--gpus` of a container. Throws with Docker's text. */
+/**
+ * Converts `--device` and `--gpus` to the device fields of a container's HostConfig. Throws with Docker's error
+ * message.
+ */
 export async function devices(cli: Cli, given: readonly string[], gpus: readonly DeviceRequest[]) {
   const named = given.filter((device) => cdiName.test(device));
   const cdi = { Driver: 'cdi', Count: 0, DeviceIDs: named, Capabilities: null, Options: null };

@@ -7,13 +7,16 @@ import { copyFrames } from '../streams';
 export interface Interaction {
   readonly line: RawConnection;
   readonly tty: boolean;
-  /** Whether what is typed goes to the container. */
+  /** True if stdin is forwarded to the container. */
   readonly input: boolean;
   readonly output: boolean;
   readonly detachKeys: string;
 }
 
-/** Carries a program's streams until its output ends (`ended`) or the detach keys are typed. */
+/**
+ * Connects the CLI's streams to a program in a container, until its output ends (`ended`) or the user types the detach
+ * keys.
+ */
 export async function interact(cli: Cli, interaction: Interaction): Promise<'ended' | 'detached'> {
   const { line, tty, input, output } = interaction;
   const { stdin, stdout, stderr } = cli.process;
@@ -48,19 +51,19 @@ async function type(cli: Cli, { line, tty, detachKeys }: Interaction): Promise<'
   return undefined;
 }
 
-/** Keeps a terminal in a container as large as the one outside, until the returned function is called. */
+/** Keeps a container's terminal the same size as the user's, until the returned function is called. */
 export function followSize(cli: Cli, api: Api, path: string): () => void {
   const { stdout } = cli.process;
   const resize = () => {
     const size = stdout.size;
-    // The program may be over already.
+    // Errors are ignored, because the program may have exited already.
     if (size) void api.post(`${path}/resize`, { query: { h: size.rows, w: size.columns } }).catch(() => {});
   };
   resize();
   return stdout.onResize(resize);
 }
 
-/** The detach keys that were given, or those of the settings. */
+/** Returns the detach keys from the flag, or else from the CLI's settings. */
 export async function detachKeysOf(cli: Cli, given: string): Promise<string> {
   return given || ((await cli.settings()).detachKeys ?? '');
 }

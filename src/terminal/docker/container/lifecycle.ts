@@ -23,7 +23,10 @@ import { restartPolicy } from './request';
 
 const pathOf = (name: string) => `/containers/${part(nonEmpty('container', name))}`;
 
-/** A command that asks the same of several containers at once, and tells their names in order. */
+/**
+ * Returns a handler that sends the same action to several containers in parallel, and prints their names in the order
+ * given.
+ */
 function toEach(action: string, query: (flags: FlagValues) => Query = () => ({})): Handler {
   return async ({ cli, flags, operands }) => {
     const api = await cli.api();
@@ -31,7 +34,7 @@ function toEach(action: string, query: (flags: FlagValues) => Query = () => ({})
       operands.map((name) => {
         const ask = async () => api.post(`${pathOf(name)}/${action}`, { query: query(flags) });
         const answer = ask();
-        // It is looked at in its turn.
+        // Avoids an unhandled rejection. The error is reported below, in operand order.
         answer.catch(() => {});
         return [name, answer] as const;
       }),
@@ -158,11 +161,11 @@ const inspect: Handler = async ({ cli, flags, operands }) => {
   return 0;
 };
 
-/** A container for `inspect`. */
+/** Fetches a container for `inspect`, both as raw JSON and as a typed value for templates. */
 export async function findContainer(api: Api, name: string, size: boolean) {
   const raw = await api.text(`${pathOf(name)}/json`, { size });
   const found = JSON.parse(raw);
-  // Engines since API 1.52 send it no more for containerd's store.
+  // A missing `GraphDriver` marks a newer engine: since API 1.52 it is omitted for containerd's image store.
   return { raw, value: typed(found, '*container.InspectResponse', !('GraphDriver' in found)) };
 }
 

@@ -70,7 +70,7 @@ export const ps: Handler = async ({ cli, flags }) => {
   return 0;
 };
 
-/** The format of `ps`; the raw one and the table tell sizes when they are known. */
+/** Returns the template for `docker ps`. With `size`, the raw and table formats also show sizes. */
 export function containerFormat(chosen: string, quiet: boolean, size: boolean): string {
   const isTable = chosen === '' || chosen === 'table';
   if (quiet && chosen !== 'raw') return '{{.ID}}';
@@ -129,7 +129,10 @@ function imageOf({ Image, ImageID }: ContainerSummary, truncate: boolean): strin
   }
 }
 
-/** Ports of a container: those that keep their number together, then those that change it. */
+/**
+ * Formats a container's PORTS column: first the ports that keep their number, merged into ranges, then those published
+ * on another number.
+ */
 function portsText(given: readonly PortSummary[]): string {
   const key = (port: PortSummary) => [port.PrivatePort, port.IP ?? '', port.PublicPort ?? 0, port.Type] as const;
   const ports = [...given].sort((one, other) => {

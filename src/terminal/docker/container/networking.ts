@@ -5,7 +5,9 @@ import type { NetworkOption } from '../flags/network';
 const isOwn = (name: string) => !/^(default|bridge|host|none|container:.*)$/.test(name);
 const macAddress = /^([\da-f]{2}([:-][\da-f]{2}){5}|[\da-f]{4}(\.[\da-f]{4}){2})$/i;
 
-/** Old flags that say something about the first network, with what they are called in the new form. */
+/**
+ * The older flags that apply to the first network, each with its field in `--network` and its name in error messages.
+ */
 const doubles = [
   ['network-alias', 'aliases', 'per-network alias'],
   ['ip', 'ipv4', 'per-network IPv4 address'],
@@ -14,7 +16,10 @@ const doubles = [
   ['link-local-ip', 'linkLocal', 'per-network link-local IP addresses'],
 ] as const;
 
-/** The networks of a new container, and its settings in each. Throws with Docker's text. */
+/**
+ * Returns a new container's network mode and its endpoint settings for each network. Throws with Docker's error
+ * message.
+ */
 export function networking(flags: FlagValues) {
   const given = [...flags.all<NetworkOption>('network'), ...flags.all<NetworkOption>('net')];
   const networks: readonly NetworkOption[] = given.length > 0 ? given : [{ target: 'default' }];
@@ -23,7 +28,7 @@ export function networking(flags: FlagValues) {
   for (const [place, network] of networks.entries()) {
     const settings = endpoint(place === 0 ? withOldFlags(network, flags) : network, place === 0 ? flags : undefined);
     if (endpoints[network.target]) throw new Error(`network ${goQuote(network.target)} is specified multiple times`);
-    // One network without settings is left to the engine.
+    // A single network without settings needs no endpoint entry: the engine adds it.
     const plain = Object.keys(settings).length === 0;
     if (given.length !== 1 || !plain) endpoints[network.target] = settings;
   }

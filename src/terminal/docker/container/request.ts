@@ -16,7 +16,7 @@ import { devices } from './devices';
 import { networking } from './networking';
 import { securityOptions } from './security';
 
-/** The body of `POST /containers/create`, with what the command itself looks at. */
+/** The body of `POST /containers/create`. Only the fields that the CLI itself reads are typed. */
 export interface ContainerRequest {
   readonly Image: string;
   readonly Tty: boolean;
@@ -32,7 +32,7 @@ export interface ContainerRequest {
   readonly [other: string]: unknown;
 }
 
-/** What `docker run` and `docker create` ask for. Throws an Error with Docker's text. */
+/** Builds the request body for `docker run` and `docker create`. Throws with Docker's error message. */
 export async function containerRequest(
   cli: Cli,
   flags: FlagValues,
@@ -126,7 +126,7 @@ export async function containerRequest(
 
 const orNull = <T>(list: readonly T[]) => (list.length > 0 ? list : null);
 
-/** Rows and columns of the terminal. */
+/** Returns the terminal's rows and columns, or zeros without a terminal. */
 export function consoleSize(cli: Cli): readonly [number, number] {
   const size = cli.process.stdout.size;
   return [size?.rows ?? 0, size?.columns ?? 0];
@@ -150,7 +150,7 @@ function mounted(cli: Cli, specs: readonly string[]) {
   return { binds, volumes: inKeyOrder(Object.entries(volumes)) };
 }
 
-/** Ports of the container with the places where each is published. */
+/** Maps each exposed container port to the host addresses and ports on which it is published. */
 function published(flags: FlagValues): Map<string, PortMapping[]> {
   const ports = new Map<string, PortMapping[]>();
   for (const given of flags.all('publish')) {
@@ -221,7 +221,7 @@ function healthConfig(flags: FlagValues) {
   };
 }
 
-/** Capabilities in the kernel's spelling, each once, sorted. */
+/** Normalizes capability names to the kernel's `CAP_` form, sorted and without duplicates. */
 function kernelCapabilities(names: readonly string[]): string[] {
   const normal = names.map((name) => {
     const upper = name.trim().toUpperCase();
@@ -230,7 +230,7 @@ function kernelCapabilities(names: readonly string[]): string[] {
   return [...new Set(normal)].sort();
 }
 
-/** Reads `--restart on-failure:3`. Throws with Docker's text. */
+/** Parses a `--restart` value such as `on-failure:3`. Throws with Docker's error message. */
 export function restartPolicy(text: string): { readonly Name: string; readonly MaximumRetryCount: number } {
   const [name, count] = cut(text, ':');
   if (count !== undefined && name === '') {

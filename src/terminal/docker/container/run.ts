@@ -13,7 +13,7 @@ import { consoleSize } from './request';
 
 const pathOf = (id: string) => `/containers/${part(nonEmpty('container', id))}`;
 
-/** Refuses a terminal in the container without one outside. */
+/** Throws if an interactive TTY is requested for the container but stdin isn't a terminal. */
 function checkTerminal(cli: Cli, input: boolean, tty: boolean): void {
   if (!input || !tty || cli.process.stdin.isTerminal) return;
   if (cli.process.clock.timeout !== undefined)
@@ -21,7 +21,9 @@ function checkTerminal(cli: Cli, input: boolean, tty: boolean): void {
   throw new CliError('the input device is not a TTY');
 }
 
-/** Waits for a container in the background; resolves when the engine has begun to watch it. */
+/**
+ * Starts waiting for a container's exit code in the background. Resolves once the engine has accepted the wait request.
+ */
 async function statusOf(api: Api, id: string, removed: boolean): Promise<{ readonly status: Promise<number> }> {
   const query = { condition: removed ? 'removed' : 'next-exit' };
   const chunks = await api.stream('POST', `${pathOf(id)}/wait`, { query });
@@ -30,12 +32,12 @@ async function statusOf(api: Api, id: string, removed: boolean): Promise<{ reado
     return 125;
   };
   const status = read();
-  // A command that does not wait to the end does not hear of it.
+  // Avoids an unhandled rejection if the command ends without awaiting the exit code.
   status.catch(() => {});
   return { status };
 }
 
-/** Sends Ctrl-C and other signals to a container instead of ending, until the returned function is called. */
+/** Forwards Ctrl-C and other signals to a container instead of exiting, until the returned function is called. */
 function passSignals(cli: Cli, api: Api, id: string): () => void {
   const { signal } = cli.process;
   const send = (name: string) => void api.post(`${pathOf(id)}/kill`, { query: { signal: name } }).catch(() => {});
@@ -48,7 +50,7 @@ function passSignals(cli: Cli, api: Api, id: string): () => void {
   };
 }
 
-/** Exit statuses that `docker run` has for a program that cannot be started. */
+/** Adds `docker run`'s exit code to an error: 127 if the program is missing, 126 if it can't be executed, else 125. */
 function asRunError(error: unknown): unknown {
   if (!(error instanceof CliError)) return error;
   const { message } = error;
@@ -172,7 +174,10 @@ export const attach: Handler = async ({ cli, flags, operands }) => {
   }
 };
 
-/** A change of size makes a shell print its prompt again. */
+/**
+ * Briefly changes the container's terminal size, so that a shell prints its prompt again. Then tracks the user's
+ * terminal size.
+ */
 async function redraw(cli: Cli, api: Api, name: string): Promise<() => void> {
   const [rows, columns] = consoleSize(cli);
   await api.post(`${pathOf(name)}/resize`, { query: { h: rows + 1, w: columns + 1 } }).catch(() => {});

@@ -3,7 +3,10 @@ import { goQuote } from '../../../formats/template/literals';
 import type { Cli } from '../cli';
 import { cut } from '../flags/lists';
 
-/** `--security-opt` as the engine takes it: profiles are sent with their text. Throws with Docker's text. */
+/**
+ * Converts `--security-opt` values for the engine, replacing a seccomp profile's path with its contents. Throws with
+ * Docker's error message.
+ */
 export async function securityOptions(cli: Cli, given: readonly string[]) {
   const options: string[] = [];
   for (const option of given) options.push(await read(cli, option));

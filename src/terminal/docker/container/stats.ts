@@ -25,12 +25,15 @@ const listing: Listing = {
   table: '{{.ID}}\t{{.Name}}\t{{.CPUPerc}}\t{{.MemUsage}}\t{{.MemPerc}}\t{{.NetIO}}\t{{.BlockIO}}\t{{.PIDs}}',
 };
 
-/** How often the list is printed, in milliseconds. */
+/** The interval between redraws of the `docker stats` table, in milliseconds. */
 const pause = 500;
-/** A real engine takes a sample in this time. A script waits for two of them, which sets the pace of its loop. */
+/**
+ * The time that a real engine needs for one sample, in milliseconds. In a script, `--no-stream` waits for two, which
+ * paces polling loops.
+ */
 const sampleTime = 1_000;
 
-/** One measurement, as `GET /containers/{id}/stats` sends it. */
+/** One sample of a container's resource usage, from `GET /containers/{id}/stats`. */
 interface Measured {
   readonly name?: string;
   readonly id?: string;
@@ -61,7 +64,7 @@ function cpuPercent({ cpu_stats: now = {}, precpu_stats: before = {} }: Measured
   return all > 0 && used > 0 ? (used / all) * count * 100 : 0;
 }
 
-/** What is used without what the system could take back. */
+/** Returns the memory usage, excluding the inactive file cache that the kernel can reclaim. */
 function memoryOf({ memory_stats: memory = {} }: Measured): number {
   const usage = memory.usage ?? 0;
   const free = memory.stats?.total_inactive_file ?? memory.stats?.inactive_file ?? 0;
@@ -94,7 +97,7 @@ function row(container: string, measured: Measured | undefined, truncate: boolea
   };
 }
 
-/** Containers with their last measurements. */
+/** Tracks the latest stats sample of each container. */
 class Gauges {
   readonly last = new Map<string, Measured | undefined>();
 
@@ -103,7 +106,10 @@ class Gauges {
     private readonly live: boolean,
   ) {}
 
-  /** Resolves with the first measurement; others follow on their own. Throws when there is none. */
+  /**
+   * Starts tracking a container, and resolves with its first sample. Later samples arrive in the background. Throws if
+   * the request fails.
+   */
   async add(container: string): Promise<void> {
     if (this.last.has(container)) return;
     this.last.set(container, undefined);
@@ -122,12 +128,15 @@ class Gauges {
         this.last.set(container, next.value);
       }
     } catch {
-      // The connection is gone: the last measurement stays, as with the real command.
+      // The connection was lost. The last sample stays on screen, as in the real CLI.
     }
   }
 }
 
-/** Containers that start are added, those that end are taken away. */
+/**
+ * Watches events to add containers to the stats table when they start and, unless `all` is set, remove them when they
+ * exit.
+ */
 async function followAll(api: Api, gauges: Gauges, all: boolean): Promise<void> {
   const query = { filters: { type: ['container'] } };
   const events = jsonLines<{ readonly Action: string; readonly Actor: { readonly ID: string } }>(
@@ -150,7 +159,8 @@ export const stats: Handler = async ({ cli, flags, operands }) => {
   const all = flags.is('all');
   const { signal, clock } = cli.process;
   const isPaced = !live && clock.timeout !== undefined;
-  // A simulated engine answers at once for the last second, which must be one of this command.
+  // A simulated engine immediately returns the past second's stats, so wait first for that second to fall within this
+  // command.
   if (isPaced) await clock.sleep(sampleTime, signal);
   if (signal.aborted) return stoppedBy(signal);
   if (operands.length === 0) {
@@ -186,7 +196,10 @@ function listed(cli: Cli, format: string, gauges: Gauges, truncate: boolean): st
   return text.join('');
 }
 
-/** From the top of the screen, as it is and then each line cleared to its end, and what is below cleared as well. */
+/**
+ * Returns the output that redraws the screen: from the top, the text as is, then again with each line cleared to its
+ * end, then a clear of everything below.
+ */
 function redrawn(text: string): string {
   const drawn = `\x1b[H${text}`;
   const cleared = drawn.split('\n').map((line) => `${line} \x1b[K\n`);

@@ -91,7 +91,8 @@ const use: Handler = async ({ cli, operands }) => {
     await readContext(cli, name);
   }
   const { env, isReal } = cli.process;
-  // The shell sets this variable, so the script would go on at the wrong engine, and the user's other terminals at the new one.
+  // The shell sets DOCKER_CONTEXT itself, so the script would stay on the old engine while the user's other terminals
+  // switched to the new one.
   if (isReal && env.DOCKER_CONTEXT === 'default' && name !== 'default')
     throw new CliError(
       `This shell stays with the engine of --host: use --context ${name}, or unset DOCKER_CONTEXT first`,
@@ -106,7 +107,10 @@ const use: Handler = async ({ cli, operands }) => {
   return 0;
 };
 
-/** Keeps the choice in the terminal, or in the settings, whose other parts stay as they are. */
+/**
+ * Stores the current context in the terminal if it keeps its own, or else in the settings file, leaving the other
+ * settings unchanged.
+ */
 async function setCurrent(cli: Cli, name: string): Promise<void> {
   const chosen = chosenContext(cli);
   if (chosen) {
@@ -151,7 +155,7 @@ function described(flags: FlagValues, before: ContextMeta['Metadata']): ContextM
   return description === '' ? before : { ...before, Description: description };
 }
 
-/** What `--docker host=...,ca=...` says. Throws with Docker's text. */
+/** Parses `--docker host=...,ca=...` into an endpoint and its certificates. Throws with Docker's error message. */
 async function endpointOf(cli: Cli, flags: FlagValues) {
   const options = new Map(flags.all('docker').map((pair) => [cut(pair, '=')[0], cut(pair, '=')[1] ?? '']));
   const fail = (why: string) => new CliError(`unable to create docker endpoint config: ${why}`);

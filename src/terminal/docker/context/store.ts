@@ -7,14 +7,17 @@ import type { Cli } from '../cli';
 import { CliError } from '../errors';
 import { defaultHost, fileError, inFolder } from '../paths';
 
-/** A context as the docker command keeps it in `contexts/meta/<hash of its name>/meta.json`. */
+/** A context as the docker CLI stores it in `contexts/meta/<hash of its name>/meta.json`. */
 export interface ContextMeta {
   readonly Name: string;
   readonly Metadata: Readonly<Record<string, unknown>>;
   readonly Endpoints: { readonly docker?: { readonly Host?: string; readonly SkipTLSVerify?: boolean } };
 }
 
-/** The name of the context that counts: the one that was asked for, or that of the environment or the settings. */
+/**
+ * Returns the name of the active context, taken from the flags, the environment, the terminal's choice or the settings,
+ * in that order.
+ */
 export async function currentContext(cli: Cli): Promise<string> {
   const { env } = cli.process;
   if (cli.globals.text('context')) return cli.globals.text('context');
@@ -22,23 +25,23 @@ export async function currentContext(cli: Cli): Promise<string> {
   return env.DOCKER_CONTEXT || chosenContext(cli)?.name || (await cli.settings()).currentContext || 'default';
 }
 
-/** The terminal's own choice, unless the command has other settings. */
+/** Returns the context chosen in this terminal, or undefined if the command uses a different settings folder. */
 export function chosenContext({ process, configFolder }: Cli): ChosenContext | undefined {
   return process.chosenContext?.folder === configFolder ? process.chosenContext : undefined;
 }
 
-/** The folder of a context, with its description or its certificates. */
+/** Returns the folder that holds a context's metadata or its certificates. */
 export function contextFolder(cli: Cli, kind: 'meta' | 'tls', name: string): string {
   return inFolder(cli.configFolder, 'contexts', kind, sha256(name));
 }
 
-/** The context that stands for flags and environment. */
+/** Returns the `default` context, whose host comes from `-H` or DOCKER_HOST. */
 function defaultContext(cli: Cli): ContextMeta {
   const Host = cli.globals.text('host') || cli.process.env.DOCKER_HOST || defaultHost;
   return { Name: 'default', Metadata: {}, Endpoints: { docker: { Host, SkipTLSVerify: false } } };
 }
 
-/** A context by its name. Throws with Docker's text when there is none. */
+/** Reads a context by name. Throws with Docker's error message if it doesn't exist. */
 export async function readContext(cli: Cli, name: string): Promise<ContextMeta> {
   if (name === 'default') return defaultContext(cli);
   const path = inFolder(contextFolder(cli, 'meta', name), 'meta.json');
@@ -56,7 +59,7 @@ export async function readContext(cli: Cli, name: string): Promise<ContextMeta> 
   }
 }
 
-/** All contexts but the default one, by their names. */
+/** Returns all stored contexts and the default one, sorted by name. */
 export async function listContexts(cli: Cli): Promise<ContextMeta[]> {
   const folder = inFolder(cli.configFolder, 'contexts', 'meta');
   const ids = await cli.process.files.list(folder).catch(() => []);
@@ -74,7 +77,7 @@ export async function writeContext(cli: Cli, meta: ContextMeta): Promise<void> {
   await cli.process.files.write(inFolder(folder, 'meta.json'), JSON.stringify(meta));
 }
 
-/** Names and contents of the certificates of a context's engine. */
+/** Returns the contents of a context's TLS certificates, by file name. */
 export async function readCertificates(cli: Cli, name: string): Promise<ReadonlyMap<string, Uint8Array>> {
   if (name === 'default') return new Map();
   const folder = inFolder(contextFolder(cli, 'tls', name), 'docker');
@@ -84,7 +87,7 @@ export async function readCertificates(cli: Cli, name: string): Promise<Readonly
   return found;
 }
 
-/** Puts certificates in the place of those that were. */
+/** Replaces all of a context's TLS certificates. */
 export async function writeCertificates(cli: Cli, name: string, files: ReadonlyMap<string, Uint8Array>): Promise<void> {
   const folder = contextFolder(cli, 'tls', name);
   if (await cli.process.files.kind(folder)) await cli.process.files.remove(folder);

@@ -1,13 +1,13 @@
-/** What was given on a command line, by the names of flags without their dashes. */
+/** The parsed flag values of a command line, by flag name without the dashes. */
 export class FlagValues {
   readonly #given = new Map<string, unknown[]>();
 
-  /** Keeps more values of a flag; the last one counts where there can be but one. */
+  /** Appends values to a flag. For a single-valued flag, the last value wins. */
   add(name: string, values: readonly unknown[]): void {
     this.#given.set(name, [...(this.#given.get(name) ?? []), ...values]);
   }
 
-  /** The names of all flags that were given. */
+  /** Returns the names of all flags that were given. */
   names(): string[] {
     return [...this.#given.keys()];
   }
@@ -20,7 +20,7 @@ export class FlagValues {
     return names.some((name) => this.changed(name));
   }
 
-  /** The last value; undefined when there was none. */
+  /** Returns the flag's last value, or undefined if the flag wasn't given. */
   last<T>(name: string): T | undefined {
     return this.#given.get(name)?.at(-1) as T | undefined;
   }
@@ -41,7 +41,7 @@ export class FlagValues {
     return (this.#given.get(name) ?? []) as T[];
   }
 
-  /** `--filter` as the engine takes it (API-11). */
+  /** Returns the `--filter` values in the engine's format (API-11). */
   filters(): Record<string, string[]> {
     const filters: Record<string, string[]> = {};
     for (const [name, value] of this.all<readonly [string, string]>('filter')) {

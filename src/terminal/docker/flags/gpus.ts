@@ -3,7 +3,7 @@ import { parseGoInt } from '../../../formats/go-numbers';
 import { unreadable } from '../../../formats/template/literals';
 import { cut } from './lists';
 
-/** `HostConfig.DeviceRequests` of a container. */
+/** An entry of a container's `HostConfig.DeviceRequests`. */
 export interface DeviceRequest {
   readonly Driver: string;
   readonly Count: number;
@@ -12,7 +12,7 @@ export interface DeviceRequest {
   readonly Options: Readonly<Record<string, string>>;
 }
 
-/** Reads `--gpus all` and `--gpus device=0,driver=nvidia`. Throws with Docker's text. */
+/** Parses a `--gpus` value such as `all` or `device=0,driver=nvidia`. Throws with Docker's error message. */
 export function parseGpuRequest(text: string): DeviceRequest {
   const seen = new Set<string>();
   let request: DeviceRequest = { Driver: '', Count: 0, DeviceIDs: null, Capabilities: [['gpu']], Options: {} };

@@ -5,10 +5,10 @@ import { parseSize } from '../../../formats/size';
 import { goQuote } from '../../../formats/template/literals';
 import { formatAddress, parseAddress } from '../../../simulation/network/ipam/prefix';
 
-/** Checks one value of a list and gives it as it is kept. Throws with Docker's text. */
+/** Validates one value of a list flag and returns its normalized form. Throws with Docker's error message. */
 export type ListCheck = (value: string, env: Readonly<Record<string, string>>) => unknown;
 
-/** The part before the first separator, and the part after it; undefined without one. */
+/** Splits a string at the first separator. The second part is undefined if there is no separator. */
 export function cut(text: string, separator: string): readonly [string, string | undefined] {
   const at = text.indexOf(separator);
   return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + separator.length)];
@@ -36,7 +36,7 @@ function label(value: string): string {
   return value;
 }
 
-/** A name alone takes its value from the environment. */
+/** Validates a `NAME=value` variable. A bare name takes its value from the environment. */
 const variable: ListCheck = (value, env) => {
   const [name, given] = cut(value, '=');
   if (name === '') throw new Error(`invalid environment variable: ${value}`);
@@ -144,7 +144,10 @@ const checks: Readonly<Record<string, ListCheck>> = {
   'build-arg': variable,
 };
 
-/** How values of a list are checked. `--x-add` of an update is checked as `--x`, and `--x-rm` is not. */
+/**
+ * Returns the validator for a list flag's values. An update's `--x-add` is validated like `--x`, and `--x-rm` isn't
+ * validated.
+ */
 export function listCheck(command: string, flag: string): ListCheck | undefined {
   if (command === '') return undefined;
   if (flag === 'log-opt' && command.startsWith('service')) return variable;

@@ -24,7 +24,7 @@ interface Growing {
   TmpfsOptions?: Options<'TmpfsOptions'>;
 }
 
-/** Reads `--mount type=volume,source=data,target=/data`. Throws with Docker's text. */
+/** Parses a `--mount` value such as `type=volume,source=data,target=/data`. Throws with Docker's error message. */
 export function parseMount(text: string, cwd: string): Mount {
   const mount: Growing = { Type: 'volume' };
   for (const field of csvFields(text)) setField(mount, field, cwd);
@@ -33,7 +33,7 @@ export function parseMount(text: string, cwd: string): Mount {
   return (VolumeOptions ? { ...rest, VolumeOptions: inOrder(VolumeOptions) } : rest) as Mount;
 }
 
-/** Options as Go writes them: in the order of their struct, whatever the order in which they were given. */
+/** Orders volume options as Go serializes them: by struct field, regardless of the order on the command line. */
 function inOrder({ NoCopy, Labels, Subpath, DriverConfig }: NonNullable<Growing['VolumeOptions']>) {
   return {
     ...(NoCopy && { NoCopy }),

@@ -3,7 +3,7 @@ import { parseGoInt } from '../../../formats/go-numbers';
 import { unreadable } from '../../../formats/template/literals';
 import { cut } from './lists';
 
-/** What `--network` says: a name, or a name with settings. */
+/** A parsed `--network` value: a network's name, with optional endpoint settings. */
 export interface NetworkOption {
   readonly target: string;
   readonly aliases?: readonly string[];
@@ -15,7 +15,7 @@ export interface NetworkOption {
   readonly gatewayPriority?: number;
 }
 
-/** Reads `--network web` and `--network name=web,alias=db`. Throws with Docker's text. */
+/** Parses a `--network` value such as `web` or `name=web,alias=db`. Throws with Docker's error message. */
 export function parseNetwork(text: string): NetworkOption {
   if (!/\w+=\w+/.test(text)) return { target: text };
   let target = '';

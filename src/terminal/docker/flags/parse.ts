@@ -5,26 +5,26 @@ import type { FlagPlace } from './values';
 import { readValues } from './values';
 
 export interface ParseOptions {
-  /** The path of the command that the flags are of. */
+  /** The path of the command whose flags are parsed. */
   readonly command: string;
   readonly flags: readonly Flag[];
-  /** Flags end at the first operand. */
+  /** True if flag parsing stops at the first operand. */
   readonly verbatim: boolean;
   readonly place: FlagPlace;
-  /** Is told of flags that will go. */
+  /** Called with the warning for each deprecated flag that is used. */
   warn(message: string): void;
 }
 
 export interface Parsed {
   readonly values: FlagValues;
   readonly operands: string[];
-  /** How many operands stood before `--`; undefined without it. */
+  /** The number of operands before `--`. Undefined if there is no `--`. */
   readonly beforeDashes: number | undefined;
 }
 
 const help: Flag = { name: 'help', usage: 'Print usage', hidden: true, needs: {} };
 
-/** Takes a command line apart as pflag does. Throws with its texts; `--help` is a flag of every command. */
+/** Parses a command line as Go's pflag does, and throws with pflag's messages. Every command accepts `--help`. */
 export async function parseArguments(args: readonly string[], options: ParseOptions): Promise<Parsed> {
   const values = new FlagValues();
   const operands: string[] = [];
@@ -61,7 +61,7 @@ export async function parseArguments(args: readonly string[], options: ParseOpti
       const letter = letters[0]!;
       const flag = find((one) => one.short === letter) ?? (letter === 'h' ? help : undefined);
       if (!flag) {
-        // Go shows the first byte of a letter such as the dash of a text processor.
+        // Go prints only the first byte of a multi-byte character, such as a word processor's dash.
         const shown = String.fromCharCode(new TextEncoder().encode(letters)[0]!);
         throw new Error(`unknown shorthand flag: '${shown}' in -${letters}`);
       }

@@ -3,13 +3,16 @@ import { csvFields } from '../../../formats/csv';
 import { parseGoUint } from '../../../formats/go-numbers';
 import { cut } from './lists';
 
-/** A secret or config by its name, with the file that it becomes. */
+/** A reference to a secret or config by name, with the file that it is mounted as. */
 export interface FileReference {
   readonly name: string;
   readonly file: FileTarget;
 }
 
-/** Reads `--secret site.key` and `--config source=site,target=/etc/site,mode=0400`. Throws with Docker's text. */
+/**
+ * Parses a `--secret` or `--config` value such as `site.key` or `source=site,target=/etc/site,mode=0400`. Throws with
+ * Docker's error message.
+ */
 export function parseReference(kind: 'secret' | 'config', text: string): FileReference {
   const fields = csvFields(text);
   let name = '';

@@ -3,7 +3,10 @@ import { parseGoInt } from '../../../formats/go-numbers';
 import { cut } from './lists';
 import type { FlagPlace } from './values';
 
-/** An address to listen on as `host:port`, with 0.0.0.0:2377 for what is missing. Throws with Docker's text. */
+/**
+ * Normalizes a listen address to `host:port`, filling in missing parts from 0.0.0.0:2377. Throws with Docker's error
+ * message.
+ */
 export function parseListenAddress(text: string): string {
   const address = text.replace(/^tcp:\/\//, '');
   if (address === '') return '0.0.0.0:2377';
@@ -22,7 +25,7 @@ export interface ExternalAuthority {
   readonly CACert: string;
 }
 
-/** Reads `--external-ca protocol=cfssl,url=https://...`. Throws with Docker's text. */
+/** Parses an `--external-ca` value such as `protocol=cfssl,url=https://...`. Throws with Docker's error message. */
 export async function parseExternalAuthority(text: string, place: FlagPlace): Promise<ExternalAuthority> {
   const options: Record<string, string> = {};
   let protocol: string | undefined;
@@ -48,7 +51,7 @@ export async function parseExternalAuthority(text: string, place: FlagPlace): Pr
   return { Protocol: protocol, URL: url, Options: options, CACert: certificate };
 }
 
-/** The text of a file in PEM format. Throws with Docker's text. */
+/** Reads a PEM file. Throws with Docker's error message if the file isn't in PEM format. */
 export async function readPem(path: string, place: FlagPlace): Promise<string> {
   const text = await place.readText(path);
   if (!isPem(text)) throw new Error('file contents must be in PEM format');
@@ -67,7 +70,7 @@ export interface Ulimit {
 
 const limits = /^(core|cpu|data|fsize|locks|memlock|msgqueue|nice|nofile|nproc|rss|rtprio|rttime|sigpending|stack)$/;
 
-/** Reads `nofile=1024:2048`. Throws with Docker's text. */
+/** Parses a `--ulimit` value such as `nofile=1024:2048`. Throws with Docker's error message. */
 export function parseUlimit(text: string): Ulimit {
   const [name, value] = cut(text, '=');
   if (value === undefined) throw new Error(`invalid ulimit argument: ${text}`);

@@ -13,15 +13,17 @@ import { parseNetwork } from './network';
 import { parseReference } from './references';
 import { parseExternalAuthority, parseListenAddress, parseUlimit, readPem } from './swarm-values';
 
-/** What the values of some flags depend on. */
+/** The environment, working directory and file access needed to parse some flag values. */
 export interface FlagPlace {
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
-  /** Text of a file. */
+  /** Reads a text file. */
   readText(path: string): Promise<string>;
 }
 
-/** One value or several from one text. Throws with Docker's text. */
+/**
+ * Parses a flag's argument into one or more values, according to the flag's type. Throws with Docker's error message.
+ */
 export async function readValues(command: string, flag: Flag, text: string, place: FlagPlace): Promise<unknown[]> {
   switch (flag.type) {
     case undefined:

@@ -5,7 +5,7 @@ import { pruneFilters } from '../prune';
 
 interface PruneOptions {
   readonly all: boolean;
-  /** Bytes that may stay. */
+  /** The number of bytes of build cache to keep. */
   readonly keep?: number;
 }
 
@@ -21,7 +21,7 @@ export async function pruneCache(cli: Cli, filters: Record<string, string[]>, { 
   };
 }
 
-/** `docker builder prune`, with the title of its last line. */
+/** Returns a handler for `docker builder prune`. `title` is printed before the reclaimed size on the last line. */
 export const pruneWith =
   (title: string): Handler =>
   async ({ cli, flags }) => {

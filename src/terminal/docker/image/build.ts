@@ -18,10 +18,10 @@ import { mapOf } from '../service/parts';
 import { proxyVariables } from '../settings';
 import { allAuths } from '../system/registry';
 
-/** What is sent to be built, and where in it the instructions are. */
+/** The build context to send to the engine, and the Dockerfile's path within it. */
 interface BuildContext {
   readonly archive?: Uint8Array;
-  /** An address that the engine gets by itself. */
+  /** The URL of a build context that the engine fetches itself. */
   readonly remote?: string;
   readonly dockerfile: string;
 }
@@ -29,15 +29,15 @@ interface BuildContext {
 /** A build that is ready to be sent. */
 export interface PreparedBuild extends BuildContext {
   /**
-   * Sends it, and gives what the engine answers meanwhile: all of its lines, or the ID alone. Version 1 of the builder is the
-   * classic one, 2 leaves out what isn't needed. A `body` takes the place of the archive.
+   * Sends the build and streams the engine's response: all lines, or only the image ID if `quiet`. `version` 1 is the
+   * classic builder, and 2 skips what the target doesn't need. `body` replaces the archive.
    */
   send(quiet: boolean, version?: 1 | 2, body?: Uint8Array): Promise<AsyncIterable<Uint8Array>>;
 }
 
 /**
- * Reads what a build needs, as its command line says. BuildKit has its own tags and platform, and with it a Dockerfile may have its
- * own list of files to leave out.
+ * Reads the build context and options from the command line. `ofBuildKit` overrides the tags and platform, and allows a
+ * `.dockerignore` file specific to the Dockerfile.
  */
 export async function prepareBuild(
   cli: Cli,
@@ -73,7 +73,7 @@ export async function prepareBuild(
 const build: Handler = async ({ cli, flags, operands: [source = ''] }) => {
   const { files, cwd } = cli.process;
   const idFile = flags.text('iidfile') && resolvePath(cwd, flags.text('iidfile'));
-  // A failed build doesn't leave the ID of an earlier one.
+  // Removes the ID file first, so that a failed build doesn't leave an earlier build's ID.
   if (idFile && (await files.kind(idFile)) === 'file') await files.remove(idFile);
   const { archive, send } = await prepareBuild(cli, flags, source);
   const quiet = flags.is('quiet');
@@ -115,7 +115,7 @@ async function contextOf(cli: Cli, source: string, file: string, isBuildKit: boo
   return contextFromFolder(cli, folder, file, isBuildKit, fail);
 }
 
-/** Input is an archive with everything, or the instructions alone. */
+/** Builds the context from stdin, which is either a tar archive of the whole context or just a Dockerfile. */
 function contextFromInput(input: Uint8Array, file: string): BuildContext {
   const isTar = new TextDecoder('latin1').decode(input.subarray(257, 262)) === 'ustar';
   const start = String.fromCharCode(...input.subarray(0, 3));
@@ -160,11 +160,11 @@ async function contextFromFolder(
     }
   }
   const ignored = await files.read(list).catch(async (error) => {
-    // Without the list, the image would get the files that it keeps out.
+    // An unreadable `.dockerignore` is an error: without it, excluded files would end up in the image.
     if ((await files.kind(list)) === 'file') throw new CliError(`open ${list}: ${fileError(error)}`);
     return new Uint8Array();
   });
-  // The engine needs both, and leaves them out itself.
+  // The Dockerfile and its ignore file are always sent. The engine needs both, and excludes them from the image itself.
   const needed = new Set([
     dockerfile,
     list === inFolder(folder, '.dockerignore') ? '.dockerignore' : `${dockerfile}.dockerignore`,
@@ -187,7 +187,7 @@ async function contextFromFolder(
     return entries;
   };
   const patterns = new TextDecoder().decode(ignored);
-  // BuildKit takes only the files that the Dockerfile names, so the others can't be too large for it.
+  // BuildKit reads only the files that the Dockerfile names, so if the context is too large, retry with just those.
   const entries = await gather(patterns).catch(async (error) => {
     if (!isBuildKit || cli.process.isReal !== false) throw error;
     const data = extra[0]?.data ?? (await files.read(inFolder(folder, dockerfile)));
@@ -195,7 +195,7 @@ async function contextFromFolder(
     if (!named) throw error;
     return gather(['*', ...named.map((name) => `!${name}`), patterns].join('\n'));
   });
-  // The engine keeps a Dockerfile from elsewhere out of the image only where the list names it.
+  // The engine keeps a Dockerfile from outside the context out of the image only if `.dockerignore` lists it.
   if (extra[0] && cli.process.isReal) {
     const before = (await files.kind(list)) ? patterns : '.dockerignore';
     const data = new TextEncoder().encode(`${before}\n${dockerfile}\n`);
@@ -204,14 +204,20 @@ async function contextFromFolder(
   return { archive: writeTar([...entries, ...extra]), dockerfile };
 }
 
-/** The files and folders at the top of its context that a Dockerfile may use; undefined where that may be any. */
+/**
+ * Returns the top-level files and folders of the build context that a Dockerfile refers to, or undefined if it could
+ * use any.
+ */
 function namedFiles(text: string): readonly string[] | undefined {
   const sources = readDockerfile(text).flatMap(writtenSources);
   const names = sources.map((source) => source.replace(/^"|"$/g, '').replace(/^(?:\.?\/)+|\/.*/g, ''));
   return names.some((name) => /^\.*$|[$'"\\]/.test(name)) ? undefined : names;
 }
 
-/** The entries of a context. Links stay links, except the `needed` files of the builder. */
+/**
+ * Yields the tar entries of a build context. Symbolic links stay links, except for the `needed` files, which the
+ * builder must read.
+ */
 async function* entriesIn(
   cli: Cli,
   folder: string,
@@ -230,7 +236,7 @@ async function* entriesIn(
     if (target !== undefined) {
       if (!leftOut) yield { name, kind: 'link', mode: 0o777, time, data: new Uint8Array(), target };
     } else if (kind === 'directory') {
-      // Something in a folder that is left out may be wanted all the same.
+      // An ignored folder may still contain files that must be sent.
       if (!leftOut) yield { name, kind: 'folder', mode: 0o755, time, data: new Uint8Array() };
       if (!leftOut || isNeeded || ignore.mayKeepIn(name)) yield* entriesIn(cli, place, name, ignore, needed);
     } else if (kind === 'file' && !leftOut) {
@@ -240,7 +246,10 @@ async function* entriesIn(
   }
 }
 
-/** Arguments of the build, with the proxies that the settings name; a name alone takes its value from the environment. */
+/**
+ * Returns the `--build-arg` values plus the proxy variables from the settings. A bare name takes its value from the
+ * environment.
+ */
 async function buildArguments(cli: Cli, flags: FlagValues, host: string) {
   const { env } = cli.process;
   const given = flags.all<string>('build-arg');
@@ -251,7 +260,7 @@ async function buildArguments(cli: Cli, flags: FlagValues, host: string) {
   });
 }
 
-/** The flags as the engine takes them (`POST /build`). */
+/** Converts the build flags to the query parameters of `POST /build`. */
 function queryOf(flags: FlagValues, args: readonly [string, string | null][]) {
   const number = (name: string) => flags.number(name) || undefined;
   const json = (value: object) => (Object.keys(value).length > 0 ? JSON.stringify(value) : undefined);

@@ -9,13 +9,13 @@ ${indent}https://docs.docker.com/go/buildx/`;
 
 const legacy = 'DEPRECATED: The legacy builder is deprecated and will be removed in a future release.\n';
 
-/** Whether a command line builds something, which the real command leaves to another program of its own. */
+/** Returns true for the build commands that the real CLI forwards to the buildx plugin. */
 function builds(args: readonly string[]): boolean {
   const [first = '', second] = args;
   return ['bake', 'build', 'builder'].includes(first) || (first === 'image' && second === 'build');
 }
 
-/** Whether DOCKER_BUILDKIT turns BuildKit on or off; undefined when it isn't set. */
+/** Returns DOCKER_BUILDKIT as a boolean, or undefined if it isn't set. */
 function isEnabled(cli: Cli): boolean | undefined {
   const wanted = cli.process.env.DOCKER_BUILDKIT ?? '';
   try {
@@ -25,18 +25,22 @@ function isEnabled(cli: Cli): boolean | undefined {
   }
 }
 
-/** The arguments of buildx for a command line that builds something; undefined when the classic builder is wanted. */
+/**
+ * Converts a build command line to buildx arguments. Returns undefined for other commands, or if the classic builder is
+ * requested.
+ */
 export async function builderArguments(cli: Cli, args: readonly string[]): Promise<readonly string[] | undefined> {
   const enabled = isEnabled(cli);
   if (!builds(args) || (enabled === false && args[0] !== 'bake')) return undefined;
   const words = args[0] === 'image' || args[0] === 'builder' ? args.slice(1) : args;
   const [command = '', ...rest] = words;
   if (!['bake', 'build'].includes(command) || cli.process.env.BUILDX_BUILDER) return words;
-  // The engine builds, whatever `buildx use` chose. A later `--builder` counts more.
+  // `docker build` uses the engine's own builder, whatever `buildx use` chose. A later `--builder` flag overrides this
+  // one.
   return [command, `--builder=${await currentContext(cli)}`, ...rest];
 }
 
-/** Tells, as the real command does, that only the old way to build images is there. */
+/** Prints the real CLI's notice that only the legacy builder is available. Throws if the command requires buildx. */
 export async function tellAboutBuilder(cli: Cli, args: readonly string[]): Promise<void> {
   const enabled = isEnabled(cli);
   if (!builds(args)) return;

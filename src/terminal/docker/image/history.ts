@@ -9,7 +9,7 @@ import { platformQuery } from './platform';
 
 interface Layer {
   readonly Id: string;
-  /** Seconds since the epoch. */
+  /** The layer's creation time, in seconds since the epoch. */
   readonly Created: number;
   readonly CreatedBy: string;
   readonly Size: number;
@@ -29,7 +29,7 @@ const listing = (created: string): Listing => ({
   table: `{{.ID}}\t{{.${created}}}\t{{.CreatedBy}}\t{{.Size}}\t{{.Comment}}`,
 });
 
-/** Times before 2000 tell nothing: images that are built to be the same each time have such. */
+/** The start of 2000, in seconds since the epoch. Earlier creation times are dummies from reproducible builds. */
 const oldest = 946_684_800;
 
 export const history: Handler = async ({ cli, flags, operands }) => {

@@ -42,7 +42,10 @@ export const withDigests: Listing = {
   raw: raw('digest: {{.Digest}}\n'),
 };
 
-/** Lists without a form of their own; a filter for untagged images keeps them in. */
+/**
+ * Returns true if `docker images` should print CLI 29's default table, because no flag or setting selects another
+ * format.
+ */
 async function isPlain(cli: Cli, flags: FlagValues): Promise<boolean> {
   const chosen = ['quiet', 'no-trunc', 'digests'].some((name) => flags.is(name)) || flags.text('format') !== '';
   return (await cli.isNewer()) && !chosen && (flags.is('tree') || !(await cli.settings()).imagesFormat);
@@ -93,12 +96,12 @@ export const images: Handler = async ({ cli, command, flags, operands: [wanted] 
 
 interface RowOptions {
   readonly truncate: boolean;
-  /** With `--digests`, a digest without tag has a row of its own. */
+  /** True with `--digests`, which gives each untagged digest its own row. */
   readonly digests: boolean;
   readonly everyDigest: boolean;
 }
 
-/** An image has a row for each of its tags, and for names without one. */
+/** Returns an image's rows: one for each tag, and one for each repository in which it has no tag. */
 function imageRows(cli: Cli, image: ImageSummary, options: RowOptions): readonly LabelledRow[] {
   const row = (...names: readonly [string, string, string]) => ({ row: imageRow(cli, image, names, options.truncate) });
   if (isDangling(image)) return [row('<none>', '<none>', '<none>')];
@@ -117,7 +120,7 @@ function imageRows(cli: Cli, image: ImageSummary, options: RowOptions): readonly
   return [...tagged, ...untagged];
 }
 
-/** The row of `system df -v`: only the first tag counts. */
+/** Returns an image's row for `system df -v`, which shows only its first tag. */
 export function detailedImageRow(cli: Cli, image: ImageSummary, truncate: boolean) {
   const tag = isDangling(image) ? undefined : image.RepoTags?.[0];
   const { repository = '<none>', tag: version = '<none>' } = tag ? parseReference(tag) : {};

@@ -5,14 +5,14 @@ import { CliError } from '../errors';
 
 export { fullName } from '../../../formats/reference';
 
-/** The path of an image in the API; names have slashes of their own. */
+/** Returns an image's API path. The slashes in its name aren't escaped. */
 export function imagePath(name: string): string {
-  // No route of the engine has an empty part.
+  // The engine has no route with an empty path segment.
   if (name === '') throw new DaemonError(404, 'page not found');
   return `/images/${name.split('/').map(part).join('/')}`;
 }
 
-/** An image's name taken apart. Throws with Docker's text; `before` goes first. */
+/** Parses an image reference. Throws with Docker's error message, prefixed with `before`. */
 export function readName(name: string, before = ''): Reference & { readonly hasTag: boolean } {
   try {
     const reference = parseReference(name);

@@ -2,7 +2,7 @@ import { goQuote } from '../../../formats/template/literals';
 import { aliases, architectures, systems } from '../../../simulation/engine/routes/platform';
 import { CliError } from '../errors';
 
-/** A platform as the engine takes it: `linux/arm/v7` in parts. Throws with Docker's text. */
+/** Parses a platform such as `linux/arm/v7` into OS, architecture and variant. Throws with Docker's error message. */
 export function parsePlatform(text: string) {
   const fail = (why: string) => new CliError(`${goQuote(text)}: ${why}: invalid argument`);
   if (text.includes('*')) throw fail('wildcards not yet supported');
@@ -29,12 +29,12 @@ export function parsePlatform(text: string) {
 function architectureOf(name: string, variant?: string) {
   const lower = name.toLowerCase();
   const [architecture, usual] = aliases[lower] ?? [lower];
-  // `armhf` and `armel` are their variants, whatever is told beside them.
+  // `armhf` and `armel` imply their variant, even if another one is given.
   const own = architecture === 'arm' ? (usual ?? variant) : (variant ?? usual);
   return { architecture, ...(own && { variant: own }) };
 }
 
-/** The platform of a flag for the address of a request; undefined when there is none. */
+/** Converts a `--platform` value to a JSON query parameter. Returns undefined for an empty value. */
 export function platformQuery(text: string): string | undefined {
   return text === '' ? undefined : JSON.stringify(parsePlatform(text));
 }

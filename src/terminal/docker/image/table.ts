@@ -21,7 +21,7 @@ interface Column {
   readonly title: string;
   readonly width: number;
   readonly right?: boolean;
-  /** Absent for the signs, which have colours of their own. */
+  /** Returns the cell's text. Absent for the EXTRA column, whose badges have their own colours. */
   readonly value?: (details: Details) => string;
 }
 
@@ -61,12 +61,12 @@ function rowsOf(images: readonly TreeImage[], expanded: boolean): readonly Row[]
       children: [],
     }));
   });
-  // Images without a name are last.
+  // Untagged images are sorted last.
   const order = ({ names: [name] }: Row) => (name === undefined ? '\uffff' : name);
   return rows.sort((a, b) => (order(a) < order(b) ? -1 : order(a) > order(b) ? 1 : 0));
 }
 
-/** The list of images as the docker command of 29 prints it: by name, with `expanded` each with its platforms. */
+/** Prints the image list as CLI 29 does, sorted by name. With `expanded`, lists each image's platforms below it. */
 export function printImages(cli: Cli, images: readonly TreeImage[], expanded: boolean): void {
   const { isTerminal, size } = cli.process.stdout;
   const rows = rowsOf(images, expanded);
@@ -88,7 +88,7 @@ export function printImages(cli: Cli, images: readonly TreeImage[], expanded: bo
     ...row.children.map(({ platform }) => `└─ ${platform}`),
   ]);
   const widest = Math.max('IMAGE'.length, ...names.map(textWidth));
-  // Columns that leave too little room for the names are left out.
+  // Drops the columns that would leave too little room for the image names.
   let room = screen || Number.POSITIVE_INFINITY;
   const columns: Column[] = [];
   for (const column of all) {

@@ -25,7 +25,7 @@ export const pull: Handler = async ({ cli, flags, operands: [name = ''] }) => {
   return 0;
 };
 
-/** Lets the engine push an image. Gives its messages. */
+/** Asks the engine to push an image, and returns its stream of progress messages. */
 export async function startPush(cli: Cli, name: string, query: Readonly<Record<string, string | undefined>>) {
   const headers = { 'X-Registry-Auth': await registryAuth(cli, name) };
   return (await cli.api()).stream('POST', `${imagePath(fullName(readName(name).repository))}/push`, { query, headers });

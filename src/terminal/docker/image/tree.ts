@@ -3,7 +3,10 @@ import { humanSize } from '../../../formats/units';
 import { ellipsis, textWidth } from '../../../formats/width';
 import type { Cli } from '../cli';
 
-/** An image of one platform, or a signature or the like, as engines tell it that keep more than one. */
+/**
+ * One manifest of a multi-platform image: the image for one platform, or a signature or similar. Reported only by
+ * engines that store several.
+ */
 interface Manifest {
   readonly ID: string;
   readonly Kind: string;
@@ -31,7 +34,7 @@ const end = '\x1b[0m';
 const gap = '   ';
 const narrowest = 12;
 
-/** What stands beside the names, from left to right. */
+/** The columns after the image name, from left to right. */
 const columns: readonly { readonly name: string; readonly width: number; value(details: Details): string }[] = [
   { name: 'ID', width: 12, value: ({ id }) => id.replace(/^sha256:/, '').slice(0, 12) },
   { name: 'DISK USAGE', width: 10, value: ({ size }) => humanSize(size, 3).padStart(10) },
@@ -46,7 +49,7 @@ export function platformOf({ ImageData }: Manifest): string {
   return [os, architecture, variant].filter(Boolean).join('/');
 }
 
-/** `docker images --tree`: images with the platforms that each is there for. */
+/** Prints `docker images --tree`: each image with its platforms. */
 export function printTree(cli: Cli, images: readonly TreeImage[]): void {
   const { isTerminal, size } = cli.process.stdout;
   const out = (text: string) => cli.out(text);
@@ -61,7 +64,7 @@ export function printTree(cli: Cli, images: readonly TreeImage[]): void {
     ...(image.RepoTags ?? []),
     ...childrenOf(image).map((child) => `└─ ${platformOf(child)}`),
   ]);
-  // Columns that leave too little room for the names are left out.
+  // Drops the columns that would leave too little room for the image names.
   let room = screen;
   const full = columns.findIndex(({ width }) => {
     const isFull = room - width - gap.length < narrowest;

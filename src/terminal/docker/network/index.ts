@@ -87,7 +87,7 @@ const create: Handler = async ({ cli, command, flags, operands }) => {
     Options: mapOf(flags.all('opt')),
     Labels: mapOf(flags.all('label')),
   };
-  // Older engines make a second network of the same name unless they are told not to.
+  // Engines before API 1.44 allow a duplicate network name unless `CheckDuplicate` is set.
   const CheckDuplicate = (await cli.kind()).api < 44 ? { CheckDuplicate: true } : {};
   const { Id } = await (await cli.api()).post<{ readonly Id: string }>('/networks/create', {
     body: { ...body, ...CheckDuplicate },

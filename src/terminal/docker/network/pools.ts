@@ -11,13 +11,16 @@ interface Pool {
   AuxiliaryAddresses?: Record<string, string>;
 }
 
-/** The address pools of `network create`: ranges, gateways and other addresses go to the subnet that they lie in. */
+/**
+ * Builds the address pools of `network create`, assigning each range, gateway and auxiliary address to the subnet that
+ * contains it.
+ */
 export function addressPools(flags: FlagValues, isNewer: boolean): readonly Pool[] {
   const [subnets, ranges, gateways] = [flags.all('subnet'), flags.all('ip-range'), flags.all('gateway')];
   if (subnets.length < ranges.length || subnets.length < gateways.length) {
     throw new CliError('every ip-range or gateway must have a corresponding subnet');
   }
-  // The docker command of 29 reads subnets by itself.
+  // CLI 29 validates subnets itself, before it contacts the engine.
   const fault = isNewer ? subnets.map(prefixParseError).find((one) => one !== undefined) : undefined;
   if (fault !== undefined) throw new CliError(fault);
   const pools: Pool[] = [];
@@ -57,7 +60,10 @@ export function addressPools(flags: FlagValues, isNewer: boolean): readonly Pool
   return pools;
 }
 
-/** Whether an address, or the first of a range, lies in a subnet. Throws when one of them is none. */
+/**
+ * Returns true if a subnet contains an address, or the first address of a range. Throws if the subnet or range isn't
+ * valid CIDR.
+ */
 function contains(subnet: string, place: string): boolean {
   const prefix = parsePrefix(subnet);
   if (!prefix) throw new CliError(`invalid subnet: invalid CIDR address: ${subnet}`);

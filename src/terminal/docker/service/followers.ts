@@ -3,9 +3,9 @@ import { countTasks } from '../../../client/convergence';
 import { CliError } from '../errors';
 import type { ProgressMessage } from '../messages';
 
-/** Tells how far the tasks of a service are. */
+/** Prints the progress of a service's tasks. */
 export interface Follower {
-  /** Looks at the tasks of now; true when they are where they shall be. */
+  /** Prints the current state of the tasks. Returns true if they have all reached their desired state. */
   update(service: Service, tasks: readonly Task[], activeNodes: ReadonlySet<string>, rollback: boolean): boolean;
 }
 
@@ -28,15 +28,15 @@ const order = [
 ];
 const running = order.indexOf('running') + 1;
 const longest = Math.max(...order.slice(0, running + 1).map((state) => state.length));
-/** With more tasks than this there are no lines for each. */
+/** The maximum number of tasks for which a line per task is printed. */
 const mostLines = 20;
 const longestError = 75;
 
-/** The place of a state in a task's life, from 1; 0 for one that is not followed. */
+/** Returns a state's position in the task lifecycle, counted from 1, or 0 for a state that isn't tracked. */
 const place = (state: string) => order.indexOf(state) + 1;
 const isOver = (state: string) => place(state) > running;
 
-/** Throws when the service is of no kind that is known. */
+/** Returns the progress printer for a service's mode. Throws if the mode is unknown. */
 export function followerOf(service: Service, show: Show): Follower {
   const { Replicated, Global, ReplicatedJob, GlobalJob } = service.Spec.Mode ?? {};
   if (Replicated?.Replicas !== undefined) return new ReplicatedFollower(show);
@@ -177,7 +177,7 @@ class ReplicatedJobFollower implements Follower {
 }
 
 class GlobalJobFollower implements Follower {
-  /** The nodes that the job began on; later ones are not waited for. */
+  /** The nodes on which the job started. The command doesn't wait for nodes that join later. */
   #nodes: ReadonlySet<string> | undefined;
 
   constructor(private readonly show: Show) {}

@@ -2,11 +2,16 @@ import type { Node, Task } from '../../../api';
 import { formatDuration } from '../../../formats/duration';
 import { CliError } from '../errors';
 
-/** So many tasks that ended in one place are followed by more of them: what waits for a database is up by then. */
+/**
+ * The number of ended tasks in one slot after which more are expected to fail too. A database that they wait for would
+ * be up by then.
+ */
 const mostFailures = 12;
-/** The scheduler leaves a node after five failures. So many on one node show that it has no better one. */
+/**
+ * The scheduler avoids a node after five failures, so this many failures on one node mean that it has no better node.
+ */
 const mostOnNode = 8;
-/** Milliseconds after which a state that stays as it is has been told often enough. */
+/** The time in milliseconds after which an unchanged task state is no longer printed again. */
 const toldOften = 5_000;
 
 const unallocated =
@@ -14,7 +19,7 @@ const unallocated =
 
 const hasEnded = ({ Status }: Task): boolean => /^(complete|failed|rejected)$/.test(Status.State);
 
-/** Whether the scheduler may yet try another node. `tried` has the node of each task that ended. */
+/** Returns true if the scheduler may still try another node. `tried` holds the node of each task that ended. */
 const mayMoveOn = (tried: readonly (string | undefined)[], last: Task, nodes: readonly Node[]): boolean =>
   tried.filter((id) => id === last.NodeID).length < mostOnNode &&
   nodes.some(
@@ -22,26 +27,29 @@ const mayMoveOn = (tried: readonly (string | undefined)[], last: Task, nodes: re
   );
 
 /**
- * Ends the waiting of a script for what never comes: a task that no node can take, or one that ends again and again. On a real swarm
- * somebody presses Ctrl-C; where time passes only while a command waits, nobody does.
+ * Stops a script from waiting forever for a service that can't converge: no node can run a task, or a task keeps
+ * exiting. On a real swarm the user would press Ctrl-C, but a script in simulated time has no user.
  */
 export class Hopeless {
-  /** For each place, the tasks that ended there, with their nodes. */
+  /** For each slot (or node, in a global service), the IDs of the tasks that ended there, with their nodes. */
   readonly #failed = new Map<number | string, Map<string, string | undefined>>();
   #state: string | undefined;
   #since = 0;
 
-  /** `timeout`: milliseconds. */
+  /** `timeout` is in milliseconds. */
   constructor(private readonly timeout: number) {}
 
-  /** Takes a look at the tasks. Throws when they will not run; true while they stay as they are. An update that `isChanging` them has its own end. */
+  /**
+   * Checks the tasks, and throws if they will never run. Returns true once they have been unchanged for a while.
+   * Failures aren't counted while `isChanging`, because an update ends by itself.
+   */
   look(tasks: readonly Task[], nodes: readonly Node[], now: number, isChanging = false): boolean {
     const state = tasks.map(({ ID, Status }) => `${ID} ${Status.State} ${Status.Err ?? ''}`).join('\n');
     if (state !== this.#state) [this.#state, this.#since] = [state, now];
     const still = now - this.#since;
     if (tasks.length === 0 && still >= this.timeout)
       throw new CliError("the service doesn't converge: it has no tasks, for no node fits it");
-    // One that is assigned to a node that went down stays so, too.
+    // A task assigned to a node that went down is stuck too.
     const pending = tasks.find(({ Status }) => /^(?:new|pending|assigned)$/.test(Status.State));
     if (pending && still >= this.timeout)
       this.#giveUp(pending, `a task didn't start within ${formatDuration(still * 1e6)} of the swarm's time`);

@@ -18,14 +18,17 @@ import { serviceSpec } from './spec';
 import { updatedSpec } from './update-spec';
 import { waitOnService } from './wait';
 
-/** Gives the image its tag, and its digest when the registry shall be asked; that may give a warning. */
+/**
+ * Adds the default tag to a spec's image and, if `ask` is set, pins its digest from the registry. Pinning may return a
+ * warning.
+ */
 async function withImage(api: Api, spec: ServiceSpec, ask: boolean, auth?: string) {
   if (!ask) return { spec: withTag(spec), warnings: [] };
   const pinned = await pinImage(api.engine, spec, auth);
   return { spec: pinned.spec, warnings: pinned.warning === undefined ? [] : [pinned.warning] };
 }
 
-/** What nodes need to get an image that is not open to all, where that was asked for. */
+/** Returns the registry credentials that nodes need for a private image, if `--with-registry-auth` is set. */
 async function authOf(cli: Cli, flags: FlagValues, spec: ServiceSpec): Promise<string | undefined> {
   const image = spec.TaskTemplate.ContainerSpec?.Image;
   return flags.is('with-registry-auth') && image ? serviceAuth(cli, await cli.settings(), image) : undefined;
@@ -54,14 +57,17 @@ const create: Handler = async ({ cli, flags, operands }) => {
   return 0;
 };
 
-/** Sends a changed service; gives the engine's warnings. A change in between is refused (API-116). */
+/**
+ * Sends a service's new spec and returns the engine's warnings. The engine refuses it if the service has changed since
+ * it was read (API-116).
+ */
 async function send(
   api: Api,
   service: Service,
   spec: ServiceSpec,
   { rollback = false, auth }: { readonly rollback?: boolean; readonly auth?: string | undefined } = {},
 ): Promise<string[]> {
-  // Without new credentials those that the service has are kept.
+  // Without new registry credentials, the service keeps its current ones.
   const registryAuthFrom = auth === undefined ? 'spec' : undefined;
   const query = { version: service.Version.Index, registryAuthFrom, ...(rollback && { rollback: 'previous' }) };
   const path = `/services/${part(service.ID)}/update`;
@@ -80,7 +86,7 @@ const update: Handler = async ({ cli, flags, operands }) => {
     throw new CliError('other flags may not be combined with --rollback');
   }
   const wanted = await updatedSpec(api, flags, service.Spec);
-  // The docker command of 29 pins no digest here: a tag that moved starts no new task.
+  // CLI 29 doesn't pin a digest on update, so a tag that now points to another image starts no new task.
   const ask = flags.changed('image') && !flags.is('no-resolve-image') && !(await cli.isNewer());
   const auth = await authOf(cli, flags, wanted);
   const { spec, warnings } = await withImage(api, wanted, ask, auth);
@@ -135,7 +141,7 @@ const scale: Handler = async ({ cli, command, flags, operands }) => {
       scaled.push(id);
     });
   }
-  // Only this command makes a message of SIGTERM, for each service that it hasn't seen to the end.
+  // Only `service scale` reports SIGTERM as an error, once for each service that it hasn't finished waiting for.
   const waited = (id: string) =>
     waitOnService(cli, id, false).finally(() => {
       if (cli.process.signal.reason === terminated) throw new CliError('context canceled');

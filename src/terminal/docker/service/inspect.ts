@@ -42,7 +42,7 @@ export const inspectService: Handler = async ({ cli, flags, operands }) => {
   return 0;
 };
 
-/** The docker command of 29 shows the IDs of networks. */
+/** Returns the names of a service's networks, or their IDs when CLI 29 is imitated. */
 async function networkNames(cli: Cli, api: Api, service: Service): Promise<string[]> {
   const targets = (service.Spec.TaskTemplate.Networks ?? []).map(({ Target = '' }) => Target);
   if (targets.length === 0 || (await cli.isNewer())) return targets;

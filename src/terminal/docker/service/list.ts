@@ -25,7 +25,7 @@ export const list: Handler = async ({ cli, flags }) => {
   return 0;
 };
 
-/** Prints services sorted by their names (API-113). */
+/** Prints a list of services, sorted by name (API-113). */
 export async function printServices(
   cli: Cli,
   services: readonly Service[],
@@ -77,7 +77,7 @@ interface Range {
   readonly target: readonly [number, number];
 }
 
-/** Ports of the routing mesh, neighbours together. */
+/** Formats a service's routing-mesh ports, merging consecutive ports into ranges. */
 function portsOf(ports: readonly PortConfig[]): string {
   const sorted = [...ports].sort((one, other) =>
     one.Protocol === other.Protocol
@@ -90,7 +90,7 @@ function portsOf(ports: readonly PortConfig[]): string {
   for (const { PublishMode, Protocol, PublishedPort: published = 0, TargetPort: target = 0 } of sorted) {
     if (PublishMode !== 'ingress') continue;
     const last = ranges.at(-1);
-    // Go subtracts without sign here: a target port below the last one is far away.
+    // Go subtracts unsigned numbers here, so a target port below the previous one never counts as adjacent.
     const near = (port: number, from: number) => port - from >= 0 && port - from <= 1;
     const grows =
       last !== undefined &&
@@ -131,7 +131,7 @@ export const ps: Handler = async ({ cli, flags, operands }) => {
   return 0;
 };
 
-/** Services by their ID, their name, or the beginning of their ID. Throws when none of them is there. */
+/** Finds services by ID, name or ID prefix. Throws if none of them exists. */
 async function findServices(api: Api, names: readonly string[]) {
   const byID = await api.get<Service[]>('/services', { filters: { id: names } });
   const byName = await api.get<Service[]>('/services', { filters: { name: names } });

@@ -10,7 +10,7 @@ import { Names } from '../names';
 import { copyFrames, framesOf } from '../streams';
 import { sinceQuery } from '../times';
 
-/** Logs of all tasks of a service, or of one task, each line with where it is from (API-32). */
+/** Prints the logs of a service's tasks, or of one task, with each line prefixed by its task and node (API-32). */
 export const logs: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
   const target = operands[0]!;

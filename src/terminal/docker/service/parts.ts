@@ -6,12 +6,12 @@ import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
 import { cut } from '../flags/lists';
 
-/** Pairs `name=value` as a map; a name alone has an empty value. */
+/** Converts `name=value` pairs to a map. A bare name gets an empty value. */
 export function mapOf(pairs: readonly string[]): Record<string, string> {
   return inKeyOrder(pairs.map((pair) => [cut(pair, '=')[0], cut(pair, '=')[1] ?? '']));
 }
 
-/** What swarmkit assumes, and docker writes out when one part of it is given. */
+/** SwarmKit's default update settings. The CLI sends them all as soon as one of them is given. */
 const usualUpdate: UpdateConfig = {
   Parallelism: 1,
   Monitor: 5e9,
@@ -21,7 +21,10 @@ const usualUpdate: UpdateConfig = {
 };
 const usualRestart: RestartPolicy = { Condition: 'any', Delay: 5e9, MaxAttempts: 0 };
 
-/** The settings of `--update-...` or `--rollback-...` over those that were; undefined when there are none. */
+/**
+ * Applies the `--update-...` or `--rollback-...` flags to the previous settings. Returns undefined if there are neither
+ * flags nor previous settings.
+ */
 export function updateConfig(
   flags: FlagValues,
   kind: 'update' | 'rollback',
@@ -41,7 +44,10 @@ export function updateConfig(
   return { ...(before ?? usualUpdate), ...Object.fromEntries(values) };
 }
 
-/** The settings of `--restart-...` over those that were; undefined when there are none. */
+/**
+ * Applies the `--restart-...` flags to the previous policy. Returns undefined if there are neither flags nor a previous
+ * policy.
+ */
 export function restartPolicy(flags: FlagValues, before?: RestartPolicy): RestartPolicy | undefined {
   const names = { Condition: 'condition', Delay: 'delay', MaxAttempts: 'max-attempts', Window: 'window' };
   const given = Object.entries(names).filter(([, name]) => flags.changed(`restart-${name}`));
@@ -50,7 +56,7 @@ export function restartPolicy(flags: FlagValues, before?: RestartPolicy): Restar
   return { ...(before ?? usualRestart), ...Object.fromEntries(values) };
 }
 
-/** The health check that `--health-...` and `--no-healthcheck` describe; undefined when they do not. */
+/** Builds a health check from `--health-...` and `--no-healthcheck`. Returns undefined if none of them is given. */
 export function healthConfig(flags: FlagValues): HealthConfig | undefined {
   const command = flags.text('health-cmd');
   const retries = flags.number('health-retries');
@@ -68,7 +74,7 @@ export function healthConfig(flags: FlagValues): HealthConfig | undefined {
   };
 }
 
-/** The times of a health check that were given. */
+/** Returns the health check durations that are set by flags. */
 export function durations(flags: FlagValues): HealthConfig {
   const names = {
     Interval: 'interval',
@@ -80,12 +86,12 @@ export function durations(flags: FlagValues): HealthConfig {
   return Object.fromEntries(given.map(([field, name]) => [field, flags.number(`health-${name}`)]));
 }
 
-/** `name:address` as swarmkit wants lines of a hosts file. */
+/** Converts `name:address` entries to the hosts-file lines that SwarmKit expects. */
 export function hostLines(hosts: readonly string[]): string[] {
   return hosts.map((host) => `${cut(host, ':')[1]} ${cut(host, ':')[0]}`);
 }
 
-/** Reads `--generic-resource gpu=2`. Throws with Docker's text. */
+/** Parses `--generic-resource` values such as `gpu=2`. Throws with Docker's error message. */
 export function genericResources(pairs: readonly string[]): GenericResource[] {
   const invalid = (why: string) => new CliError(`invalid generic resource specification: ${why}`);
   const values: Record<string, string[]> = {};
@@ -105,7 +111,7 @@ export function genericResources(pairs: readonly string[]): GenericResource[] {
   });
 }
 
-/** Capabilities in the engine's spelling, sorted; ALL alone when it is among them. */
+/** Normalizes capability names to the engine's `CAP_` form, sorted. ALL replaces every other capability in the list. */
 export function capabilities(names: readonly string[]): Set<string> {
   const normal = names.map((name) => {
     const upper = name.trim().toUpperCase();
@@ -114,7 +120,7 @@ export function capabilities(names: readonly string[]): Set<string> {
   return new Set(normal.includes('ALL') ? ['ALL', ...normal.filter((name) => name === 'RESET')] : normal.sort());
 }
 
-/** Capabilities to add and to drop; adding one counts more than dropping it. */
+/** Returns a spec's CapabilityAdd and CapabilityDrop lists. A capability in both sets is added, not dropped. */
 export function capabilityLists(add: ReadonlySet<string>, drop: ReadonlySet<string>) {
   const known = (names: ReadonlySet<string>) => [...names].filter((name) => name !== 'RESET').sort();
   const [added, dropped] = [known(add), known(drop).filter((name) => !add.has(name))];
@@ -124,12 +130,12 @@ export function capabilityLists(add: ReadonlySet<string>, drop: ReadonlySet<stri
   };
 }
 
-/** The ID of a network of the swarm. */
+/** Returns the ID of the swarm-scoped network with this name. */
 export async function networkID(api: Api, name: string): Promise<string> {
   return (await api.get<{ readonly Id: string }>(`/networks/${part(name)}`, { scope: 'swarm' })).Id;
 }
 
-/** Without what is empty, as Go leaves it out of JSON. */
+/** Removes an object's empty fields, as Go's `omitempty` does in JSON. */
 export function filled<T extends object>(object: T): Partial<T> {
   const isEmpty = (value: unknown) =>
     value === undefined || value === '' || value === 0 || value === false || (Array.isArray(value) && !value.length);

@@ -4,7 +4,7 @@ import { formatSize } from '../../../formats/size';
 import { ago } from '../cells';
 import type { Cli } from '../cli';
 
-/** Lines of `service inspect --pretty`. Blanks at ends and empty lines are as the docker command has them. */
+/** Returns the output of `service inspect --pretty`. Trailing spaces and blank lines match the real CLI. */
 export function prettyService(cli: Cli, service: Service, networks: readonly string[]): string {
   const { Spec, Endpoint } = service;
   const task = Spec.TaskTemplate;

@@ -8,7 +8,10 @@ interface Named {
   readonly Spec: { readonly Name: string };
 }
 
-/** The IDs of secrets or configs by their names. Throws for one that is not there. */
+/**
+ * Fetches secrets or configs, and returns a function that maps a name to its ID. That function throws on an unknown
+ * name.
+ */
 async function idsOf(api: Api, kind: 'secret' | 'config', names: readonly string[]): Promise<(name: string) => string> {
   const found = await api.get<Named[]>(`/${kind}s`, { filters: { name: [...new Set(names)] } });
   return (name) => {
@@ -26,7 +29,7 @@ function refuseDoubles(kind: 'secret' | 'config', wanted: readonly FileReference
   }
 }
 
-/** Secrets as a service's specification names them. */
+/** Resolves secret names to the references that a service spec holds. */
 export async function secretReferences(api: Api, wanted: readonly FileReference[]): Promise<SecretReference[]> {
   if (wanted.length === 0) return [];
   refuseDoubles('secret', wanted);
@@ -38,7 +41,10 @@ export async function secretReferences(api: Api, wanted: readonly FileReference[
   return wanted.map(({ name, file }) => ({ File: file, SecretID: idOf(name), SecretName: name }));
 }
 
-/** Configs as a service's specification names them; `runtime` is one that is no file but a credential specification. */
+/**
+ * Resolves config names to the references that a service spec holds. `runtime` names a config that is used as a
+ * credential spec instead of a file.
+ */
 export async function configReferences(
   api: Api,
   wanted: readonly FileReference[],

@@ -21,7 +21,7 @@ import {
 } from './parts';
 import { configReferences, secretReferences } from './references';
 
-/** The service that `docker service create` was asked for, as the docker command would send it. */
+/** Builds the service spec from the flags and operands of `docker service create`, as the real CLI would send it. */
 export async function serviceSpec(
   cli: VariableSource,
   api: Api,
@@ -150,14 +150,14 @@ function serviceMode(flags: FlagValues): ServiceMode {
   }
 }
 
-/** Networks by their IDs, in the order of these. */
+/** Resolves `--network` values to network attachments, sorted by network ID. */
 async function attachments(api: Api, networks: readonly NetworkOption[]): Promise<NetworkAttachmentConfig[]> {
   const found: NetworkAttachmentConfig[] = [];
   for (const network of networks) found.push(await attachment(api, network));
   return found.sort((one, other) => (one.Target! < other.Target! ? -1 : 1));
 }
 
-/** A network with the aliases and options that it was given. */
+/** Resolves one `--network` value to an attachment with its aliases and driver options. */
 export async function attachment(api: Api, network: NetworkOption): Promise<NetworkAttachmentConfig> {
   const { aliases = [], driverOptions } = network;
   return {

@@ -6,14 +6,14 @@ import type { VariableSource } from '../environment';
 import { parseArguments } from '../flags/parse';
 import { serviceSpec } from './spec';
 
-/** The place where a form reads a command. */
+/** The engine, working folder and file access that a form needs to parse a docker command. */
 export interface FormPlace {
   readonly client: EngineClient;
   readonly folder: string;
   readFile: VariableSource['readFile'];
 }
 
-/** Lets a network that doesn't exist stand in the spec by its name, so that the form can offer to create it. */
+/** An API client that returns a missing network's name as its ID, so that the form can offer to create the network. */
 class FormApi extends Api {
   readonly missingNetworks = new Set<string>();
 
@@ -28,8 +28,8 @@ class FormApi extends Api {
 }
 
 /**
- * Reads the arguments of `docker service create` for a form, and sends only questions. Flags may also follow the first `leading`
- * operands. The spec has neither image nor arguments yet. Rejects with Docker's text.
+ * Parses the arguments of `docker service create` for a form, sending only read requests. Flags may also follow the
+ * first `leading` operands. The returned spec has no image or arguments yet. Rejects with Docker's error message.
  */
 export async function readServiceCreate(
   words: readonly string[],

@@ -5,11 +5,14 @@ import { cut } from '../flags/lists';
 import type { Ulimit } from '../flags/swarm-values';
 import { capabilities, capabilityLists, genericResources, hostLines, mapOf } from './parts';
 
-/** How `--x-add` and `--x-rm` of an update change what a service has. Each gives the new value, and leaves the old alone. */
+/**
+ * These functions apply the `--x-add` and `--x-rm` flags of `service update`. Each returns a new value and doesn't
+ * modify the old one.
+ */
 
 const keyOf = (pair: string) => cut(pair, '=')[0];
 
-/** A map by `--NAME-rm` and `--NAME-add`; undefined when there is none and none is made. */
+/** Applies `--NAME-rm` and `--NAME-add` to a map. Returns undefined if there was no map and nothing is added. */
 export function changedMap(
   flags: FlagValues,
   name: string,
@@ -21,7 +24,7 @@ export function changedMap(
   return { ...Object.fromEntries(kept), ...mapOf(flags.all(`${name}-add`)) };
 }
 
-/** A sorted list of texts by `--NAME-rm` and `--NAME-add`. */
+/** Applies `--NAME-rm` and `--NAME-add` to a list of strings, and sorts the result. */
 export function changedList(flags: FlagValues, name: string, before: readonly string[] = []): string[] {
   const removed = new Set(flags.all(`${name}-rm`));
   return [...before, ...flags.all(`${name}-add`)].filter((one) => !removed.has(one)).sort();
@@ -80,7 +83,10 @@ export function changedPorts(flags: FlagValues, before: readonly PortConfig[] = 
   return [...kept, ...added].sort((one, other) => (portText(one) < portText(other) ? -1 : 1));
 }
 
-/** Lines of a hosts file; names go by themselves, or with an address only from its lines. */
+/**
+ * Applies `--host-rm` and `--host-add` to hosts-file lines. A bare name is removed from every line, and `name:address`
+ * only from that address's lines.
+ */
 export function changedHosts(flags: FlagValues, before: readonly string[] = []): string[] {
   const removed = flags.all('host-rm').map((one) => cut(one, ':'));
   const kept = before.flatMap((line) => {
@@ -102,7 +108,9 @@ export function changedResources(flags: FlagValues, before: readonly GenericReso
   return [...byKind.values()];
 }
 
-/** Adding a capability that was dropped takes it from the dropped ones, and the other way round. */
+/**
+ * Applies `--cap-add` and `--cap-drop`. Adding a dropped capability only removes it from the drop list, and vice versa.
+ */
 export function changedCapabilities(flags: FlagValues, before: ContainerSpec) {
   const [toAdd, toDrop] = [capabilities(flags.all('cap-add')), capabilities(flags.all('cap-drop'))];
   const added = toAdd.delete('RESET') ? new Set<string>() : capabilities(before.CapabilityAdd ?? []);

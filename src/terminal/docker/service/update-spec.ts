@@ -27,7 +27,7 @@ import {
   changedUlimits,
 } from './update-lists';
 
-/** The service as `docker service update` was asked to make it. */
+/** Returns a service's spec with the flags of `docker service update` applied. */
 export async function updatedSpec(api: Api, flags: FlagValues, before: ServiceSpec): Promise<ServiceSpec> {
   const labels = changedMap(flags, 'label', before.Labels);
   const task = await updatedTask(api, flags, before);
@@ -87,7 +87,7 @@ async function updatedTask(api: Api, flags: FlagValues, before: ServiceSpec): Pr
   };
 }
 
-/** Those of some flags that were given, by the fields that they are for. */
+/** Returns the values of the flags that were given, keyed by spec field. `fields` maps each field to its flag. */
 function given(flags: FlagValues, fields: Readonly<Record<string, string>>): Record<string, unknown> {
   const entries = Object.entries(fields).filter(([, name]) => flags.changed(name));
   return Object.fromEntries(entries.map(([field, name]) => [field, flags.last(name)]));
@@ -198,7 +198,7 @@ async function updatedNetworks(api: Api, flags: FlagValues, before: ServiceSpec)
   return networks.sort((one, other) => (one.Target! < other.Target! ? -1 : 1));
 }
 
-/** Secrets, configs, and the credential specification that may be one of the configs. */
+/** Applies the update flags for secrets, configs and the credential spec, which may refer to one of the configs. */
 async function updatedReferences(api: Api, flags: FlagValues, before: ContainerSpec): Promise<ContainerSpec> {
   const [goneSecrets, goneConfigs] = [new Set(flags.all('secret-rm')), new Set(flags.all('config-rm'))];
   const secrets = (before.Secrets ?? []).filter(({ SecretName }) => !goneSecrets.has(SecretName));

@@ -11,13 +11,13 @@ import type { Follower } from './followers';
 import { followerOf } from './followers';
 import { Hopeless } from './hopeless';
 
-/** How often the service is looked at, in milliseconds: the more tasks there are, the more work is a look. */
+/** The polling interval in milliseconds. It grows with the number of tasks, because each poll then costs more. */
 const pause = 200;
 const tasksForMore = 5_000;
 
 /**
- * Waits until a service has come to rest, and tells how far it is (API-110). Ctrl-C ends the waiting, not what is waited
- * for. Throws when an update is paused.
+ * Waits for a service to converge and prints its progress (API-110). Ctrl-C stops the waiting, but not the operation.
+ * Throws if an update is paused.
  */
 export async function waitOnService(cli: Cli, id: string, quiet: boolean): Promise<void> {
   const display = new ProgressDisplay(cli.process.stdout);
@@ -41,14 +41,14 @@ export async function waitOnService(cli: Cli, id: string, quiet: boolean): Promi
 
 class Watch {
   converged = false;
-  /** Time until the next look, in milliseconds. */
+  /** The time until the next poll, in milliseconds. */
   pause = pause;
   #follower: Follower | undefined;
   readonly #stability = new StabilityMonitor();
   #rollback = false;
-  /** Whether the same was shown for a while. */
+  /** True once the same task states have been printed for a while, which mutes further progress lines. */
   #isTold = false;
-  /** What is told at the very end. */
+  /** The message to print after the service has converged. */
   #last: ProgressMessage | undefined;
 
   constructor(
@@ -59,7 +59,7 @@ class Watch {
     private readonly hopeless: Hopeless | undefined,
   ) {}
 
-  /** Looks once; true when there is nothing more to wait for. */
+  /** Polls the service once. Returns true if there is nothing left to wait for. */
   async look(): Promise<boolean> {
     const service = await this.api.get<Service>(`/services/${part(this.id)}`);
     this.#follower ??= followerOf(service, (message) => {
@@ -83,7 +83,10 @@ class Watch {
     return this.#told(service);
   }
 
-  /** Follows updates and rollbacks; true when one has ended without the tasks having come to rest. */
+  /**
+   * Tracks the status of an update or rollback. Returns true if an update has completed before the tasks were seen to
+   * converge.
+   */
   #readStatus({ UpdateStatus: status }: Service): boolean {
     const message = status?.Message ?? '';
     switch (status?.State) {

@@ -26,7 +26,7 @@ import { waitOnService } from '../service/wait';
 import { printTasks } from '../swarm/tasks';
 import { serviceAuth } from '../system/registry';
 
-/** Does something of stack files, whose refusals are the docker command's. */
+/** Runs a stack operation, and converts a StackError to a CliError. */
 async function told<T>(action: () => Promise<T>): Promise<T> {
   try {
     return await action();
@@ -39,7 +39,7 @@ function checkName(name: string): Promise<void> {
   return told(async () => checkStackName(name));
 }
 
-/** The files that `-c` names. */
+/** Loads the stack files named by `-c`. */
 function stackFiles(cli: Cli, flags: FlagValues, skipInterpolation = false): Promise<LoadedStack> {
   const { cwd, env, files } = cli.process;
   return told(() =>
@@ -83,7 +83,7 @@ const deploy: Handler = async ({ cli, flags, operands: [name = ''] }) => {
   const { engine } = await reachable(cli);
   const settings = await cli.settings();
   const withAuth = flags.is('with-registry-auth');
-  // A refusal comes before the first change.
+  // Checks all registry logins first, so that an error occurs before anything is deployed.
   if (withAuth && cli.process.isReal)
     for (const { image } of Object.values(stack.config.services)) if (image) serviceAuth(cli, settings, image);
   const options = {
@@ -105,17 +105,20 @@ const deploy: Handler = async ({ cli, flags, operands: [name = ''] }) => {
   );
 };
 
-/** The images that each terminal has had a note about. A terminal is known by its clock. */
+/** The unbuilt images that each terminal has already been warned about. A terminal is identified by its clock. */
 const noted = new WeakMap<object, Set<string>>();
 
-/** The simulation runs an image that nothing built, and a real swarm doesn't. Each skipped `build:` gets a note, in a terminal once. */
+/**
+ * Prints a note for each service with a `build:` section whose image was never built, because the simulation runs such
+ * an image and a real swarm doesn't. A terminal gets each note only once.
+ */
 async function warnOfUnbuilt(cli: Cli, engine: EngineClient, { sources, config }: LoadedStack): Promise<void> {
   const { clock, isReal, stderr } = cli.process;
   const isScript = clock.timeout !== undefined;
   if (!isScript && (isReal !== false || !stderr.isTerminal)) return;
   const known = noted.get(clock) ?? new Set<string>();
   for (const [name, { image }] of Object.entries(config.services)) {
-    // The shell has a note of its own for names without an account.
+    // Skips image names without an account (no `/`), for which the shell prints its own note.
     if (!image?.includes('/') || !sources.some(({ raw }) => hasBuild(raw, name))) continue;
     if (known.has(image) || !(await isSimulated(engine))) continue;
     if (await engine.images.inspect(image).catch(() => undefined)) continue;
@@ -130,7 +133,7 @@ async function warnOfUnbuilt(cli: Cli, engine: EngineClient, { sources, config }
 const hasBuild = (file: unknown, service: string): boolean =>
   (file as { services?: Record<string, { build?: unknown } | null> }).services?.[service]?.build !== undefined;
 
-/** What deploying and removing need of the user's machine. */
+/** Returns the file access, output streams and abort signal that deploying or removing a stack needs. */
 function hostOf(cli: Cli) {
   const { files, signal } = cli.process;
   return {
@@ -141,7 +144,7 @@ function hostOf(cli: Cli) {
   };
 }
 
-/** The engine, once it has answered: what is wrong with the way to it is told best here. */
+/** Pings the engine and returns its API client, so that a connection problem gets the CLI's usual error message. */
 async function reachable(cli: Cli) {
   const api = await cli.api();
   await api.headers('GET', '/_ping');
@@ -162,7 +165,7 @@ const remove: Handler = async ({ cli, operands, flags }) => {
 const pause = 200;
 const ended = new Set(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);
 
-/** Waits as the real command does: until the first task of a stack has ended, or none is left. */
+/** Waits as the real `stack rm` does: until any one task of the stack has ended, or no task is left. */
 async function untilStopped(cli: Cli, name: string): Promise<void> {
   const api = await cli.api();
   const filters = { label: [`${stackLabel}=${name}`] };
@@ -194,7 +197,7 @@ const list: Handler = async ({ cli, flags }) => {
   return 0;
 };
 
-/** The filters that were given, and the stack. */
+/** Returns the `--filter` values plus a filter for the stack's label. */
 function filtersOf(flags: FlagValues, name: string): Record<string, string[]> {
   const filters = flags.filters();
   return { ...filters, label: [...(filters.label ?? []), `${stackLabel}=${name}`] };

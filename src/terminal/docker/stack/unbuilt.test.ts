@@ -7,7 +7,7 @@ import { hostPrograms } from '../../shell/programs';
 import { startShell } from '../../shell/shell';
 import { testMachine } from '../../shell/testing/testbed';
 
-it('a terminal says once that it assumes an image that a stack would build', async () => {
+it('stack deploy in a terminal warns only once about an image that was never built', async () => {
   const simulation = await openSimulation({ config: { nodes: 1 }, host: nodeTimers, speed: 1_000 });
   const engine = new EngineClient(simulation.transportFor('swarm-1'));
   const deploy = `echo 'services: {a: {image: 127.0.0.1:3000/shop, build: .}}' | docker stack deploy -dc - s`;

@@ -7,10 +7,12 @@ import type { ProgressMessage } from '../messages';
 import { ProgressDisplay } from '../messages';
 import { changedAuthority } from './cluster-spec';
 
-/** How often the nodes are looked at while the root certificate changes, in milliseconds. */
+/** The interval at which nodes are polled during a root certificate rotation, in milliseconds. */
 const pause = 200;
 
-/** `docker swarm ca`: shows the root certificate, or changes it and waits until all nodes have the new one. */
+/**
+ * Implements `docker swarm ca`: prints the root certificate, or rotates it and waits until all nodes have the new one.
+ */
 export const certificate: Handler = async ({ cli, flags }) => {
   const api = await cli.api();
   const swarm = await api.get<Swarm>('/swarm');
@@ -76,7 +78,7 @@ async function follow(cli: Cli, api: Api, quiet: boolean): Promise<void> {
     done = settled && trusting.length === nodes.length;
     if (issued.length !== last.count) last = { count: issued.length, time: cli.now() };
     if (done || clock.timeout === undefined || cli.now() - last.time < clock.timeout) continue;
-    // A node that is down gets none before it comes back.
+    // A node that is down gets no new certificate until it comes back.
     const late = all.filter((_, at) => !issued.includes(nodes[at]!)).map(({ Description }) => Description.Hostname);
     throw new CliError(`the certificates don't rotate: the old one is still on ${late.join(', ')}`);
   }

@@ -4,7 +4,7 @@ import type { ExternalAuthority } from '../flags/swarm-values';
 
 type Spec = Partial<ClusterSpec> & { readonly CAConfig?: Readonly<Record<string, unknown>> };
 
-/** A swarm's specification with what the flags change; `root` is the certificate for authorities that name none. */
+/** Returns a swarm's spec with the flags applied. `root` is the certificate for external CAs that don't specify one. */
 export function changedSpec(flags: FlagValues, before: Spec, root?: string): Spec {
   const number = (name: string) => flags.number(name);
   return {
@@ -27,7 +27,7 @@ export function changedSpec(flags: FlagValues, before: Spec, root?: string): Spe
   };
 }
 
-/** The part about certificates. */
+/** Returns a swarm spec's `CAConfig` with `--cert-expiry` and `--external-ca` applied. */
 export function changedAuthority(flags: FlagValues, before: Spec, root?: string): Pick<Spec, 'CAConfig'> {
   if (!flags.anyChanged('cert-expiry', 'external-ca')) return before.CAConfig ? { CAConfig: before.CAConfig } : {};
   const authorities = flags.all<ExternalAuthority>('external-ca');

@@ -41,7 +41,7 @@ const init: Handler = async ({ cli, flags }) => {
     if (!(error instanceof CliError) || !noAddress.test(error.message)) throw error;
     throw new CliError(`${error.message} - specify one with --advertise-addr`);
   });
-  // A real machine may refuse a look into that folder.
+  // On a real machine, access to the marker file's folder may be denied.
   if (body.ForceNewCluster && (await cli.process.files.kind(restoredMark).catch(() => undefined)))
     cli.error(emptyBackupNote);
   cli.process.guesses?.forgetRoles(cli);

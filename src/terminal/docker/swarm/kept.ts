@@ -18,7 +18,7 @@ import { mapOf } from '../service/parts';
 import { typed } from '../types/schema';
 import { prettyTime } from './pretty-node';
 
-/** Secrets and configs: what a swarm keeps for its services. */
+/** Secrets and configs, which share their command handlers. */
 type Kind = 'secret' | 'config';
 type Kept = Secret & Config;
 
@@ -59,7 +59,7 @@ function row(cli: Cli, kind: Kind, { ID, Spec, CreatedAt, UpdatedAt }: Kept) {
   };
 }
 
-/** What of a file or stdin is taken at most; the engine refuses less than that. */
+/** The maximum number of bytes read from a file or stdin. The engine's own size limit is lower. */
 const mostRead = { secret: 2 * 500 * 1024, config: 2 * 1000 * 1024 };
 
 async function contentOf(cli: Cli, kind: Kind, path: string): Promise<Uint8Array> {

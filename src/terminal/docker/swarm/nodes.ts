@@ -75,7 +75,7 @@ const ps: Handler = async ({ cli, flags, operands }) => {
   for (const name of operands.length > 0 ? operands : ['self']) {
     try {
       const { ID } = await api.get<Node>(`/nodes/${part(nonEmpty('node', await nodeReference(api, name)))}`);
-      // The real command asks for the nodes before this one again, and so it prints their tasks again.
+      // Like the real CLI, this keeps the earlier nodes in the filter, so their tasks are printed again.
       filters.node = [...(filters.node ?? []), ID];
       tasks.push(...(await api.get<Task[]>('/tasks', { filters })));
     } catch (error) {
@@ -120,7 +120,7 @@ const remove: Handler = async ({ cli, flags, operands }) => {
   });
 };
 
-/** Changes a node's specification; nothing is sent when `change` gives none. */
+/** Updates a node's spec. If `change` returns undefined, sends nothing and returns false. */
 async function changeNode(api: Api, id: string, change: (node: Node) => NodeSpec | undefined): Promise<boolean> {
   const node = await api.get<Node>(`/nodes/${part(nonEmpty('node', id))}`);
   const spec = change(node);

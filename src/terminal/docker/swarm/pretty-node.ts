@@ -9,12 +9,12 @@ function labels(title: string, map: Readonly<Record<string, string>> | undefined
   return lines.length > 0 ? `\n${title}:${lines.join('')}` : '';
 }
 
-/** A time as `--pretty` prints it: all of it in lower case. */
+/** Formats a time as `--pretty` prints it, in lower case. */
 export function prettyTime(time: string): string {
   return titled(new GoTime(time).show());
 }
 
-/** Lines of `node inspect --pretty`. */
+/** Returns the output of `node inspect --pretty`. */
 export function prettyNode(node: Node): string {
   const { Spec, Description: described, Status: status, ManagerStatus: manager } = node;
   const { Platform, Resources, Engine, TLSInfo } = described ?? {};

@@ -31,11 +31,11 @@ export interface TaskListOptions {
   readonly names: Names;
   readonly truncate: boolean;
   readonly quiet: boolean;
-  /** As it was given; empty for the one of the settings, or the table. */
+  /** The `--format` value. If empty, the format from the settings or the default table is used. */
   readonly format: string;
 }
 
-/** Prints tasks with those that came before them in their slots indented below (API-112). */
+/** Prints a list of tasks, with each slot's older tasks indented below its newest (API-112). */
 export async function printTasks(cli: Cli, tasks: readonly Task[], options: TaskListOptions): Promise<void> {
   const { names, truncate, quiet } = options;
   const configured = (await cli.settings()).tasksFormat;
@@ -50,7 +50,8 @@ export async function printTasks(cli: Cli, tasks: readonly Task[], options: Task
     (one, other) =>
       compareNatural(one.name, other.name) || parseTimestamp(other.task.CreatedAt) - parseTimestamp(one.task.CreatedAt),
   );
-  // By ID: `node ps` of several nodes has some tasks more than once, and then indents all their rows.
+  // Older tasks are tracked by ID: `node ps` for several nodes lists some tasks more than once, and then indents all
+  // their rows.
   const earlier = new Set(
     named.filter(({ name }, place) => named[place - 1]?.name === name).map(({ task }) => task.ID),
   );

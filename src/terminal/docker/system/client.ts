@@ -1,7 +1,7 @@
 import type { Cli } from '../cli';
 import { currentContext } from '../context/store';
 
-/** What `version` and `info` tell of the command itself, by the names of Go's struct in JSON. */
+/** Returns the client details that `docker version` and `docker info` print, with Go's JSON field names. */
 export async function clientVersion(cli: Cli, api?: number) {
   const { client } = await cli.kind();
   return {

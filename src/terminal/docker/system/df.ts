@@ -24,7 +24,7 @@ export const df: Handler = async ({ cli, flags }) => {
   return 0;
 };
 
-/** Rows of everything that takes room, by the names that templates have for them. */
+/** The rows of `system df -v` for each kind of object, under the names that templates use. */
 type DetailedRows = Readonly<Record<'Images' | 'Containers' | 'Volumes' | 'BuildCache', readonly Row[]>>;
 
 function detailedRows(
@@ -34,14 +34,14 @@ function detailedRows(
 ): DetailedRows {
   return {
     Images: (Images ?? []).map((image) => detailedImageRow(cli, image, truncate)),
-    // The size of the image below would say that each container takes it anew.
+    // Omits the image's size, which would suggest that each container has its own copy.
     Containers: (Containers ?? []).map((one) => containerRow(cli, { ...one, SizeRootFs: 0 }, truncate)),
     Volumes: (Volumes ?? []).map(volumeRow),
     BuildCache: [...(BuildCache ?? [])].sort(cacheOrder).map((record) => cacheRow(cli, record, truncate)),
   };
 }
 
-/** Rows as the raw format of their lists has them, with what they are before each. */
+/** The template for `--format raw`: each row in its list's raw format, preceded by a `type:` line. */
 const rawUsage = [
   ['Images', 'Image', formatOf(withDigests, 'raw', false)],
   ['Containers', 'Container', containerFormat('raw', false, true)],
@@ -51,7 +51,7 @@ const rawUsage = [
   .map(([name, type, format]) => `{{range .${name}}}type: ${type}\n${format}\n{{end -}}`)
   .join('\n');
 
-/** Everything through one template, which goes through the rows by itself. */
+/** Prints all disk usage through a single template, which loops over the rows itself. */
 function printUsage(cli: Cli, chosen: string, rows: DetailedRows): void {
   const format = chosen === 'json' ? '{{json .}}' : chosen === 'raw' ? rawUsage : chosen.replace(/^table */, '');
   const names = Object.keys(listings) as (keyof DetailedRows)[];

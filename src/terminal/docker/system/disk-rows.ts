@@ -5,7 +5,7 @@ import type { Cli } from '../cli';
 import type { Listing } from '../listing';
 import type { VolumeAnswer } from '../volume';
 
-/** One piece of what builds keep. */
+/** One record of the build cache. */
 export interface CacheRecord {
   readonly ID: string;
   readonly Type: string;
@@ -20,20 +20,20 @@ export interface CacheRecord {
   readonly UsageCount: number;
 }
 
-/** What one kind of thing takes, in sums. */
+/** The total disk usage of one kind of object. */
 interface Usage {
   readonly Reclaimable?: number;
   readonly TotalSize?: number;
 }
 
-/** What `GET /system/df` answers. */
+/** The response of `GET /system/df`. */
 export interface DiskUsage {
   readonly LayersSize: number;
   readonly Images: readonly ImageSummary[] | null;
   readonly Containers: readonly ContainerSummary[] | null;
   readonly Volumes: readonly VolumeAnswer[] | null;
   readonly BuildCache: readonly CacheRecord[] | null;
-  /** Since API 1.52. */
+  /** The totals for images, sent since API 1.52. */
   readonly ImageUsage?: Usage;
 }
 
@@ -44,14 +44,14 @@ export const usageListing: Listing = {
   raw: 'type: {{.Type}}\ntotal: {{.TotalCount}}\nactive: {{.Active}}\nsize: {{.Size}}\nreclaimable: {{.Reclaimable}}\n',
 };
 
-/** How much a total of bytes could shrink, with a share where the total is known. */
+/** Formats the reclaimable bytes, with their percentage if the total is known. */
 function reclaimable(free: number, total: number): string {
   return total > 0 ? `${humanSize(free)} (${Math.trunc((free * 100) / total)}%)` : humanSize(free);
 }
 
 const sum = (values: readonly number[]) => values.reduce((all, one) => all + one, 0);
 
-/** A row for each kind of thing that takes room on the disk. */
+/** Returns the rows of `system df`: one each for images, containers, volumes and the build cache. */
 export function usageRows({ LayersSize, Images, Containers, Volumes, BuildCache, ImageUsage }: DiskUsage) {
   const images = Images ?? [];
   const used = images.filter(
@@ -133,7 +133,7 @@ shared: {{.Shared}}
   table: '{{.ID}}\t{{.CacheType}}\t{{.Size}}\t{{.CreatedSince}}\t{{.LastUsedSince}}\t{{.UsageCount}}\t{{.Shared}}',
 };
 
-/** Those that were not used for longest first, as far as that is known. */
+/** Sorts build cache records least recently used first, then by ID. */
 export function cacheOrder(one: CacheRecord, other: CacheRecord): number {
   const [left, right] = [one.LastUsedAt ?? '', other.LastUsedAt ?? ''];
   if (left !== right) return left < right ? -1 : 1;

@@ -5,12 +5,12 @@ import { CliError } from '../errors';
 import { momentOf } from '../times';
 import { typed } from '../types/schema';
 
-/** An event of the engine (API-70). */
+/** An event from the engine's event stream (API-70). */
 interface Event {
   readonly Type: string;
   readonly Action: string;
   readonly Actor: { readonly ID: string; readonly Attributes?: Readonly<Record<string, string>> | null };
-  /** More digits than numbers of JavaScript have. */
+  /** The event's time in nanoseconds, which has too many digits for a JavaScript number. */
   readonly timeNano: bigint;
 }
 
@@ -26,7 +26,7 @@ export const events: Handler = async ({ cli, flags }) => {
   return 0;
 };
 
-/** The template of a format; one that cannot work is refused before anything is asked for. */
+/** Parses the `--format` template and test-runs it, so that an invalid one fails before any request is sent. */
 function templateOf(format: string): Template | undefined {
   if (format === '') return undefined;
   try {

@@ -1,7 +1,7 @@
 import { humanDuration } from '../../../formats/duration';
 import { formatSize } from '../../../formats/size';
 
-/** What `GET /info` answers, as far as `docker info` tells it. */
+/** The fields of the `GET /info` response that `docker info` prints. */
 export interface ServerInfo {
   readonly [name: string]: unknown;
   readonly DriverStatus?: Pairs | null;
@@ -64,13 +64,13 @@ interface ClusterInfo {
   };
 }
 
-/** Part of the text that is left out when there is nothing to tell. */
+/** A section of the output. It is empty if there is nothing to show. */
 type Lines = readonly string[];
 
 const when = (shown: unknown, lines: () => Lines): Lines => (shown ? lines() : []);
 const list = (title: string, lines: Lines | null | undefined): Lines => when(lines?.length, () => [title, ...lines!]);
 
-/** The part of `docker info` that tells of the engine. */
+/** Returns the "Server" section of `docker info`. */
 export function serverText(
   info: ServerInfo,
   { user, debug, isNewer }: { readonly user: string; readonly debug: boolean; readonly isNewer: boolean },
@@ -170,7 +170,7 @@ function pluginLines(plugins: ServerInfo['Plugins']): Lines {
   return [' Plugins:', line('Volume'), line('Network'), ...authorization, line('Log')];
 }
 
-/** `name=seccomp,profile=builtin`; engines before 1.13 sent only the name. */
+/** Formats a security option such as `name=seccomp,profile=builtin`. Engines before 1.13 sent only the name. */
 function securityLines(option: string): Lines {
   if (!option.includes('=')) return [`  ${option}`];
   const parts = option.split(',').map((part) => part.split('=') as [string, string?]);

@@ -72,7 +72,7 @@ async function tellInFormat(cli: Cli, ClientInfo: unknown, format: string): Prom
   return 0;
 }
 
-/** Whether a template asks for more than the command knows by itself. */
+/** Returns true if a template uses fields that only the engine can supply. */
 function needsServer(format: string, ClientInfo: unknown): boolean {
   if (format === '{{json .}}' || !/\.[a-zA-Z]/.test(format)) return true;
   try {

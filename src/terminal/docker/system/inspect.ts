@@ -11,7 +11,7 @@ import { typed } from '../types/schema';
 
 interface Kind {
   readonly name: string;
-  /** Only managers know such objects. */
+  /** True for swarm objects, which only managers can inspect. */
   readonly swarm?: boolean;
   readonly find: (api: Api, name: string, size: boolean) => Promise<Found>;
 }
@@ -25,7 +25,7 @@ const at =
 const named = (kind: string, folder: string, type: string, query = {}) =>
   at((name) => `/${folder}/${part(nonEmpty(kind, name))}`, type, query);
 
-/** In the order in which a name is looked for. */
+/** The kinds of objects, in the order in which `docker inspect` tries them for a name. */
 const kinds: readonly Kind[] = [
   { name: 'container', find: findContainer },
   { name: 'image', find: at((name) => `${imagePath(nonEmpty('image', name))}/json`, 'image.InspectResponse') },
@@ -83,7 +83,7 @@ async function isManager(api: Api, tell: (message: string) => void): Promise<boo
   }
 }
 
-/** Whether the name may still be that of something of another kind. */
+/** Returns true if a lookup's error means that the name may still belong to another kind of object. */
 function isElsewhere(error: unknown): boolean {
   if (error instanceof DaemonError && error.httpStatus === 404) return true;
   return error instanceof CliError && /not supported|invalid reference format/.test(error.message);

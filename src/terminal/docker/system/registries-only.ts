@@ -7,8 +7,8 @@ import type { Handler, Handlers } from '../cli';
 import { CliError } from '../errors';
 
 /**
- * Commands that the real docker command does without an engine, by talking to registries and servers of signatures. This one has
- * no way there, and says so.
+ * Refuses a command for which the real CLI talks directly to a registry or signature server. This CLI can only reach
+ * engines.
  */
 const toRegistry: Handler = async ({ command }) => {
   throw new CliError(
@@ -22,7 +22,10 @@ const ofPlugins: Handler = async ({ command }) => {
   );
 };
 
-/** The index of the image that a command names. A simulated engine knows its registry. `missing` words the refusal. */
+/**
+ * Returns the image index (manifest list) for a command's image operand. Works only with a simulated engine. `missing`
+ * builds the error message for an unknown image.
+ */
 export async function indexOf(call: Parameters<Handler>[0], missing: (name: string) => string) {
   const { engine } = await call.cli.api();
   if (!(await isSimulated(engine))) await toRegistry(call);
@@ -41,7 +44,7 @@ export async function indexOf(call: Parameters<Handler>[0], missing: (name: stri
   return { name, descriptor: Descriptor, index };
 }
 
-/** `docker manifest inspect`, with which scripts find out whether an image was pushed. */
+/** Implements `docker manifest inspect`, which scripts use to check that an image was pushed. */
 const manifestList: Handler = async (call) => {
   const { name, index } = await indexOf(call, (whole) => `no such manifest: ${whole}`);
   if (call.flags.is('verbose')) {

@@ -20,12 +20,15 @@ import { writeSettings } from '../settings';
 
 const passwordHint = `# The simulated Docker Hub takes any password of ${shortestHubPassword} or more characters: make one up, and don't type your real one`;
 
-/** Who the user is on Docker Hub; empty when there is nobody. */
+/** Returns the user name that is logged in to Docker Hub, or an empty string. */
 export async function userOf(cli: Cli): Promise<string> {
   return credentialsFor(await cli.settings(), dockerHub)?.username ?? '';
 }
 
-/** Says so where a helper program has the user's real login at a registry, or is to get it (`isNew`). */
+/**
+ * Returns an explanation if a credential helper holds the user's real login for a registry, or would store a new one
+ * (`isNew`).
+ */
 function aboutHelper(cli: Cli, { auths, credHelpers, credsStore }: Settings, server: string, isNew = false) {
   const helper = credHelpers?.[server] ?? (isNew || auths?.[server] ? credsStore : undefined);
   if (!helper || !cli.process.isReal) return undefined;
@@ -36,7 +39,7 @@ function refuseHelper(about: string | undefined): void {
   if (about) throw new CliError(`${about}: use a terminal of your own, or --config with another folder`);
 }
 
-/** What the engine gets to see an image that is not open to all (header `X-Registry-Auth`, in base 64 for addresses). */
+/** Returns the `X-Registry-Auth` header (URL-safe base64) with which the engine accesses a private image. */
 export async function registryAuth(cli: Cli, image: string): Promise<string> {
   const settings = loginsFor(cli, await cli.settings(), image);
   const about = aboutHelper(cli, settings, serverOf(image));
@@ -44,14 +47,20 @@ export async function registryAuth(cli: Cli, image: string): Promise<string> {
   return authFor(settings, image);
 }
 
-/** The same for a service, which keeps it: an empty one would take the place of the login that its nodes need. */
+/**
+ * Returns the `X-Registry-Auth` header for a service. Throws if a credential helper holds the login, because the
+ * service would store an empty one in place of the login that its nodes need.
+ */
 export function serviceAuth(cli: Cli, stored: Settings, image: string): string {
   const settings = loginsFor(cli, stored, image);
   refuseHelper(aboutHelper(cli, settings, serverOf(image)));
   return authFor(settings, image);
 }
 
-/** The settings that have the login for an image. */
+/**
+ * Returns the settings that hold the login for an image's registry. A login from the environment overrides the stored
+ * one.
+ */
 function loginsFor(cli: Cli, stored: Settings, image: string): Settings {
   const given = { auths: authsOfEnvironment(cli.process.env) };
   return credentialsFor(given, serverOf(image)) ? given : stored;
@@ -63,14 +72,14 @@ function authFor(settings: Settings, image: string): string {
   return encodeAuthHeader(found ? { ...found, serveraddress: server } : {});
 }
 
-/** All logins, for the base images of a build (header `X-Registry-Config`). */
+/** Returns the `X-Registry-Config` header with all logins, which a build needs to pull base images. */
 export function allAuths(cli: Cli, { auths }: Settings): string {
   const settings = { auths: { ...auths, ...authsOfEnvironment(cli.process.env) } };
   const all = Object.keys(settings.auths).map((server) => [server, credentialsFor(settings, server)]);
   return encodeAuthHeader(Object.fromEntries(all));
 }
 
-/** Settings of a user who has logged in to the registries that most people push to. */
+/** Returns the `config.json` of a user who is logged in to the most common public registries. */
 export function settingsOf(username: string): string {
   const auth = base64(`${username}:${madeUpPassword(username)}`);
   const servers = [dockerHub, 'ghcr.io', 'quay.io', 'registry.gitlab.com'];
@@ -115,13 +124,13 @@ export const login: Handler = async ({ cli, flags, operands }) => {
             return cli.process.guesses.accountFor(cli, given);
           }),
         ).catch(async (error) => {
-          // A script's own login takes the place of the assumed one, also when Docker Hub refuses it.
+          // A script's own login replaces the assumed default login, even if Docker Hub refuses it.
           const isAssumed =
             !cli.process.isReal &&
             server === dockerHub &&
             stored &&
             stored.password === madeUpPassword(stored.username);
-          // A reader puts a valid password in the place of a placeholder.
+          // A placeholder password doesn't count, because a tutorial's reader would replace it with a valid one.
           const isMeant = !cli.process.guesses?.isPlaceholder(given.password);
           const isRefused = error instanceof DaemonError && error.httpStatus === 401;
           if (isAssumed && isMeant && isRefused) await forget(cli, [dockerHub]);
@@ -146,7 +155,7 @@ async function tryStored(cli: Cli, server: string, stored: Credentials): Promise
   }
 }
 
-/** Asks for what is missing. */
+/** Prompts for the user name and password, unless they were given. */
 async function typedIn(cli: Cli, server: string, given: Credentials, before: string): Promise<Credentials> {
   if (given.username !== '' && given.password !== '') return given;
   if (!cli.process.stdin.isTerminal) {
@@ -177,7 +186,7 @@ async function authenticate(cli: Cli, server: string, credentials: Credentials):
   const isMadeUp = cli.process.guesses && body.password === madeUpPassword(body.username);
   type Answer = { readonly Status?: string; readonly IdentityToken?: string };
   const { Status, IdentityToken } = await (await cli.api()).post<Answer>('/auth', { body }).catch((error): Answer => {
-    // A made-up account stands for the right one, which the reader would type.
+    // A made-up account is accepted, because it stands in for the real one that a tutorial's reader would type.
     if (isMadeUp && /login attempt to/.test(error.message)) return { Status: 'Login Succeeded' };
     throw error;
   });
@@ -200,7 +209,7 @@ async function authenticate(cli: Cli, server: string, credentials: Credentials):
 }
 
 async function keep(cli: Cli, auths: Settings['auths']): Promise<void> {
-  // They stand first, as docker writes them.
+  // `auths` comes first in the file, as docker writes it.
   const { auths: _, ...others } = await cli.settings();
   await writeSettings(cli, { auths: auths ?? {}, ...others });
 }

@@ -11,7 +11,7 @@ interface Component {
   readonly Details?: Readonly<Record<string, string>>;
 }
 
-/** What `GET /version` answers, as far as it is read here. */
+/** The fields of the `GET /version` response that `docker version` uses. */
 interface ServerVersion {
   readonly Platform?: { readonly Name: string };
   readonly Components?: readonly Component[];
@@ -54,7 +54,10 @@ function parsed(format: string): Template {
   }
 }
 
-/** `problem`: why the engine didn't answer, which goes before what is missing for that reason. */
+/**
+ * Prints the version through a template. If the template fails, `problem` (the error from contacting the engine) is
+ * thrown in place of the template's error.
+ */
 function printed(cli: Cli, template: Template, value: unknown, problem: unknown): void {
   try {
     cli.out(`${template.execute(typed(value, 'system.versionInfo'))}\n`);
@@ -65,7 +68,7 @@ function printed(cli: Cli, template: Template, value: unknown, problem: unknown)
   }
 }
 
-/** The answer with the engine among its components, and its time of building as people read it. */
+/** Adds an "Engine" component to the version response if it has none, and makes its build time readable. */
 function withEngine(server: ServerVersion): ServerVersion {
   const components = server.Components ?? [];
   if (components.some(({ Name }) => Name === 'Engine')) return { ...server, Components: components.map(readable) };
@@ -88,7 +91,7 @@ function readable(component: Component): Component {
   return { ...component, Details: { ...Details, BuildTime: readableTime(Details.BuildTime) } };
 }
 
-/** `Fri May 30 12:07:26 2025` for a time of RFC 3339; other texts as they are. */
+/** Formats an RFC 3339 time like `Fri May 30 12:07:26 2025`. Returns any other string unchanged. */
 function readableTime(time: string): string {
   if (!/^\d{4}-\d\d-\d\dT/.test(time) || Number.isNaN(Date.parse(time))) return time;
   const [weekday, day, month, year, clock] = new Date(`${time.slice(0, 19)}Z`).toUTCString().split(/,? /);

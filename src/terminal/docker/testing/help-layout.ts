@@ -1,8 +1,8 @@
-/** A flag's choices, units and default. */
+/** Matches the choices, units and default in a flag's description. */
 const facts =
   /\((?:"[\w-]+"(?:, |\|))+"[\w-]+"\)|\((?:ns\|us\|)?ms\|s\|m\|h\)|\((?:default (?:"[^"]*"|\S+|0 = unlimited|equal to --replicas)|Default is "[^"]*")\)$/g;
 
-/** Each entry keeps its name, its type and the column of its description. */
+/** Replaces the descriptions in a help section with `…`, keeping each entry's name, type and description column. */
 function withoutTexts(section: string): string {
   const [heading = '', ...entries] = section.split(/\n(?= {2}\S| {6}--)/);
   const hasFlags = heading.endsWith('Options:');
@@ -18,8 +18,8 @@ function withoutTexts(section: string): string {
 }
 
 /**
- * Puts `…` in the place of each description in a help of docker, as ours has its own words. Commands, flags, types, choices,
- * defaults and columns stay, and so does any output that isn't a help.
+ * Replaces each description in docker's help output with `…`, because our wording differs from Docker's. Keeps
+ * commands, flags, types, choices, defaults and columns. Returns other output unchanged.
  */
 export function helpLayout(output: string): string {
   const [, usage, rest] = /^(.*?Usage: {2}[^\n]*(?:\n\t[^\n]*)*\n\n)(?!S?Run '|See ')(.*)\n$/s.exec(output) ?? [];

@@ -1,4 +1,4 @@
-/** The two commands that make containers. */
+/** The definitions of `container run` and `container create`. */
 export const containerRunTree = `
 +container
   --dns-opt list {hidden} | Older name of --dns-option

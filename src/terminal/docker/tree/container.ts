@@ -1,4 +1,4 @@
-/** The container commands, but for those that make them. */
+/** The definitions of the container commands, except `run` and `create`. */
 export const containerTree = `
 container |  |  | Work with this engine's containers
 container attach | 1 | [OPTIONS] CONTAINER | Join your terminal to a container's main process

@@ -1,4 +1,4 @@
-/** `docker image build` and `docker builder build` are one command. */
+/** The aliases and flags shared by `docker image build` and `docker builder build`. */
 const buildOptions = `  = docker image build, docker build, docker builder build
   --add-host list | Entry for /etc/hosts, as name:address
   --build-arg list | Value for an ARG, as NAME=value
@@ -32,7 +32,7 @@ const buildOptions = `  = docker image build, docker build, docker builder build
   --ulimit ulimit | Limit of the process, as name=soft[:hard] (default [])
 `;
 
-/** The image commands, and those about registries. */
+/** The definitions of the image and registry commands. */
 export const imageTree = `
 image |  |  | Work with this engine's images
 image build | 1 | [OPTIONS] PATH | URL | - | Follow a Dockerfile to make an image

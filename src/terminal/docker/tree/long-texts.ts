@@ -9,7 +9,7 @@ skip-tls-verify     Accept any certificate
 
 For example: docker context ${verb} prod --docker host=ssh://me@manager`;
 
-/** The help of the commands that need more than a line. */
+/** The help descriptions that are longer than one line, by command path. */
 export const longTexts: Readonly<Record<string, string>> = {
   login: 'Store your login for a registry.\nWithout SERVER, that is Docker Hub.',
   logout: 'Forget your login for a registry.\nWithout SERVER, that is Docker Hub.',

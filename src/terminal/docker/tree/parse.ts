@@ -1,15 +1,15 @@
 import type { Command, Flag, FlagType, Needs } from '../command';
 
 /**
- * The texts of this folder hold the tree of commands:
+ * The strings in this folder define the command tree, in this format:
  *
- *     service create {conditions} | operands | usage | what it does
- *       = the names that help tells
- *       +set of flags
- *       -e --env list {conditions} | what it is for
+ *     service create {requirements} | operands | usage | description
+ *       = the aliases that help lists
+ *       +name of a shared set of flags
+ *       -e --env list {requirements} | description
  *
- * Operands are a number, `1+` or `0-1`; `verbatim` after them means that flags end at the first one. A line `+set` at the
- * margin begins a set of flags that several commands have. `\n` is a new line.
+ * The operand count is a number or a range such as `1+` or `0-1`. `verbatim` after it stops flag parsing at the first
+ * operand. An unindented `+name` line defines a set of flags that several commands share. `\n` is a line break.
  */
 const sharedUsage: Readonly<Record<string, string>> = {
   FORMAT: 'table, json, or a Go template; "table TEMPLATE" adds a heading',
@@ -21,7 +21,7 @@ interface Growing extends Omit<Command, 'flags' | 'commands'> {
   readonly commands: Growing[];
 }
 
-/** The tree that some texts make together, without a name at its root. */
+/** Parses command definitions into one tree, whose root has an empty path. */
 export function parseTree(texts: readonly string[]): Command {
   const root: Growing = {
     name: 'docker',
@@ -59,7 +59,7 @@ export function parseTree(texts: readonly string[]): Command {
   return root;
 }
 
-/** Flags in the lines of a text. */
+/** Parses flag definitions, one per line. */
 export function parseFlags(text: string): Flag[] {
   return text
     .split('\n')

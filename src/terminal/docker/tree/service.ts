@@ -1,4 +1,4 @@
-/** The service commands. */
+/** The definitions of the service commands. */
 export const serviceTree = `
 +service
   --cap-add list | Kernel capability to grant

@@ -1,4 +1,4 @@
-/** The commands about the swarm, its nodes, and what it keeps. */
+/** The definitions of the swarm, node, stack, secret and config commands. */
 export const swarmTree = `
 swarm |  |  | Work with the cluster as a whole
 swarm ca {manager} | 0 | [OPTIONS] | Print or replace the root certificate

@@ -1,4 +1,4 @@
-/** Networks, volumes, contexts, plugins, and the engine itself. */
+/** The definitions of the network, volume, context, plugin, checkpoint and system commands. */
 export const systemTree = `
 network |  |  | Work with the networks of containers
 network connect | 2 | [OPTIONS] NETWORK CONTAINER | Give a container an address on a network

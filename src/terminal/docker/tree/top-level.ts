@@ -1,4 +1,4 @@
-/** Commands that have a second, older name without the group. */
+/** The older top-level short forms, such as `docker ps`, each with the command that it stands for. */
 export const shortNames = `
 attach: container attach
 build: image build
@@ -37,7 +37,7 @@ update: container update
 wait: container wait
 `;
 
-/** Commands at the top of `docker --help`, in their order. */
+/** The commands that `docker --help` lists first, in order. */
 export const commonCommands = [
   'run',
   'exec',
@@ -53,7 +53,7 @@ export const commonCommands = [
   'info',
 ];
 
-/** What stands before the command. Defaults with $ are of the place where docker runs. */
+/** The global flags, which come before the subcommand. `$CONFIG` in a default stands for the CLI's settings folder. */
 export const globalFlags = `
   --config string | Folder with your settings and logins (default "$CONFIG")
   -c --context string | Saved engine to use, before DOCKER_HOST and the chosen one

@@ -1,11 +1,11 @@
-// The compiler checks here that the interfaces of src/api have the fields of Go's types, with values of their kinds.
+// This file makes the compiler check that our API interfaces use only fields of Go's types, with matching value types.
 import type * as api from '../../../api';
 import type { engineTypes } from './engine-types';
 
 type Types = typeof engineTypes;
 type Numbers = 'int' | 'int64' | 'uint16' | 'uint32' | 'uint64' | 'float32' | 'time.Duration' | 'fs.FileMode';
 
-/** A value in JSON, by the text of its type. */
+/** Maps a Go type string to the TypeScript type of its JSON value. */
 type Value<Type> = Type extends `*${infer Of}`
   ? Value<Of>
   : Type extends 'string' | 'time.Time' | '[]byte'
@@ -24,7 +24,7 @@ type Value<Type> = Type extends `*${infer Of}`
                 : Struct<Types[Type]>
               : unknown;
 
-/** The fields of a struct, from their text. */
+/** Maps a Go struct's field list, given as a string, to an object type. */
 type Struct<Text, Found = unknown> = Text extends `${infer First}, ${infer Rest}`
   ? Struct<Rest, Found & Field<First>>
   : Found & Field<Text>;
@@ -39,10 +39,10 @@ type Field<Text> = Text extends `...${infer Of}`
         ? { readonly [Key in Name]: Value<Of> }
         : unknown;
 
-/** The names of an interface's fields, without `[other: string]`. */
+/** The names of an interface's fields, excluding an index signature such as `[other: string]`. */
 type Known<Shape> = keyof { [Key in keyof Shape as string extends Key ? never : Key]: 0 };
 
-/** Fields that Go's type doesn't have, or has with values of another kind: `TaskTemplate.ForceUpdate`. */
+/** The paths of the fields that Go's type lacks or has with another type, such as `TaskTemplate.ForceUpdate`. */
 type Strange<Shape, Go> = Shape extends readonly (infer One)[]
   ? Go extends readonly (infer Other)[]
     ? Strange<NonNullable<One>, Other>
@@ -84,10 +84,10 @@ interface Pairs {
   'events.Message': api.EventMessage;
 }
 
-/** Fields that the managers' store keeps, and no answer has. */
+/** Fields that exist only in the managers' store, and never in an API response. */
 type OfStore = `NetworksAttachments: ${'Aliases' | 'DriverOpts'}: not there`;
 
 type Disagreement = Exclude<{ [Name in keyof Pairs]: Strange<Pairs[Name], Value<Name>> }[keyof Pairs], OfStore>;
 
-/** An error at this line names the fields. */
+/** A compile error on this line lists the mismatched fields. */
 export const agreement: [Disagreement] extends [never] ? true : `don't agree: ${Disagreement}` = true;

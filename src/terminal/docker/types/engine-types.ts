@@ -1,6 +1,6 @@
 import { sharedTypes } from '../../../api/go-types';
 
-/** The types that the docker command reads answers into: templates see their fields, not those of the JSON. */
+/** The Go types into which the docker CLI decodes responses. Templates see these fields, not the JSON's. */
 export const engineTypes = {
   ...sharedTypes,
   'dockerspec.HealthcheckConfig': sharedTypes['container.HealthConfig'],
@@ -185,7 +185,7 @@ export const engineTypes = {
   'events.Action': '= string',
 } as const;
 
-/** Types that the docker command of 29 has in another form: what engines don't send any more isn't there. */
+/** The types that differ in CLI 29, which drops the fields that engines no longer send. */
 export const newerTypes = {
   'container.ContainerJSONBase': engineTypes['container.ContainerJSONBase'].replace(
     'GraphDriver storage.DriverData',

@@ -4,26 +4,28 @@ import { GoBytes, GoDuration, GoNil, GoPointer, GoStruct, typedList, valueOfMiss
 import { engineTypes, newerTypes } from './engine-types';
 import { Duration, Time } from './time';
 
-/** `-r--r--r--`, as Go prints the mode of a file. */
+/** A file mode that prints as in Go, such as `-r--r--r--`. */
 class GoFileMode extends GoDuration {}
 
 interface Field extends GoField {
   readonly type: string;
 }
 
-/** Reads JSON into the types of `engineTypes`. */
+/** Decodes JSON values into the Go types of `engineTypes`. */
 class GoSchema {
   readonly #structs = new Map<string, readonly Field[]>();
 
   constructor(private readonly texts: Readonly<Record<string, string>>) {}
 
-  /** The type that a name stands for. */
+  /** Resolves a type alias to its underlying type. */
   #plain(type: string): string {
     const text = this.texts[type];
     return text?.startsWith('= ') ? text.slice(2) : type;
   }
 
-  /** A parsed JSON value as Go reads it into a variable of a type; what is missing is the type's zero value. */
+  /**
+   * Decodes a parsed JSON value as Go would into a variable of `type`. A missing value becomes the type's zero value.
+   */
   decode(value: unknown, type: string): unknown {
     if (type.startsWith('*'))
       return value === null || value === undefined ? new GoNil(type) : this.#pointer(value, type);
@@ -101,10 +103,10 @@ function fileMode(mode: number): string {
 }
 
 const schema = new GoSchema(engineTypes);
-/** The same as the docker command of 29 has them, without what engines of 29 left out. */
+/** The schema of CLI 29, without the fields that engines of version 29 dropped. */
 const newerSchema = new GoSchema({ ...engineTypes, ...newerTypes });
 
-/** An answer of the engine as templates of the docker command see it. `type` is a name of `engineTypes`. */
+/** Converts an engine response to the Go value that `--format` templates see. `type` is a key of `engineTypes`. */
 export function typed(value: unknown, type: string, isNewer = false): unknown {
   return (isNewer ? newerSchema : schema).decode(value, type);
 }

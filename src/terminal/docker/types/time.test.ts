@@ -4,7 +4,7 @@ import { Time } from './time';
 
 const At = new Time('2026-12-25T19:55:42.917696Z');
 
-/** Templates, and what docker 28 made of them. */
+/** Template expressions, with the output recorded from docker 28. */
 it.each([
   [
     '.At.Format "Mon Monday Jan January _2 02 2 002 06 1 01 15 3 03 4 04 5 05 PM pm MST"',
@@ -20,6 +20,6 @@ it.each([
   ['printf "%d %s" .At.Month .At.Month', '12 December'],
   ['.At.Sub .At', '0s'],
   ['.At.After .At', 'false'],
-])('{{%s}}', (text, printed) => {
+])('the template {{%s}} prints the same time value as docker 28', (text, printed) => {
   expect(new Template(`{{${text}}}`).execute({ At })).toBe(printed);
 });

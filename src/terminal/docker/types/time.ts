@@ -5,7 +5,7 @@ import { GoDuration, GoTime } from '../../../formats/template';
 const months = 'January February March April May June July August September October November December'.split(' ');
 const days = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 
-/** The parts of Go's reference time that stand for something in a layout. */
+/** Matches the placeholders of a Go time layout, such as `2006` and `Jan`. */
 const parts =
   /January|Jan(?![a-z])|Monday|Mon(?![a-z])|MST|2006|002|0[1-6]|15|__2|_2(?!006)|[1-5]|PM|pm|[-Z]07(?::00:00|0000|:00|00)?|[.,](?:0+|9+)(?!\d)/g;
 
@@ -14,7 +14,7 @@ const padded = (value: number, width = 2, sign = '0'): string => String(value).p
 const among = (methods: Readonly<Record<string, GoMethod>>, name: string): GoMethod | undefined =>
   Object.hasOwn(methods, name) ? methods[name] : undefined;
 
-/** A number that prints as its name, as months do. */
+/** A number that prints as its name, such as a month or a weekday. */
 class Named extends GoDuration {}
 
 /** Go's `time.Duration` with the methods that templates call. */
@@ -33,17 +33,17 @@ export class Duration extends GoDuration {
 
 /** Go's `time.Time` with the methods that templates call. The local zone is UTC, as on the simulated machines. */
 export class Time extends GoTime {
-  /** Nine digits. */
+  /** The fraction of the second, as nine digits. */
   get #fraction(): string {
     return (/\.(\d+)/.exec(this.text)?.[1] ?? '').padEnd(9, '0');
   }
 
-  /** `+02:00`. */
+  /** The UTC offset, such as `+02:00`. */
   get #zone(): string {
     return /[+-]\d\d:\d\d$/.exec(this.text)?.[0] ?? '+00:00';
   }
 
-  /** Milliseconds since the epoch, of the whole second. */
+  /** The time in milliseconds since the epoch, rounded down to the second. */
   get #whole(): number {
     return Date.parse(this.text.slice(0, 19) + this.#zone);
   }
@@ -52,7 +52,7 @@ export class Time extends GoTime {
     return BigInt(this.#whole) * 1_000_000n + BigInt(this.#fraction);
   }
 
-  /** A date that has the fields of this time's own zone as those of UTC. */
+  /** A Date whose UTC fields equal this time's fields in its own zone. */
   get #fields(): Date {
     return new Date(`${this.text.slice(0, 19)}Z`);
   }

@@ -16,7 +16,7 @@ import { pruneFilters } from '../prune';
 import { mapOf } from '../service/parts';
 import { typed } from '../types/schema';
 
-/** A volume as the engine sends it. */
+/** A volume in an engine's response. */
 export interface VolumeAnswer {
   readonly Name: string;
   readonly Driver: string;
@@ -176,7 +176,7 @@ const prune: Handler = async ({ cli, flags }) => {
   if (flags.is('all') && filters.all) {
     throw new CliError('conflicting options: cannot specify both --all and --filter all=1');
   }
-  // Engines before API 1.42 remove named volumes as well.
+  // Engines before API 1.42 also prune named volumes.
   const which = flags.is('all') || api < 42 ? 'all local' : 'anonymous local';
   const warning = `WARNING! This will remove ${which} volumes not used by at least one container.\nAre you sure you want to continue?`;
   if (!flags.is('force') && !(await confirmed(cli, warning))) return 0;
