@@ -1,4 +1,4 @@
-// A server answers within one event, also through proxies, so it can't wait. Its client waits in its place.
+// A server answers within one event, even through proxies, so it can't sleep. Its client sleeps for it instead.
 import type { Micros } from '../runtime';
 import { millisecond, second } from '../runtime';
 import type { Process } from './process';
@@ -6,7 +6,7 @@ import { sleep } from './process';
 import type { Holder, HttpOutcome } from './programs/http/http';
 import type { Run } from './run-command';
 
-/** The time that programs have waited for the answer that is being made. */
+/** The total delay that server programs have added to the response in progress. */
 let waited: Micros = 0;
 let holder: Holder | undefined;
 
@@ -14,7 +14,10 @@ export function delayAnswer(milliseconds: number): void {
   if (milliseconds > 0) waited += Math.round(Math.min(milliseconds, 1e9) * millisecond);
 }
 
-/** Gives a server's answer, the time that it and the servers behind it have waited, and the application that waited. */
+/**
+ * Returns a server's response, the delay added by it and its upstream servers, and the application that caused the
+ * delay.
+ */
 export function timed<Answer>(answer: () => Answer): readonly [Answer, Micros, Holder | undefined] {
   const before = waited;
   waited = 0;
@@ -24,12 +27,12 @@ export function timed<Answer>(answer: () => Answer): readonly [Answer, Micros, H
   return result;
 }
 
-/** Names the application that has made the present answer wait. */
+/** Records which application delayed the current response. */
 export function holdAnswer(by: Holder): void {
   holder = by;
 }
 
-/** Waits for an answer that took its server a while. False where the client gives up after `seconds`. */
+/** Waits for a response that took its server `took`. Returns false if the client times out after `seconds`. */
 export function* comesInTime({ sim }: Process, took: Micros = 0, seconds = Number.POSITIVE_INFINITY): Run<boolean> {
   if (took > 0) yield sleep(sim, Math.min(took, Math.round(seconds * second)));
   return took <= seconds * second;
@@ -38,8 +41,8 @@ export function* comesInTime({ sim }: Process, took: Micros = 0, seconds = Numbe
 type Answer = Extract<HttpOutcome, { kind: 'answer' }>;
 
 /**
- * Waits for a slow answer; undefined where the client gives up after `seconds`. When the application's container ends meanwhile, the
- * connection closes without an answer, or a proxy in between answers 502.
+ * Waits for a slow response. Returns undefined if the client times out after `seconds`. If the application's container
+ * stops meanwhile, the connection closes without a response, or a proxy in between answers 502.
  */
 export function* awaited(
   process: Process,
@@ -52,7 +55,7 @@ export function* awaited(
   const { sim } = process;
   const end = sim.now + Math.min(took, Math.round(seconds * second));
   const step = Math.max(100 * millisecond, Math.round(took / 100));
-  // A server that ends in order does so just as its last answer leaves.
+  // The last step isn't checked, because a server that shuts down gracefully exits just as it sends its last response.
   while (sim.now + step < end) {
     yield sleep(sim, step);
     if (sim.now >= end || (yield* held.runs())) continue;

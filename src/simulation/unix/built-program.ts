@@ -2,20 +2,20 @@ import { assumedText } from '../../api';
 import { noteUnchecked } from '../runtime/unchecked';
 import type { Process } from './process';
 
-/** The beginnings of the files that compilers make here. */
+/** The prefixes that identify files built by the imitated compilers. */
 export const marks = { go: '\x7fELF go ', java: 'PK java ' };
 
-/** Whether a text stands for a program or a download that the simulation doesn't have. */
+/** Returns true if a file's content is a placeholder for a program or a download that the simulation doesn't have. */
 export const looksStandIn = (text: string): boolean =>
   text === '\x7fELF' || text.trimEnd() === assumedText || Object.values(marks).some((mark) => text.startsWith(mark));
 
-/** A program is only imitated: the changes of its container never reach the user's real files. */
+/** Marks a program as only imitated, so that its container's changes never reach the user's real files. */
 export function standsIn(process: Process): void {
   noteImitated(process);
   if (process.fs.writer) process.fs.writer.standsIn = true;
 }
 
-/** Notes a program whose work is only imitated, and the packages that it is told to install. */
+/** Records that a program was only imitated, along with the packages that it was asked to install. */
 export function noteImitated({ argv, sim }: Process): void {
   const name = (argv[0] ?? '').replace(/.*\//, '');
   const isCompiler = /^(?:cargo|cc|clang|dotnet|g\+\+|gcc|go|javac|rustc|tsc)$/.test(name);
@@ -23,17 +23,17 @@ export function noteImitated({ argv, sim }: Process): void {
   if (!/^(?:cargo|composer|\w*dnf|gem|go|p?npm|pip[3x]?|poetry|python3?|snap|uv|yarn|yum|zypper)$/.test(name)) return;
   const verb = argv.findIndex((word) => /^(?:add|ci|get|i|install|require)$/.test(word));
   if (verb < 0) return;
-  // Options and addresses may have passwords.
+  // Leave out options and URLs, because they may contain passwords.
   const named = argv.filter(
     (word, at) => at > verb && /^[@\w][^:]*$/.test(word) && !/^-r$|^-.*(?:key|pass|token)/i.test(argv[at - 1]!),
   );
   for (const one of named.length > 0 ? named : [`list of ${name} ${argv[verb]}`]) noteUnchecked(sim, 'package', one);
 }
 
-/** A program's sources as the content of the file that a compiler makes of them. */
+/** Serializes a program's sources as the content of an imitated compiler's output file. */
 export const packed = (mark: string, program: object): string => `${mark}${JSON.stringify(program)}`;
 
-/** The sources in a file that was made here; undefined for any other file. */
+/** Returns the sources stored in a file by `packed`, or undefined for any other file. */
 export function unpacked<Program extends object>(mark: string, text: string | undefined): Program | undefined {
   if (!text?.startsWith(mark)) return undefined;
   try {

@@ -3,22 +3,22 @@ import type { Sandbox } from '../network/libnetwork';
 import type { Micros, Simulation } from '../runtime';
 import type { HttpOutcome, HttpRequest } from './programs/http/http';
 
-/** The numbers that `ping` puts into a packet. */
+/** The fields that `ping` sets in a packet. */
 export interface Ping {
   readonly id: number;
   readonly sequence: number;
-  /** Bytes of data. */
+  /** The payload size in bytes. */
   readonly size: number;
 }
 
-/** A connection. Its outcome comes later, because the server may ask others first. */
+/** A captured connection. Its outcome is set later, because the server may call other servers first. */
 export interface Connection {
   readonly port: number;
   readonly request: HttpRequest;
   outcome?: HttpOutcome;
 }
 
-/** One exchange of a container with the address `peer`. */
+/** One network exchange between a container and the address `peer`. */
 export type Exchange = { readonly peer: string; readonly isIncoming?: boolean } & (
   | { readonly kind: 'ping'; readonly ping: Ping; readonly isAnswered: boolean }
   | { readonly kind: 'question'; readonly reply: DnsReply; readonly hasEdns: boolean; readonly took: Micros }
@@ -29,7 +29,7 @@ type Listener = (exchange: Exchange) => void;
 
 const listeners = new WeakMap<Sandbox, Set<Listener>>();
 
-/** Tells a listener about each exchange of a network namespace, until the returned function is called. */
+/** Calls a listener for each exchange in a network namespace. Returns a function that unsubscribes. */
 export function capture(sandbox: Sandbox, listener: Listener): () => void {
   const all = listeners.get(sandbox) ?? new Set();
   listeners.set(sandbox, all.add(listener));
@@ -45,7 +45,7 @@ export function tell(sandbox: Sandbox | undefined, exchange: Exchange): void {
   for (const listener of (sandbox && listeners.get(sandbox)) ?? []) listener(exchange);
 }
 
-/** Tells about a connection before and after `connect` makes it. */
+/** Runs `connect`, and reports the connection to capture listeners before and after. */
 export function telling(
   sandbox: Sandbox | undefined,
   way: Pick<Exchange, 'peer' | 'isIncoming'>,
@@ -58,14 +58,14 @@ export function telling(
   return connection.outcome;
 }
 
-/** Programs check a port before they speak there. Both are one connection. */
+/** Returns true for a port probe that is followed by a request to the same port. The two count as one connection. */
 function isCheckBefore(exchange: Exchange, later: readonly Exchange[]): boolean {
   if (!('connection' in exchange) || !exchange.connection.request.isProbe) return false;
   const { connection, peer } = exchange;
   return later.some((one) => one.kind === 'request' && one.peer === peer && one.connection.port === connection.port);
 }
 
-/** A listener that passes the exchanges of one moment on when they are over. */
+/** Returns a listener that collects the exchanges of one simulated instant and passes them on as a batch. */
 export function inBatches<Heard extends Exchange>(
   sim: Simulation,
   hear: (all: readonly Heard[]) => void,
@@ -77,8 +77,8 @@ export function inBatches<Heard extends Exchange>(
   };
 }
 
-/** Gives a listener packets, until the returned function is called. */
+/** Subscribes a listener to packets, and returns a function that unsubscribes. */
 export type Tap = (hear: (packets: readonly LabPacket[]) => void) => () => void;
 
-/** The port that a client's kernel chooses at a time. */
+/** Returns the ephemeral port that a client's kernel picks at a given time. */
 export const clientPort = (now: Micros): number => 40_000 + (now % 20_000);

@@ -1,8 +1,8 @@
 import type { Process } from './process';
 
-/** The same process with some things of its own. */
+/** Returns a view of a process with some properties overridden. */
 export function derive(process: Process, changes: Partial<Process>): Process {
-  // A container's process makes its signals at the first question, and would make others for the derived one.
+  // A container's process creates `signals` lazily. Read it now, or the derived process would get a separate object.
   const properties: PropertyDescriptorMap = { signals: { value: process.signals, enumerable: true } };
   for (const [name, value] of Object.entries(changes))
     properties[name] = { value, writable: true, enumerable: true, configurable: true };

@@ -1,4 +1,4 @@
-// The locks of `flock`. A lock belongs to an open file, and lasts while any process has that open.
+// Implements the locks of `flock`. A lock belongs to an open file, and lasts while any process has that file open.
 import type { Files } from './files';
 import type { Descriptor } from './pipe';
 import type { Process } from './process';
@@ -11,15 +11,15 @@ interface Lock {
   isOver(): boolean;
 }
 
-/** The locks on one file, by the open files that hold them. */
+/** The locks on one file, keyed by the open file that holds each. */
 type Locks = Map<OpenFile, Lock>;
 
-/** The locked files of each machine, by their paths. */
+/** The locked files of each machine, by path. */
 const held = new WeakMap<ProcessTable, Map<string, { readonly fs: Files; readonly locks: Locks }>>();
-/** An open file stays with its locks when its path is removed. */
+/** The locks of each open file, which it keeps even after its path is removed. */
 const ofOpen = new WeakMap<OpenFile, Locks>();
 
-/** The locks on the file behind an open one. */
+/** Returns all locks on the file that an open file refers to. */
 export function locksOf({ processes, fs }: Process, file: OpenFile): Locks {
   const known = ofOpen.get(file);
   if (known) return known;
@@ -30,15 +30,15 @@ export function locksOf({ processes, fs }: Process, file: OpenFile): Locks {
   return entry.locks;
 }
 
-/** Forgets the paths of locked files that are gone: a new file there has no locks. */
+/** Forgets locked files that were removed, so that a new file at the same path has no locks. */
 export function forgetRemoved(processes: ProcessTable): void {
   const files = held.get(processes);
   if (files) for (const [path, { fs }] of files) if (!fs.exists(path)) files.delete(path);
 }
 
-/** A lock that ends when the opener and the children that inherited the open file have closed it, or have ended. */
+/** Creates a lock that ends once the opener and all children that inherited the open file have closed it or exited. */
 export function newLock({ processes, hostname }: Process, file: OpenFile, isShared: boolean): Lock {
-  // A process that is killed closes nothing.
+  // A killed process doesn't close its files, so the lock also ends when the opener leaves the process table.
   const isKnown = processes.get(file.opener) !== undefined;
   const isInherited = (): boolean =>
     processes
@@ -48,6 +48,9 @@ export function newLock({ processes, hostname }: Process, file: OpenFile, isShar
   return { isShared, isOver: () => (file.isClosed || (isKnown && !processes.get(file.opener))) && !isInherited() };
 }
 
-/** The open files that `sudo` and `ssh` pass on: none of a disk beyond the standard three, and so none of their locks. */
+/**
+ * Returns the descriptors that `sudo` and `ssh` pass on. Disk files above descriptor 2 are dropped, and so are their
+ * locks.
+ */
 export const passedOn = ({ descriptors = new Map() }: Process): ReadonlyMap<number, Descriptor> =>
   new Map([...descriptors].filter(([number, one]) => number < 3 || !one.file));

@@ -1,20 +1,21 @@
-// A small inotify: `tail -f` hears when a redirection or `tee` writes to its file. It finds other changes by looking.
+// A minimal inotify: `tail -f` is woken when a redirection or `tee` writes to its file. It finds other changes by
+// polling.
 import type { Micros } from '../runtime';
 import { millisecond } from '../runtime';
 import type { Process, Wait } from './process';
 import type { ProcessTable } from './process-table';
 
-/** Writes within this time wake a watcher once, as each of its looks reads the whole file. */
+/** Writes within this interval wake a watcher only once, because each check reads the whole file. */
 const burst = 50 * millisecond;
 
 const watchers = new WeakMap<ProcessTable, Set<(path: string) => void>>();
 
-/** Wakes the processes that wait for a file. */
+/** Wakes the processes that are waiting for a write to this file. */
 export function noteWritten({ processes }: Process, path: string): void {
   for (const hear of [...(watchers.get(processes) ?? [])]) hear(path);
 }
 
-/** Waits until one of some files is written, at most for `longest`. */
+/** Waits until one of the files is written, or until the timeout `longest`. */
 export function written({ processes, sim }: Process, paths: readonly string[], longest: Micros): Wait {
   return (resume) => {
     const all = watchers.get(processes) ?? new Set();

@@ -2,7 +2,7 @@ import type { LazyBytes } from '../../formats/lazy-bytes';
 import type { FileFacts } from './files/file-facts';
 import type { FileSystem, Writer } from './files/file-system';
 
-/** The files that a program sees: a container's, or in the Swarm terminal those of the user's machine. */
+/** The files that a program sees: a container's files, or the user's own files in the Swarm terminal. */
 export type Files = Pick<
   FileSystem,
   | 'read'
@@ -22,48 +22,51 @@ export type Files = Pick<
   isMountPoint?(path: string): boolean;
   isBound?(path: string): boolean;
   isReadOnly?(path: string): boolean;
-  /** Whether the permission bits keep the program's user from running (1), writing (2) or reading (4) what is at a path. */
+  /** Returns true if the permission bits forbid the program's user to execute (1), write (2) or read (4) a path. */
   denies?(path: string, bit: 1 | 2 | 4): boolean;
-  /** Writes at the end of a file, where that costs less than writing the whole. Throws like `write`. */
+  /** Appends to a file. Present only where that is cheaper than rewriting the file. Throws like `write`. */
   append?(path: string, text: string): void;
-  /** The bytes of a file, where many of them need not be read at once. */
+  /** Returns a file's bytes, loading large content lazily. */
   farBytes?(path: string): Uint8Array | LazyBytes | undefined;
   /**
-   * Gives the simulated machine a folder that is shown here already. True when it was only shown: a login sees the user's folders in
-   * its home folder.
+   * Creates a folder on the simulated machine that is already visible here. Returns true if it was only visible, as the
+   * user's real folders are in a login's home folder.
    */
   keepFolder?(path: string): boolean;
-  /** Lets the home folder of another user of the machine show a folder. */
+  /** Makes a folder visible in the home folder of another user of the machine. */
   showAtHome?(user: string, folder: string): void;
-  /** Keeps the user's real file at a path: from now on the simulated machine has its own. False where the user has none. */
+  /**
+   * Protects the user's real file at a path: from now on the simulated machine has its own version. Returns false if
+   * the user has no such file.
+   */
   spare?(path: string): boolean;
-  /** Makes the changes of `work` on the simulated machine alone, also at the paths of the user's real files. */
+  /** Runs `work` so that its changes affect only the simulated machine, even at paths of the user's real files. */
   inLogin?<Result>(work: () => Result): Result;
-  /** The container whose files these are, if it can change a folder of a machine. */
+  /** The container that owns these files, if it can change a folder of a machine. */
   readonly writer?: Writer | undefined;
-  /** The part of these files that other machines have, too: the user's own. */
+  /** The user's own files, which are the part of these files that other machines share. */
   readonly elsewhere?: Files;
-  /** Moves a file or folder as one, where that can be done. Throws like `write`. */
+  /** Moves a file or folder in one step, if the file system supports that. Throws like `write`. */
   rename?(from: string, to: string): void;
 };
 
-/** The system's reason why a path gives no content. */
+/** Returns the system error message that explains why a path can't be read. */
 export function whyUnread(fs: Files, path: string): string {
   if (fs.denies?.(path, 4)) return 'Permission denied';
   return fs.isFolder(path) ? 'Is a directory' : 'No such file or directory';
 }
 
-/** Gives a copy the mode, time and owner of its original, as far as the user may. */
+/** Sets a copy's mode, modification time and owner to those of its original, as far as the user is allowed to. */
 export function keepFacts(files: Pick<Files, 'change'>, path: string, { mode, modified, uid, gid }: FileFacts): void {
   try {
     files.change(path, { ...(mode !== undefined && { mode }), ...(modified !== undefined && { modified }) });
     if (uid !== undefined && gid !== undefined) files.change(path, { uid, gid });
   } catch {
-    // Only its owner changes a file, and only root gives one away.
+    // Ignore the error: only the owner may change a file's mode, and only root may change its owner.
   }
 }
 
-/** Puts a new file in the place of what is at a path. Others can't read it before it has its `facts`. */
+/** Replaces a path with a new file. Other users can't read the file until `facts` are applied. */
 function replace(files: Files, path: string, content: string, facts: FileFacts | undefined): void {
   if (files.stat(path, true)?.kind !== 'folder') files.remove(path);
   files.write(path, '');
@@ -72,19 +75,27 @@ function replace(files: Files, path: string, content: string, facts: FileFacts |
   if (facts) keepFacts(files, path, facts);
 }
 
-/** Writes a file that stands for another one, as its backup or archive does. Others can't read it unless they could read that one. */
+/**
+ * Writes a file derived from another, such as a backup or an archive. Only users who can read the original can read it.
+ */
 export function writeLike(files: Files, path: string, content: string, original: string): void {
   replace(files, path, content, files.stat(original));
 }
 
-/** Gives a file a new text, as editors do. A read-only one, or a link with `replacesLink`, makes way for a new file with its mode. */
+/**
+ * Saves new content to a file, as editors do. A read-only file, or a link if `replacesLink` is set, is replaced by a
+ * new file with the same mode.
+ */
 export function rewrite(files: Files, path: string, content: string, replacesLink = false): void {
   const mode = replacesLink || files.denies?.(path, 2) ? files.stat(path)?.mode : undefined;
   if (mode === undefined) files.write(path, content);
   else replace(files, path, content, { mode });
 }
 
-/** The `imitated` files of a simulated machine, and the `real` ones whenever the shell is beside a real engine. */
+/**
+ * Returns files that delegate to `real` while the shell works with a real engine, and to the simulated machine's
+ * `imitated` files otherwise.
+ */
 export function eitherFiles(isReal: () => boolean, real: Files, imitated: Files): Files {
   const either =
     (name: keyof Files) =>

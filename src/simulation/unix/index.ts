@@ -1,4 +1,4 @@
-/** The programs inside containers, and how they are found and run. */
+/** The programs inside containers, and the code that finds and runs them. */
 
 import { bridgePrograms, libraryProgram } from './library/command';
 import type { Process, Program } from './process';
@@ -9,14 +9,14 @@ import { socatLine } from './programs/network/socat';
 import { diff } from './programs/text/diff';
 import { install, installInterpreter, programNames } from './table';
 
-/** Programs that the library does, at least a part of. */
+/** The programs that the shell library implements, at least in part. */
 const ofLibrary = new Set<Program>([libraryProgram, diff]);
 const simulated = Object.entries(programs).flatMap(([name, { run }]) => (run ? [[name, run] as const] : []));
 const libraryNames = simulated.flatMap(([name, run]) => (ofLibrary.has(run) ? name : []));
 
-/** Additions to the userland of containers and of the shell. */
+/** Extra programs for containers and the shell. */
 export interface GuestPrograms {
-  /** A container has one of these where its image or a package brings the name. */
+  /** Programs by name. A container has one only if its image or an installed package provides that name. */
   readonly programs?: Readonly<Record<string, Program>>;
   /** Finds the program for an interpreter's command line. */
   readonly interpreter?: (process: Process) => Program | undefined;

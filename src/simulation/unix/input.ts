@@ -1,7 +1,7 @@
 import { checkLimit } from './limit';
 import type { Input, Process, Wait } from './process';
 
-/** Waits until something came or the input ended. */
+/** Waits until more input arrives or the input ends. */
 export function moreInput(input: Input): Wait {
   return (resume) => {
     let live = true;
@@ -14,7 +14,7 @@ export function moreInput(input: Input): Wait {
   };
 }
 
-/** All of the input, waiting for its end. */
+/** Reads stdin to its end. */
 export function* readAll(process: Process, most = 500e6): Generator<Wait, string, void> {
   let text = process.stdin.take();
   while (!process.stdin.ended) {
@@ -25,7 +25,7 @@ export function* readAll(process: Process, most = 500e6): Generator<Wait, string
   return text + process.stdin.take();
 }
 
-/** Asks for a password, which a terminal doesn't show. */
+/** Prompts for a password, with the terminal's echo turned off. */
 export function* readPassword(process: Process, prompt: string): Generator<Wait, string, void> {
   let password = '';
   process.stderr(prompt);
@@ -42,28 +42,31 @@ export function* readPassword(process: Process, prompt: string): Generator<Wait,
   return password.trimEnd();
 }
 
-/** Asks for a new password, and for the same again; undefined when the two differ. */
+/** Prompts for a new password twice. Returns undefined if the two entries differ. */
 export function* readNewPassword(
   process: Process,
   prompt: string,
   again: string,
 ): Generator<Wait, string | undefined, void> {
-  // Lines that were typed ahead come at once.
+  // If both lines were typed ahead, the first read returns them together.
   const [first, second] = (yield* readPassword(process, prompt)).split('\n');
   return first === (second ?? (yield* readPassword(process, again))) ? first : undefined;
 }
 
-/** Whether a program can ask a person for a password. */
+/** Returns true if stdin is a terminal, so the program can prompt for a password. */
 export const hasKeyboard = (process: Process): boolean =>
   process.terminal !== undefined && (process.isTerminal?.(0) ?? true);
 
-/** Whether its terminal is in a person's window. A container's terminal that a script or a page uses has no size. */
+/**
+ * Returns true if the process's terminal is shown in a user's window. A container's terminal that a script or a page
+ * uses has no size.
+ */
 export const hasWindow = ({ terminal }: Process): boolean => (terminal?.size[0] ?? 0) > 0;
 
-/** Whether a person answers its questions. */
+/** Returns true if a user can answer the process's prompts interactively. */
 export const hasPerson = (process: Process): boolean => hasWindow(process) && hasKeyboard(process);
 
-/** Asks a question, and gives the line that answers it; undefined when the input is over. */
+/** Prints a prompt and returns the line typed in reply, or undefined at the end of input. */
 export function* readAnswer({ stdin, stdout }: Process, question: string): Generator<Wait, string | undefined, void> {
   stdout(question);
   let text = stdin.take();

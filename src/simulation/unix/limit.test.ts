@@ -10,9 +10,9 @@ it.each([
   [`jq -n '"x"|until(false;.+.)'`, 'characters'],
   [`docker run -q alpine awk 'BEGIN{s="x";while(1)s=s s}'`, 'characters'],
   ["echo a | sed ':a;h;G;ba'", 'characters'],
-  // bc goes on after an error.
+  // bc continues after an error, so `!` inverts its exit code.
   ["! echo 'x=9;while(1)x*=x' | bc", '100,000 digits'],
-])('%s fails alone, and names its limit', async (line, limit) => {
+])('the runaway command %s fails with a message naming its limit, and the script continues', async (line, limit) => {
   const { out, err } = await run(`${line} || echo failed; jq -n '0|until(.>1100;.+1)'`, '--nodes', '1');
   expect(err).toMatch(new RegExp(`limit of .*${limit}`));
   expect(out).toBe('failed\n1101\n');

@@ -1,4 +1,4 @@
-/** A program needs more than the simulation allows. It fails alone, and can't catch this error itself. */
+/** Thrown when a program exceeds a limit of the simulation. Only that program fails, and it can't catch the error. */
 export class OverLimit extends Error {
   constructor(most: number, unit: string) {
     super(`the program exceeds the simulation's limit of ${most.toLocaleString('en-US')} ${unit}`);

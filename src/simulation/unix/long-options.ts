@@ -2,7 +2,7 @@ import { derive } from './derive';
 import { isGnu } from './gnu';
 import type { Program } from './process';
 
-/** Long options of GNU's programs and the letters that they stand for, where a program's own reader knows the letter alone. */
+/** Maps GNU long options to their short forms, for programs whose own parser knows only the short form. */
 const letters: Readonly<Record<string, string>> = {
   cat: 'show-all=A number-nonblank=b show-ends=E number=n squeeze-blank=s show-tabs=T show-nonprinting=v',
   cmp: 'quiet=s silent=s',
@@ -37,7 +37,7 @@ const letters: Readonly<Record<string, string>> = {
   wc: 'max-line-length=L',
 };
 
-/** Lets a program take those long options. BusyBox has none of them. */
+/** Wraps a program so that it accepts its GNU long options. BusyBox has none of them. */
 export function withLongOptions(name: string, program: Program): Program {
   if (!Object.hasOwn(letters, name)) return program;
   return (process) => {

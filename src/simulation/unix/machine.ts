@@ -3,75 +3,78 @@ import { mountAt } from '../../formats/paths';
 import type { SandboxEndpoint } from '../network/libnetwork';
 import type { Process } from './process';
 
-/** An interface of a machine or container. */
+/** A network interface of a machine or container. */
 export type Link = Pick<
   SandboxEndpoint,
   'interfaceName' | 'interfaceIndex' | 'address' | 'address6' | 'macAddress' | 'gateway' | 'mtu'
 > & {
-  /** It is a bridge without containers. */
+  /** True for a bridge that has no containers. */
   readonly isIdle?: boolean | undefined;
 };
 
-/** What a process can find out about the machine that its container runs on, and about the container's mounts. */
+/** The facts that a process can see about its container's host machine and mounts. */
 export interface Machine {
   readonly architecture: Architecture;
   readonly cpus: number;
-  /** Bytes. */
+  /** The total memory in bytes. */
   readonly memory: number;
   readonly mounts: readonly {
     readonly type: 'volume' | 'bind' | 'tmpfs';
     readonly target: string;
     readonly readOnly: boolean;
-    /** It may have any file. */
+    /** True if any file is assumed to exist in this mount. */
     readonly assumed?: boolean;
-    /** Bytes, where it is limited. */
+    /** The size limit in bytes, if any. */
     readonly size?: number;
-    /** Permission bits of a tmpfs that somebody chose. */
+    /** The permission bits of a tmpfs, if set explicitly. */
     readonly mode?: number;
-    /** A tmpfs runs no programs, unless its options say `exec`. */
+    /** True if programs can't be run from this mount, as on a tmpfs without the `exec` option. */
     readonly noExec?: boolean;
-    /** A volume's own file system, as its options name it. */
+    /** The volume's own file system, as given in its options. */
     readonly disk?: { readonly device: string; readonly type: string; readonly size?: number };
   }[];
-  /** The limits that a container was given. */
+  /** The container's ulimits. */
   readonly limits?: readonly Limit[];
-  /** Whether root lacks a capability, such as `CHOWN`. */
+  /** Returns true if root lacks a capability, such as `CHOWN`. */
   readonly lacks?: (capability: string) => boolean;
-  /** Bytes of /dev/shm. */
+  /** The size of /dev/shm in bytes. */
   readonly sharedMemory?: number;
-  /** The loopback interface has an address of IPv6. */
+  /** True if the loopback interface has an IPv6 address. */
   readonly loopback6?: boolean;
-  /** The machine's interfaces, for a container in its network. */
+  /** The machine's interfaces, for a container on the host network. */
   readonly links?: readonly Link[] | undefined;
-  /** Paths of the secrets and configs that the swarm gave: each is a mount of its own. */
+  /** The paths of the container's secrets and configs. Each is a separate mount. */
   readonly given?: Iterable<string>;
 }
 
-/** A limit of `--ulimit`, such as `nofile`; -1 is none. */
+/** A `--ulimit` limit, such as `nofile`. -1 means unlimited. */
 export interface Limit {
   readonly Name?: string;
   readonly Soft?: number;
   readonly Hard?: number;
 }
 
-/** Whether a file of a container lies on a mount that runs no programs. */
+/** Returns true if a container's file is on a noexec mount. */
 export function isOnNoExec({ machine, outside, isOfMachine }: Process, path: string): boolean {
   if (outside || isOfMachine || [...(machine?.given ?? [])].includes(path)) return false;
   const nearest = mountAt(machine?.mounts ?? [], path);
   return nearest ? nearest.noExec === true : path.startsWith('/dev/shm/');
 }
 
-/** What the machine of a process calls itself: its file says so, while a container keeps the name that it was made with. */
+/**
+ * Returns a process's hostname. A machine reads it from /etc/hostname, while a container keeps the name that it was
+ * created with.
+ */
 export const hostnameOf = ({ fs, hostname, outside }: Process): string =>
   (outside && fs.read('/etc/hostname')?.trim()) || hostname;
 
-/** A machine when nobody says which one it is. */
+/** The default machine, used when none is specified. */
 export const usualMachine: Machine = { architecture: 'amd64', cpus: 2, memory: 8 * 1_024 ** 3, mounts: [] };
 
-/** The release of each machine's kernel. */
+/** The kernel release of every simulated machine. */
 export const kernelRelease = '6.1.0-40-amd64';
 
-/** `cpuinfo`, `meminfo` and `version` of `/proc`; undefined for other names. */
+/** Returns the content of `cpuinfo`, `meminfo` or `version` in `/proc`, or undefined for any other name. */
 export function hardwareFile(name: string, { cpus, memory }: Pick<Machine, 'cpus' | 'memory'>): string | undefined {
   if (name === 'cpuinfo')
     return Array.from(

@@ -3,15 +3,15 @@ import type { Process, Program } from './process';
 import { forever, OutOfMemoryKill, sleep } from './process';
 
 const keepers = new Set(['tail', 'sort', 'tac']);
-/** Devices that anybody can read for ever. */
+/** Devices that never run out of data. */
 export const endless = new Set(['/dev/zero', '/dev/urandom']);
 
-/** Whether a command keeps all that it reads of a file that never ends. */
+/** Returns true if a command buffers all its input and is given an endless device. */
 export function outgrowsMemory(name: string, { argv }: Process): boolean {
   return keepers.has(name) && argv.some((word, index) => index > 0 && endless.has(word));
 }
 
-/** Whether a command reads a file that never ends and prints nothing, as scripts do to keep a processor busy. */
+/** Returns true if a command reads an endless device and prints nothing, as scripts do to keep a CPU busy. */
 export function readsForever(name: string, words: readonly string[]): boolean {
   if (/^(?:md5|sha\d+)sum$/.test(name)) return endless.has(words[0] ?? '');
   if (name !== 'dd' || words.some((word) => word.startsWith('count='))) return false;
@@ -23,7 +23,7 @@ export const reading: Program = function* () {
   return 0;
 };
 
-/** Grows until its container's limit; without one the machine has enough for it. */
+/** A program whose memory grows until it hits the container's limit. Without a limit, it runs forever. */
 export const growing: Program = function* (process) {
   yield sleep(process.sim, 200 * millisecond);
   process.exhaust?.();
@@ -31,13 +31,13 @@ export const growing: Program = function* (process) {
   throw new OutOfMemoryKill();
 };
 
-/** Bytes that the container may have. */
+/** Returns the container's memory limit in bytes, or Infinity. */
 export function limitOf({ fs }: Process): number {
   const text = fs.read('/sys/fs/cgroup/memory.max') ?? fs.read('/sys/fs/cgroup/memory/memory.limit_in_bytes');
   return Number(text) || Number.POSITIVE_INFINITY;
 }
 
-/** Ends a program that keeps so many bytes at once, where its container may not have them. No limit is below 6 MiB. */
+/** Kills a program that holds `bytes` at once if that reaches its container's memory limit. No limit is below 6 MiB. */
 export function hold(process: Process, bytes: number): void {
   if (bytes >= 6 * 2 ** 20 && bytes >= limitOf(process)) process.exhaust?.();
 }

@@ -4,13 +4,13 @@ import type { Process, Wait } from './process';
 import type { ProcessTable } from './process-table';
 import type { Run } from './run-command';
 
-/** A file that `mkfifo` made: one process writes into it, and another one reads. */
+/** A named pipe created by `mkfifo`, which one process writes and another reads. */
 class NamedPipe {
   readonly #queue = new TextQueue();
-  /** Ends when all writers have; a next one opens it again. */
+  /** The read end, which ends when all writers have closed. A new writer reopens it. */
   readonly #source = new Source(this.#queue);
   #open = { read: 0, write: 0 };
-  /** How often it was opened: who waits for the other end looks for a change. */
+  /** The number of times that each end was opened. A process waiting for the other end watches this for a change. */
   #opened = { read: 0, write: 0 };
   #waiting: (() => void)[] = [];
   /** Set while the pipe has writers and no reader. */
@@ -18,7 +18,7 @@ class NamedPipe {
 
   constructor(private readonly sim: Process['sim']) {}
 
-  /** Opens an end, once the other one is open, too. `both` opens at once. */
+  /** Opens one end, blocking until the other end is open too. `both` opens without blocking. */
   *open(how: 'read' | 'write' | 'both'): Run<Descriptor> {
     const ends = how === 'both' ? (['read', 'write'] as const) : ([how] as const);
     for (const end of ends) {
@@ -30,7 +30,7 @@ class NamedPipe {
     const other = how === 'read' ? 'write' : 'read';
     const before = this.#opened[other];
     let [live, waits] = [true, how !== 'both' && this.#open[other] === 0];
-    // Whoever waits may have written all, and gone, when this returns.
+    // A resumed process may write everything and exit before this loop ends.
     for (const resume of this.#waiting.splice(0)) resume();
     const close = (): void => {
       if (!live) return;
@@ -38,7 +38,7 @@ class NamedPipe {
       for (const end of ends) this.#open[end]--;
       if (this.#open.write === 0) this.#queue.end();
       if (this.#open.read === 0) this.#parting ??= new Parting(this.sim);
-      // Unread text goes when the last program closes the pipe.
+      // Unread data is discarded when the last program closes the pipe.
       if (this.#open.write === 0 && this.#open.read === 0) this.#source.take();
     };
     try {
@@ -69,7 +69,7 @@ class NamedPipe {
 
 const all = new WeakMap<ProcessTable, Map<string, NamedPipe>>();
 
-/** The pipe that a path leads to; undefined where `mkfifo` made none. */
+/** Returns the named pipe at a path, or undefined if the path isn't one. */
 export function namedPipe(process: Process, path: string): NamedPipe | undefined {
   const { fs, processes } = process;
   if (fs.stat(path)?.kind !== 'pipe') return undefined;
@@ -80,7 +80,7 @@ export function namedPipe(process: Process, path: string): NamedPipe | undefined
   return pipe;
 }
 
-/** A new pipe is at a path: whoever has the one before open keeps it. */
+/** Makes a path refer to a new pipe. Processes that have the old pipe open keep it. */
 export function renewPipe({ processes }: Process, path: string): void {
   all.get(processes)?.delete(path);
 }

@@ -1,4 +1,4 @@
-/** The value of an option by any of its names: `--format TEMPLATE` or `--format=TEMPLATE`. */
+/** Returns the value of an option under any of its names, written as `--format TEMPLATE` or `--format=TEMPLATE`. */
 export function optionValue(words: readonly string[], ...names: readonly string[]): string | undefined {
   for (const [index, word] of words.entries()) {
     if (names.includes(word)) return words[index + 1];

@@ -1,39 +1,39 @@
 import { isGnu } from './gnu';
 import type { Process } from './process';
 
-/** The options of a command line, read as getopt reads them. */
+/** The options of a command line, parsed as getopt parses them. */
 export interface Options {
-  /** How often each option without a value was given. */
+  /** The number of times that each flag was given. */
   readonly flags: ReadonlyMap<string, number>;
-  /** Values of options that have one, in order. */
+  /** The values given for each option that takes one, in order. */
   readonly values: ReadonlyMap<string, readonly string[]>;
-  /** The same values in the order of the command line, each with the number of operands before it. */
+  /** All option values in command-line order, each with the number of operands before it. */
   readonly given: readonly (readonly [name: string, value: string, behind: number])[];
   readonly operands: readonly string[];
-  /** An option that the program does not have, or one whose value is missing. */
+  /** The error message for the first unknown option or missing value. */
   readonly wrong: string | undefined;
   has(name: string): boolean;
-  /** The last value of an option. */
+  /** Returns the last value given for an option. */
   value(name: string): string | undefined;
 }
 
-/** What a program takes: letters of options without and with a value, and what long options stand for. */
+/** The options that a program accepts: the letters of flags, the letters of options with a value, and long names. */
 export interface OptionSpec {
   readonly flags?: string;
   readonly values?: string;
-  /** Long name -> letter. */
+  /** The short letter for each long option name. */
   readonly long?: Readonly<Record<string, string>>;
-  /** Options end at the first operand: what follows is another command. */
+  /** True if options end at the first operand, because the rest is another command. */
   readonly inOrder?: boolean;
 }
 
-/** The letter of a long option that is written as far as no other begins so. */
+/** Returns the short letter for an unambiguous prefix of a long option. */
 function abbreviated(word: string, long: Readonly<Record<string, string>> = {}): string | undefined {
   const letters = new Set(Object.keys(long).flatMap((name) => (name.startsWith(word) ? [long[name]] : [])));
   return word !== '' && letters.size === 1 ? [...letters][0] : undefined;
 }
 
-/** Reads the words after a program's name. */
+/** Parses a program's arguments into options and operands. */
 export function readOptions(words: readonly string[], spec: OptionSpec): Options {
   const flags = new Map<string, number>();
   const values = new Map<string, string[]>();
@@ -63,7 +63,7 @@ export function readOptions(words: readonly string[], spec: OptionSpec): Options
       else if (spec.values?.includes(name)) put(name, equals < 0 ? rest.shift() : word.slice(equals + 1));
       else {
         flag(name);
-        // A value that may be left out: `--check=quiet`.
+        // A long flag may have an optional value, as in `--check=quiet`.
         if (equals >= 0) values.set(name, [word.slice(equals + 1)]);
       }
       continue;
@@ -97,16 +97,19 @@ export function readOptions(words: readonly string[], spec: OptionSpec): Options
   };
 }
 
-/** Refuses an option that the real program has, and that would change its answer. */
+/**
+ * Reports that an option of the real program isn't simulated, and returns exit code 2. Used where ignoring the option
+ * would change the result.
+ */
 export function refuse(process: Process, option: string): number {
   process.stderr(`${process.argv[0]}: ${option} isn't simulated\n`);
   return 2;
 }
 
-/** GNU's programs that have another exit code than 1 for a wrong use. */
+/** The GNU programs whose exit code for a usage error isn't 1. */
 const gnuCodes: Readonly<Record<string, number>> = { ls: 2, sort: 2, timeout: 125 };
 
-/** Prints how a program is used, after what was wrong with how it was; gives its exit code. */
+/** Prints a usage error and the usage text, and returns the exit code. */
 export function usage(process: Process, text: string, wrong?: string): number {
   if (isGnu(process)) {
     const name = process.argv[0] ?? '';

@@ -8,10 +8,10 @@ import type { HttpAnswer, HttpOutcome, HttpRequest } from './programs/http/http'
 import type { Place } from './programs/http/kept-connections';
 import type { Run } from './run-command';
 
-/** A bridge that the engine made on its machine. */
+/** A network bridge that the engine created on its machine. */
 export interface Bridge {
   readonly name: string;
-  /** The machine's own address there: CIDR. */
+  /** The machine's own address on the bridge, in CIDR notation. */
   readonly address: string;
   readonly mtu: number;
   readonly endpoints: readonly { readonly id: string; readonly address: string; readonly index: number }[];
@@ -24,12 +24,15 @@ export interface MeshPort {
   readonly targetPort: number;
 }
 
-/** The network namespace in which a node balances the services of an overlay network. */
+/** The network namespace in which a node load-balances the services of an overlay network. */
 export interface Balancer {
   readonly kind: 'balancer';
-  /** Its file in `/var/run/docker/netns`. */
+  /** The namespace's file name in `/var/run/docker/netns`. */
   readonly name: string;
-  /** Interfaces on the overlay, and for the ingress network also on `docker_gwbridge`: the address as CIDR, the kernel's number, and the MTU. */
+  /**
+   * The interfaces on the overlay, and for the ingress network also on `docker_gwbridge`. Each has a CIDR address, an
+   * interface index and an MTU.
+   */
   readonly links: readonly { readonly address: string; readonly index: number; readonly mtu: number }[];
   readonly services: readonly {
     readonly virtualIP: string;
@@ -39,22 +42,22 @@ export interface Balancer {
   }[];
 }
 
-/** The namespace of an overlay network itself: a bridge joins the node's endpoints and the tunnel to other nodes. */
+/** An overlay network's own namespace, in which a bridge joins the node's endpoints and the tunnel to other nodes. */
 export interface Overlay {
   readonly kind: 'overlay';
   readonly name: string;
-  /** CIDR. */
+  /** The gateway address in CIDR notation. */
   readonly gateway: string;
-  /** The network's number in VXLAN. */
+  /** The network's VXLAN ID. */
   readonly number: string;
   readonly mtu: number;
-  /** The numbers of this node's interfaces on it, the oldest first. */
+  /** The indexes of this node's interfaces on the overlay, oldest first. */
   readonly indexes: readonly number[];
-  /** Endpoints on other nodes, with the address of that node. */
+  /** The endpoints on other nodes, each with its node's address. */
   readonly peers: readonly { readonly address: string; readonly node: string }[];
 }
 
-/** The namespace of a container. */
+/** The network namespace of a container. */
 export interface ContainerNamespace {
   readonly kind: 'container';
   readonly name: string;
@@ -62,45 +65,45 @@ export interface ContainerNamespace {
   readonly pid: number;
   readonly hostname: string;
   readonly hasResolver: boolean;
-  /** Its address on the ingress network, if it has one. */
+  /** The container's address on the ingress network, if it has one. */
   readonly meshAddress: string | undefined;
 }
 
 export type Namespace = Balancer | Overlay | ContainerNamespace;
 
-/** A port of a machine that leads to a container on one of its bridges. */
+/** A machine's port that is forwarded to a container on one of its bridges. */
 export interface Forward {
   readonly protocol: string;
   readonly port: number;
-  /** The machine's address; `0.0.0.0` for all. */
+  /** The machine address that the port is bound to, or `0.0.0.0` for all. */
   readonly address: string;
   readonly to: string;
   readonly targetPort: number;
 }
 
-/** The engine's part in the kernel of its machine. */
+/** The network objects that the engine has set up in its machine's kernel. */
 export interface Kernel {
   readonly bridges: readonly Bridge[];
   readonly namespaces: readonly Namespace[];
   readonly forwards: readonly Forward[];
 }
 
-/** A simulated machine, as others see it. */
+/** A simulated machine, as seen from other machines. */
 export interface Neighbour extends Pick<LabNode, 'notes'> {
   readonly name: string;
-  /** The machine's present name. */
+  /** The machine's current hostname. */
   readonly hostname: string;
   readonly address: string;
   readonly isOn: boolean;
 }
 
-/** A socket that waits for others. */
+/** A listening socket. */
 export interface Listener {
   readonly protocol: 'tcp' | 'udp';
-  /** `*` takes both versions of the protocol. */
+  /** The bound address. `*` means both IPv4 and IPv6. */
   readonly address: string;
   readonly port: number;
-  /** Absent when the kernel itself has it. */
+  /** The process that owns the socket. Absent if the kernel owns it. */
   readonly by?: { readonly pid: number; readonly name: string; readonly file?: number };
 }
 
@@ -109,57 +112,69 @@ export interface Handshake {
   readonly subject: string;
   readonly issuer: string;
   readonly dates: readonly [from: string, until: string];
-  /** Its only name, where it lists no alternatives. */
+  /** The common name, set only if the certificate lists no alternative names. */
   readonly commonName: string | undefined;
-  /** It names the host that the client asked for. */
+  /** True if the certificate matches the host that the client asked for. */
   readonly fits: boolean;
-  /** The reason not to trust it, with openssl's number. */
+  /** The reason why verification fails, with OpenSSL's error number. */
   readonly problem: { readonly number: number; readonly text: string } | undefined;
 }
 
-/** The network of a machine beside a cluster: who asks there, waits for the answer. */
+/** The network access of a machine outside the cluster's containers. The caller must wait for each result. */
 export interface Outside {
-  /** The script reads `inet addr:`, which `ifconfig` printed until 2017. */
+  /** True if the script expects `inet addr:`, which `ifconfig` printed until 2017. */
   readonly hasOldTools?: boolean | undefined;
-  /** Whether the shell is beside a real engine, where its files are real. */
+  /** Returns true if the shell works with a real engine, in which case its files are real. */
   isReal?(): boolean;
-  /** The user's folder that the shell began in. */
+  /** The user's folder in which the shell started. */
   readonly folder: string;
-  /** Shows a text to the user, wherever a command's own output goes. */
+  /** Shows text to the user, even if the command's output is redirected. */
   readonly say?: (text: string) => void;
-  /** The DNS server that a command asks, as it is shown. */
+  /** Returns the DNS server that a command queries, formatted for display. */
   server(process: Process): string;
-  /** Undefined when no answer comes. */
+  /** Sends a DNS query. Returns undefined if there is no response. */
   resolve(process: Process, name: string, type: string, options: QueryOptions): Run<Found | undefined>;
-  /** What comes of a packet to an address. */
+  /** Pings an address and returns the result. */
   echo(process: Process, address: string): Run<Echo>;
   http(process: Process, address: string, port: number, request: HttpRequest): Run<HttpOutcome>;
   /**
-   * Starts TLS with a server, and trusts the file `authorities`. Undefined where the server's certificate isn't known.
-   * Otherwise the connection is open, and a request goes on as its sequel.
+   * Starts TLS with a server, trusting the CA file `authorities`. Returns undefined if the server's certificate is
+   * unknown. Otherwise the connection stays open for a follow-up request.
    */
   handshake(process: Process, address: string, place: Place, authorities?: string): Run<Handshake | undefined>;
-  /** Answers what comes to a port of a process's machine from the shell's commands, until the returned function is called. */
+  /**
+   * Answers requests from the shell's commands to a port of the process's machine. Returns a function that stops
+   * listening.
+   */
   listen(process: Process, port: number, answer: (request: HttpRequest) => HttpAnswer): () => void;
-  /** Asks the server of a socket file. */
+  /** Sends an HTTP request to a Unix socket. */
   socket(process: Process, path: string, request: HttpRequest): Run<HttpOutcome>;
-  /** The simulated machine of a name or address. A script's machines are made when it first names them, unless `isAsking`. */
+  /**
+   * Returns the simulated machine with a name or address. A machine that a script names for the first time is created,
+   * unless `isAsking` is set.
+   */
   machine(process: Process, host: string, isAsking?: boolean): Run<Neighbour | undefined>;
-  /** The bridges of a simulated machine, the oldest first. */
+  /** Returns the bridges of a simulated machine, oldest first. */
   bridges(process: Process): Run<readonly Bridge[]>;
   kernel(process: Process): Run<Kernel>;
-  /** Puts on a machine's disk what was written there: bind mounts show it. */
+  /** Stores written files on a machine's disk, so that bind mounts show them. */
   store(process: Process, machine: string, written: LabFiles): Run<void>;
-  /** Files that containers and the engine wrote on a machine's disk since the last answer. `isFirst` asks for all. */
+  /**
+   * Returns the files that containers and the engine wrote on a machine's disk since the last call, or all of them with
+   * `isFirst`.
+   */
   written(process: Process, machine: string, isFirst: boolean): Run<LabWrittenFiles>;
-  /** Sockets of a simulated machine that wait for others. */
+  /** Returns the listening sockets of a simulated machine. */
   listeners(process: Process): Run<readonly Listener[]>;
 }
 
-/** The connections of each process. A derived process has the same `signals`. */
+/** The connections of each process, keyed by `signals` because a derived process shares that object. */
 const connections = new WeakMap<Process['signals'], Connections>();
 
-/** Asks a server from wherever the process is. A sequel uses the connection of the process's last request there. */
+/**
+ * Sends an HTTP request from wherever the process runs. A follow-up request (`isSequel`) reuses the process's last
+ * connection to that server.
+ */
 export function* askHttp(process: Process, address: string, port: number, given: HttpRequest): Run<HttpOutcome> {
   const own = connections.get(process.signals) ?? new Connections();
   connections.set(process.signals, own);

@@ -2,22 +2,28 @@ import type { Micros } from '../runtime';
 import { moreInput } from './input';
 import type { Input, Process, Wait } from './process';
 
-/** Thrown by a write into a pipe that nobody reads any more. */
+/** Thrown by a write to a pipe that has no reader any more. */
 export class BrokenPipe extends Error {}
 
-/** What a pipe holds at most before its writer is ended, since nobody reads it: in containers, and on the user's own machine. */
+/**
+ * The most characters that a pipe buffers before its writer is ended for lack of a reader, in containers and on the
+ * user's own machine.
+ */
 const capacity = { container: 4 * 1024 ** 2, host: 2 ** 29 };
 
-/** What a writer still gets rid of when its reader has just ended: the characters that a pipe holds, and microseconds. */
+/**
+ * The grace limits for a writer whose reader has just exited: a pipe buffer's worth of characters, and a time in
+ * microseconds.
+ */
 const late = { size: 65_536, time: 10_000 };
 
-/** Text on its way to a reader: what comes waits until it is taken. */
+/** Buffers text until a reader takes it. */
 export class TextQueue implements Input {
   ended = false;
   #text = '';
   #listeners: (() => void)[] = [];
 
-  /** Characters that wait. */
+  /** The number of buffered characters. */
   get length(): number {
     return this.#text.length;
   }
@@ -38,7 +44,7 @@ export class TextQueue implements Input {
     this.#tell();
   }
 
-  /** Nothing more will come. */
+  /** Marks the end of input. */
   end(): void {
     this.ended = true;
     this.#tell();
@@ -49,7 +55,9 @@ export class TextQueue implements Input {
   }
 }
 
-/** A reader has ended just now: a short text that is written in this moment was in the pipe before. */
+/**
+ * A grace period after a reader exits. A short write in this period succeeds, as if it had reached the pipe earlier.
+ */
 export class Parting {
   readonly #at: Micros;
   #size = 0;
@@ -58,14 +66,14 @@ export class Parting {
     this.#at = sim.now;
   }
 
-  /** Something is written. Throws `BrokenPipe` when it is too late, or too much. */
+  /** Discards written text. Throws `BrokenPipe` once the time or size limit is exceeded. */
   write(text: string): void {
     this.#size += text.length;
     if (this.#size > late.size || this.sim.now > this.#at + late.time) throw new BrokenPipe();
   }
 }
 
-/** What joins two processes. */
+/** A pipe between two processes. */
 export class Pipe extends TextQueue {
   #parting: Parting | undefined;
   readonly #capacity: number;
@@ -77,25 +85,31 @@ export class Pipe extends TextQueue {
     this.#sim = sim;
   }
 
-  /** Throws `BrokenPipe` once its reader is gone. A short text is written before its reader has ended: `docker ps | head -n 1`. */
+  /**
+   * Throws `BrokenPipe` once the reader is gone. Short output right after that still succeeds, as in `docker ps | head
+   * -n 1`.
+   */
   override write(text: string): void {
     if (this.#parting) this.#parting.write(text);
     else if (this.length > this.#capacity) throw new BrokenPipe();
     else super.write(text);
   }
 
-  /** Its reader is gone. */
+  /** Closes the read end. */
   close(): void {
     this.#parting = new Parting(this.#sim);
     this.take();
   }
 }
 
-/** An input that can be read by lines: what one reader leaves, the next one gets. */
+/** An input that can be read line by line. Text that one reader leaves goes to the next. */
 export class Source implements Input {
   #rest = '';
 
-  /** `isCutShort`: the text is the beginning of a device that never ends. `isFile`: a reader can step back in it. */
+  /**
+   * `isCutShort` means that the text is only the start of an endless device. `isFile` means that a reader can seek
+   * back.
+   */
   constructor(
     private readonly input: Input,
     readonly isCutShort = false,
@@ -121,18 +135,21 @@ export class Source implements Input {
     else this.input.onMore(listener);
   }
 
-  /** The text that came so far; it stays for the next reader. */
+  /** Returns the text received so far without consuming it. */
   peek(): string {
     this.#rest += this.input.take();
     return this.#rest;
   }
 
-  /** Gives text back to the one who reads next. */
+  /** Puts text back for the next read. */
   putBack(text: string): void {
     this.#rest = text + this.#rest;
   }
 
-  /** The next line with its end, the rest without one when the input is over, or undefined while neither is there. */
+  /**
+   * Returns the next line with its terminator, or the remaining text once the input has ended. Returns undefined if no
+   * complete line has arrived yet.
+   */
   line(end = '\n'): string | undefined {
     this.#rest += this.input.take();
     const at = this.#rest.indexOf(end);
@@ -142,24 +159,24 @@ export class Source implements Input {
     return line;
   }
 
-  /** Waits until more came than there was. */
+  /** Waits for new input, ignoring text that is already buffered. */
   more(): Wait {
     return moreInput(this.input);
   }
 }
 
-/** What an open file of a process does. */
+/** An open file descriptor of a process. */
 export interface Descriptor {
   readonly source?: Source;
   readonly write?: (text: string) => void;
-  /** It is the terminal. */
+  /** True if the descriptor refers to the terminal. */
   readonly terminal?: boolean;
-  /** The file on a disk, and the process that opened it. */
+  /** The disk file, with the PID of the process that opened it. */
   readonly file?: { readonly path: string; readonly opener: number; isClosed: boolean };
-  /** The parent's open file that it stands for. */
+  /** The parent's descriptor that this one was inherited from. */
   readonly inherited?: Descriptor | undefined;
-  /** It is the output of `<(...)`, whose file has the text once that has ended. */
+  /** True for the output of `<(...)`. Its file holds the text once that command has ended. */
   readonly isSubstitution?: boolean;
-  /** Lets it go: of a named pipe the other end hears of it. */
+  /** Closes the descriptor. For a named pipe, this notifies the other end. */
   close?(): void;
 }

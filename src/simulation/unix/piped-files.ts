@@ -7,22 +7,25 @@ import { onTerminal } from './process';
 import type { Run } from './run-command';
 import { toolName } from './table';
 
-/** Programs that read the files that they are given, and know `-` as their input, except jq and nl. */
+/** Programs that read their file arguments. All except jq and nl accept `-` for stdin. */
 const readers = /^(?:g?awk|base64|cat|cut|[ef]?grep|head|jq|less|md5sum|more|nl|sed|sha256sum|sort|tac|tail|uniq)$/;
 
-/** Programs that leave their files to the command that they start. */
+/** Programs that pass their file arguments on to the command that they start. */
 const starters = /^(?:env|nice|nohup|setsid|stdbuf|sudo|timeout)$/;
 
-/** Words with which a reader needs its own input or a file's name, or reads a file that isn't its input. */
+/** Arguments with which a program needs its own stdin or a file's name, or reads a file that isn't its input. */
 const needsFile = /^-(?:[a-zA-Z]*[fHLlR]|-\S*file|$)|FILENAME|getline|input_filename/;
 
-/** The open file of `<(...)` that a word names. */
+/** Returns the descriptor of the `<(...)` that an argument refers to. */
 export function substitutionAt(word: string, descriptors: Process['descriptors']): Descriptor | undefined {
   const open = descriptors?.get(Number(/\/dev\/fd\/(\d+)/.exec(word)?.[1]));
   return open?.isSubstitution ? open : undefined;
 }
 
-/** The place of the word whose `<(...)` a reader can take as its input: it is the last word, and the only file. */
+/**
+ * Returns the index of a `<(...)` argument that can be streamed as stdin, or -1. It must be the last argument and the
+ * only file.
+ */
 function streamedAt({ argv, descriptors, fs, cwd }: Process): number {
   const [last = '', others] = [argv.at(-1), argv.slice(1, -1)];
   if (!last.startsWith('/dev/fd/') || substitutionAt(last, descriptors)?.source?.ended !== false) return -1;
@@ -34,7 +37,10 @@ function streamedAt({ argv, descriptors, fs, cwd }: Process): number {
     : argv.length - 1;
 }
 
-/** Lets a reader get a named pipe or `<(...)` as the text comes. Other programs begin when each `<(...)` that they name has ended. */
+/**
+ * Wraps a program so that text tools stream a named pipe or `<(...)` as data arrives. Other programs start only after
+ * each `<(...)` that they name has ended.
+ */
 export const withPipedFiles =
   (program: Program): Program =>
   (process) => {

@@ -9,34 +9,34 @@ export interface ProcessEntry {
   readonly user: string;
   readonly argv: readonly string[];
   readonly started: Micros;
-  /** Its variables, where it has taken the place of another program. */
+  /** The environment, if the process has replaced another program. */
   readonly env?: ReadonlyMap<string, string> | undefined;
-  /** A machine knows the load of its containers' processes. */
+  /** The process's load, which a machine knows for its containers' processes. */
   readonly load?: LabProcess['load'];
-  /** The machine that it runs on. One table has the processes of a shell on all machines. */
+  /** The machine that the process runs on. A shell has one table for its processes on all machines. */
   readonly machine?: string | undefined;
-  /** A login is also a process of the machine that it leads to. */
+  /** For a remote login, the target machine and the command line that the process has there. */
   readonly far?: { readonly machine: string; readonly argv: readonly string[] } | undefined;
-  /** It does nothing, so the shell doesn't wait for it after a script's end. */
+  /** True if the process does nothing, so the shell doesn't wait for it at the end of a script. */
   readonly isIdle?: boolean;
-  /** Gives its open files. A shell that runs in it puts its own here. */
+  /** Provides the process's open files. A shell running in the process replaces the getter with its own. */
   readonly open?: { files: () => ReadonlyMap<number, Descriptor> | undefined };
-  /** Ends it with an exit status. */
+  /** Ends the process with an exit code. */
   end?(code: number): void;
-  /** Gives it a signal. */
+  /** Sends the process a signal. */
   signal(number: number): void;
-  /** Takes it away without a sound: its container stopped. */
+  /** Removes the process without an exit, because its container stopped. */
   vanish(): void;
 }
 
-/** The processes of one container, by the numbers that they have inside. */
+/** The processes of one container, by their PID inside it. */
 export class ProcessTable {
-  /** A container can't start more, as with a limit of the control group. */
+  /** The maximum number of processes in a container, like a cgroup's pids limit. */
   static readonly most = 200;
   readonly #entries = new Map<number, ProcessEntry>();
   #next: number;
 
-  /** Processes that its terminal started have this number or a higher one. */
+  /** The lowest PID of the processes that the container's terminal started. */
   readonly ofTerminal: number;
 
   constructor(
@@ -65,20 +65,20 @@ export class ProcessTable {
     if (pid !== 1) this.#entries.delete(pid);
   }
 
-  /** Another program took the place of the one that had the number. */
+  /** Records that another program has replaced the one with this PID, as `exec` does. */
   rename(pid: number, next: Pick<ProcessEntry, 'argv' | 'env' | 'user'>): void {
     const entry = this.#entries.get(pid);
     if (entry?.far) this.lead(pid, { ...entry.far, argv: next.argv });
     else if (entry) this.#entries.set(pid, { ...entry, argv: next.argv, user: next.user || entry.user, env: next.env });
   }
 
-  /** A process has logged in to a machine, or is back from there. */
+  /** Records that a process has logged in to another machine, or has logged out if `far` is undefined. */
   lead(pid: number, far: ProcessEntry['far']): void {
     const entry = this.#entries.get(pid);
     if (entry) this.#entries.set(pid, { ...entry, far });
   }
 
-  /** The command line of a process, and of a login that at its far end. */
+  /** Returns a process's command line. For a remote login, returns the one on the remote machine. */
   argvOf({ pid }: Pick<ProcessEntry, 'pid'>): readonly string[] {
     const entry = this.#entries.get(pid);
     return (entry?.far ?? entry)?.argv ?? [];
@@ -92,7 +92,7 @@ export class ProcessTable {
     return [...this.#entries.values()].sort((a, b) => a.pid - b.pid);
   }
 
-  /** The container stopped: all of them are gone. */
+  /** Removes all processes when the container stops. */
   clear(): void {
     const all = [...this.#entries.values()];
     this.#entries.clear();

@@ -20,197 +20,225 @@ import type { CommandReader } from './line-editor/editor';
 import type { Shell } from './shell/shell';
 import type { Terminal } from './terminal';
 
-/** Something that a program waits for: begins the waiting, and gives what ends it early. */
+/** An event that a program waits for. Calling it starts the wait and returns a function that cancels it. */
 export type Wait = (resume: () => void) => () => void;
 
-/** What a running program may use. The container's side makes it. */
+/** The environment of a running program, provided by its container. */
 export interface Process {
   readonly argv: readonly string[];
   readonly env: Map<string, string>;
   cwd: string;
   readonly fs: Files;
-  /** All of the input there is; undefined while input may still come. */
   readonly stdin: Input;
   stdout(text: string): void;
   stderr(text: string): void;
-  /** The open files of the shell that started it. */
+  /** The open files of the shell that started the process. */
   readonly descriptors?: ReadonlyMap<number, Descriptor>;
-  /** Absent while the container has no network of its own. */
+  /** The network namespace. Undefined while the container has no network of its own. */
   readonly sandbox: Sandbox | undefined;
   readonly sim: Simulation;
-  /** The program is about to go on, and may change something. */
+  /** Called before the program resumes, since it may then change state. */
   changing?(): void;
-  /** Keeps its next step for later, while its container is paused; false when it may go on now. */
+  /** Defers the process's next step while its container is paused. Returns false if the process may continue now. */
   freezes?(step: () => void): boolean;
   readonly hostname: string;
   readonly user: string;
-  /** Groups that it is in besides its user's own. */
+  /** The supplementary groups, besides the user's own. */
   readonly groups?: readonly string[];
-  /** The time at which a shell put it, or one of its parents, into the background. */
+  /** The time at which a shell put this process, or an ancestor, into the background. */
   readonly backgroundSince?: Micros | undefined;
-  /** `watch`, or a loop that sleeps, runs it again and again. */
+  /** True if `watch`, or a loop that sleeps, runs this process repeatedly. */
   readonly isPolling?: boolean;
-  /** Takes note of a job that `timeout` ends with its command. */
+  /** Registers a job that `timeout` ends together with its command. */
   readonly joinGroup?: ((job: Running) => void) | undefined;
-  /** False once its container has stopped: what is left of it in the background ends. */
+  /** False once the container has stopped, which ends its remaining background processes. */
   readonly alive: boolean;
-  /** Its number in the container. */
+  /** The PID inside the container. */
   readonly pid: number;
-  /** The number of the process that runs the container's command. */
+  /** The PID of the process that runs the container's command. */
   readonly commandPid?: number;
   readonly processes: ProcessTable;
-  /** It belongs to a health check. */
+  /** True if the process belongs to a health check. */
   readonly isProbe?: boolean;
   readonly signals: Signals;
-  /** It has a terminal. */
+  /** True if the process has a terminal. */
   readonly tty?: boolean;
-  /** Its terminal, when a person may type there. */
+  /** The process's terminal, if a user can type there. */
   readonly terminal?: Terminal | undefined;
-  /** Whether an open file (0 to 2) is its terminal; without this all of them are, when it has one. */
+  /**
+   * Returns true if a descriptor (0 to 2) is the terminal. Without this method, all three are if the process has a
+   * terminal.
+   */
   isTerminal?(descriptor: number): boolean;
-  /** Programs that only this machine has; they go before all others of their names. */
+  /** Finds a program that only this machine has. It takes precedence over others of the same name. */
   ownProgram?(command: string, process: Process): Program | undefined;
-  /** Advice for a person who has typed a command that isn't there. */
+  /** Returns a hint for a user who typed a command that doesn't exist. */
   hintFor?(command: string): string;
-  /** The files in which a pattern or a tested name is looked for, where they are more than `fs` has. */
+  /** Returns the files in which to look up a glob pattern or a tested path, if they include more than `fs`. */
   filesFor?(pattern: string, process: Process): Run<Files>;
-  /** Reads the commands at this terminal, in place of the shell's own reader. */
+  /** Returns a command reader for this terminal, which replaces the shell's default reader. */
   reader?(shell: Shell): CommandReader;
-  /** It is on a machine whose home folders have their own `.bashrc`, and never show the user's real one. */
+  /** True on a machine whose home folders have their own `.bashrc` and never show the user's real one. */
   readonly hasOwnBashrc?: boolean;
-  /** Its way to others when it is no container's. */
+  /** The network access of a process that isn't in a container. */
   readonly outside?: Outside;
-  /** Draws a number below 2^31 that can't be guessed. Containers lack it, since a replay has to draw theirs again. */
+  /**
+   * Returns an unpredictable number below 2^31. Containers lack this, because a replay must reproduce their random
+   * numbers.
+   */
   readonly entropy?: () => number;
-  /** Time after which a loop that never ends is ended, as with Ctrl-C. Absent where a user can press it. */
+  /** The time after which an endless loop is interrupted as if by Ctrl-C. Absent if a user can press Ctrl-C. */
   readonly ctrlCAfter?: Micros | undefined;
-  /** Time passes only while commands wait, so loops that wait must rest. */
+  /** True if time passes only while commands wait, so that polling loops must sleep. */
   readonly needsRests?: boolean;
-  /** What a turn of a loop costs, where time is not virtual. */
+  /** Returns the wait that one loop iteration costs. Present only when running in real time. */
   turn?(): Wait;
-  /** The time of the person at the keys, where the clock of `sim` may go faster. */
+  /** Returns the user's wall-clock time, for cases where the clock of `sim` may run faster. */
   wallTime?(): Micros;
-  /** The machine below and the container's mounts, as far as programs show them. */
+  /** The host machine and the container's mounts, as far as programs show them. */
   readonly machine?: Machine;
-  /** Runs `docker`, where the container reaches an engine. */
+  /** The `docker` program, if the container can reach an engine. */
   readonly engine?: Program | undefined;
-  /** The same for an engine at a TCP address, or for that of its machine. A health check gets none. */
+  /**
+   * Returns the `docker` program for an engine at a TCP address, or for the host machine's engine. Health checks get
+   * none.
+   */
   engineAt?(way?: EngineLookup): Program | undefined;
-  /** Its image has files that nobody listed: one that isn't found may well be there. */
+  /** True if the image's files aren't fully known, so a file that isn't found may still exist. */
   readonly anyFile?: boolean;
-  /** Whether its image is sure to lack a file, in spite of `anyFile`. `isIncluded`: a program in PHP includes it. */
+  /**
+   * Returns true if the image certainly lacks a file, despite `anyFile`. `isIncluded` means that a PHP program includes
+   * the file.
+   */
   lacks?(path: string, isIncluded?: boolean): boolean;
-  /** It is a program of the machine that has only the container's network. */
+  /** True for a program of the host machine that shares only the container's network. */
   readonly isOfMachine?: boolean;
-  /** It is a step of a build. */
+  /** True if the process runs as a build step. */
   readonly isBuild?: boolean;
-  /** Whether a build or a commit put a file into its image, or a config into its container. */
+  /** Returns true if a build or commit added a file to the image, or if the file is one of the container's configs. */
   isBuiltIn?(path: string): boolean;
-  /** Its image has files that the catalogue doesn't list. */
+  /** True if the image has files that the catalogue doesn't list. */
   readonly hasUnlistedFiles?: boolean;
-  /** Whether a name is a program of this container. */
+  /** Returns true if the container has a program of this name. */
   hasTool(name: string): boolean;
-  /** Path of the program of a name. */
+  /** Returns the path of the program with this name. */
   placeOf(name: string): string;
-  /** Writes to the output of the container's first process. */
+  /** Writes to the stdout or stderr of the container's PID 1. */
   toFirst?(stream: 'stdout' | 'stderr', text: string): void;
-  /** The container's own server, for a command that starts it (ORCH-114). */
+  /** Returns the container's own server program, if `argv` is a command that starts it (ORCH-114). */
   serverFor?(argv: readonly string[], exec: boolean): Program | undefined;
-  /** Permissions that new files don't get, where the shell has another `umask` than usual. `fs` applies it. */
+  /** The umask, if the shell has changed it from the default. `fs` applies it. */
   readonly mask?: number;
-  /** Its limits, where a shell has changed one with `ulimit`. */
+  /** The process's limits, if a shell has changed any with `ulimit`. */
   readonly limits?: Machine['limits'];
-  /** The command takes the place of the shell that runs it. */
+  /** True if the command replaces the shell that runs it, as with `exec`. */
   readonly takesPlace?: boolean;
-  /** The words of the shell's command that has started it, before their expansion. */
+  /** Returns the shell command that started the process as written, before expansion. */
   written?(): string;
-  /** The program needs more memory than any limit: throws `OutOfMemoryKill` when its container has one. */
+  /** Signals that the program needs unbounded memory. Throws `OutOfMemoryKill` if its container has a memory limit. */
   exhaust?(): void;
-  /** The kernel has killed a child of it for want of memory. */
+  /** Records that the kernel killed a child process for lack of memory. */
   loseChild?(): void;
-  /** Notes that unknown files came from somewhere: from now on a build may have any file, and with `programs` any program. */
+  /**
+   * Records that unknown files came from `source`. From then on a build may contain any file, and with `programs` any
+   * program.
+   */
   guesses?(source: string, programs?: boolean): void;
   /** Installs programs, as `apk add` does. */
   addTools(names: readonly string[]): void;
-  /** Answers what comes to a TCP port of the container, until the returned function is called. `isOpenTo` may refuse a client. */
+  /**
+   * Answers requests to a TCP port of the container, and returns a function that stops listening. `isOpenTo` can refuse
+   * a client.
+   */
   listen?(
     this: Process,
     port: number,
     answer: (request: HttpRequest) => HttpAnswer,
     isOpenTo?: (client: string) => boolean,
   ): () => void;
-  /** The packets on its node's card, where it is in the node's own network. */
+  /** Captures the packets on the node's network interface, if the process is in the node's own network. */
   readonly nodeTap?: Tap | undefined;
-  /** It is in an overlay's namespace, and `nodeTap` has the packets of that overlay without their VXLAN. */
+  /**
+   * True if the process is in an overlay's namespace. `nodeTap` then captures that overlay's packets without VXLAN
+   * headers.
+   */
   readonly isInOverlay?: boolean;
-  /** Asks an HTTP server: `host` is an address or `localhost`; `request` is a whole request, or the path of a GET. */
+  /** Sends an HTTP request. `host` is an address or `localhost`. `request` is a full request, or the path for a GET. */
   http(host: string, port: number, request: HttpRequest | string): HttpOutcome;
-  /** What comes of a packet to an address: the TTL of the answer, nothing, or that there is no way to send it. */
+  /** Pings an address. Returns the reply's TTL, `silence` if there is no reply, or `no route`. */
   echo(address: string, ping?: Ping): Echo;
 }
 
-/** What comes of a packet that asks for an answer. */
+/** The result of a ping: the reply's TTL, no reply, or no route. */
 export type Echo = number | 'silence' | 'no route';
 
 /**
- * A signal comes for a whole group: from the terminal, or `sent` by a program. A `forced` Ctrl-C ends shells whatever their traps
- * and programs do.
+ * The origin of a signal for a process group: `typed` at the terminal, or `sent` by a program. A `forced` Ctrl-C ends
+ * shells regardless of their traps and programs.
  */
 export type Press = 'typed' | 'forced' | 'sent';
 
-/** How a process hears signals. */
+/** The signal handling of a process. */
 export interface Signals {
-  /** True when it does something of its own with the signal. */
+  /** Handles a signal. Returns true to suppress the default action. */
   handler?: (number: number, press?: Press) => boolean;
-  /** Whether a shell ignores a signal, which its children then do as well. */
+  /** Returns true if a shell ignores a signal, in which case its children do too. */
   ignores?: (number: number) => boolean;
-  /** It got Ctrl-C and may outlive it. `caught`: even an exit code of 130 is then its own. */
+  /**
+   * Set if the process got Ctrl-C and may survive it. With `caught`, even exit code 130 counts as the process's own.
+   */
   ctrlC?: 'typed' | 'caught' | undefined;
-  /** A shell with `trap '' INT` has started it. */
+  /** True if a shell with `trap '' INT` started the process. */
   ignoresCtrlC?: boolean;
-  /** Lets a shell run its trap for a signal, if it has one. */
+  /** Makes a shell run its trap for a signal, if it has one. */
   trap?: (number: number) => void;
-  /** Its children are on another machine, and so in no group of this one. */
+  /** True if the process's children run on another machine, and so aren't in any process group here. */
   isLoggedIn?: boolean;
-  /** `nohup` has started it. */
+  /** True if `nohup` started the process. */
   ignoresHangUp?: boolean;
-  /** Its children that have the terminal. */
+  /** The process's foreground children. */
   front?: Set<Running>;
-  /** Whether these go on when a signal for it alone ends it. */
+  /** Returns true if the foreground children keep running when a signal ends only this process. */
   leavesFront?: () => boolean;
 }
 
-/** Notes that a process deals with Ctrl-C and ends by itself, so that the script around it goes on. */
+/** Records that a process handles Ctrl-C and exits by itself, so that the enclosing script continues. */
 export function catchCtrlC(signals: Signals): void {
   signals.ctrlC &&= 'caught';
 }
 
-/** Input of a program: text that came, and whether more may come. */
+/** A program's input stream: the text received so far, and whether more can follow. */
 export interface Input {
-  /** Takes what came so far. */
+  /** Returns and consumes the text received so far. */
   take(): string;
   readonly ended: boolean;
-  /** Called when something came or the input ended. */
+  /** Calls the listener once, when more text arrives or the input ends. */
   onMore(listener: () => void): void;
 }
 
-/** Stands among installed programs for those of a package that isn't listed: builds and a container's command may run any name. */
+/**
+ * A marker in the list of installed programs for an unlisted package. With it, builds and a container's command can run
+ * any name.
+ */
 export const unlisted = '?';
-/** Stands among installed programs where a package of the system was installed. */
+/** A marker in the list of installed programs, meaning that a system package was installed. */
 export const hasPackages = '?packages';
-/** Stands among installed programs where only a language's installer, such as npm, brought unknown ones. */
+/**
+ * A marker in the list of installed programs, meaning that only a language's installer, such as npm, added unknown
+ * programs.
+ */
 export const ofLibraries = '?libraries';
 
-/** Packages whose files aren't listed, as a source of unknown files. */
+/** The source name for unknown files that came from packages whose files aren't listed. */
 export const ofPackages = 'packages';
 
 /**
- * A program: its exit code, at once or after waits in virtual time. Yields what it waits for. It never sees wall time,
- * and its clean-up runs in `finally` when it is killed.
+ * A simulated program. It returns its exit code, either at once or after yielding waits in virtual time. It never sees
+ * wall time, and its `finally` blocks run when it is killed.
  */
 export type Program = (process: Process) => Generator<Wait, number, void> | number;
 
-/** Whether an open file of a program is a terminal: 0 is its input, 1 its output. */
+/** Returns true if a program's descriptor is a terminal. 0 is stdin and 1 is stdout. */
 export function onTerminal(process: Process, descriptor: number): boolean {
   return process.isTerminal?.(descriptor) ?? process.tty ?? false;
 }
@@ -223,7 +251,7 @@ export function sleep(sim: Simulation, duration: Micros): Wait {
   };
 }
 
-/** Waits for one of two things. */
+/** Waits for whichever of two events happens first. */
 export function either(one: Wait, other: Wait): Wait {
   return (resume) => {
     const stops = [one(resume), other(resume)];
@@ -233,13 +261,13 @@ export function either(one: Wait, other: Wait): Wait {
   };
 }
 
-/** Waits for ever: only a signal ends it. */
+/** Waits forever. Only a signal ends the wait. */
 export const forever: Wait = () => () => {};
 
-/** Input that is over before it began. */
+/** An empty input that has already ended. */
 export const noInput: Input = { take: () => '', ended: true, onMore: () => {} };
 
-/** Input that is already all there. */
+/** Returns an input that holds the given text and has already ended. */
 export function textInput(text: string): Input {
   let rest = text;
   return {
@@ -253,19 +281,22 @@ export function textInput(text: string): Input {
   };
 }
 
-/** Thrown by a program that needs more memory than its container may have: the kernel kills it. */
+/** Thrown when a program exceeds its container's memory limit, so that the kernel kills it. */
 export class OutOfMemoryKill extends Error {}
 
-/** Whether a file or its disk refused what was written. */
+/** Returns true if an error means that a file or its disk refused a write. */
 export const isWriteError = (error: unknown): error is Error =>
   error instanceof Error && /space left|Read-only|directory|denied/.test(error.message);
 
-/** The exit code of a program that broke off. A mistake of the simulation itself ends that program alone, and it says so. */
+/**
+ * Returns the exit code for a program that threw. A bug in the simulation ends only that program, with a message on
+ * stderr.
+ */
 function brokenOff(error: unknown, process: Process): number {
   if (error instanceof BrokenPipe) return 141;
   if (error instanceof OutOfMemoryKill) return 137;
   const limit = messageOf(error) === 'Invalid string length' ? new OverLimit(500e6, 'characters in a text') : error;
-  // Recursion without an end: the real one runs out of stack, too. A user at the shell hears the reason.
+  // Endless recursion overflows the real program's stack too. The reason is printed only in the user's own shell.
   const isBeyond = limit instanceof RangeError;
   if (isBeyond && !process.turn) return 139;
   const failure = isBeyond ? 'too deep or too large for the simulation' : 'the simulation of this program failed';
@@ -275,24 +306,27 @@ function brokenOff(error: unknown, process: Process): number {
       `${process.argv[0]}: ${limit instanceof OverLimit ? limit.message : `${why}: ${messageOf(error)}`}\n`,
     );
   } catch {
-    // Its messages go to the same full disk.
+    // Ignore the error: stderr may go to the same full disk.
   }
   return isBeyond ? 139 : 1;
 }
 
 let atWork: Process | undefined;
 
-/** The process that computes just now: some files (`/proc/self`) depend on who reads them. */
+/** Returns the process that is executing right now. Some files, such as `/proc/self`, depend on their reader. */
 export function processAtWork(): Process | undefined {
   return atWork;
 }
 
-/** Ctrl-C for a younger program also ends its script. So two quick presses leave a loop whose program catches them. */
+/**
+ * Ctrl-C on a program younger than this also ends its script, so two quick presses leave a loop whose program catches
+ * Ctrl-C.
+ */
 const youth = 500 * millisecond;
 
 const timeOf = (process: Process): Micros => process.wallTime?.() ?? process.sim.now;
 
-/** A program under way. */
+/** A running program. */
 export class Running {
   readonly #process: Process;
   readonly #began: Micros;
@@ -300,10 +334,10 @@ export class Running {
   #cancel: (() => void) | undefined;
   #exit: ((code: number) => void) | undefined;
   #stepping = false;
-  /** Set while a signal has stopped it; `isDue`: its wait is over. */
+  /** Set while a signal has stopped the program. `isDue` is true if its wait has ended meanwhile. */
   #stopped: { isDue: boolean } | undefined;
 
-  /** Starts at once. `exit` is called once, perhaps before this returns; never after `end`. */
+  /** Starts the program immediately. `exit` is called at most once, possibly before the constructor returns. */
   constructor(program: Program, process: Process, exit: (code: number) => void) {
     this.#exit = exit;
     this.#process = process;
@@ -337,27 +371,27 @@ export class Running {
     return this.#process;
   }
 
-  /** Ends it from outside with this exit code; nothing of it runs afterwards. */
+  /** Ends the program from outside with an exit code. None of its code runs afterwards. */
   end(code: number): void {
     if (!this.#exit) return;
-    // First of all: what its wait ends may wake it.
+    // Clear the generator first, because cancelling the wait may resume it.
     const generator = this.#generator;
     this.#generator = undefined;
     this.#cancel?.();
     this.#cancel = undefined;
-    // One that ends itself is at work just now: it stops at its next wait.
+    // A program that ends itself is still executing, and stops at its next wait.
     if (!this.#stepping) generator?.return(code);
     this.#done(code);
   }
 
-  /** Gives it a signal that it may handle; false when it does not. */
+  /** Offers a signal to the program's handler. Returns false if it isn't handled. */
   hears(number: number, press?: Press): boolean {
     return this.#process.signals.handler?.(number, press) ?? false;
   }
 
   /**
-   * Gives it a signal; what it does not handle ends it. STOP and TSTP pause it until CONT, or until it is asked to end.
-   * `isAlone`: its children don't get the signal.
+   * Sends a signal, which ends the program unless it is handled. STOP and TSTP pause the program until CONT or TERM.
+   * With `isAlone`, its children don't get the signal.
    */
   signal(number: number, isAlone = false): void {
     if (number === 9 || number === 19 || !this.hears(number)) {
@@ -370,7 +404,7 @@ export class Running {
     if (isDue) this.#step();
   }
 
-  /** What a signal does that nobody handles. */
+  /** Applies the default action of an unhandled signal. */
   #unheard(number: number, isAlone = false): void {
     const { front, ignoresHangUp, leavesFront } = this.#process.signals;
     if ((number === 1 && ignoresHangUp) || [17, 18, 23, 28].includes(number)) return;
@@ -378,12 +412,15 @@ export class Running {
     this.end(128 + number);
   }
 
-  /** What runs in front of it. */
+  /** The program's foreground children. */
   get front(): readonly Running[] {
     return [...(this.#process.signals.front ?? [])];
   }
 
-  /** Ctrl-C (2) or Ctrl-\\ (3) on its terminal, another size of it (28), or a signal for its group: for it and for what it runs in front. */
+  /**
+   * Sends a signal to the program and its foreground children: Ctrl-C (2), Ctrl-\ (3), a terminal resize (28), or a
+   * signal for its process group.
+   */
   typed(number: number, press: Press = 'typed'): void {
     const { front } = this;
     const { signals } = this.#process;
@@ -394,14 +431,14 @@ export class Running {
     const isCtrlC = number === 2 && press === 'typed';
     if (number === 2) signals.ctrlC = isCtrlC && timeOf(this.#process) - this.#began >= youth ? 'typed' : undefined;
     const handled = this.hears(number, press) || (isCtrlC && signals.ignoresCtrlC);
-    // It ends before its children, or it would go on behind them.
+    // End the parent before its children, or it would continue once they exit.
     if (!handled && press === 'sent') this.#unheard(number);
-    // Readers get it first, or the end of their input would end them.
+    // Signal the readers of a pipeline first, or the end of their input would end them instead.
     for (const one of front.toReversed()) one.typed(number, press);
     if (!handled && press !== 'sent') this.#unheard(number);
   }
 
-  /** Takes it away without an exit: the machine lost its power. */
+  /** Drops the program without an exit, as when the machine loses power. */
   vanish(): void {
     this.#exit = undefined;
     this.#generator = undefined;
@@ -429,14 +466,14 @@ export class Running {
       }
       atWork = before;
       this.#stepping = false;
-      // It was ended meanwhile.
+      // The program was ended during this step.
       if (this.#generator !== generator) return;
       if (next.done) {
         this.#generator = undefined;
         this.#done(next.value);
         return;
       }
-      // A wait may be over before it began: then the loop goes on without growing the stack.
+      // A wait can finish synchronously. In that case continue the loop, so that the stack doesn't grow.
       let waiting = false;
       let over = false;
       const cancel = next.value(() => {

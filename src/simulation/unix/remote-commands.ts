@@ -4,25 +4,27 @@ import { BrokenPipe } from './pipe';
 import type { Process, Program, Wait } from './process';
 import { onTerminal } from './process';
 
-/** The address at which an engine listens beside its client. */
+/** Matches the TCP address of an engine on the client's own host. */
 export const ownEnginePort = /^tcp:\/\/(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])?:237[56]\/?$/;
 
-/** The engine's address that a `docker` command names, with an option or in its environment. */
+/** Returns the engine address that a `docker` command names with `-H`, `--host` or DOCKER_HOST. */
 export const namedEngine = ({ argv, env }: Pick<Process, 'argv' | 'env'>): string | undefined =>
   /^(?:-H|--host)[ =]?(?!unix:)([^ =]+)/.exec(argv.slice(1).join(' '))?.[1] ?? env.get('DOCKER_HOST');
 
-/** Functions of a container's files that the shell outside may call. */
+/** The methods of a container's file system that the outside shell may call. */
 const functionsOfFiles = ['isFolder', 'list', 'makeFolder', 'read', 'remove', 'stat', 'write'] as const;
 
-/** The terminal of a process, if it has a size. A script's `docker exec -t` gives it none, and gets plain lines. */
+/**
+ * Describes a process's terminal, if it has a size. A script's `docker exec -t` sets no size, and so gets plain lines.
+ */
 function terminalOf(process: Process): Pick<LabRemoteCommand, 'terminal'> {
   const [rows = 0, columns = 0] = process.terminal?.size ?? [];
   return columns > 0 ? { terminal: { rows, columns, has: [0, 1, 2].map((one) => onTerminal(process, one)) } } : {};
 }
 
-/** A command of a container that runs outside of the simulation. */
+/** A container's command that runs outside the simulation. */
 export class RemoteCommand {
-  /** Its exit code, once it is over. */
+  /** The exit code, once the command has ended. */
   status: number | undefined;
   #wake: (() => void) | undefined;
   #answer: ((answer: LabRemoteCommandAnswer) => void) | undefined;
@@ -38,7 +40,7 @@ export class RemoteCommand {
     };
   }
 
-  /** Somebody runs it, and hears answers and signals. */
+  /** True once a shell runs the command and receives its answers and signals. */
   get taken(): boolean {
     return this.#answer !== undefined;
   }
@@ -61,13 +63,13 @@ export class RemoteCommand {
     this.#wake?.();
   }
 
-  /** Its process is gone. The shell outside hears of that, or it would go on with the command. */
+  /** Tells the outside shell that the process is gone, so that it stops running the command. */
   kill(): void {
     if (this.status === undefined) this.#answer?.({ signal: 9 });
     this.end(137);
   }
 
-  /** Hears what the command prints, how it ended, or what it asks for. */
+  /** Handles a message from the command: output, its exit code, or a request. */
   hear(word: LabRemoteCommandMessage): void {
     if (this.status !== undefined) return;
     if ('exit' in word) this.end(word.exit);
@@ -91,7 +93,7 @@ export class RemoteCommand {
     const name = functionsOfFiles.find((one) => one === of);
     if (!name) {
       stdin.onMore(() => {
-        // Keys that come after its end are for the next program.
+        // Keys typed after the command has ended belong to the next program.
         if (this.status === undefined) this.#answer?.({ to: ask, value: stdin.take() || null });
       });
       return;
@@ -106,12 +108,15 @@ export class RemoteCommand {
   }
 }
 
-/** `docker` commands of containers. The simulation has no command line, so shells outside run them. */
+/** The `docker` commands run in containers. The simulation has no Docker CLI, so outside shells run them. */
 export class RemoteCommands {
   readonly #open = new Map<string, RemoteCommand>();
   readonly #runners = new Set<(order: LabRemoteCommand) => void>();
 
-  /** Makes a program that waits until a shell has run it. `container`: the ID of its container, on that node. */
+  /**
+   * Returns a program that waits until an outside shell has run its command. `container` is the ID of its container on
+   * `node`.
+   */
   program(container: string, node: string, way?: EngineLookup): Program {
     const [open, runners] = [this.#open, this.#runners];
     return function* (process) {
@@ -135,7 +140,10 @@ export class RemoteCommands {
     return this.#open.get(id);
   }
 
-  /** Announces waiting commands to a shell until the returned function is called. The first shell that listens gets them. */
+  /**
+   * Announces pending commands to a shell, and returns a function that unsubscribes. The first listening shell gets the
+   * commands.
+   */
   listen(runner: (order: LabRemoteCommand) => void): () => void {
     this.#runners.add(runner);
     for (const remote of this.#open.values()) if (!remote.taken) runner(remote.order);

@@ -4,7 +4,7 @@ import { findProgram, toolName } from './table';
 
 export { derive } from './derive';
 
-/** A command under way; its exit code in the end. */
+/** A running command: a generator that yields waits and returns its result, by default an exit code. */
 export type Run<Result = number> = Generator<Wait, Result, void>;
 
 /** Runs a program to its end, whether or not it waits. */
@@ -13,10 +13,10 @@ export function* finish(program: Program, process: Process): Run {
   return typeof result === 'number' ? result : yield* result;
 }
 
-/** Programs that give their process to the command that they start. */
+/** Programs that replace themselves with the command that they start. */
 const givingWay = /^(?:env|ionice|nice|nohup|setsid|stdbuf)$/;
 
-/** Runs `argv` of a process as a command of a shell: 127 with the shell's words when there is no such program. */
+/** Runs a process's `argv` as a shell would. If the program doesn't exist, prints the shell's error and returns 127. */
 export function* call(process: Process, shell = 'sh'): Run {
   const name = process.argv[0] ?? '';
   const found = findProgram(process, name);
@@ -29,7 +29,9 @@ export function* call(process: Process, shell = 'sh'): Run {
   return yield* finish(withPipedFiles(found), process);
 }
 
-/** For work on many files of the user's machine: behind each fifty of them, others may have their turn. */
+/**
+ * Returns a function to call once per file in long work on the user's machine. Every 50th call yields to other work.
+ */
 export function turnsOf({ turn }: Process): () => Run<void> {
   let count = 0;
   return function* () {

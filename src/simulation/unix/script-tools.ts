@@ -1,9 +1,12 @@
-// Scripts whose first line names a text tool: `#!/usr/bin/awk -f`.
+// Supports scripts whose shebang line names a text tool, such as `#!/usr/bin/awk -f`.
 
-/** Tools that read a script's file as they read any other. */
+/** Tools that read a script file like any other file. */
 export const readsScripts = /^(?:[gmn]?awk|bc|cat|jq|sed|tail)$/;
 
-/** The command of a first line for such a tool, or for `env -S` with more than a shell. The kernel gives all behind the name as one word. */
+/**
+ * Returns the command in a shebang line that names a text tool, or `env -S` with something other than a shell. As in
+ * the kernel, everything after the name is one argument.
+ */
 export function toolOf(content: string): string[] | undefined {
   const [, name = '', rest = ''] = /^#![ \t]*(?:\S*\/)?(\S+)[ \t]*(.*)/.exec(content) ?? [];
   const word = rest.trimEnd();

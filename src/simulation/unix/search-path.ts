@@ -2,26 +2,29 @@ import { normalizePath } from './files/file-system';
 import type { Process } from './process';
 import { toolOf } from './script-tools';
 
-/** Programs of the machine itself, which never run, and those that managers of languages keep in hidden folders. */
+/**
+ * Matches the paths of system programs, which are never run, and of programs that language managers keep in hidden
+ * folders.
+ */
 const ofSystem = /^\/(?:usr\/)?s?bin\/|^\/(?:snap|nix|opt)\/|\/\.(?!local\/)[^/]+\//;
 
-/** No script is as long, in bytes: a longer file isn't read to see what it is. */
+/** The maximum size of a script in bytes. Larger files aren't read to detect their type. */
 export const longestScript = 1e6;
 
 const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** Whether $PATH leads to the folders of an image's programs at all: somebody may have set another one. */
+/** Returns true if $PATH still includes a folder of the image's programs. The user may have overridden it. */
 export function reachesPrograms({ env, outside }: Process): boolean {
   const path = outside ? undefined : env.get('PATH');
   return path === undefined || path.split(':').some((folder) => /\/s?bin\/?$/.test(folder));
 }
 
 /**
- * The file that a plain name stands for when the image has no tool of that name, but somebody put one into a folder of
- * $PATH: by `docker cp`, a mount or a command. A build's file also takes the place of a tool. On the user's own machine these are scripts alone, and none of the system's.
+ * Looks up a name in $PATH, for a file that `docker cp`, a mount or a command added when the image has no such tool. A
+ * file from a build also overrides a tool. On the user's own machine it finds only scripts, and none in system folders.
  */
 export function onPath(process: Process, name: string): string | undefined {
-  // Files and variables of a process are made when they are looked at, which most never are.
+  // Return early where possible, because a process's files and environment are created on first access.
   if (name === '' || name.includes('/')) return undefined;
   if (process.hasTool(name))
     return ['/usr/local/bin', '/usr/bin'].map((at) => `${at}/${name}`).find((path) => process.isBuiltIn?.(path));

@@ -14,20 +14,23 @@ import { runtimeVersion, versionProgram } from './programs/versions';
 import { toolOf } from './script-tools';
 import { onPath, reachesPrograms } from './search-path';
 
-/** The programs that are simulated, by name. Filled by `install`, so that the shell and its programs need not know each other's files. */
+/**
+ * The simulated programs, by name. `install` fills the table, so that the shell and the programs needn't import each
+ * other.
+ */
 const programs = new Map<string, Program>();
 
-/** Adds programs to the table. */
+/** Registers simulated programs by name. */
 export function install(entries: Readonly<Record<string, Program>>): void {
   for (const [name, program] of Object.entries(entries)) programs.set(name, withLongOptions(name, program));
 }
 
-/** Finds what an interpreter does, which other programs of its container may do in its place. */
+/** Returns the simulated program that stands in for an interpreter's command line, if there is one. */
 type Interpreting = (process: Process) => Program | undefined;
 
 const interpreters: Interpreting[] = [];
 
-/** Adds an interpreter, which is asked after the container's own server. */
+/** Registers an interpreter. Interpreters are tried after the container's own server. */
 export function installInterpreter(find: Interpreting): void {
   interpreters.push(find);
 }
@@ -41,72 +44,78 @@ function interpreted(process: Process): Program | undefined {
   return undefined;
 }
 
-/** Names of all programs that are simulated. */
+/** Returns the names of all simulated programs. */
 export function programNames(): string[] {
   return [...programs.keys()];
 }
 
-/** `/usr/bin/env` -> `env`. */
+/** Returns a command's base name, such as `env` for `/usr/bin/env`. */
 export function toolName(command: string): string {
   return command.slice(command.lastIndexOf('/') + 1);
 }
 
-/** A tool that the image has and whose doings are not simulated. */
+/** Stands in for a tool that the image has but the simulation doesn't implement. */
 export const unsimulated: Program = (process) => {
   standsIn(process);
   process.stderr(`${process.argv[0]}: is in the image, but what it does is not simulated\n`);
   return 0;
 };
 
-/** Where images have the programs of their system. */
+/** Matches the folders that hold an image's system programs. */
 const systemFolder = /^(\/usr(\/local)?)?\/s?bin\//;
 
-/** Whether a file has machine code for Linux, or came from the world's network, where most files without an ending are programs, and wait-for-it.sh is one. */
+/**
+ * Returns true if a file is a Linux binary, or a placeholder download that is probably a program: one without an
+ * extension, or wait-for-it.sh.
+ */
 const isMachineCode = (name: string, content: string): boolean =>
   content.startsWith('\x7fELF') || (!/(?<!^wait-for-it)\.[a-z]+$/.test(name) && content.trimEnd() === assumedText);
 
-/** Scripts of projects that download a build tool, and run it. */
+/** Matches project wrapper scripts that download a build tool and run it. */
 const downloadsTool = /^(?:mvn|gradle)w$/;
 
-/** The simulated program of a name. `docker-compose` runs as `docker` does, where its container reaches an engine. */
+/** Returns the simulated program for a name. `docker-compose` runs as `docker` if the container can reach an engine. */
 const programOf = (name: string, process: Process): Program | undefined =>
   programs.get(name === 'docker-compose' && process.engine ? 'docker' : name);
 
-/** A tool that somebody brought along: it is known by its name, for its machine code does not run here. */
+/** Returns the program for a binary that the user added. It is chosen by name, because machine code can't run here. */
 const brought = (name: string, process: Process): Program =>
   programOf(name, process) ??
   process.serverFor?.(process.argv, process.takesPlace ?? false) ??
   forPerson(name, (process) => {
     standsIn(process);
     process.stderr(`${process.argv[0]}: what this program does is not simulated\n`);
-    // Dockerfiles check a download with `--version`.
+    // Succeed in builds, because Dockerfiles check a download with `--version`.
     return process.isBuild ? 0 : 126;
   });
 
-/** Whether a path is on the machine's own disk, of whose files the simulation knows little. */
+/** Returns true if a path is in a bind mount of the machine's disk, whose files the simulation mostly doesn't know. */
 function isOfMachine(process: Process, path: string): boolean {
   return process.machine?.mounts.some(({ type, target }) => type === 'bind' && isAtOrBelow(path, target)) ?? false;
 }
 
-/** Whether a path is in a folder of the machine that may have any program. */
+/** Returns true if a path is in a mounted folder that is assumed to contain any program. */
 function isAssumed(process: Process, path: string): boolean {
   return process.machine?.mounts.some(({ assumed, target }) => assumed && isAtOrBelow(path, target)) ?? false;
 }
 
 const shells = new Set(['ash', 'bash', 'dash', 'sh']);
 
-/** Files of systems and languages that Dockerfiles change or copy, and the catalogue doesn't list. */
+/** Matches system and language files that Dockerfiles change or copy, but that the catalogue doesn't list. */
 export const systemFile =
   /\/etc\/(?:apk|apt|default|locale|localtime|pam\.d|pki|security|ssl|timezone|yum)|\/usr\/share\/zoneinfo|\/usr\/local\/etc\/php|^\/bin\/sh$/;
 
-/** In an image with unlisted files, a program finds the file or user that it misses, but no secret. Each build finds those of its system. */
+/**
+ * Wraps a program so that a missing file or user isn't an error in an image with unlisted files. Secrets are never
+ * assumed. In builds, system files always are.
+ */
 function withAnyFile(program: Program, name: string, { anyFile, isBuild, argv, machine }: Process): Program {
   if (shells.has(name) || !(anyFile || (isBuild && argv.slice(1).some((word) => systemFile.test(word)))))
     return program;
   if (!isBuild && argv.some((word) => word.includes('/run/secrets/'))) return program;
-  // A container that only looks at a file has nothing else to show.
+  // A container whose only command displays a file would otherwise print nothing.
   const isLook = !isBuild && /^(?:cat|head|ls|stat)$/.test(name);
-  // A new volume gets the files that the image has at its place.
+  // A new volume is filled with the image's files at its mount point.
   const mounts = machine?.mounts.filter(
     ({ assumed, target, type }) => !assumed && (type !== 'volume' || /^\/(?!etc$|opt$)[^/]+$/.test(target)),
   );
@@ -123,18 +132,21 @@ function withAnyFile(program: Program, name: string, { anyFile, isBuild, argv, m
     const code = typeof result === 'number' ? result : yield* result;
     if (misses && isAlone)
       process.stderr("# The simulation doesn't have all files of this image, and takes this one as there\n");
-    // `grep` says so by its status alone.
+    // `grep` reports a missing file only through its exit code.
     return misses || (name === 'grep' && code === 2) ? 0 : code;
   };
 }
 
-/** Options of the shell in a script's first line: `#!/bin/bash -ex`. */
+/** Returns the shell options in a script's shebang line, such as `-ex` in `#!/bin/bash -ex`. */
 export function optionsOf(content: string): string[] {
   const [, options] = /^#!\s*(?:\S*\/env\s+-S\s+)?\S+[ \t]+([-+][^\n]*)/.exec(content) ?? [];
   return options?.trim().split(/\s+/) ?? [];
 }
 
-/** The interpreter of a script's first line that its container surely lacks: bash, or a name with the line end of Windows. */
+/**
+ * Returns the shebang's interpreter if the container certainly lacks it: bash, or a name that ends with a carriage
+ * return.
+ */
 function lackingInterpreter(content: string, process: Process): string | undefined {
   if (process.outside || process.isOfMachine) return undefined;
   const [, name = ''] = /^#![ \t]*(?:\S*\/env +)?([^ \t\n]*)/.exec(content) ?? [];
@@ -143,7 +155,7 @@ function lackingInterpreter(content: string, process: Process): string | undefin
   return toolName(name) === 'bash' && isKnown && !process.hasTool('bash') ? name : undefined;
 }
 
-/** The end of a script whose first line asks `env` for a program that isn't there. */
+/** Returns a program that fails as `env` does when a shebang names a missing interpreter. */
 const unknownToEnv =
   (name: string): Program =>
   (process) => {
@@ -152,7 +164,10 @@ const unknownToEnv =
     return 127;
   };
 
-/** The reason why the kernel doesn't run a file that may be run; undefined when it does. A shell or an init runs a script without `#!` itself. */
+/**
+ * Returns the kernel's error for an executable file that it can't run, or undefined if it can. A shell or an init runs
+ * a script without `#!` itself.
+ */
 export function kernelRefusal(process: Process, path: string, byShell: boolean): string | undefined {
   const content = process.fs.read(path);
   if (!content || ((process.fs.stat(path)?.mode ?? 0) & 0o111) === 0) return undefined;
@@ -162,10 +177,16 @@ export function kernelRefusal(process: Process, path: string, byShell: boolean):
   return isText && !byShell && !downloadsTool.test(toolName(path)) ? 'exec format error' : undefined;
 }
 
-/** The ID or name of a task's container. `docker exec $(docker ps -q) ls` asks for it as a program when there are two. */
+/**
+ * Matches the ID or name of a task's container. With two containers, `docker exec $(docker ps -q) ls` passes the second
+ * as the program.
+ */
 const namesContainer = /^[0-9a-f]{12}(?:[0-9a-f]{52})?$|\.[0-9a-z]{25}$/;
 
-/** The program for a command: `missing` when the container has none of that name, `denied` when it is a file that cannot be run. */
+/**
+ * Finds the program for a command. Returns `missing` if the container has none of that name, or `denied` if the file
+ * can't be executed.
+ */
 export function findProgram(process: Process, asked: string): Program | 'missing' | 'denied' {
   const name = toolName(asked);
   const own = process.ownProgram?.(asked, process);
@@ -175,7 +196,7 @@ export function findProgram(process: Process, asked: string): Program | 'missing
   const command = found.includes('/') ? normalizePath(found, process.cwd) : found;
   if (command.includes('/')) {
     const content = process.fs.read(command);
-    // A program may have the name of its data, as /etc/passwd does.
+    // A data file may share a program's name, as /etc/passwd does.
     const isTool = process.hasTool(name) && !command.startsWith('/etc/');
     const isScript = content?.startsWith('#!')
       ? /^#!.*\b(?:ba|da|a)?sh\b/.test(content)
@@ -198,7 +219,7 @@ export function findProgram(process: Process, asked: string): Program | 'missing
             const program = findProgram(started, tool);
             return (typeof program === 'string' ? unknownToEnv(tool) : program)(started);
           };
-        // A script says which shell it is for; without a word, bash takes it for one of its own.
+        // The shebang selects the shell. Without one, a machine's bash runs the script itself.
         const isBash = /^#![^\n]*\bbash\b/.test(content)
           ? process.hasTool('bash')
           : !content.startsWith('#!') && process.outside !== undefined;
@@ -216,9 +237,9 @@ export function findProgram(process: Process, asked: string): Program | 'missing
       }
       return 'denied';
     }
-    // On the user's own machine nothing is assumed.
+    // On the user's own machine, no program is assumed to exist.
     if (process.outside && !process.fs.isFolder(command)) return 'missing';
-    // A path that leads to no program's folder is none.
+    // A folder outside the system's program folders can't be executed.
     if (
       !systemFolder.test(command) &&
       !command.startsWith('/docker-entrypoint') &&
@@ -229,10 +250,10 @@ export function findProgram(process: Process, asked: string): Program | 'missing
   }
   if (namesContainer.test(command)) return 'missing';
   if (isAssumed(process, command)) return programs.get(name) ?? process.serverFor?.(process.argv, false) ?? unsimulated;
-  // An archive's own `install` is not the system's.
+  // An `install` script from an unpacked archive isn't the system's `install`.
   const isOwn = name === 'install' && process.anyFile === true;
   if (!process.hasTool(name) || (isOwn && command.includes('/') && !systemFolder.test(command))) {
-    // An archive or a package whose files are unknown may have brought a folder of programs.
+    // An archive or package with unknown files may have added a folder of programs.
     const mayBeThere = process.anyFile || (/\/s?bin\//.test(command) && process.hasTool(unlisted));
     if (mayBeThere && command.includes('/') && !systemFolder.test(command) && !process.lacks?.(command))
       return process.serverFor?.(process.argv, process.takesPlace ?? false) ?? unsimulated;
@@ -240,7 +261,7 @@ export function findProgram(process: Process, asked: string): Program | 'missing
   }
   if (outgrowsMemory(name, process)) return growing;
   if (readsForever(name, process.argv.slice(1))) return reading;
-  // Apache's program has the name of BusyBox's server.
+  // Apache's `httpd` has the same name as BusyBox's server.
   const simulated = name === 'httpd' && process.env.has('HTTPD_VERSION') ? undefined : programOf(name, process);
   return (
     versionProgram(process.argv) ??
@@ -252,11 +273,11 @@ export function findProgram(process: Process, asked: string): Program | 'missing
   );
 }
 
-/** The interpreter that a script's first line names, unless that is a shell: `python3` of `#!/usr/bin/env python3`. */
+/** Returns the Python or Node interpreter in a script's shebang line, such as `python3` in `#!/usr/bin/env python3`. */
 export const interpreterOf = (content: string): string | undefined =>
   /^#!\s*(?:\S*\/env\s+)?(?:\S*\/)?((?:python|node)[\d.]*)/.exec(content)?.[1];
 
-/** Whether what a program does is simulated. */
+/** Returns true if the simulation implements a program. */
 export function isSimulated(command: string): boolean {
   return programs.has(toolName(command));
 }

@@ -1,7 +1,7 @@
 import { moreInput } from './input';
 import type { Input } from './process';
 
-/** Characters that a person types to steer. */
+/** The control characters that a terminal interprets. */
 export const keys = {
   interrupt: '\x03',
   end: '\x04',
@@ -12,7 +12,7 @@ export const keys = {
   quit: '\x1c',
 } as const;
 
-/** How a control character is shown: `^C`. */
+/** Returns a character as a terminal echoes it, such as `^C` for a control character. */
 function shown(character: string): string {
   const code = character.charCodeAt(0);
   if (character === '\n' || character === '\t' || code >= 0x20) return character === keys.erase ? '^?' : character;
@@ -20,8 +20,8 @@ function shown(character: string): string {
 }
 
 /**
- * A terminal, as the kernel keeps one between a person and the processes: it shows what is typed, gives it on by lines,
- * and makes signals of some keys. A program that edits lines itself takes the keys as they come.
+ * A terminal, like the kernel's between a user and processes. It echoes input, delivers it line by line, and turns some
+ * keys into signals. A program with its own line editor receives keys as they are typed.
  */
 export class Terminal implements Input {
   #line = '';
@@ -30,15 +30,15 @@ export class Terminal implements Input {
   #raw = false;
   #keys = false;
   #size: readonly [rows: number, columns: number] = [0, 0];
-  /** What is typed is shown. */
+  /** True if typed text is echoed. */
   echo = true;
   #byKeys = false;
   #endTyped = false;
   #closed = false;
-  /** Ctrl-C (2) or Ctrl-\ (3) was typed, or the window has another size (28). */
+  /** Called for Ctrl-C (2), Ctrl-\ (3) or a window resize (28). */
   onSignal: (number: number) => void = () => {};
 
-  /** `output` takes what the screen shows. `keepOpen`: the end of the typing is no end of the terminal. */
+  /** `output` receives the screen's text. With `keepOpen`, the terminal stays open after the typed input ends. */
   constructor(
     typed: Input,
     private readonly output: (text: string) => void,
@@ -53,12 +53,12 @@ export class Terminal implements Input {
     pump();
   }
 
-  /** Shows text: the end of a line goes back to its start, too. */
+  /** Writes text to the screen, translating `\n` to `\r\n`. */
   write(text: string): void {
     this.output(this.#keys ? text : text.replace(/\n/g, '\r\n'));
   }
 
-  /** Hides the typing. The result brings the setting of before back. */
+  /** Turns echo off, and returns a function that restores the previous setting. */
   hide(): () => void {
     const { echo } = this;
     this.echo = false;
@@ -67,7 +67,9 @@ export class Terminal implements Input {
     };
   }
 
-  /** Nothing is changed on either way, as for a program that passes a terminal on to another machine. */
+  /**
+   * True if input and output pass through unchanged, as for a program that forwards the terminal to another machine.
+   */
   get keys(): boolean {
     return this.#keys;
   }
@@ -77,7 +79,7 @@ export class Terminal implements Input {
     this.#keys = keys;
   }
 
-  /** Of the window: rows and columns; zeros until somebody has said it. */
+  /** The window size in rows and columns. Both are 0 until a size is set. */
   get size(): readonly [rows: number, columns: number] {
     return this.#size;
   }
@@ -92,7 +94,7 @@ export class Terminal implements Input {
     return this.#raw;
   }
 
-  /** `true`: keys are given as they are typed, unseen; `false`: by lines. */
+  /** In raw mode, keys are delivered as typed and without echo. Otherwise input is delivered line by line. */
   set raw(raw: boolean) {
     if (raw) {
       this.#endTyped = false;
@@ -102,7 +104,7 @@ export class Terminal implements Input {
     this.#raw = raw;
   }
 
-  /** Each key is given at once. Unlike raw keys, they are shown and make signals. */
+  /** True if each key is delivered immediately. Unlike in raw mode, keys are echoed and can raise signals. */
   get byKeys(): boolean {
     return this.#byKeys;
   }
@@ -112,7 +114,7 @@ export class Terminal implements Input {
     if (byKeys && this.#line !== '') this.#give('');
   }
 
-  /** Begins the line with a text that the person may change. */
+  /** Prefills the line with text that the user can edit. */
   offer(text: string): void {
     this.#line += text;
     this.#show(text);
@@ -124,7 +126,7 @@ export class Terminal implements Input {
     return text;
   }
 
-  /** Takes back keys that a reader hasn't used, so that Ctrl-C drops them. */
+  /** Takes back keys that a reader hasn't used, so that Ctrl-C discards them. */
   putBack(text: string): void {
     this.#ready = text + this.#ready;
   }
@@ -133,7 +135,10 @@ export class Terminal implements Input {
     return this.#ready === '' && (this.#closed || this.#endTyped);
   }
 
-  /** A reader has taken Ctrl-D, so the next one waits again. Gives whether more can be typed. */
+  /**
+   * Clears a Ctrl-D that a reader has consumed, so that the next reader waits again. Returns true if more input can be
+   * typed.
+   */
   forgetEnd(): boolean {
     this.#endTyped = false;
     return !this.#closed;
@@ -145,7 +150,7 @@ export class Terminal implements Input {
   }
 
   #type(text: string): void {
-    // A signal may change who reads: one key after the other.
+    // Handle keys one at a time, because a signal may change which process reads.
     for (const typed of text) {
       const character = typed === '\r' && !this.#keys ? '\n' : typed;
       if (this.#raw) this.#give(character);

@@ -9,8 +9,8 @@ const name = fc
 
 const id = fc.nat({ max: 65_535 });
 
-describe('tar archives', () => {
-  it('come back as they were written, long names included', () => {
+describe('writing and reading tar archives', () => {
+  it('readTar returns the entries that writeTar wrote, including long names', () => {
     fc.assert(
       fc.property(
         fc.array(fc.record({ name, uid: id, gid: id, data: fc.uint8Array({ maxLength: 1_500 }) })),
@@ -22,7 +22,7 @@ describe('tar archives', () => {
     );
   });
 
-  it('know folders', () => {
+  it('a folder entry keeps its mode and owner through writeTar and readTar', () => {
     const folder = {
       name: 'a/b',
       kind: 'folder' as const,
@@ -36,7 +36,7 @@ describe('tar archives', () => {
     expect(readTar(Buffer.from(writeTar([folder])))).toEqual([folder]);
   });
 
-  it('are refused when they are none, whatever they are', () => {
+  it('readTar rejects random bytes with a tar error or finds no entries in them', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 2_000 }), (bytes) => {
         let entries: unknown;
@@ -52,8 +52,8 @@ describe('tar archives', () => {
   });
 });
 
-describe('the content of files', () => {
-  it('comes back byte for byte', () => {
+describe('converting file content between bytes and strings', () => {
+  it('any bytes survive conversion to file content and back unchanged', () => {
     fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect([...bytesOf(contentOf(bytes))]).toEqual([...bytes]);

@@ -1,21 +1,21 @@
 import { allOf, LazyBytes, longestText } from '../../../formats/lazy-bytes';
 import { bytesOf, contentOf, joinBytes } from '../../../formats/octets';
 
-/** A file, folder or symbolic link of a tar archive. Devices are not among them: containers here have none. */
+/** A file, folder or symbolic link in a tar archive. Devices are left out, because simulated containers have none. */
 export interface TarEntry {
-  /** Without a leading or final slash. */
+  /** The path, without a leading or trailing slash. */
   readonly name: string;
   readonly kind: 'file' | 'folder' | 'link';
-  /** Where a link leads, as it was made. */
+  /** The target of a symbolic link, as written. */
   readonly target?: string;
   /** Permission bits. */
   readonly mode: number;
-  /** Numbers of the owner and the group; 0 where nothing is said. */
+  /** The numeric IDs of the owner and the group. They default to 0. */
   readonly uid?: number;
   readonly gid?: number;
   /** Seconds since the Unix epoch. */
   readonly time: number;
-  /** Empty for folders and links. Many bytes of a large archive stay where they are until somebody reads them. */
+  /** The content, empty for folders and links. Large content of a large archive is loaded only when it is read. */
   readonly data: Uint8Array | LazyBytes;
 }
 
@@ -23,12 +23,12 @@ const block = 512;
 const longestName = 100;
 const types = { file: '0', link: '2', folder: '5' } as const;
 
-/** The archive as bytes, in the ustar form; names that do not fit get a pax header. */
+/** Returns the archive as bytes in ustar format. Names that are too long get a pax header. */
 export function writeTar(entries: Iterable<TarEntry>, named = false): Uint8Array {
   return allOf(farTar(entries, named));
 }
 
-/** As `writeTar`. Many bytes are read when somebody reads them of the archive. */
+/** Works like `writeTar`, but loads large content only when that part of the archive is read. */
 export function farTar(entries: Iterable<TarEntry>, named = false): Uint8Array | LazyBytes {
   const parts: (Uint8Array | LazyBytes)[] = [];
   for (const entry of entries) {
@@ -54,7 +54,7 @@ export function farTar(entries: Iterable<TarEntry>, named = false): Uint8Array |
   return parts.some(isFar) ? LazyBytes.joined(parts) : joinBytes(parts as Uint8Array[]);
 }
 
-/** `length key=value\n`, where the length counts itself. */
+/** Encodes a pax record, `length key=value\n`. The length includes its own digits. */
 function paxRecord(key: string, value: string): Uint8Array {
   const rest = bytesOf(` ${key}=${value}\n`);
   let length = rest.length + 1;
@@ -113,9 +113,9 @@ interface ReadOptions {
 }
 
 /**
- * Reads an archive in the forms that clients send: ustar, pax and GNU's long names. Devices and the like are passed over,
- * and symbolic links unless they are wanted. Throws a plain Error in the words of Go's reader for what is no archive. Names
- * lose a leading `./` or `/`, unless they are wanted as they stand there.
+ * Parses an archive in the formats that clients send: ustar, pax and GNU long names. Skips devices and other special
+ * files, and skips symbolic links unless `links` is set. Strips a leading `./` or `/` from names unless `asNamed` is
+ * set. Throws a plain Error with the message of Go's tar reader if the data isn't an archive.
  */
 export function readTar(archive: Uint8Array, options?: ReadOptions): NearEntry[];
 export function readTar(archive: Uint8Array | LazyBytes, options?: ReadOptions): TarEntry[];
@@ -167,7 +167,7 @@ export function readTar(
     longSize = undefined;
     const folder = type === '5' || ((type === '0' || type === '\0') && whole.endsWith('/'));
     const link = type === '2' && links;
-    // A hard link is a copy of a file before it.
+    // A hard link becomes a copy of the earlier entry that it points to.
     const same = type === '1' ? entries.findLast(({ name }) => name === nameOf(target)) : undefined;
     if (same) entries.push({ ...same, name: nameOf(whole) });
     if (!folder && !link && type !== '0' && type !== '\0' && type !== '7') continue;
@@ -185,7 +185,7 @@ export function readTar(
   return entries;
 }
 
-/** The place behind the last entry of an archive that `readTar` accepts. */
+/** Returns the offset after the last entry of an archive that `readTar` accepts. */
 export function endOfTar(bytes: Uint8Array): number {
   let at = 0;
   while (bytes.subarray(at, at + block).some((byte) => byte !== 0))
@@ -193,9 +193,9 @@ export function endOfTar(bytes: Uint8Array): number {
   return at;
 }
 
-/** The sum is made with blanks in its own place. */
+/** Verifies a header's checksum, which is computed with the checksum field filled with spaces. */
 function check(head: Uint8Array): void {
-  // A Buffer's own slice would share its bytes.
+  // Copy explicitly, because `Buffer.slice` would share the bytes.
   const copy = Uint8Array.from(head);
   copy.fill(0x20, 148, 156);
   if (sum(copy) !== numberAt(head, 148, 8)) throw new Error('archive/tar: invalid tar header');
@@ -207,7 +207,7 @@ function textAt(bytes: Uint8Array, at: number, length: number): string {
   return contentOf(end < 0 ? field : field.subarray(0, end));
 }
 
-/** Octal digits, or GNU's binary form for large numbers. */
+/** Parses a numeric header field: octal digits, or GNU's binary format for large numbers. */
 function numberAt(bytes: Uint8Array, at: number, length: number): number {
   if (((bytes[at] ?? 0) & 0x80) !== 0) {
     let value = 0;
@@ -234,7 +234,10 @@ function paxRecords(data: Uint8Array): ReadonlyMap<string, string> {
   return records;
 }
 
-/** The first name that could lead out of the folder that an archive is unpacked in: by `..`, or through one of the archive's own links. */
+/**
+ * Returns the first entry name that could escape the target folder on extraction, through `..` or through one of the
+ * archive's own links.
+ */
 export function strayName(entries: readonly TarEntry[]): string | undefined {
   const partsOf = (name: string) => name.split(/[/\\]/).filter((part) => part !== '' && part !== '.');
   const links = new Set(entries.flatMap(({ name, kind }) => (kind === 'link' ? partsOf(name).join('/') : [])));

@@ -7,7 +7,7 @@ import { floating, padded } from '../programs/text/printf';
 import type { Value } from './values';
 import { numberOf, seen, textOf, unusual } from './values';
 
-/** An array of awk: values by key. */
+/** An associative array of awk, with a limit on its size. */
 export class Table extends Map<string, Value> {
   override set(key: string, value: Value): this {
     checkLimit(this.size, 2e6, 'elements in an array');
@@ -15,7 +15,7 @@ export class Table extends Map<string, Value> {
   }
 }
 
-/** `printf` and `sprintf`. */
+/** Formats values for awk's `printf` and `sprintf`. */
 export function formatted(format: string, values: readonly Value[], convert: (value: number) => string): string {
   let next = 0;
   const take = () => values[next++];
@@ -52,7 +52,10 @@ export function formatted(format: string, values: readonly Value[], convert: (va
   );
 }
 
-/** The parts of a text. `separator`: one blank for any white space, another character for itself, else an expression. */
+/**
+ * Splits a string into fields. A `separator` of one space matches any white space, another single character matches
+ * itself, and a longer one is a regular expression.
+ */
 export function parts(text: string, separator: string, keepsReturns = false): string[] {
   if (text === '') return [];
   if (separator === ' ' && keepsReturns) return text.match(/[^ \t\n]+/g) ?? [];
@@ -69,14 +72,17 @@ export function parts(text: string, separator: string, keepsReturns = false): st
   return [...result, text.slice(from)];
 }
 
-/** Puts a list into an array, from 1 on. */
+/** Replaces an array's content with the values, indexed from 1, and returns their number. */
 export function fill(table: Table, values: readonly Value[]): number {
   table.clear();
   for (const [index, value] of values.entries()) table.set(String(index + 1), value);
   return values.length;
 }
 
-/** `sub`, `gsub` and `gensub`: the text, and how often it was replaced. `which`: only that place. */
+/**
+ * Implements `sub`, `gsub` and `gensub`. Returns the new string and the number of replacements. With `which`, only the
+ * match with that number is replaced.
+ */
 export function replaced(
   text: string,
   expression: Expression,
@@ -85,7 +91,7 @@ export function replaced(
 ): { readonly text: string; readonly count: number } {
   let [result, from, count, found] = ['', 0, 0, 0];
   for (const match of expression.all(text)) {
-    // Nothing is replaced right behind a place that was.
+    // Skip an empty match directly after the previous match.
     if (match.start === match.end && match.start === from && found > 0) continue;
     found++;
     if (which !== undefined && found !== which) continue;
@@ -104,7 +110,7 @@ export function replaced(
   return { text: result + text.slice(from), count };
 }
 
-/** Functions of numbers and texts alone. */
+/** The built-in functions that depend only on their number and string arguments. */
 export const plainFunctions: Readonly<
   Record<string, (values: readonly Value[], convert: (value: number) => string) => Value>
 > = {
@@ -147,7 +153,7 @@ export const plainFunctions: Readonly<
   sprintf: ([format, ...values], convert) => formatted(textOf(format, convert), values, convert),
 };
 
-/** `asort` and `asorti`: values or keys in order, numbers first. */
+/** Sorts values or keys for `asort` and `asorti`, with numbers before strings. */
 export function sortedList(values: readonly Value[], convert: (value: number) => string): Value[] {
   const rank = (value: Value) => (typeof value === 'string' ? 1 : 0);
   return [...values].sort((a, b) => {

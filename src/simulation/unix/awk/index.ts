@@ -9,7 +9,7 @@ import { AwkError } from './streams';
 import type { AwkProgram } from './syntax';
 import { parseAwk } from './syntax';
 
-/** `awk [-F TEXT] [-v NAME=VALUE] [-f FILE | PROGRAM] [FILE...]`. */
+/** Runs an awk program on files or stdin: `awk [-F TEXT] [-v NAME=VALUE] [-f FILE | PROGRAM] [FILE...]`. */
 export const awk: Program = function* (process) {
   const words = process.argv.slice(1);
   const assignments: string[] = [];

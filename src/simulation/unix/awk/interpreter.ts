@@ -16,7 +16,7 @@ import type { AwkProgram, Expression, Rule, Statement, Target } from './syntax';
 import type { Value } from './values';
 import { compare, isTrue, numberOf, seen, textOf } from './values';
 
-/** Ends statements early: `next`, `exit`, `break` and their like. */
+/** Thrown to leave statements early, for `next`, `exit`, `break` and so on. */
 class Leap extends Error {
   constructor(
     readonly to: 'next' | 'nextfile' | 'break' | 'continue' | 'return' | 'exit',
@@ -26,17 +26,17 @@ class Leap extends Error {
   }
 }
 
-/** A variable: one value or an array, which a function may get before it is known to be one. */
+/** An awk variable, either a scalar or an array. It can be passed to a function before it is known to be an array. */
 interface Cell {
   value?: Value;
   table?: Table;
-  /** The variable that a function got this one from. */
+  /** The caller's variable that was passed as this function parameter. */
   readonly from?: Cell;
 }
 
 const deepest = 200;
 
-/** Runs a program on its input. */
+/** Runs an awk program on its input. */
 export class Interpreter {
   readonly #globals = new Map<string, Cell>();
   #locals: Map<string, Cell> | undefined;
@@ -82,7 +82,7 @@ export class Interpreter {
     for (const assignment of assignments) this.#assigned(assignment);
   }
 
-  /** Runs it whole; gives its exit code. */
+  /** Runs the whole program and returns its exit code. */
   *run(): Run {
     const { rules } = this.program;
     try {
@@ -91,7 +91,7 @@ export class Interpreter {
         yield* this.#records(rules.filter(({ when }) => when === 'record'));
     } catch (error) {
       if (!(error instanceof Leap) || error.to !== 'exit') throw error;
-      // In BEGIN, too, `exit` goes to END.
+      // `exit` still runs the END rules, even when it is called in BEGIN.
       if (error.value !== undefined) this.#exit = numberOf(error.value) & 255;
     }
     return yield* this.#end(rules);
@@ -139,9 +139,9 @@ export class Interpreter {
     return true;
   }
 
-  // Input
+  // Reading input
 
-  /** The next record of the files, or of the standard input where there are none. */
+  /** Returns the next record from the input files, or from stdin if there are none. */
   *#nextRecord(): Run<string | undefined> {
     if (!this.#begun) {
       this.#begun = true;
@@ -180,7 +180,7 @@ export class Interpreter {
     return undefined;
   }
 
-  /** `name=value` of the command line. */
+  /** Applies a `name=value` assignment from the command line. */
   #assigned(assignment: string): void {
     const at = assignment.indexOf('=');
     this.#set({ type: 'variable', name: assignment.slice(0, at) }, seen(unescaped(assignment.slice(at + 1))));
@@ -202,7 +202,7 @@ export class Interpreter {
     return 1;
   }
 
-  // Variables and fields
+  // Accessing variables and fields
 
   #cell(name: string): Cell {
     const own = this.#locals?.get(name);
@@ -270,7 +270,7 @@ export class Interpreter {
       case '^':
         return left ** right;
       default:
-        // Debian's awk goes on with `inf` and `-nan`.
+        // Debian's awk allows division by zero, which yields `inf` or `-nan`.
         if (right === 0 && !isGnu(this.process)) throw new AwkError('division by zero');
         return operator === '/' ? left / right : left % right;
     }
@@ -319,7 +319,7 @@ export class Interpreter {
     }
   }
 
-  // Expressions
+  // Evaluating expressions
 
   *#value(expression: Expression): Run<Value> {
     switch (expression.type) {
@@ -339,7 +339,7 @@ export class Interpreter {
       case 'element': {
         const table = this.#table(expression.name);
         const key = yield* this.#keys(expression.keys);
-        // To look at an element makes it.
+        // Reading an array element creates it.
         if (!table.has(key)) table.set(key, undefined);
         return table.get(key);
       }
@@ -401,12 +401,12 @@ export class Interpreter {
     return Search.of(source, { escapesInLists: true });
   }
 
-  /** An operand that is an expression to search for, also as a text. */
+  /** Compiles an operand as a regular expression. The operand can be a regex literal or a string. */
   *#pattern(operand: Expression): Run<Search> {
     return this.#search(operand.type === 'pattern' ? operand.source : this.#text(yield* this.#value(operand)));
   }
 
-  /** The array that an operand names. */
+  /** Returns the array that an operand names. */
   #named(operand: Expression | undefined): Table {
     if (operand?.type !== 'variable') throw new AwkError('an array is expected');
     return this.#table(operand.name);
@@ -490,7 +490,7 @@ export class Interpreter {
     return plain(values, this.#converted);
   }
 
-  /** A function of the program. */
+  /** Calls a user-defined function. */
   *#own(name: string, words: readonly Expression[]): Run<Value> {
     const definition = this.program.functions.get(name);
     if (!definition) throw new AwkError(`function ${name} never defined`);
@@ -498,7 +498,7 @@ export class Interpreter {
     const locals = new Map<string, Cell>();
     for (const [index, parameter] of definition.parameters.entries()) {
       const word = words[index];
-      // An array is handed over itself, and so is a name that may become one.
+      // Arrays are passed by reference, and so are variables that may still become arrays.
       const cell = word?.type === 'variable' && word.name !== 'NF' ? this.#cell(word.name) : undefined;
       if (cell) locals.set(parameter, { from: cell, value: cell.value, ...(cell.table && { table: cell.table }) });
       else locals.set(parameter, word ? { value: yield* this.#value(word) } : {});
@@ -518,7 +518,7 @@ export class Interpreter {
     }
   }
 
-  // Statements
+  // Running statements
 
   *#statement(statement: Statement): Run<void> {
     switch (statement.type) {
@@ -568,9 +568,9 @@ export class Interpreter {
 
   #turns = 0;
 
-  /** One turn of a loop; false when the loop is over. */
+  /** Runs one iteration of a loop. Returns false after a `break`. */
   *#turn(body: Statement): Run<boolean> {
-    // A loop without an end must not hold time still.
+    // Yield regularly, so that an endless loop doesn't freeze simulated time.
     if (++this.#turns % 1_000 === 0) yield this.#pace.turn(this.process.sim);
     try {
       yield* this.#statement(body);

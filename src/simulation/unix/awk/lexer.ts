@@ -1,4 +1,4 @@
-/** A program that can't be read. */
+/** A syntax error in an awk program. */
 export class AwkSyntaxError extends Error {
   constructor(
     readonly token: string,
@@ -20,7 +20,7 @@ const keywords = new Set(
   ),
 );
 
-/** Functions that every awk has, and those of gawk that scripts use. */
+/** The functions that every awk has, plus the gawk functions that scripts commonly use. */
 export const builtinNames: ReadonlySet<string> = new Set(
   (
     'length substr index split sub gsub match sprintf sin cos atan2 exp log sqrt int rand srand tolower toupper system close fflush ' +
@@ -42,7 +42,7 @@ const escapes: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
-/** A text with its escapes, as awk reads it in programs and in assignments on the command line. */
+/** Resolves backslash escapes as awk does in programs and in command-line assignments. */
 export function unescaped(text: string): string {
   return text.replace(/\\(?:([0-7]{1,3})|x([\da-fA-F]{1,2})|\n|([\s\S]))/g, (all, octal, hexadecimal, letter) => {
     if (octal) return String.fromCharCode(Number.parseInt(octal, 8));
@@ -52,14 +52,14 @@ export function unescaped(text: string): string {
   });
 }
 
-/** Takes a program apart. */
+/** Splits an awk program into tokens. */
 export class Lexer {
   #at = 0;
   #line = 1;
 
   constructor(private readonly text: string) {}
 
-  /** The next token. `value`: one may begin here, so `/` begins an expression. */
+  /** Returns the next token. If `value` is true, an operand may start here, so `/` starts a regular expression. */
   next(value: boolean): Token {
     this.#skip();
     const line = this.#line;

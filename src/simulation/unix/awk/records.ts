@@ -4,7 +4,7 @@ import type { Input } from '../process';
 import { textInput } from '../process';
 import type { Run } from '../run-command';
 
-/** Text that is read by records, as it comes. */
+/** Splits input into records as it arrives. */
 export class Records {
   #text = '';
 
@@ -14,14 +14,14 @@ export class Records {
     return new Records(textInput(text));
   }
 
-  /** The next record; undefined at the end. `separator` is RS. */
+  /** Returns the next record, or undefined at the end of input. `separator` is the value of RS. */
   *next(separator: string): Run<string | undefined> {
     if (separator === '') return yield* this.#paragraph();
     for (;;) {
       const { ended } = this.input;
       this.#text += this.input.take();
       const found = this.#end(separator);
-      // An expression may go on in what comes next.
+      // A regex separator that matches at the end of the buffer may continue in the next input.
       if (found && (separator.length === 1 || ended || found.end < this.#text.length)) return this.#cut(found);
       if (ended) {
         if (this.#text === '') return undefined;
@@ -43,7 +43,7 @@ export class Records {
     return record;
   }
 
-  /** With an empty RS, records are apart by empty lines. */
+  /** Returns the next record when RS is empty, in which case blank lines separate records. */
   *#paragraph(): Run<string | undefined> {
     for (;;) {
       const { ended } = this.input;

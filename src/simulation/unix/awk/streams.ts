@@ -5,23 +5,23 @@ import type { Run } from '../run-command';
 import { call, derive } from '../run-command';
 import { Records } from './records';
 
-/** Something that a program does wrong. */
+/** A runtime error in an awk program. */
 export class AwkError extends Error {}
 
-/** Where a program writes: a file, or the input of a command that runs when it is closed. */
+/** An output of an awk program: a file, or a pipe to a command that runs when the pipe is closed. */
 interface Output {
   write(text: string): void;
   close?(): Run;
 }
 
-/** Files and commands that a program reads from and writes to, by the names it gives them. */
+/** The files and commands that an awk program has opened for reading or writing, by name. */
 export class Streams {
   readonly #outputs = new Map<string, Output>();
   readonly #inputs = new Map<string, Records>();
 
   constructor(private readonly process: Process) {}
 
-  /** Runs a line of shell; with `input`, it doesn't read the program's own. */
+  /** Runs a shell command. If `input` is given, the command reads that instead of awk's stdin. */
   *command(line: string, input?: string, stdout = this.process.stdout): Run {
     const shell = derive(this.process, {
       argv: ['sh', '-c', line],
@@ -33,7 +33,7 @@ export class Streams {
     return yield* call(shell);
   }
 
-  /** The records that `getline` reads; undefined for a file that isn't there. */
+  /** Returns the records that `getline` reads from a file or command, or undefined if the file doesn't exist. */
   *input(from: 'file' | 'command', name: string): Run<Records | undefined> {
     let records = this.#inputs.get(name);
     if (records) return records;
@@ -53,7 +53,7 @@ export class Streams {
     return records;
   }
 
-  /** Where `print > name`, `print >> name` and `print | name` write to. */
+  /** Returns the output for `print > name`, `print >> name` or `print | name`. */
   output(operator: string, name: string): Output {
     const known = this.#outputs.get(name);
     if (known) return known;
@@ -100,7 +100,7 @@ export class Streams {
     return output || read ? 0 : -1;
   }
 
-  /** The program is over: commands that it wrote to run. */
+  /** Closes all outputs at the end of the program, which runs the commands that it piped to. */
   *end(): Run<void> {
     for (const name of [...this.#outputs.keys()]) yield* this.close(name);
   }

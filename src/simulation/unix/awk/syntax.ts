@@ -1,7 +1,7 @@
 import type { Token } from './lexer';
 import { AwkSyntaxError, builtinNames, Lexer } from './lexer';
 
-/** Where a value can be put. */
+/** An expression that can be assigned to. */
 export type Target =
   | { readonly type: 'variable'; readonly name: string }
   | { readonly type: 'field'; readonly index: Expression }
@@ -55,7 +55,7 @@ export interface Rule {
   readonly when: 'BEGIN' | 'END' | 'record';
   readonly from?: Expression;
   readonly to?: Expression;
-  /** Absent: the record is printed. */
+  /** The rule's action. Without one, the record is printed. */
   readonly body?: Statement;
 }
 
@@ -71,17 +71,17 @@ export interface AwkProgram {
 
 const comparisons = new Set(['<', '<=', '==', '!=', '>', '>=']);
 const assignments = new Set(['=', '+=', '-=', '*=', '/=', '%=', '^=', '**=']);
-/** Tokens that begin no operand: before them a concatenation ends. */
+/** Returns true if the token can start an operand. Any other token ends a concatenation. */
 const beginsOperand = (token: Token): boolean =>
   ['number', 'text', 'name', 'call'].includes(token.kind) ||
   (token.kind === 'word' && builtinNames.has(token.text)) ||
   (token.kind === 'sign' && ['$', '(', '-', '+', '++', '--'].includes(token.text));
 
-/** Reads programs by descent. */
+/** A recursive descent parser for awk programs. */
 class Parser {
   readonly #lexer: Lexer;
   #token: Token;
-  /** Within `print` a `>` is where it prints to, and within the head of `for` an `in` is the loop's. */
+  /** In `print`, `>` is a redirection, not a comparison. In the head of `for`, `in` belongs to the loop. */
   #noGreater = false;
   #noIn = false;
 
@@ -128,7 +128,7 @@ class Parser {
     return { when: 'record', from, ...(to && { to }), ...(this.#is('{') && { body: this.#block() }) };
   }
 
-  // Statements
+  // Parsing statements
 
   #block(): Statement {
     this.#expect('{');
@@ -137,7 +137,7 @@ class Parser {
     return { type: 'block', body };
   }
 
-  /** The body of a condition or a loop. */
+  /** Parses the body of an `if` or a loop. */
   #inner(): Statement {
     this.#lines();
     if (this.#takes(';')) return { type: 'block', body: [] };
@@ -149,7 +149,7 @@ class Parser {
     if (this.#takes('if')) {
       const condition = this.#condition();
       const yes = this.#inner();
-      // An `else` may stand behind the end of the statement.
+      // An `else` may follow the `;` or newline that ends the statement.
       while (this.#is(';') || this.#token.kind === 'end line') this.#go();
       if (!this.#takes('else')) return { type: 'if', condition, yes };
       return { type: 'if', condition, yes, no: this.#inner() };
@@ -234,7 +234,7 @@ class Parser {
     return { type: 'print', formatted, words: flat, ...(into && { into }) };
   }
 
-  // Expressions, from those that bind least
+  // Parsing expressions, from lowest to highest precedence
 
   #expression(): Expression {
     const left = this.#choice();
@@ -302,7 +302,7 @@ class Parser {
     return left;
   }
 
-  /** Texts that stand behind each other. */
+  /** Parses a concatenation of adjacent operands. */
   #joined(): Expression {
     let left = this.#sum();
     while (beginsOperand(this.#token) && !['+', '-'].includes(this.#sign()))
@@ -310,14 +310,14 @@ class Parser {
     return this.#fromCommand(left);
   }
 
-  /** `"command" | getline`. */
+  /** Parses `"command" | getline`. */
   #fromCommand(command: Expression): Expression {
     let left = command;
     while (this.#is('|') || this.#is('|&')) {
       const before = this.#token;
       this.#go();
       if (!this.#takes('getline')) {
-        // It is the command that `print` writes to.
+        // This `|` is the pipe of a `print` statement, so put the token back.
         this.#pushed.push(this.#token);
         this.#token = before;
         return left;
@@ -440,7 +440,7 @@ class Parser {
     return { type: 'element', name, keys: this.#list(']') };
   }
 
-  /** Expressions between commas, up to a closing sign. */
+  /** Parses comma-separated expressions up to the closing token `end`. */
   #list(end: string): Expression[] {
     const words: Expression[] = [];
     const noIn = this.#noIn;
@@ -458,11 +458,11 @@ class Parser {
     return words;
   }
 
-  // Tokens
+  // Reading tokens
 
   readonly #pushed: Token[] = [];
 
-  /** To the next token; `value`: an operand may begin there. */
+  /** Advances to the next token. `value` is true if an operand may start there. */
   #go(value = true): void {
     this.#token = this.#pushed.pop() ?? this.#lexer.next(value);
   }
@@ -493,12 +493,12 @@ class Parser {
     return text;
   }
 
-  /** Passes ends of lines. */
+  /** Skips newlines. */
   #lines(): void {
     while (this.#token.kind === 'end line') this.#go();
   }
 
-  /** Passes ends of statements. */
+  /** Skips newlines and semicolons. */
   #ends(): void {
     while (this.#token.kind === 'end line' || this.#is(';')) this.#go();
   }
@@ -507,7 +507,7 @@ class Parser {
     return ['end line', 'end'].includes(this.#token.kind) || this.#is(';') || this.#is('}') || this.#is(')');
   }
 
-  /** A statement has to end here. */
+  /** Consumes the end of a statement, or throws a syntax error. */
   #over(): void {
     if (!this.#isOver() || this.#is(')')) this.#wrong();
     if (!this.#is('}') && this.#token.kind !== 'end') this.#go();
@@ -518,7 +518,7 @@ class Parser {
   }
 }
 
-/** Reads a program. Throws `AwkSyntaxError`. */
+/** Parses an awk program. Throws `AwkSyntaxError`. */
 export function parseAwk(text: string): AwkProgram {
   return new Parser(text).program();
 }

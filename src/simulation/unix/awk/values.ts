@@ -1,4 +1,4 @@
-/** A text from outside that looks like a number: it compares as one, and prints as it came. */
+/** An input string that looks like a number. It compares as a number but prints unchanged. */
 export class Seen {
   constructor(
     readonly text: string,
@@ -6,18 +6,18 @@ export class Seen {
   ) {}
 }
 
-/** A value of awk; undefined is one that nothing was put into. */
+/** An awk value. Undefined means uninitialized. */
 export type Value = number | string | Seen | undefined;
 
 const numeric = /^[ \t\r\n]*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?[ \t\r\n]*$/;
 const leading = /^[ \t\r\n]*([-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)/;
 
-/** A text from outside. */
+/** Converts an input string to an awk value, marking it as numeric if it looks like a number. */
 export function seen(text: string): Value {
   return numeric.test(text) ? new Seen(text, Number(text)) : text;
 }
 
-/** `inf`, `-inf` and `-nan`: what a division by zero gives. */
+/** Formats a non-finite number, such as the result of a division by zero, as `inf`, `-inf` or `-nan`. */
 export const unusual = (value: number): string => (Number.isNaN(value) ? '-nan' : value > 0 ? 'inf' : '-inf');
 
 export function numberOf(value: Value): number {
@@ -27,7 +27,7 @@ export function numberOf(value: Value): number {
   return value.number;
 }
 
-/** `format`: how numbers that aren't whole become text. */
+/** Converts an awk value to a string. `format` converts numbers that aren't integers. */
 export function textOf(value: Value, format: (value: number) => string): string {
   if (typeof value === 'string') return value;
   if (value === undefined) return '';
@@ -41,7 +41,10 @@ export function isTrue(value: Value): boolean {
   return numberOf(value) !== 0;
 }
 
-/** Less than 0, 0 or more: as numbers when both are, else as texts. */
+/**
+ * Compares two values as numbers if both are numeric, otherwise as strings. Returns a negative number, 0 or a positive
+ * number.
+ */
 export function compare(left: Value, right: Value, format: (value: number) => string): number {
   if (typeof left !== 'string' && typeof right !== 'string') return numberOf(left) - numberOf(right);
   const [a, b] = [textOf(left, format), textOf(right, format)];

@@ -1,12 +1,12 @@
 import type { Decimal } from './numbers';
 import { root, scaled } from './numbers';
 
-/** Numbers here are whole, in units of 10^-places. */
+/** The fixed-point format of the math library: numbers are integers in units of 10^-places. */
 interface Ground {
   readonly one: bigint;
 }
 
-/** Sums up a series whose next part comes from the one before, until it vanishes. */
+/** Sums a series, computing each term from the previous one, until a term is zero. */
 function series(first: bigint, next: (part: bigint, count: bigint) => bigint): bigint {
   let sum = 0n;
   for (let [part, count] = [first, 1n]; part !== 0n; part = next(part, count++)) sum += part;
@@ -14,7 +14,7 @@ function series(first: bigint, next: (part: bigint, count: bigint) => bigint): b
 }
 
 const exponential = (value: bigint, { one }: Ground): bigint => {
-  // e^x = (e^(x/2^k))^(2^k)
+  // Reduce the argument with e^x = (e^(x/2^k))^(2^k).
   const halvings = Math.max(0, (value < 0n ? -value : value).toString(2).length - one.toString(2).length + 4);
   let result = series(one, (part, count) => (part * (value >> BigInt(halvings))) / (one * count));
   for (let step = 0; step < halvings; step++) result = (result * result) / one;
@@ -61,15 +61,15 @@ const works: Readonly<Record<string, (value: bigint, ground: Ground) => bigint>>
   c: (value, ground) => sine(value + 2n * arctangent(ground.one, ground), ground),
 };
 
-/** The functions of `bc -l`: `s(x)`, `c(x)`, `a(x)`, `l(x)` and `e(x)`; undefined for another name. */
+/** Returns a math function of `bc -l` (`s`, `c`, `a`, `l` or `e`), or undefined for any other name. */
 export function ofLibrary(name: string): ((value: Decimal, scale: number) => Decimal) | undefined {
   const work = Object.hasOwn(works, name) ? works[name] : undefined;
   if (!work) return undefined;
   return (value, scale) => {
-    // The logarithm of nothing is as far below zero as the digits go.
+    // The logarithm of zero or a negative number is 1 - 10^scale.
     if (name === 'l' && value.digits <= 0n)
       return { digits: (1n - 10n ** BigInt(scale)) * 10n ** BigInt(scale), scale };
-    // A large power of e has more digits in front that must be right.
+    // A large power of e has more integer digits, so it needs extra precision.
     const places = scale + 10 + (name === 'e' ? Math.ceil(Math.abs(Number(scaled(value, 0))) / 2) : 0);
     if (places > 20_000) throw new Error('the number is too large');
     const ground = { one: 10n ** BigInt(places) };

@@ -3,7 +3,7 @@ import { Source } from '../pipe';
 import type { Program } from '../process';
 import { Calculator, isEnd, SyntaxMistake, Unfinished } from './program';
 
-/** `bc [-l] [FILE...]`: what the files say, then each statement of the input as it comes. */
+/** Runs the `bc [-l] [FILE...]` calculator: first the files, then each statement from stdin as it arrives. */
 export const bc: Program = function* (process) {
   const words = process.argv.slice(1);
   const calculator = new Calculator(
@@ -12,7 +12,7 @@ export const bc: Program = function* (process) {
   );
   let begun = '';
   let line = 0;
-  /** Gives false when the program is over. */
+  /** Runs a line of input. Returns false when the program has ended. */
   const take = (text: string, place: string): boolean => {
     line += text.split('\n').length - 1;
     begun += text;

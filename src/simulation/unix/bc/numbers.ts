@@ -1,14 +1,14 @@
 import { checkLimit, OverLimit } from '../limit';
 
-/** A number of `bc`: all its digits, and how many of them stand behind the point. */
+/** A `bc` number: all its digits as an integer, and the number of digits after the decimal point. */
 export interface Decimal {
   readonly digits: bigint;
   readonly scale: number;
 }
 
-/** Digits behind the point that are allowed. */
+/** The maximum number of digits after the decimal point. */
 const most = 1_000;
-/** Digits of a product or a power. */
+/** The maximum number of digits in a product or a power. */
 const longest = 100_000;
 const largest = 1n << BigInt(Math.ceil(longest * Math.log2(10)));
 const smallest = -largest;
@@ -16,7 +16,7 @@ const smallest = -largest;
 export const whole = (digits: number | bigint): Decimal => ({ digits: BigInt(digits), scale: 0 });
 export const zero = whole(0);
 
-/** The digits of a number with as many behind the point: the others are cut off. */
+/** Returns the digits of a number rescaled to `to` decimal places. Extra places are truncated. */
 export function scaled({ digits, scale }: Decimal, to: number): bigint {
   return to >= scale ? digits * 10n ** BigInt(to - scale) : digits / 10n ** BigInt(scale - to);
 }
@@ -26,7 +26,7 @@ export function add(left: Decimal, right: Decimal, sign: 1n | -1n = 1n): Decimal
   return { digits: scaled(left, scale) + sign * scaled(right, scale), scale };
 }
 
-/** Below, at or above zero as the left one is less, the same or more. */
+/** Returns -1, 0 or 1 if `left` is less than, equal to or greater than `right`. */
 export const compare = (left: Decimal, right: Decimal): number => {
   const { digits } = add(left, right, -1n);
   return digits < 0n ? -1 : digits > 0n ? 1 : 0;
@@ -68,7 +68,7 @@ export function squareRoot(value: Decimal, scale: number): Decimal {
   return { digits: root(scaled(value, to * 2)), scale: to };
 }
 
-/** The whole square root. */
+/** Returns the integer square root. */
 export function root(value: bigint): bigint {
   if (value < 2n) return value;
   let guess = 1n << BigInt((value.toString(2).length + 1) >> 1);
@@ -79,17 +79,17 @@ export function root(value: bigint): bigint {
   }
 }
 
-/** Digits of a number that stands in a base from 2 to 16. */
+/** Parses a number written in a base from 2 to 16. */
 export function read(text: string, base: number): Decimal {
   const [front = '', back = ''] = text.split('.');
-  // A single digit counts in full, and one of several is at most the highest of its base.
+  // A lone digit keeps its value. In a longer number, each digit is capped at base - 1.
   const digit = (one: string): bigint => BigInt(Math.min(Number.parseInt(one, 36), text.length === 1 ? 35 : base - 1));
   if (base === 10) return { digits: BigInt([...(front + back)].map(digit).join('') || '0'), scale: back.length };
   const value = [...(front + back)].reduce((sum, one) => sum * BigInt(base) + digit(one), 0n);
   return divide(whole(value), whole(BigInt(base) ** BigInt(back.length)), back.length);
 }
 
-/** As `bc` prints it: without a zero before the point. */
+/** Formats a number as `bc` prints it, without a zero before the decimal point. */
 export function shown(value: Decimal, base: number): string {
   const isNegative = value.digits < 0n;
   const digits = isNegative ? -value.digits : value.digits;

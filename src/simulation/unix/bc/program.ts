@@ -20,12 +20,12 @@ import {
 type Value = () => Decimal;
 type Statement = () => void;
 
-/** The text ends within a statement: more of it may come. */
+/** Thrown when the input ends in the middle of a statement, which later input may complete. */
 export class Unfinished extends Error {}
 
 export class SyntaxMistake extends Error {}
 
-/** How a loop, a function or the whole is left early. */
+/** Thrown to leave a loop, a function or the whole program early. */
 class Left {
   constructor(
     readonly kind: 'break' | 'continue' | 'return' | 'halt',
@@ -33,7 +33,7 @@ class Left {
   ) {}
 }
 
-/** Whether a statement was `quit` or `halt`. */
+/** Returns true if the error was thrown by `quit` or `halt`. */
 export const isEnd = (error: unknown): boolean => error instanceof Left && error.kind === 'halt';
 
 interface Defined {
@@ -46,7 +46,7 @@ const form =
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', q: '"', a: '\x07', b: '\b', f: '\f' };
 
-/** Long numbers go on in the next line. */
+/** Wraps a long number onto several lines, each continued with a backslash. */
 const wrapped = (text: string): string => (text.length < 70 ? text : text.replace(/.{68}(?=.)/g, '$&\\\n'));
 
 const truth = (is: boolean): Decimal => whole(is ? 1 : 0);
@@ -68,10 +68,10 @@ function operated(sign: string, left: Decimal, right: Decimal, scale: number): D
   return { '*': multiply, '/': divide, '%': remainder, '^': power }[sign]!(left, right, scale);
 }
 
-/** Statements that a program may make, so that a loop without end ends. */
+/** The maximum number of steps that a program may run, so that an endless loop stops. */
 const longest = 10_000_000;
 
-/** Reads and runs statements, and keeps the state of `bc` between them. */
+/** Parses and runs statements, and keeps the state of `bc` between them. */
 export class Calculator {
   readonly #variables = new Map<string, Decimal>();
   readonly #functions = new Map<string, Defined>();
@@ -86,7 +86,7 @@ export class Calculator {
     for (const name of ['ibase', 'obase']) this.#variables.set(name, whole(10));
   }
 
-  /** Reads whole lines, and gives their statements. Throws `Unfinished` where one of them goes on. */
+  /** Parses complete lines and returns their statements. Throws `Unfinished` if the last statement is incomplete. */
   read(text: string): Statement[] {
     if (text.lastIndexOf('/*') > text.lastIndexOf('*/')) throw new Unfinished();
     this.#words = [...text.matchAll(form)].flatMap(([, word]) => word ?? []);
@@ -149,7 +149,7 @@ export class Calculator {
       this.#words.shift();
       return known[word]!();
     }
-    // An assignment says nothing.
+    // An assignment prints nothing.
     const isSet = this.#isAssignment();
     const value = this.#value();
     return () => {
@@ -160,7 +160,7 @@ export class Calculator {
     };
   }
 
-  /** Whether a variable or an item of an array is set next: `a = 1`, `a[i] += 2`. */
+  /** Returns true if the next tokens assign to a variable or an array element, as in `a = 1` or `a[i] += 2`. */
   #isAssignment(): boolean {
     if (!/^[a-z]/.test(this.#words[0] ?? '')) return false;
     const sign = this.#words[this.#words[1] === '[' ? this.#words.indexOf(']') + 1 : 1];
@@ -183,7 +183,7 @@ export class Calculator {
     };
   }
 
-  /** The statement that a condition or loop is about. */
+  /** Parses the body of an `if` or a loop. */
   #body(): Statement {
     while (this.#takes('\n'));
     if (this.#words.length === 0) throw new Unfinished();
@@ -264,7 +264,7 @@ export class Calculator {
     };
   }
 
-  /** An expression. Each method below reads signs that bind more. */
+  /** Parses an expression. Each method below parses operators of higher precedence. */
   #value(): Value {
     return this.#joined(['||'], () => this.#joined(['&&'], () => this.#compared()));
   }
@@ -305,7 +305,7 @@ export class Calculator {
     return () => power(base(), by(), this.#number('scale'));
   }
 
-  /** The name of a variable, or of an item of an array. */
+  /** Parses a variable or an array element, and returns a function that computes its storage key. */
   #place(name: string): () => string {
     if (!this.#takes('[')) return () => name;
     const index = this.#value();
@@ -313,7 +313,7 @@ export class Calculator {
     return () => `${name}[${scaled(index(), 0)}]`;
   }
 
-  /** A number, a variable, a call, or something in brackets. */
+  /** Parses a number, a variable, a function call or an expression in parentheses. */
   #operand(): Value {
     const word = this.#words.shift() ?? '\n';
     if (word === '-') {
@@ -334,7 +334,7 @@ export class Calculator {
     return this.#sees('++', '--') ? this.#stepped(place, this.#words.shift()!, false) : () => this.#get(place());
   }
 
-  /** `++a`, which gives the new value, and `a++`, which gives the one before. */
+  /** Compiles `++a`, which yields the new value, or `a++`, which yields the old one. The same goes for `--`. */
   #stepped(place: () => string, sign: string, isNew: boolean): Value {
     return () => {
       const name = place();

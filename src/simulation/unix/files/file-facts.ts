@@ -1,6 +1,6 @@
 import type { Micros } from '../../runtime';
 
-/** What is known of a file beside its content. */
+/** A file's metadata: mode, owner and modification time. */
 export interface FileFacts {
   readonly mode?: number;
   readonly uid?: number;
@@ -8,37 +8,37 @@ export interface FileFacts {
   readonly modified?: Micros;
 }
 
-/** What `stat` tells. */
+/** The result of `stat`. */
 export interface FileStat {
   readonly kind: 'file' | 'folder' | 'link' | 'device' | 'pipe' | 'socket';
-  /** Bytes. */
+  /** The size in bytes. */
   readonly size: number;
   /** Permission bits. */
   readonly mode: number;
   readonly uid: number;
   readonly gid: number;
   readonly modified: Micros;
-  /** Of a link: where it leads. */
+  /** The target, if this is a symbolic link. */
   readonly target?: string;
-  /** Numbers by which the kernel knows a device. */
+  /** The major and minor numbers of a device. */
   readonly numbers?: readonly [major: number, minor: number];
 }
 
-/** The bit of a mode by which the kernel knows a named pipe. */
+/** The mode bit that marks a named pipe. */
 export const pipeBit = 0o10000;
 
-/** Bytes of a text in UTF-8. */
+/** Returns the length of a string in UTF-8 bytes. */
 export function byteLength(text: string): number {
   let bytes = text.length;
-  // A pattern passes over a long text in ASCII many times as fast as the loop.
+  // A regular expression skips long ASCII text many times faster than the loop.
   const first = bytes < 100 ? 0 : text.search(/[\u0080-\uffff]/);
   if (first < 0) return bytes;
   for (let index = first; index < text.length; index++) {
     const code = text.charCodeAt(index);
-    // An octet of a file that is no text (src/formats/octets.ts).
+    // A lone surrogate in this range encodes one raw byte of a binary file (src/formats/octets.ts).
     if (code >= 0xdc80 && code <= 0xdcff && (text.charCodeAt(index - 1) & 0xfc00) !== 0xd800) continue;
     if (code > 0x7f) bytes++;
-    // The halves of a pair make four bytes together.
+    // A surrogate pair takes four bytes, two for each half.
     if (code > 0x7ff && (code < 0xd800 || code > 0xdfff)) bytes++;
   }
   return bytes;
@@ -51,19 +51,19 @@ const folderModes: Readonly<Record<string, number>> = {
   '/dev/shm': 0o1777,
 };
 
-/** Permission bits of a folder that nobody gave any. */
+/** Returns the default permission bits of a folder. */
 export function usualFolderMode(path: string): number {
-  // Images of Bitnami run as a user of the group root, which may write to their volumes.
+  // Bitnami images run as a user in the root group, which must be able to write to their volumes.
   return folderModes[path] ?? (path.startsWith('/bitnami/') ? 0o775 : 0o755);
 }
 
-/** Permission bits of a file that nobody gave any: scripts of images can be run. */
+/** Returns the default permission bits of a file. An image's scripts and binaries are executable. */
 export function usualFileMode(path: string, content: string, fromImage: boolean): number {
   if (path.startsWith('/proc/') || path.startsWith('/sys/')) return 0o444;
   return fromImage && (content.startsWith('#!') || content.startsWith('\x7fELF')) ? 0o755 : 0o644;
 }
 
-/** The facts of a file with a content. The bytes of a long text are counted only for those who ask. */
+/** Builds the `stat` result of a regular file. The byte size of long content is computed only on access. */
 export function fileStat(content: { readonly length: number }, facts: Omit<FileStat, 'kind' | 'size'>): FileStat {
   const count = () => (typeof content === 'string' ? byteLength(content) : content.length);
   if (content.length < 10_000) return { kind: 'file', size: count(), ...facts };

@@ -12,7 +12,7 @@ const base = new Map([
 ]);
 const step = fc.tuple(fc.constantFrom('write', 'makeFolder', 'remove', 'reopen'), fc.constantFrom(...paths));
 
-it('folders have what was written, made and removed, also after the files were stored', () => {
+it('folder listings reflect writes, new folders and removals, also after saving and restoring', () => {
   const property = fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
     const files = new FileSystem({ base });
     for (const [action, path] of steps) {
@@ -32,7 +32,7 @@ it('folders have what was written, made and removed, also after the files were s
   fc.assert(property, { seed: 1, numRuns: 200 });
 });
 
-it('a link in a mount leads to the files of the container', () => {
+it("a symbolic link inside a mount resolves to the container's files, not the machine's", () => {
   const machine = new FileSystem();
   for (const path of ['/etc/name', '/etc/secret', '/src/a']) machine.write(path, 'machine');
   const links = { name: '/etc/name', etc: '../etc', near: 'a', far: '/src/a', x: 'y', y: 'z', z: '/m/x' };
@@ -54,7 +54,7 @@ it('a link in a mount leads to the files of the container', () => {
   expect([machine.read('/etc/name'), machine.read('/etc/secret')]).toEqual(['machine', 'machine']);
 });
 
-it('a mount of a link shows the file that the link leads to', () => {
+it('mounting a symbolic link shows its target as a regular file', () => {
   const machine = new FileSystem();
   machine.write('/archive/1.pem', 'key');
   machine.link('/live/key.pem', '../archive/1.pem');

@@ -9,51 +9,51 @@ import { isKernels } from './made';
 import { PathTree, treeOf } from './path-tree';
 import { normalizePath, pastLastLink, pastLinkBelow } from './paths';
 
-/** A volume or host folder shown at a path of a container. */
+/** A volume or host folder mounted at a path in a container. */
 export interface MountedFiles {
-  /** Absolute, without a final slash. */
+  /** The mount point: an absolute path without a trailing slash. */
   readonly target: string;
   readonly files: FileSystem;
-  /** Folder of `files` that is shown; empty: its root. */
+  /** The folder of `files` that is mounted. An empty string means its root. */
   readonly source: string;
   readonly readOnly: boolean;
 }
 
 export interface FileSystemLayers {
-  /** The image's files; shared by all its containers and never written. */
+  /** The image's files, which all its containers share and never write. */
   readonly base?: ReadonlyMap<string, Content>;
   /** Modes and owners of the image's files. */
   readonly facts?: Readonly<Record<string, FileFacts>> | undefined;
-  /** Its symbolic links with their targets; shared as the files are. */
+  /** The image's symbolic links with their targets, shared like its files. */
   readonly links?: ReadonlyMap<string, string> | undefined;
-  /** Files whose content is made when it is read, as /etc/hosts: mounts that can be written but not taken away. */
+  /** Files that are generated on read, such as /etc/hosts. Like mounts, they can be written but not removed. */
   readonly made?: MadeFiles;
   readonly mounts?: readonly MountedFiles[];
-  /** Time for what is written; without it nothing has a time. */
+  /** The clock for modification times. Without it, writes get no timestamp. */
   readonly now?: () => Micros;
-  /** Time of what was there from the beginning. */
+  /** The modification time of the initial files. */
   readonly born?: Micros;
-  /** Nothing but mounts and /dev/shm can be written. */
+  /** True if only mounts and /dev/shm can be written. */
   readonly readOnly?: boolean;
-  /** A folder that is there from the beginning. */
+  /** A folder that exists from the start. */
   readonly folder?: string | undefined;
 }
 
-/** What was written into a file system, as it is stored. All by absolute path. */
+/** The stored form of a file system's changes. All paths are absolute. */
 export interface StoredFiles {
-  /** Contents; null where a file of the image was taken away. */
+  /** File contents. Null marks a file of the image that was deleted. */
   readonly files?: Readonly<Record<string, Content | null>>;
   readonly folders?: readonly string[];
   /** Symbolic links with their targets. */
   readonly links?: Readonly<Record<string, string>>;
   readonly facts?: Readonly<Record<string, FileFacts>>;
-  /** What is in memory alone, by the place where it is mounted. */
+  /** The content of in-memory mounts, by mount point. */
   readonly mounted?: Readonly<Record<string, StoredFiles>>;
 }
 
-/** A container as the author of changes. */
+/** A container that changes files through a mount. */
 export interface Writer {
-  /** It has run a program that is only imitated: its files may only look like the real ones. */
+  /** True if the container has run an imitated program, so its files may only look like the real ones. */
   standsIn: boolean;
 }
 
@@ -64,8 +64,8 @@ const deleted = null;
 const noFolders: ReadonlySet<string> = new Set();
 
 /**
- * Files by absolute path: what was written over a shared base. Folders exist when something is in them or when they
- * were made. Nothing is stored until something is written, so an idle container costs nothing.
+ * A file system by absolute path: a layer of changes over a shared base. A folder exists if it has content or was
+ * created explicitly. Nothing is allocated until the first write, so an idle container costs nothing.
  */
 export class FileSystem {
   readonly #base: ReadonlyMap<string, Content> | undefined;
@@ -73,20 +73,20 @@ export class FileSystem {
   readonly #mounts: readonly MountedFiles[];
   #own: Map<string, Content | typeof deleted> | undefined;
   #folders: Set<string> | undefined;
-  /** The paths of both, from the first question about a folder on. */
+  /** An index of the written files and created folders, built at the first folder query. */
   #tree: PathTree | undefined;
-  /** Called after every change with its path: health probes that look at files wake by it. */
+  /** Called with the path after every change. It wakes health probes that check files. */
   onChange: ((path: string) => void) | undefined;
-  /** Called before a container changes what is at a path through a mount. */
+  /** Called before a container changes a path through a mount. */
   beforeChange: ((path: string, writer: Writer) => void) | undefined;
-  /** Gives the text that an empty file has when it is read through a mount. */
+  /** Returns the content to show for an empty file that is read through a mount. */
   live: ((path: string) => string | undefined) | undefined;
-  /** The container whose files these are, if it can change a folder of a machine. */
+  /** The container that owns these files, if it can change a folder of a machine. */
   writer: Writer | undefined;
-  /** Paths that others put there and that cannot be written (secrets, configs). */
+  /** Read-only files that were injected from outside, such as secrets and configs. */
   #given: Map<string, string> | undefined;
   #facts: Map<string, FileFacts> | undefined;
-  /** All symbolic links with their targets, once they aren't the image's own any more. */
+  /** A private copy of all symbolic links with their targets, made when the image's links are first changed. */
   #ownLinks: Map<string, string> | undefined;
   readonly #now: (() => Micros) | undefined;
   readonly #born: Micros;
@@ -109,7 +109,7 @@ export class FileSystem {
     return this.#ownLinks ?? this.#firstLinks;
   }
 
-  /** What was written; `inMemory` names the mounts whose files nobody else has. */
+  /** Returns the changes for storage. `inMemory` lists the mounts to include, whose files exist nowhere else. */
   state(inMemory: readonly string[] = []): StoredFiles {
     const mounted = this.#mounts.flatMap(({ target, files }) =>
       inMemory.some((place) => this.#followed(place) === target) ? [[target, files.state()] as const] : [],
@@ -123,10 +123,10 @@ export class FileSystem {
     };
   }
 
-  /** Takes over what was stored, in place of what was written so far. */
+  /** Replaces all changes so far with a stored state. */
   restore({ files = {}, folders = [], links, facts = {}, mounted = {} }: StoredFiles): void {
     this.#ownLinks = links && new Map(Object.entries(links));
-    // Earlier releases had a folder where the link /var/run is.
+    // In earlier releases /var/run was a folder, not a link.
     const place = (path: string): string => (path.startsWith('/var/run') ? this.#followed(path) : path);
     const own = Object.entries(files).map(([path, content]) => {
       const isLong = typeof content === 'string' && content.length > longestText;
@@ -142,19 +142,19 @@ export class FileSystem {
     }
   }
 
-  /** Content of a file; undefined when there is none at the path. */
+  /** Returns a file's content, or undefined if there is no file at the path. */
   read(path: string): string | undefined {
     const content = this.#content(path);
     return content === undefined ? undefined : asText(content);
   }
 
-  /** As `read`, in bytes. */
+  /** Works like `read`, but returns bytes. */
   bytes(path: string): Uint8Array | undefined {
     const content = this.#content(path);
     return typeof content === 'string' ? bytesOf(content) : content?.all();
   }
 
-  /** As `bytes`, without reading many bytes that stand elsewhere. */
+  /** Works like `bytes`, but doesn't load large content that is stored elsewhere. */
   farBytes(path: string): Uint8Array | LazyBytes | undefined {
     const content = this.#content(path);
     return typeof content === 'string' ? bytesOf(content) : content;
@@ -173,7 +173,7 @@ export class FileSystem {
     return this.#given?.get(path) ?? this.#made?.read(path) ?? this.#base?.get(path);
   }
 
-  /** Throws the text of the reason (`Read-only file system`, `Is a directory`). */
+  /** Writes a file. Throws an error with the system's message, such as `Read-only file system` or `Is a directory`. */
   write(path: string, given: string | Uint8Array | LazyBytes): void {
     const content = typeof given === 'string' ? given : toStoredContent(given);
     const mounted = this.#mounted(path);
@@ -196,7 +196,8 @@ export class FileSystem {
       return;
     }
     this.#checkWritable(path);
-    // A path with a written text isn't a folder. This spares a search for each line that a program appends.
+    // A path that already holds written text can't be a folder. This saves a search for each line that a program
+    // appends.
     if (typeof this.#own?.get(path) !== 'string' && this.isFolder(path)) throw new Error('Is a directory');
     this.#own ??= new Map();
     this.#own.set(path, content);
@@ -205,27 +206,27 @@ export class FileSystem {
     this.onChange?.(path);
   }
 
-  /** Forgets what was written over a file that is made when it is read. */
+  /** Discards the content that was written over a generated file. */
   revert(path: string): void {
     this.#own?.delete(path);
   }
 
-  /** Whether a file was written here, and is not the image's. */
+  /** Returns true if a file was written here or lies in a mount, rather than coming from the image. */
   isWritten(path: string): boolean {
     return this.#mountAt(path) !== undefined || (this.#own?.get(path) ?? deleted) !== deleted;
   }
 
-  /** What `stat` tells; `link`: of a link itself. Undefined when there is nothing at the path. */
+  /** Returns a path's metadata, or undefined if it doesn't exist. With `link`, a final symbolic link isn't followed. */
   stat(path: string, link = false): FileStat | undefined {
     const mounted = this.#mounted(path, link);
     if (mounted) {
-      // A folder on the way to another mount is there, whatever this one has.
+      // A folder that leads to a nested mount exists even if this mount lacks it.
       const found =
         mounted.files.stat(mounted.path, link) ?? (this.isFolder(path) ? mounted.files.stat('/') : undefined);
       const isUsual = mounted.path === '/' && mounted.files.#facts?.get('/')?.mode === undefined;
-      // A mount has no time for what it had from the start.
+      // A mount's initial files have no timestamp.
       const modified = found?.modified || this.#born;
-      return found && Object.assign(found, { modified }, isUsual && { mode: usualFolderMode(path) }); // size stays lazy
+      return found && Object.assign(found, { modified }, isUsual && { mode: usualFolderMode(path) }); // keeps `size` lazy
     }
     const target = this.#links?.get(path);
     const facts = this.#facts?.get(path);
@@ -236,7 +237,7 @@ export class FileSystem {
     const special = this.#special(path);
     if (special) {
       const { target: leads, ...open } = special;
-      // A link to an open file of a process leads to where that file goes.
+      // Following a link to a process's open file yields the device that the file refers to.
       return leads === undefined || link ? { ...special, ...owner } : { ...open, ...owner, kind: 'device' };
     }
     const content = this.#content(path);
@@ -251,7 +252,7 @@ export class FileSystem {
     return { kind: 'folder', size: 4_096, mode: facts?.mode ?? usualFolderMode(path), ...owner };
   }
 
-  /** Changes mode, owner or time of what is at a path. Throws like `write`. */
+  /** Changes the mode, owner or modification time of a path. Throws like `write`. */
   change(path: string, facts: FileFacts): void {
     const mounted = this.#mounted(path);
     if (mounted) {
@@ -268,13 +269,13 @@ export class FileSystem {
     this.#checkWritable(path);
     this.#facts ??= new Map();
     const old = this.#facts.get(path);
-    // A pipe stays one, whoever may use it.
+    // A named pipe stays a pipe when its permissions change.
     const mode = facts.mode === undefined ? undefined : facts.mode | ((old?.mode ?? 0) & pipeBit);
     this.#facts.set(path, { ...old, ...facts, ...(mode !== undefined && { mode }) });
     this.onChange?.(path);
   }
 
-  /** Makes a symbolic link. Throws like `write`. */
+  /** Creates a symbolic link. Throws like `write`. */
   link(path: string, target: string): void {
     const mounted = this.#mounted(path, true);
     if (mounted) {
@@ -296,7 +297,7 @@ export class FileSystem {
     this.onChange?.(path);
   }
 
-  /** Where a symbolic link leads, as it was made; undefined for what is none. */
+  /** Returns a symbolic link's target as written, or undefined if the path isn't a link. */
   readLink(path: string): string | undefined {
     const mounted = this.#mounted(path, true);
     if (mounted) return mounted.files.readLink(mounted.path);
@@ -304,19 +305,19 @@ export class FileSystem {
     return this.#links?.get(path) ?? (place === path ? this.#special(path)?.target : this.readLink(place));
   }
 
-  /** The path of what a path leads to, without symbolic links. */
+  /** Resolves all symbolic links in a path. */
   resolve(path: string): string {
     return this.#followed(path);
   }
 
-  /** The file system that has what is at a path, behind all mounts, and its path there. */
+  /** Follows all mounts, and returns the file system that really holds a path, with the path inside it. */
   origin(path: string): { readonly files: FileSystem; readonly path: string } {
     const place = this.#followed(path);
     const mounted = this.#mounted(place);
     return mounted ? mounted.files.origin(mounted.path) : { files: this, path: place };
   }
 
-  /** The place that a path means once its symbolic links are followed; of a circle, the path itself. */
+  /** Resolves the symbolic links in a path. Returns the path unchanged if the links form a cycle. */
   #followed(path: string): string {
     let place = path;
     for (let turn = 0; turn < 40; turn++) {
@@ -327,7 +328,7 @@ export class FileSystem {
     return path;
   }
 
-  /** Follows one link. A link in a mount is only a text: it leads to these files, and not to those that it lies among. */
+  /** Follows one link. The target of a link in a mount is resolved in this file system, not in the mounted one. */
   #pastLink(path: string): string | undefined {
     const mount = this.#mountAt(path);
     if (!mount) return pastLastLink(path, this.#links);
@@ -336,7 +337,7 @@ export class FileSystem {
     return pastLinkBelow(path, target, (inside) => files.#targetAt(folder + inside));
   }
 
-  /** As `readLink`, for a path whose folders aren't links. */
+  /** Works like `readLink`, for a path whose parent folders aren't links. */
   #targetAt(path: string): string | undefined {
     const mount = this.#mountAt(path);
     if (!mount) return this.#links?.get(path);
@@ -344,7 +345,7 @@ export class FileSystem {
     return files.#targetAt(files.#followed(source).replace(/^\/$/, '') + path.slice(target.length));
   }
 
-  /** The path of something in the folder that its path leads to. */
+  /** Resolves the symbolic links in a path's parent folder, but not in its last component. */
   #inFolder(path: string): string {
     const end = path.lastIndexOf('/');
     const folder = path.slice(0, end) || '/';
@@ -352,18 +353,18 @@ export class FileSystem {
     return place === folder ? path : normalizePath(path.slice(end + 1), place);
   }
 
-  /** Whether nobody can write where a path is. */
+  /** Returns true if a path lies on a read-only file system or mount. */
   isReadOnly(path: string): boolean {
     return this.#mountAt(path)?.readOnly ?? (this.#readOnly && !path.startsWith('/dev/shm/'));
   }
 
-  /** Whether something is mounted at a path: a program can't take that away, or put another file in its place. */
+  /** Returns true if a path is a mount point, which programs can't remove or replace. */
   isMountPoint(path: string): boolean {
     const isMade = path.startsWith('/etc/') && this.#made?.read(path) !== undefined;
     return isMade || this.#given?.has(path) === true || this.#mounts.some(({ target }) => target === path);
   }
 
-  /** Whether a path shows a part of other files, as a bind mount does. A volume is shown whole. */
+  /** Returns true if a path lies in a mount of a subfolder, as with a bind mount. Volumes are mounted whole. */
   isBound(path: string): boolean {
     return Boolean(this.#mountAt(path)?.source);
   }
@@ -379,7 +380,7 @@ export class FileSystem {
     this.#facts.set(path, { ...this.#facts.get(path), modified: now() });
   }
 
-  /** Puts a file there that the container cannot change. */
+  /** Adds a file that the container can't change. */
   give(at: string, content: string, facts: FileFacts = {}): void {
     const path = this.#followed(at);
     this.#given ??= new Map();
@@ -388,7 +389,7 @@ export class FileSystem {
     this.#facts.set(path, this.#now ? { modified: this.#now(), ...facts } : facts);
   }
 
-  /** Takes a file, or a folder with all in it, away; false when there is nothing at the path. */
+  /** Removes a file, or a folder with all its content. Returns false if the path doesn't exist. */
   remove(path: string): boolean {
     const mounted = this.#mounted(path, true);
     if (mounted) {
@@ -421,7 +422,7 @@ export class FileSystem {
       else this.#own.set(name, deleted);
     }
     if (path !== '/') this.#tree?.delete(path);
-    // A folder that became empty is still there.
+    // Keep the parent folder even if it is now empty.
     const parent = path.slice(0, path.lastIndexOf('/'));
     if (parent !== '' && !this.exists(parent)) {
       this.#folders ??= new Set();
@@ -455,7 +456,7 @@ export class FileSystem {
     this.onChange?.(path);
   }
 
-  /** A folder, and the missing ones above it. */
+  /** Returns a folder's path followed by those of its missing ancestors. */
   #missing(path: string): readonly string[] {
     const above = normalizePath('..', path);
     return this.isFolder(above) ? [path] : [path, ...this.#missing(above)];
@@ -484,7 +485,7 @@ export class FileSystem {
     return this.#made?.special?.(path);
   }
 
-  /** Names in a folder, sorted. */
+  /** Returns the sorted names in a folder. */
   list(path: string): string[] {
     const mounted = this.#mounted(path);
     const place = mounted ? path : this.#followed(path);
@@ -505,41 +506,41 @@ export class FileSystem {
     return shown();
   }
 
-  /** Bytes written by the container itself. */
+  /** The number of bytes written by the container itself. */
   get writtenBytes(): number {
     let bytes = 0;
     for (const content of this.#own?.values() ?? []) bytes += content?.length ?? 0;
     return bytes;
   }
 
-  /** The written files: path -> content. */
+  /** The content of each written file, by path. */
   get written(): ReadonlyMap<string, Content | null> {
     return this.#own ?? new Map();
   }
 
-  /** Paths of the symbolic links that were made since. */
+  /** The paths of symbolic links that were added or changed, compared with the image. */
   get madeLinks(): readonly string[] {
     return [...(this.#links ?? [])].flatMap(([path, to]) => (this.#firstLinks?.get(path) === to ? [] : path));
   }
 
-  /** Folders that were made. */
+  /** The folders that were created explicitly. */
   get madeFolders(): ReadonlySet<string> {
     return this.#folders ?? noFolders;
   }
 
-  /** Whether the image has a file or folder at a path, whatever became of it. */
+  /** Returns true if the image has a file or folder at a path, even if it was changed or removed later. */
   isOriginal(path: string): boolean {
     if (this.#base?.has(path) || this.#made?.read(path) !== undefined) return true;
     return path !== '/' && this.#base !== undefined && !treeOf(this.#base).below(path).next().done;
   }
 
-  /** Whether something at a path, or below it, is made when it is read. */
+  /** Returns true if there is a generated file at or below a path. */
   #isMade(path: string): boolean {
     for (const name of this.#made?.paths(path) ?? []) if (name === path || name.startsWith(`${path}/`)) return true;
     return false;
   }
 
-  /** The trees of the image and of what was written. They also have paths where nothing is any more. */
+  /** Returns the path indexes of the image and of the written files. They may still list removed paths. */
   #trees(): PathTree[] {
     const trees = this.#base ? [treeOf(this.#base)] : [];
     if (!this.#own && !this.#folders) return trees;
@@ -551,7 +552,7 @@ export class FileSystem {
     for (const tree of this.#trees()) yield* tree.below(folder);
   }
 
-  /** Whether a path of the trees is a file, or a folder that was made. */
+  /** Returns true if an indexed path is an existing file or an explicitly created folder. */
   #isThere(path: string): boolean {
     if (this.#folders?.has(path)) return true;
     return Boolean(this.#own?.has(path) || this.#base?.has(path)) && this.#content(path) !== undefined;
@@ -571,7 +572,7 @@ export class FileSystem {
     if (this.writer) files.beforeChange?.(path, this.writer);
   }
 
-  /** A real kernel removes no place of a mount, nothing that one covers, and nothing in one that is read-only. */
+  /** Announces each removed path. Like a kernel, it skips mount points, files they cover and read-only mounts. */
   #announceRemoval(path: string): void {
     const mounted = this.#mounted(path, true);
     if (!mounted || mounted.readOnly) return;
@@ -584,13 +585,13 @@ export class FileSystem {
     return this.#mounts.find(({ target }) => path === target || path.startsWith(`${target}/`));
   }
 
-  /** The place of a path in a mount, unless a link leads elsewhere first. `link`: a link at its end is meant itself. */
+  /** Maps a path into its mount, unless a link leads elsewhere first. With `link`, a final link isn't followed. */
   #mounted(path: string, link = false): { files: FileSystem; path: string; readOnly: boolean } | undefined {
     const mount = this.#mountAt(path);
     if (!mount || (path !== mount.target && (link ? this.#inFolder(path) : this.#followed(path)) !== path))
       return undefined;
     const { files, source, target, readOnly } = mount;
-    // A mount of a link shows what that leads to.
+    // Mounting a link mounts its target.
     const inside = (link && path === target ? files.#followed(source) : source) + path.slice(target.length);
     return { files, path: inside || '/', readOnly };
   }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { FileSystem } from './file-system';
 
-it('long files stay bytes, and are the same in each way of reading them and after they were stored', () => {
+it('a large file is kept as bytes without a copy, and is unchanged after being restored from text', () => {
   const bytes = new Uint8Array(1_500_000).map((_, index) => (index * 7_919) >> 3);
   const files = new FileSystem();
   files.write('/big', bytes);

@@ -1,19 +1,19 @@
 import type { FileStat } from './file-facts';
 
-/** Files of a container whose content is made when somebody reads it. */
+/** A container's files whose content is generated on read. */
 export interface MadeFiles {
   read(path: string): string | undefined;
-  /** Their paths. It may leave out those that aren't at or below `folder`. */
+  /** Returns the paths of the generated files. It may leave out those outside `folder`. */
   paths(folder: string): Iterable<string>;
-  /** Anything there that isn't a file: a device, an empty folder, a link to what a process has open. */
+  /** Returns the metadata of a special entry: a device, an empty folder, or a link to a process's open file. */
   special?(path: string): Omit<FileStat, 'modified'> | undefined;
-  /** Whether lists leave a file out: it holds a simulated server's memory. */
+  /** Returns true if listings hide a file, because it holds a simulated server's internal state. */
   hides?(path: string): boolean;
-  /** Takes what is written to a device. Throws where the device takes nothing. */
+  /** Handles a write to a device. Throws if the device doesn't accept writes. */
   write?(path: string, content: string): void;
 }
 
-/** Whether a path belongs to the kernel: it cannot be written or taken away. */
+/** Returns true for paths in /proc and /sys, which can't be written or removed. */
 export function isKernels(path: string): boolean {
   return /^\/(?:proc|sys)(?:\/|$)/.test(path);
 }

@@ -3,23 +3,23 @@ import { normalizePath } from './file-system';
 
 export const usualMask = 0o022;
 
-/** The files behind those that have a mask. */
+/** The original files behind each wrapper that `withMask` returned. */
 const unmasked = new WeakMap<Files, Files>();
 
 export const withoutMask = (files: Files): Files => unmasked.get(files) ?? files;
 
-/** The same files, in which new ones lack the permissions of a `umask`. */
+/** Wraps files so that a `umask` is applied to new files and folders. */
 export function withMask(given: Files, mask: number): Files {
   const files = withoutMask(given);
   if (mask === usualMask) return files;
   const mode = 0o666 & ~mask;
-  /** The program that made a file goes on writing it, even where the mask forbids that. */
+  /** The program that created a file can keep writing it, even if the mask removes write permission. */
   const locked = new Set<string>();
   const writing = (path: string, write: () => void): void => {
     const isNew = !files.exists(path);
     const isOwn = isNew || locked.has(path);
     if (isNew) files.write(path, '');
-    // A new file is closed to others before it has its content.
+    // Restrict a new file's permissions before writing its content.
     if (isOwn) files.change(path, { mode: mode | 0o200 });
     write();
     if (!isOwn || mode & 0o200) return;

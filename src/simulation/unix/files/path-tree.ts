@@ -1,6 +1,6 @@
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
-/** Absolute paths by the folders that they are in. A question about a folder costs no more than what is in it. */
+/** An index of absolute paths by parent folder. A query costs time in proportion to the folder's content only. */
 export class PathTree {
   readonly #children = new Map<string, Set<string>>();
 
@@ -8,7 +8,7 @@ export class PathTree {
     for (const path of paths) this.add(path);
   }
 
-  /** Adds a path and the folders that lead to it. */
+  /** Adds a path and its ancestor folders. */
   add(path: string): void {
     for (let child = path; child !== '/'; child = parentOf(child)) {
       const siblings = this.#children.get(parentOf(child));
@@ -20,23 +20,23 @@ export class PathTree {
     }
   }
 
-  /** Takes a path away, with all below it. */
+  /** Removes a path and everything below it. */
   delete(path: string): void {
     for (const inner of [path, ...this.below(path)]) this.#children.delete(inner);
     this.#children.get(parentOf(path))?.delete(path);
   }
 
-  /** Whether a path was ever added below a folder. */
+  /** Returns true if a path was ever added below this folder. */
   hasFolder(folder: string): boolean {
     return this.#children.has(folder);
   }
 
-  /** The paths directly in a folder. */
+  /** Returns the paths directly in a folder. */
   within(folder: string): Iterable<string> {
     return this.#children.get(folder) ?? [];
   }
 
-  /** The paths below a folder, at any depth. */
+  /** Yields the paths below a folder, at any depth. */
   *below(folder: string): Generator<string> {
     const open = [folder];
     for (let next = open.pop(); next !== undefined; next = open.pop()) {
@@ -50,7 +50,7 @@ export class PathTree {
 
 const baseTrees = new WeakMap<ReadonlyMap<string, unknown>, PathTree>();
 
-/** The paths of an image's files; the same tree for all its containers. */
+/** Returns the path index of an image's files, which all its containers share. */
 export function treeOf(base: ReadonlyMap<string, unknown>): PathTree {
   const tree = baseTrees.get(base) ?? new PathTree(base.keys());
   baseTrees.set(base, tree);

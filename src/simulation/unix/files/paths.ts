@@ -1,6 +1,6 @@
-// Paths, and the symbolic links on their way.
+// Normalizes paths and resolves the symbolic links in them.
 
-/** Makes a path absolute and free of `.`, `..` and doubled slashes. */
+/** Makes a path absolute, and removes `.`, `..` and doubled slashes. */
 export function normalizePath(path: string, cwd = '/'): string {
   if (path.startsWith('/') && !/\/\.{0,2}(?:\/|$)/.test(path)) return path;
   const parts: string[] = [];
@@ -11,18 +11,21 @@ export function normalizePath(path: string, cwd = '/'): string {
   return `/${parts.join('/')}`;
 }
 
-/** Whether a path meets none of a few links. Comparing it with each costs less than looking up each of its folders. */
+/**
+ * Returns true if there are few links and the path passes through none. With few links, this is cheaper than looking up
+ * each ancestor.
+ */
 function isPastFewLinks(path: string, links: ReadonlyMap<string, string>): boolean {
   if (links.size > 8) return false;
   for (const link of links.keys()) if (path.startsWith(link)) return false;
   return true;
 }
 
-/** A path with the link that ends at `end` replaced by its target. */
+/** Replaces the link that ends at index `end` of a path with its target. */
 const through = (path: string, end: number, target: string): string =>
   normalizePath(normalizePath(target, path.slice(0, path.lastIndexOf('/', end - 1)) || '/') + path.slice(end));
 
-/** The path behind its last link; undefined where it has none. */
+/** Resolves the last symbolic link in a path. Returns undefined if the path contains none. */
 export function pastLastLink(path: string, links: ReadonlyMap<string, string> | undefined): string | undefined {
   if (!links || isPastFewLinks(path, links)) return undefined;
   for (let end = path.length; end > 0; end = path.lastIndexOf('/', end - 1)) {
@@ -32,7 +35,7 @@ export function pastLastLink(path: string, links: ReadonlyMap<string, string> | 
   return undefined;
 }
 
-/** The path behind its first link below a folder. `targetAt` gets paths from that folder on. */
+/** Resolves the first symbolic link below `folder` in a path. `targetAt` receives paths without the folder's prefix. */
 export function pastLinkBelow(
   path: string,
   folder: string,
@@ -46,7 +49,7 @@ export function pastLinkBelow(
   return undefined;
 }
 
-/** The place that a path leads to, also where no file is there yet. */
+/** Resolves the symbolic links in a path, even if the file doesn't exist yet. */
 export function withoutLinks(
   files: { readLink(path: string): string | undefined },
   path: string,

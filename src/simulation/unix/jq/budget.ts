@@ -3,7 +3,7 @@ import type { Json } from './json';
 
 const most = { steps: 20e6, turns: 100_000, branches: 10_000, characters: 100e6 };
 
-/** Counts a program's work, and so limits its time and memory. */
+/** Counts the steps of a jq program to limit its time and memory. */
 export class Budget {
   #steps = 0;
 
@@ -12,7 +12,7 @@ export class Budget {
     checkLimit(this.#steps, most.steps, 'steps');
   }
 
-  /** Pays for a new value. A short list is cheap: loops copy it with each turn, and drop the copy. */
+  /** Charges for a new value. Short arrays are cheap, because loops copy and discard them in every iteration. */
   made(value: Json): Json {
     if (typeof value === 'string') checkLimit(value.length, most.characters, 'characters in a text');
     else if (Array.isArray(value)) this.spend(value.length >> (value.length > 100_000 ? 0 : 6));
@@ -20,10 +20,10 @@ export class Budget {
   }
 }
 
-/** A walk that is deeper is a loop. */
+/** The depth beyond which a recursion is treated as a loop. */
 const loopDepth = 1_000;
 
-/** `recurse`, with a stack of its own: `while` and `until` are made of it. */
+/** Implements `recurse` with an explicit stack. `while` and `until` are built on it. */
 export function* depthFirst<T>(first: T, below: (item: T) => Generator<T, void>): Generator<T, void> {
   yield first;
   const open: { readonly items: Iterator<T>; readonly depth: number; ahead?: IteratorResult<T> }[] = [
@@ -35,7 +35,8 @@ export function* depthFirst<T>(first: T, below: (item: T) => Generator<T, void>)
     checkLimit(top.depth, most.turns, 'turns of a loop');
     checkLimit(open.length, most.branches, 'open branches of a loop');
     yield next.value;
-    // A filter that waits holds kilobytes. In a loop it mostly has no more results, and a look ahead lets it go.
+    // A suspended filter holds kilobytes. In a loop it usually has no more results, so look ahead in order to release
+    // it.
     if (top.depth > loopDepth) top.ahead = top.items.next();
     if (!top.ahead?.done) open.push(top);
     open.push({ items: below(next.value), depth: top.depth + 1 });

@@ -1,4 +1,4 @@
-/** Filters that are made of others, as jq defines them itself. */
+/** The built-in filters that are written in jq, as in the real jq. */
 export const definitions = String.raw`
 def map(f): [.[] | f];
 def select(f): if f then . else empty end;

@@ -8,7 +8,7 @@ import { utcTime } from '../programs/system/time-text';
 import type { Json, JsonObject } from './json';
 import { byCodePoint, compareJson, JsonError, jsonText, numberText, parseJson, typeOf } from './json';
 
-/** A failure of a filter, or one that `error` throws. */
+/** A runtime error in a jq filter, including errors thrown by `error`. */
 export class JqError extends Error {
   constructor(readonly value: Json) {
     super(typeof value === 'string' ? value : jsonText(value));
@@ -19,7 +19,7 @@ const fail = (text: string): never => {
   throw new JqError(text);
 };
 
-/** A value in a message: its type and the beginning of its text. */
+/** Describes a value for an error message, by its type and the start of its JSON text. */
 export function described(value: Json): string {
   const text = jsonText(value);
   return `${typeOf(value)} (${text.length > 11 ? `${text.slice(0, 10)}...` : text})`;
@@ -29,10 +29,10 @@ const textIn = (value: Json, name: string): string =>
   typeof value === 'string' ? value : fail(`${name} input must be a string`);
 const listIn = (value: Json, message: string): Json[] => (Array.isArray(value) ? value : fail(message));
 
-/** Counts as jq does: in whole characters. */
+/** Returns a string's length in code points, as jq counts it. */
 const characters = (text: string): number => text.length - (text.match(/[\ud800-\udbff]/g)?.length ?? 0);
 
-/** `.[key]`. */
+/** Evaluates jq's `.[key]`. */
 export function indexed(value: Json, key: Json): Json {
   if (typeof key === 'string') {
     if (value === null) return null;
@@ -54,7 +54,7 @@ export function indexed(value: Json, key: Json): Json {
   return fail(`Cannot index ${typeOf(value)} with ${typeOf(key)}`);
 }
 
-/** Where a slice begins and ends. */
+/** Returns the start and end indices of a slice. */
 export function range(length: number, from: Json, to: Json): [start: number, end: number] {
   for (const place of [from, to])
     if (place !== null && typeof place !== 'number') fail('Start and end indices of an array slice must be numbers');
@@ -73,7 +73,10 @@ export function sliced(value: Json, from: Json, to: Json): Json {
   return listIn(value, `Cannot index ${typeOf(value)} with object`).slice(...range((value as Json[]).length, from, to));
 }
 
-/** Lists and objects that a series of changes has made. No other value has them, so its next change needs no copy. */
+/**
+ * The arrays and objects already copied during a series of updates. Nothing else refers to them, so they can be changed
+ * in place.
+ */
 export type Copies = Set<Json>;
 
 function toChange<Whole extends Json[] | JsonObject>(value: Whole, copies: Copies | undefined): Whole {
@@ -83,7 +86,7 @@ function toChange<Whole extends Json[] | JsonObject>(value: Whole, copies: Copie
   return copy;
 }
 
-/** `|= .`: the value with another one at a path. */
+/** Returns the value with `put` stored at a path, as jq's `setpath` does. */
 export function withPath(value: Json, path: readonly Json[], put: Json, copies?: Copies): Json {
   const [key, ...rest] = path;
   if (key === undefined) return put;
@@ -97,7 +100,7 @@ export function withPath(value: Json, path: readonly Json[], put: Json, copies?:
   if (key instanceof Map) {
     const [start, end] = range(list.length, key.get('start') ?? null, key.get('end') ?? null);
     const inner = withPath(list.slice(start, end), rest, put);
-    // The new list has old copies below one that isn't noted.
+    // The new array isn't in `copies`, but earlier copies are nested in it, so forget them all.
     copies?.clear();
     return [
       ...list.slice(0, start),
@@ -142,7 +145,7 @@ function withoutPath(value: Json, [key, ...rest]: readonly Json[], copies: Copie
   return list;
 }
 
-/** The sum of many values, without a copy for each. */
+/** Adds many values without making a copy for each addition. */
 function sumOf(values: readonly Json[]): Json {
   const given = values.filter((one) => one !== null);
   if (given.length > 0 && given.every(Array.isArray)) return given.flat();
@@ -178,7 +181,7 @@ function contains(a: Json, b: Json): boolean {
   return typeof a === 'string' ? a.includes(b as string) : compareJson(a, b) === 0;
 }
 
-/** `+`, `-`, `*`, `/`, `%` and comparisons. */
+/** Applies an arithmetic operator (`+`, `-`, `*`, `/`, `%`) or a comparison. */
 export function calculated(operator: string, a: Json, b: Json): Json {
   const order = () => compareJson(a, b);
   const wrong = (what: string) => fail(`${described(a)} and ${described(b)} cannot be ${what}`);
@@ -260,7 +263,7 @@ function row(value: Json, name: string, text: (one: string) => string, separator
     .join(separator);
 }
 
-/** `@csv` and its like. */
+/** Formats a value with `@csv`, `@base64` or another of jq's formats. */
 export function inFormat(name: string, value: Json): string {
   switch (name) {
     case '@text':
@@ -297,10 +300,11 @@ export function inFormat(name: string, value: Json): string {
   }
 }
 
-/** The object that `match` gives for a place. */
+/** Builds the object that jq's `match` returns for one match. */
 function matchObject({ start, groups }: Match, text: string, names: readonly (string | null)[]): Json {
   const captures = groups.slice(1).map((group, index): Json => {
-    // The engine says what a group took, and not where: its first place within the whole is right but for repeated texts.
+    // The regex engine reports a group's text but not its offset. Its first occurrence in the match is correct unless
+    // the text repeats.
     const at = group === undefined ? -1 : start + groups[0]!.indexOf(group);
     return new Map<string, Json>([
       ['offset', at < 0 ? -1 : characters(text.slice(0, at))],
@@ -317,7 +321,7 @@ function matchObject({ start, groups }: Match, text: string, names: readonly (st
   ]);
 }
 
-/** All places of a text that fit an expression; the first one without the flag `g`. */
+/** Returns all matches of a regular expression in a string, or only the first without the `g` flag. */
 export function matches(value: Json, wanted: Json, given: Json): Json[] {
   const text = typeof value === 'string' ? value : fail(`${described(value)} cannot be matched, as it is not a string`);
   const [source, flags] = Array.isArray(wanted) ? [wanted[0]!, wanted[1] ?? given] : [wanted, given];
@@ -343,7 +347,7 @@ export function matches(value: Json, wanted: Json, given: Json): Json[] {
   return found;
 }
 
-/** Seconds as a list of year, month and so on, and back. */
+/** Converts epoch seconds to jq's broken-down time, an array of year, month and so on. `secondsOf` converts back. */
 function brokenTime(value: Json): Json[] {
   const seconds = typeof value === 'number' ? value : fail('gmtime() requires a number');
   const time = new Date(Math.floor(seconds) * 1_000);
@@ -370,7 +374,7 @@ function secondsOf(value: Json, name: string): number {
 
 const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
-/** `strptime`: the parts of a time that a text tells by a format. */
+/** Implements `strptime`: parses a string by a format into a broken-down time. */
 function readTime(text: string, format: string): Json {
   const order: string[] = [];
   const source = format.replace(/%([a-zA-Z%])|[.*+?^${}()|[\]\\]/g, (sign, key: string | undefined) => {
@@ -398,7 +402,7 @@ const keysOf = (value: Json): Json[] => {
   return Array.isArray(value) ? value.map((_, index) => index) : fail(`${described(value)} has no keys`);
 };
 
-/** The elements with their keys, in order; equal keys keep theirs. */
+/** Pairs the elements with their sort keys and sorts them. The sort is stable. */
 const byKeys = (value: Json, keys: Json): { readonly one: Json; readonly key: Json }[] =>
   listIn(value, `${described(value)} cannot be sorted, as it is not an array`)
     .map((one, index) => ({ one, key: (keys as Json[])[index]! }))
@@ -406,7 +410,10 @@ const byKeys = (value: Json, keys: Json): { readonly one: Json; readonly key: Js
 
 const mathematics = 'floor sqrt ceil round trunc exp log log2 log10 sin cos tan asin acos atan cbrt'.split(' ');
 
-/** Filters of values alone, by name and number of words: those get every combination of what their words give. */
+/**
+ * The built-in functions that depend only on values, keyed by `name/arity`. Each is called with every combination of
+ * its arguments' results.
+ */
 export const functions: Readonly<Record<string, (value: Json, ...words: Json[]) => Json>> = {
   ...Object.fromEntries(
     mathematics.map((name) => [
@@ -543,7 +550,7 @@ export const functions: Readonly<Record<string, (value: Json, ...words: Json[]) 
   'mktime/0': (value) => secondsOf(value, 'mktime'),
   'strftime/1': (value, format) => {
     const seconds = typeof value === 'number' ? value : secondsOf(value, 'strftime/1');
-    // The C library puts no zeros before a year.
+    // The C library doesn't pad the year with zeros.
     const plain = tostring(format!).replace(/%./g, (key) => ({ '%Y': '%-Y', '%F': '%-Y-%m-%d' })[key] ?? key);
     return formattedTime(Math.floor(seconds) * second, plain);
   },

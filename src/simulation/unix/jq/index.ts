@@ -30,7 +30,7 @@ const longFlags: Readonly<Record<string, string>> = {
 };
 const flags = new Set(Object.values(longFlags));
 
-/** The command line, as it was read. */
+/** The parsed command line of jq. */
 interface Invocation {
   readonly flags: Set<string>;
   indent: string;
@@ -39,7 +39,7 @@ interface Invocation {
   readonly variables: Map<string, Json>;
 }
 
-/** A way to use the program that is wrong, and its exit code. */
+/** A usage error, with its exit code. */
 class UsageError extends Error {
   constructor(
     message: string,
@@ -138,7 +138,7 @@ const usage = `Usage:\tjq [OPTIONS] FILTER [FILES...]
 \tjq [OPTIONS] --args FILTER [ARGUMENTS...]
 \tjq [OPTIONS] --jsonargs FILTER [JSON_VALUES...]`;
 
-/** Values of the input, one behind the other, and what the last one came from. */
+/** Reads jq's input values in order, and tracks which file and line the last one came from. */
 class Inputs {
   #reader: JsonReader | undefined;
   #lines: string[] | undefined;
@@ -173,7 +173,7 @@ class Inputs {
     }
   }
 
-  /** All that is left, as one list or text. */
+  /** Returns all remaining input as one array, or as one string in raw mode. */
   whole(): Json {
     if (this.raw) return this.texts.splice(0).reduce((all, { text }) => all + text, '');
     const all: Json[] = [];
@@ -182,7 +182,7 @@ class Inputs {
   }
 }
 
-/** `jq [OPTIONS] FILTER [FILE...]`. */
+/** Runs a jq filter on JSON from files or stdin. */
 export const jq: Program = function* (process) {
   const complain = (message: string): void => process.stderr(`${message}\n`);
   let invocation: Invocation;
@@ -258,7 +258,7 @@ export const jq: Program = function* (process) {
           status = 2;
         }
       }
-      // A program that never asks for its input doesn't wait for it.
+      // With -n, don't wait for stdin unless the program calls `input` or `inputs`.
       const reads = files.length === 0 && (!given.has('n') || /\binputs?\b/.test(program));
       if (reads) texts.push({ name: '<stdin>', text: yield* readAll(process) });
       inputs = new Inputs(texts, given.has('R'));
@@ -280,7 +280,9 @@ export const jq: Program = function* (process) {
   return status;
 };
 
-/** Gives the input in whole lines that hold whole values, so that what comes slowly is shown at once. */
+/**
+ * Passes stdin on as soon as complete lines with complete values arrive, so that slow input is printed without delay.
+ */
 function* asTheyCome(process: Process, raw: boolean, take: (inputs: Inputs) => number): Run {
   const { stdin } = process;
   let text = '';

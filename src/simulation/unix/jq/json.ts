@@ -1,32 +1,32 @@
-/** A value of JSON. Objects are maps: they keep the order of their keys, whatever these look like. */
+/** A JSON value. Objects are Maps, which keep their key order even for keys that look like numbers. */
 export type Json = null | boolean | number | string | Json[] | JsonObject;
 export type JsonObject = Map<string, Json>;
 
-/** Input that is no JSON, in jq's words. */
+/** A JSON parse error, with the real jq's message. */
 export class JsonError extends Error {}
 
 const unfinished = Symbol('no value yet');
 
-/** Reads values one behind the other, and says where it stands, as jq's own parser does. */
+/** Parses a stream of JSON values, and reports error positions as jq's own parser does. */
 export class JsonReader {
   #at = 0;
   #line = 1;
   #column = 0;
   #token = '';
   #next: Json | typeof unfinished = unfinished;
-  /** Open lists and objects, and the key that waits for its value. */
+  /** The stack of unclosed arrays and objects, each with the key that still needs its value. */
   readonly #open: { readonly value: Json[] | JsonObject; key?: string }[] = [];
 
   constructor(private readonly text: string) {}
 
-  /** How many lines were read up to the end of the last value. */
+  /** The number of lines read up to the end of the last value. */
   get lines(): number {
     const end = this.text.indexOf('\n', this.#at - 1);
     const read = this.text.slice(0, end < 0 ? this.text.length : end + 1);
     return read.split('\n').length - 1;
   }
 
-  /** The next value; undefined at the end. Throws `JsonError`. */
+  /** Returns the next value, or undefined at the end. Throws `JsonError`. */
   next(): Json | undefined {
     while (this.#at < this.text.length) {
       const letter = this.text[this.#at++]!;
@@ -40,7 +40,7 @@ export class JsonReader {
         this.#put(this.#string());
       } else if (/[[\]{},: \t\r\n]/.test(letter)) {
         this.#word();
-        // A number or word on its own is over with what comes behind it.
+        // A top-level number or literal ends at the delimiter that follows it.
         if (this.#open.length === 0 && this.#next !== unfinished && /[\s[{]/.test(letter)) {
           if (/[[{]/.test(letter)) this.#back();
           return this.#taken();
@@ -75,7 +75,7 @@ export class JsonReader {
     this.#next = value;
   }
 
-  /** Takes the word that was read for a number, `true`, `false` or `null`. */
+  /** Parses the pending token as a number, `true`, `false` or `null`. */
   #word(atEnd = false): void {
     const word = this.#token;
     if (word === '') return;
@@ -102,7 +102,7 @@ export class JsonReader {
         const inner = this.text.slice(from, this.#at++);
         if (!inner.includes('\\')) return inner;
         try {
-          // Ends of lines may stand in jq's strings.
+          // jq allows raw newlines in strings.
           return JSON.parse(`"${inner.replaceAll('\n', '\\n').replaceAll('\t', '\\t')}"`) as string;
         } catch {
           this.#fail('Invalid escape');
@@ -157,7 +157,7 @@ export class JsonReader {
 const inRange = (value: number): number =>
   Number.isFinite(value) ? value : value > 0 ? Number.MAX_VALUE : -Number.MAX_VALUE;
 
-/** One value. Throws `JsonError`. */
+/** Parses exactly one JSON value. Throws `JsonError`. */
 export function parseJson(text: string): Json {
   const reader = new JsonReader(text);
   const value = reader.next();
@@ -166,7 +166,7 @@ export function parseJson(text: string): Json {
   return value;
 }
 
-/** A number with up to 17 digits, as jq writes it. */
+/** Formats a number as jq does, with up to 17 significant digits. */
 export function numberText(value: number): string {
   if (Number.isNaN(value)) return 'null';
   const [digits = '0', power = '0'] = inRange(value).toExponential().split('e');
@@ -202,7 +202,7 @@ function quoted(text: string, ascii: boolean): string {
 }
 
 export interface JsonStyle {
-  /** The indentation of one level; without it everything stands on one line. */
+  /** The indentation per level. Without it, the output is a single line. */
   readonly indent?: string;
   readonly sorted?: boolean;
   readonly ascii?: boolean;
@@ -211,7 +211,7 @@ export interface JsonStyle {
 
 const colours = { null: '1;30', boolean: '0;39', number: '0;39', string: '0;32', array: '1;39', object: '1;39' };
 
-/** A value as text. */
+/** Serializes a value as JSON. */
 export function jsonText(value: Json, style: JsonStyle = {}, level = 0): string {
   const { indent, sorted, ascii = false } = style;
   const colour = (text: string, kind: string) => (style.colours ? `\x1b[${kind}m${text}\x1b[0m` : text);
@@ -236,7 +236,7 @@ export function jsonText(value: Json, style: JsonStyle = {}, level = 0): string 
   return `\x1b[1;39m${open}${parts.join('')}\x1b[1;39m${line(level)}\x1b[1;39m${close}\x1b[0m`;
 }
 
-/** The order of jq's keys. */
+/** Compares strings in the order in which jq sorts keys. */
 export function byCodePoint(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
@@ -252,7 +252,7 @@ export function typeOf(value: Json): JsonType {
 const ranks = ['null', 'false', 'true', 'number', 'string', 'array', 'object'];
 const rank = (value: Json): number => ranks.indexOf(typeof value === 'boolean' ? String(value) : typeOf(value));
 
-/** The order of all values: null, false, true, numbers, texts, lists, objects. */
+/** Compares two values in jq's order: null, false, true, numbers, strings, arrays, objects. */
 export function compareJson(a: Json, b: Json): number {
   if (rank(a) !== rank(b)) return rank(a) - rank(b);
   if (typeof a === 'number') return a < (b as number) ? -1 : a > (b as number) ? 1 : 0;

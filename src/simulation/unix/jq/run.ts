@@ -18,7 +18,7 @@ import { jsonText, typeOf } from './json';
 import type { Definition, Filter, Shape } from './syntax';
 import { JqSyntaxError, parseDefinitions } from './syntax';
 
-/** A value on its way, and its path from where a path is asked for; `none` is one that has none there. */
+/** A value in a filter. `path` is tracked only in path expressions, and is `none` for a computed value. */
 interface Point {
   readonly value: Json;
   readonly path?: readonly Json[] | 'none';
@@ -26,7 +26,7 @@ interface Point {
 
 type Points = Generator<Point, void>;
 
-/** The meaning of a name at a place of the program; the last one that fits counts. */
+/** A name binding in a linked list of scopes. The innermost binding of a name wins. */
 interface Scope {
   readonly name: string;
   readonly outer: Scope | undefined;
@@ -38,18 +38,18 @@ interface Scope {
   };
 }
 
-/** Where a program gets more, and says things. */
+/** The environment of a jq program: further input, stderr and the clock. */
 export interface World {
-  /** `input`: undefined when there is no more. */
+  /** Returns the next value for `input`, or undefined at the end. */
   next(): Json | undefined;
-  /** For `debug` and `stderr`. */
+  /** Prints the output of `debug` and `stderr`. */
   say(text: string): void;
   readonly now: number;
   readonly file: string | undefined;
   readonly line: () => number;
 }
 
-/** `halt` and `halt_error`. */
+/** Thrown by `halt` and `halt_error` to end the program. */
 export class Halt extends Error {
   constructor(
     readonly code: number,
@@ -69,7 +69,7 @@ const isTrue = (value: Json): boolean => value !== null && value !== false;
 
 let known: Scope | undefined;
 
-/** jq's own definitions. */
+/** Returns the scope with jq's built-in definitions, which are parsed on first use. */
 function usual(): Scope | undefined {
   if (!known) for (const definition of parseDefinitions(definitions)) known = defined(definition, known);
   return known;
@@ -85,18 +85,18 @@ function look(name: string, from: Scope | undefined): Scope | undefined {
   return undefined;
 }
 
-/** Filters that the program below does itself. */
+/** The built-in filters that the interpreter below implements directly. */
 const special = new Set(
   `empty/0 error/0 error/1 path/1 getpath/1 range/2 input/0 inputs/0 recurse/1 debug/0 debug/1 stderr/0 now/0 halt/0
   halt_error/1 input_filename/0 input_line_number/0 match/2 builtins/0 ltrimstr/0`.split(/\s+/),
 );
 
-/** Runs a program on values. */
+/** Runs a jq program on input values. */
 export class Jq {
   readonly #scope: Scope | undefined;
   readonly #budget = new Budget();
 
-  /** Throws `JqSyntaxError` for names that aren't known. */
+  /** Throws `JqSyntaxError` if the program uses an undefined name. */
   constructor(
     private readonly program: Filter,
     variables: ReadonlyMap<string, Json>,
@@ -115,7 +115,7 @@ export class Jq {
   *#run(filter: Filter, point: Point, scope: Scope | undefined): Points {
     this.#budget.spend();
     const { value } = point;
-    // A value that is made has no path; where none is asked for, nothing is said of it.
+    // A computed value has no path. Mark it `none` only if paths are being tracked.
     const made = (one: Json): Point => (point.path === undefined ? { value: one } : { value: one, path: 'none' });
     switch (filter.type) {
       case 'identity':
@@ -254,7 +254,7 @@ export class Jq {
     }
   }
 
-  /** The values of a filter, without paths. */
+  /** Yields the values of a filter, without tracking paths. */
   *#plain(filter: Filter, value: Json, scope: Scope | undefined): Generator<Json, void> {
     if (filter.type === 'literal') yield filter.value;
     else for (const point of this.#run(filter, { value }, scope)) yield point.value;
@@ -313,7 +313,7 @@ export class Jq {
     if (!any) yield* this.#run(right, point, scope);
   }
 
-  /** The paths that a filter leads to. */
+  /** Yields the paths that a filter selects. */
   *#paths(filter: Filter, value: Json, scope: Scope | undefined): Generator<readonly Json[], void> {
     for (const { path, value: found } of this.#run(filter, { value, path: [] }, scope)) {
       if (path === 'none') throw new JqError(`Invalid path expression with result ${jsonText(found)}`);
@@ -334,7 +334,7 @@ export class Jq {
       let result = value;
       for (const path of this.#paths(left, value, scope)) {
         const old = atPath(result, path);
-        // The new value may have the old one twice.
+        // The new value may contain the old one twice, so changing it in place is no longer safe.
         if (copies.has(old) || path.some((key) => key instanceof Map)) copies.clear();
         const [put] =
           sign === '|'
@@ -355,7 +355,7 @@ export class Jq {
     }
   }
 
-  /** The scopes in which the names of a shape have their values. */
+  /** Destructures a value, and yields the scopes in which the pattern's variables are bound. */
   *#shaped(shapes: readonly Shape[], value: Json, outer: Scope | undefined): Generator<Scope | undefined, void> {
     let scope = outer;
     if (shapes.length > 1) for (const name of namesIn(shapes)) scope = { name: `$${name}`, outer: scope, value: null };
@@ -402,7 +402,7 @@ export class Jq {
 
   *#call(name: string, words: readonly Filter[], point: Point, scope: Scope | undefined): Points {
     const full = `${name}/${words.length}`;
-    // jq's own definitions know each other, whatever their order.
+    // Built-in definitions can call each other regardless of their order.
     const found = look(full, scope) ?? look(full, usual());
     if (found?.closure) {
       yield* this.#closure(found, words, point, scope);
@@ -483,7 +483,7 @@ export class Jq {
     for (const given of this.#combined(words, value, scope)) yield made(this.#budget.made(plain(value, ...given)));
   }
 
-  /** Each combination of what some filters give; the last one turns slowest. */
+  /** Yields every combination of the filters' results. The last filter varies slowest. */
   *#combined(words: readonly Filter[], value: Json, scope: Scope | undefined): Generator<Json[], void> {
     const last = words.at(-1);
     if (!last) {
@@ -541,7 +541,7 @@ function namesIn(shapes: readonly Shape[]): string[] {
   });
 }
 
-/** Finds names that nothing defines, before anything runs. */
+/** Throws `JqSyntaxError` for an undefined name, before the program runs. */
 function checkNames(filter: Filter, scope: Scope | undefined): void {
   const inner = (one: unknown, within: Scope | undefined): void => {
     if (Array.isArray(one)) for (const item of one) inner(item, within);

@@ -37,7 +37,7 @@ export type Filter =
   | { readonly type: 'variable'; readonly name: string }
   | { readonly type: 'label' | 'break'; readonly name: string; readonly body: Filter };
 
-/** The form after `as`, which takes a value apart. */
+/** A destructuring pattern after `as`. */
 export type Shape =
   | { readonly type: 'name'; readonly name: string }
   | { readonly type: 'list'; readonly items: readonly Shape[] }
@@ -52,7 +52,7 @@ export interface Definition {
   readonly body: Filter;
 }
 
-/** A program that can't be read. `spaces`: how far jq moves behind it. */
+/** A syntax error in a jq program. `spaces` is the padding that jq prints after the program's text. */
 export class JqSyntaxError extends Error {
   constructor(
     message: string,
@@ -92,7 +92,7 @@ class Parser {
     return filter;
   }
 
-  /** Definitions alone, such as those that jq begins with. */
+  /** Parses a text that consists only of definitions, such as jq's built-ins. */
   definitions(): Definition[] {
     const all: Definition[] = [];
     while (this.#takes('def')) all.push(this.#definition());
@@ -133,7 +133,7 @@ class Parser {
     this.#token = { kind, text, at };
   }
 
-  /** A text behind its first quote, with what stands in `\( )`. */
+  /** Parses a string after its opening quote, including `\( )` interpolations. */
   #string(): (string | Filter)[] {
     const parts: (string | Filter)[] = [];
     let text = '';
@@ -215,7 +215,7 @@ class Parser {
     return text.slice(1);
   }
 
-  // Filters, from those that bind least
+  // Parsing filters, from lowest to highest precedence
 
   #pipe(): Filter {
     if (this.#takes('def')) {
@@ -326,7 +326,7 @@ class Parser {
         else if (!this.#is('[')) this.#wrong();
       } else if (this.#takes('[')) filter = this.#bracket(filter);
       else if (this.#is('?//')) {
-        // `.a?//1`, without a blank.
+        // In `.a?//1`, the token `?//` is really `?` followed by `//`.
         this.#token = { ...this.#token, text: '//' };
         filter = { type: 'try', body: filter };
       } else if (this.#takes('as')) {
@@ -434,7 +434,7 @@ class Parser {
       : { type: 'foreach', of, as, start, step, ...(give && { give }) };
   }
 
-  /** A term with its suffixes, before an `as` that belongs to what is around it. */
+  /** Parses the source term of `reduce` or `foreach` with its suffixes, and stops before `as`. */
   #source(): Filter {
     let filter = this.#term();
     for (;;) {
@@ -445,7 +445,7 @@ class Parser {
     }
   }
 
-  /** `if` behind its first word, and `elif`. */
+  /** Parses a conditional after its `if` or `elif` keyword. */
   #condition(): Filter {
     const condition = this.#pipe();
     this.#expect('then');
@@ -484,7 +484,7 @@ class Parser {
     return { type: 'object', entries };
   }
 
-  /** The value of a key: what stands up to a comma. */
+  /** Parses the value of an object entry, up to the next comma. */
   #entry(): Filter {
     return this.#otherwise();
   }
@@ -528,7 +528,7 @@ class Parser {
   }
 }
 
-/** Reads a program. Throws `JqSyntaxError`. */
+/** Parses a jq program. Throws `JqSyntaxError`. */
 export function parseJq(text: string): Filter {
   return new Parser(text).whole();
 }

@@ -1,10 +1,10 @@
 /**
- * Words of commands as the library understands them, where it differs from the programs that it stands for. Each function gets
- * the words after the command's name.
+ * Rewrites a command's arguments in cases where the shell library differs from the real program. It receives the
+ * arguments without the command's name.
  */
 type Adapt = (words: readonly string[]) => readonly string[];
 
-/** `\0` and `\012` of `tr` as the characters that they stand for. */
+/** Replaces octal escapes of `tr`, such as `\0` and `\012`, with their characters. */
 function octal(word: string): string {
   return word.replace(/\\(\\|[0-7]{1,3})/g, (_, digits: string) => {
     const character = String.fromCharCode(Number.parseInt(digits, 8) & 255);
@@ -12,13 +12,16 @@ function octal(word: string): string {
   });
 }
 
-/** `[x*3]` and `[x*]` at the end of the second list of `tr`, which repeats its last character by itself. */
+/**
+ * Expands `[x*3]` in the second set of `tr`. A final `[x*]` becomes `x`, because `tr` repeats the last character
+ * anyway.
+ */
 const repeated = (word: string): string =>
   word
     .replace(/\[(\\?.)\*([1-9]\d{0,2})\]/gs, (_, one: string, count) => one.repeat(count))
     .replace(/\[(\\?.)\*\]$/s, '$1');
 
-/** The first range of `tr` that ends before it begins, as `_-.` in a list of signs. */
+/** Returns the first range in the arguments of `tr` that ends before it starts, such as `_-.`. */
 export function reversedRange(words: readonly string[]): string | undefined {
   const first = words.findIndex((word) => !/^-./.test(word));
   return (first < 0 ? [] : words.slice(first))
@@ -27,7 +30,7 @@ export function reversedRange(words: readonly string[]): string | undefined {
 }
 
 const adaptations: Readonly<Record<string, Adapt>> = {
-  // The second list may begin with a dash: `tr '+/' '-_'`.
+  // Insert `--`, because the second set may start with a dash: `tr '+/' '-_'`.
   tr: (words) => {
     const first = words.findIndex((word) => !/^-./.test(word));
     return (first < 0 || words.includes('--') ? words : words.toSpliced(first, 0, '--'))
@@ -36,7 +39,7 @@ const adaptations: Readonly<Record<string, Adapt>> = {
   },
 };
 
-/** What the library gets for a command's words. */
+/** Returns a command's arguments as the shell library needs them. */
 export function adapted(name: string, words: readonly string[]): readonly string[] {
   return Object.hasOwn(adaptations, name) ? adaptations[name]!(words) : words;
 }

@@ -14,27 +14,30 @@ import { LibraryFiles } from './files';
 import { enterLibrary, hostLimits, libraryLimits, shellLibrary } from './library';
 import { dropTurns, OwnPromise, runTurns } from './own-promise';
 
-/** A shell of the library: it runs one command at a time, on the files of the process that it was taken for. */
+/** An instance of the library's shell. It runs one command at a time, on the files of the process that borrowed it. */
 interface Worker {
   readonly bash: Bash;
   readonly files: LibraryFiles;
   process: Process | undefined;
-  /** Called when a program that it started has ended. */
+  /** Called when a program that the worker started has exited. */
   wake: (() => void) | undefined;
-  /** Programs that it started and that run still. */
+  /** The programs that the worker started and that are still running. */
   readonly started: Set<Running>;
 }
 
-/** Those that have nothing to do, for containers and for the user's own machine. */
+/** The pools of idle workers, one for containers and one for the user's own machine. */
 const idle = { container: [] as Worker[], host: [] as Worker[] };
 const mostIdle = 4;
 const mostTurns = 2_000_000;
-/** On the user's machine others have their turn in between. */
+/** The number of steps after which a command on the user's machine yields to other work. */
 const turnsAtOnce = 5_000;
-/** As much input as is good to work on at once. */
+/** The preferred size of an input chunk, in characters. */
 const usualPiece = 65_536;
 
-/** The library would replace bytes that aren't UTF-8. They pass through it as characters for private use, as do the bytes of those. */
+/**
+ * Encodes bytes that aren't UTF-8 as private-use characters, because the library would replace them. Real characters in
+ * that private range are encoded byte by byte too.
+ */
 const hidden = (text: string): string =>
   text.replace(/[\udc80-\udcff\uef80-\uefff]/gu, (one) =>
     String.fromCharCode(...Array.from(bytesOf(one), (byte) => 0xef00 + byte)),
@@ -42,7 +45,7 @@ const hidden = (text: string): string =>
 const shown = (text: string): string =>
   text.replace(/[\uef80-\uefff]+/g, (run) => contentOf(Uint8Array.from(run, (one) => one.charCodeAt(0) - 0xef00)));
 
-/** Programs of the simulation, as the library's `find -exec` and its like start them. */
+/** Wraps a simulated program as a library command, so that `find -exec` and similar commands can start it. */
 function bridge(name: string, worker: () => Worker): Command {
   return {
     name,
@@ -101,7 +104,7 @@ function makeWorker(bridged: readonly string[], kind: keyof typeof idle): Worker
   return worker;
 }
 
-/** What the library's messages say of itself, in the words of a container. */
+/** Rewrites the library's error messages to look like those in a container. */
 function wording(text: string): string {
   return text
     .replaceAll('bash: line 1: ', '')
@@ -109,12 +112,12 @@ function wording(text: string): string {
     .replace(/: E[A-Z]+: ([A-Z][^,\n]*), '[^'\n]*'/g, ': $1');
 }
 
-/** All programs, whose files the library has to find. */
+/** The names of all programs, which the library must be able to find as files. */
 let known: readonly string[] = [];
-/** Those that are the simulation's own: commands of the library start them here. */
+/** The names of the simulation's own programs, which library commands start through `bridge`. */
 let startable: readonly string[] = [];
 
-/** Says which programs there are, and which of them the simulation has itself. */
+/** Registers the names of all programs, and of those that the simulation implements itself. */
 export function bridgePrograms(all: readonly string[], own: readonly string[]): void {
   known = all;
   startable = own;
@@ -123,15 +126,18 @@ export function bridgePrograms(all: readonly string[], own: readonly string[]): 
 }
 
 const needsInput = new Set(['tr']);
-/** Commands that do not read their input. */
+/** Commands that don't read stdin. */
 const deaf = new Set('basename cp diff dirname du expr find ln mv stat file'.split(' '));
 
-/** Whether a command reads its input: it has no file to read, or `-`. */
+/** Returns true if a command can read stdin, or has `-` as an argument. */
 function readsInput([name = '', ...words]: readonly string[]): boolean {
   return !deaf.has(name) || needsInput.has(name) || words.includes('-');
 }
 
-/** Runs a command of the library: its input is read to the end first, and it computes within one event. */
+/**
+ * Runs a command with the shell library. Stdin is read to its end first, and the command computes within one simulation
+ * event.
+ */
 export const libraryProgram: Program = function* (process): Run {
   const name = toolName(process.argv[0]!);
   const range = name === 'tr' && isGnu(process) ? reversedRange(process.argv.slice(1)) : undefined;
@@ -144,20 +150,20 @@ export const libraryProgram: Program = function* (process): Run {
   return yield* runInLibrary(process, reads ? yield* readAll(process) : '');
 };
 
-/** Whether a command does the same with each line, whatever came before: it needn't wait for the end of its input. */
+/** Returns true if a command handles each line independently, so it needn't wait for the end of its input. */
 function looksAtLines(name: string, words: readonly string[]): boolean {
   if (name === 'tr') return !words.some((word) => /^-[a-zA-Z]*s|^--sq/.test(word));
   return name === 'rev';
 }
 
-/** Gives a command its input in pieces of whole lines, as they come. */
+/** Runs a command on chunks of complete lines as they arrive. */
 function* byPieces(process: Process): Run {
   let status: number | undefined;
   let text = '';
   for (;;) {
     text += yield* piece(process);
     const { ended } = process.stdin;
-    // `tr` needs no whole lines, and its input may have none.
+    // `tr` doesn't need complete lines, and its input may have no newlines at all.
     const isLong = text.length >= usualPiece && toolName(process.argv[0]!) === 'tr';
     const whole = ended || isLong ? text.length : text.lastIndexOf('\n') + 1;
     for (let from = 0; from < whole || (ended && status === undefined); ) {
@@ -169,13 +175,13 @@ function* byPieces(process: Process): Run {
       from = end;
     }
     text = text.slice(whole);
-    // Only its reader ends `tr </dev/urandom`, and `pipefail` shows that.
+    // `tr </dev/urandom` ends only through a broken pipe, which `pipefail` must show.
     if (ended && process.stdin instanceof Source && process.stdin.isCutShort) throw new BrokenPipe();
     if (ended) return status ?? 0;
   }
 }
 
-/** What comes at one moment, or as much as is good to work on. */
+/** Reads the input that arrives in one simulated instant, up to about one chunk. */
 function* piece({ stdin, sim }: Process): Run<string> {
   let text = stdin.take();
   if (stdin.ended || text.length >= usualPiece) return text;
@@ -274,7 +280,7 @@ function* runInLibrary(process: Process, stdin: string): Run {
   return result.exitCode;
 }
 
-/** Whether what a command reads are files, as far as its last word tells; then it does not wait for its input. */
+/** Returns true if a command's last argument is an existing file, in which case it doesn't wait for stdin. */
 function hasFiles({ argv, fs, cwd }: Process): boolean {
   const last = argv.at(-1) ?? '';
   if (argv.length < 2 || last.startsWith('-') || argv[0] === 'tr' || argv.includes('-')) return false;

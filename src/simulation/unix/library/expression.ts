@@ -1,28 +1,28 @@
 import { messageOf } from '../../../api/errors';
 import { shellLibrary } from './library';
 
-/** A place that fits an expression, with the texts of its groups, the whole first. */
+/** A match of a regular expression. `groups` starts with the whole match, followed by the capture groups. */
 export interface Match {
   readonly start: number;
   readonly end: number;
   readonly groups: readonly (string | undefined)[];
 }
 
-/** An expression that can't be read. */
+/** An invalid regular expression. */
 export class ExpressionError extends Error {}
 
-/** Dialects differ in what a backslash between `[` and `]` is: in awk and Perl it escapes, in POSIX it stands for itself. */
+/** Options of a regex dialect. Between `[` and `]`, a backslash escapes in awk and Perl, but is literal in POSIX. */
 interface Dialect {
   readonly escapesInLists?: boolean;
   readonly ignoreCase?: boolean;
-  /** Perl's rule: the first choice that fits, and not the longest. */
+  /** True for Perl's rule: the first alternative that matches wins, not the longest. */
   readonly first?: boolean;
 }
 
-/** The places of words, as GNU writes them. */
+/** GNU's escapes for word and text boundaries, with their RE2 equivalents. */
 const boundaries: Readonly<Record<string, string>> = { '<': '\\b', '>': '\\b', y: '\\b', '`': '\\A', "'": '\\z' };
 
-/** An extended regular expression in the words of the library's engine. */
+/** Translates a POSIX extended regular expression to RE2 syntax. */
 function translated(source: string, escapesInLists: boolean): string {
   let result = '';
   for (let at = 0; at < source.length; at++) {
@@ -45,7 +45,7 @@ function translated(source: string, escapesInLists: boolean): string {
       result += `[${escapesInLists ? inner : inner.replace(/\\(?!\]|$)/g, '\\\\').replace(/\\$/, '\\\\')}]`;
       at = end;
     } else if (letter === '{' && !/^\{\d+(,\d*)?\}/.test(source.slice(at))) result += '\\{';
-    // POSIX has no lazy repetitions: `.+?` may be missing, and takes all that it can.
+    // POSIX has no lazy quantifiers: `.+?` is an optional, greedy `.+`.
     else if (/^[*+]\?/.test(source.slice(at, at + 2))) {
       result += '*';
       at++;
@@ -56,7 +56,7 @@ function translated(source: string, escapesInLists: boolean): string {
 
 const escapedLetter = (letter: string): string => (/[wWsSdDbBntrfv1-9]/.test(letter) ? `\\${letter}` : letter);
 
-/** Where the list that begins with `[` ends; less than 0 when it doesn't. */
+/** Returns the index of the `]` that closes a bracket expression, or -1 if it is unclosed. */
 export function endOfList(source: string, from: number, escapes: boolean): number {
   let at = from + 1;
   if (source[at] === '^') at++;
@@ -84,13 +84,16 @@ const classes: Readonly<Record<string, string>> = {
   },
 };
 
-/** Expressions without choices and repeated groups find the same in the machine's own engine, which is much faster. */
+/**
+ * Returns true if an expression has no alternatives or repeated groups, so JavaScript's much faster engine finds the
+ * same matches.
+ */
 const isPlain = (source: string): boolean =>
   !/\||\)[*+?{]|\\[AzPpQ]/.test(source) && (source.match(/[*+{]/g)?.length ?? 0) <= 3;
-/** Repetitions within repetitions may never end. */
+/** Detects nested quantifiers, which can make a backtracking engine run forever. */
 export const endless = /\([^()]*[+*}][^()]*\)(?:[+*]|\{\d+,)/;
 
-/** The same expression for the machine's own engine. */
+/** Converts an expression to a JavaScript RegExp. */
 export function native(source: string, flags: string): RegExp {
   const lists = source.replace(/\\.|\[\^?\]?(?:\[[:.=].*?[:.=]\]|\\.|[^\]\\])*\]/g, (one) => {
     if (one.startsWith('\\')) return one;
@@ -105,24 +108,27 @@ export function native(source: string, flags: string): RegExp {
   return new RegExp(lists, flags);
 }
 
-/** Escapes, lists and the beginnings of Perl's groups, such as `(?:`. */
+/** Matches escapes, bracket expressions and the start of Perl-style groups such as `(?:`. */
 const pieces = /\\.|\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\(\?/gs;
 
 export const hasPerlGroup = (source: string): boolean => source.match(pieces)?.includes('(?') ?? false;
 
-/** An extended expression as GNU's programs read it: `\d` is a letter, and `(?` a plain bracket. */
+/**
+ * Removes Perl syntax from an extended expression, as GNU's tools read it: `\d` is the letter d, and `(?` is a plain
+ * parenthesis.
+ */
 export const withoutPerl = (source: string): string =>
   source.replace(pieces, (one) => (one === '(?' ? '(' : one.replace(/^\\(?=d)/i, '')));
 
 const remembered = 200;
 const known = new Map<string, Expression>();
 
-/** A regular expression of the programs, which is safe from being one that never ends. */
+/** A regular expression for the simulated programs, protected against catastrophic backtracking. */
 export class Expression {
   readonly #compiled: ReturnType<ReturnType<typeof shellLibrary>['RE2JS']['compile']> | undefined;
   readonly #native: RegExp | undefined;
 
-  /** Throws when it can't be read. */
+  /** Throws if the expression is invalid. */
   private constructor(source: string, { escapesInLists = false, ignoreCase, first }: Dialect) {
     const text = first ? source : translated(source, escapesInLists);
     const refersBack = /\\[1-9]/.test(text);
@@ -130,7 +136,7 @@ export class Expression {
       if (!first && (refersBack ? !endless.test(text) : isPlain(text)))
         this.#native = native(text, ignoreCase ? 'gis' : 'gs');
     } catch {
-      // The other engine says what is wrong.
+      // Fall back to RE2, which reports the error.
     }
     if (this.#native) return;
     const { RE2JS } = shellLibrary();
@@ -142,7 +148,7 @@ export class Expression {
     }
   }
 
-  /** Expressions are read once: the last ones are kept. */
+  /** Compiles an expression. The most recent ones are cached. */
   static of(source: string, dialect: Dialect = {}): Expression {
     const key = `${dialect.escapesInLists ? 'e' : ''}${dialect.ignoreCase ? 'i' : ''}${dialect.first ? 'f' : ''}/${source}`;
     let found = known.get(key);
@@ -153,7 +159,7 @@ export class Expression {
     return found;
   }
 
-  /** The first place that fits, from a place on. */
+  /** Returns the first match at or after the index `from`. */
   find(text: string, from = 0): Match | undefined {
     if (this.#native) {
       this.#native.lastIndex = from;
@@ -172,7 +178,7 @@ export class Expression {
     return this.#native.test(text);
   }
 
-  /** All places that fit, one behind the other. */
+  /** Yields all matches in order. */
   *all(text: string): Generator<Match, void> {
     for (let from = 0; from <= text.length; ) {
       const match = this.find(text, from);
@@ -183,7 +189,7 @@ export class Expression {
   }
 }
 
-/** A basic regular expression, as grep and sed read it without `-E`, as an extended one. */
+/** Converts a basic regular expression, as grep and sed use without `-E`, to an extended one. */
 export function fromBasic(source: string): string {
   let result = '';
   for (let at = 0; at < source.length; at++) {

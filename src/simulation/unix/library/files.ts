@@ -22,34 +22,34 @@ function textOf(content: Content): string {
   return typeof content === 'string' ? content : contentOf(content);
 }
 
-/** Runs something at once, as a promise. */
+/** Runs a function synchronously and wraps its result in a promise. */
 function promised<Result>(run: () => Result): Promise<Result> {
   return new OwnPromise<Result>((resolve) => resolve(run())) as unknown as Promise<Result>;
 }
 
-/** The files of a container as the library sees them; `/usr/bin` has the library's own commands. */
+/** Adapts a container's files to the shell library. `/usr/bin` holds the library's own commands. */
 export class LibraryFiles implements IFileSystem {
-  /** Those of the process that runs now. */
+  /** The files of the process that is currently running. */
   target!: Files;
-  /** Open files of that process, by the paths that mean them. */
+  /** The current process's output streams, by device path. */
   outputs: Readonly<Record<string, (text: string) => void>> = {};
-  /** Gives others their turn, where time is not virtual: a command may read a thousand files. */
+  /** Yields to other work when running in real time, because a command may read thousands of files. */
   turn: (() => Wait) | undefined;
-  /** Called when some of what waited for its turn was done. */
+  /** Called after some of the queued operations have run. */
   wake: (() => void) | undefined;
-  /** The command was ended: what it still wanted is not done. */
+  /** True if the command was ended, so its queued operations are dropped. */
   abandoned = false;
-  /** What waits for this command's next turn. */
+  /** The operations queued for this command's next turn. */
   readonly #waiting = new Set<() => void>();
 
   constructor(private readonly commands: ReadonlySet<string>) {}
 
-  /** Whether something waits for the command's next turn. */
+  /** True if operations are queued for the command's next turn. */
   get resting(): boolean {
     return this.#waiting.size > 0;
   }
 
-  /** Looks at something, at once or when it is this command's turn again. */
+  /** Runs a read operation, either immediately or in this command's next turn. */
   #look<Result>(run: () => Result): Promise<Result> {
     if (!this.turn) return promised(run);
     return new OwnPromise<Result>((resolve, reject) => {
@@ -64,7 +64,7 @@ export class LibraryFiles implements IFileSystem {
     }) as unknown as Promise<Result>;
   }
 
-  /** Does what waits, one after the other, until the turn is over; then the rest in the next one. */
+  /** Runs the queued operations in order until the turn is over, and leaves the rest for the next turn. */
   #goOn(): void {
     for (const act of this.#waiting) {
       let [mine, late] = [false, false];

@@ -4,7 +4,7 @@ import type { Bash, ScriptNode } from 'just-bash';
 import type { Micros } from '../../runtime';
 import { OwnPromise } from './own-promise';
 
-/** What the library sees of the world, in the order of the factory's parameters: nothing of it is the machine's. */
+/** The globals passed to the library's factory, in parameter order. All are simulated, not the host's. */
 type World = readonly [
   promise: typeof OwnPromise,
   setTimer: () => object,
@@ -26,7 +26,7 @@ export interface Library {
   };
 }
 
-/** A search in one text, by the library's engine for regular expressions, which is safe from those that never end. */
+/** A search in one string with the library's regex engine, which can't backtrack endlessly. */
 interface Matcher {
   find(from?: number): boolean;
   start(group?: number): number;
@@ -35,9 +35,12 @@ interface Matcher {
   groupCount(): number;
 }
 
-/** The library, bundled so that its asynchronous functions are generators over the promise that it is given. */
+/**
+ * Creates the shell library, which is bundled so that its async functions are generators that use the given promise
+ * class.
+ */
 export type LibraryFactory = ((...world: World) => Library) & {
-  /** Gives the text of a function that gives the interpreters. */
+  /** Returns the source code of a function that creates the interpreters. */
   readonly interpreters?: () => string;
 };
 
@@ -45,21 +48,21 @@ let load: (() => LibraryFactory) | undefined;
 let library: Library | undefined;
 let parser: Bash | undefined;
 
-/** What time it is and what chance says for the program that runs now. */
+/** The current time and random state for the running program. */
 const present = { now: 0 as Micros, chance: 1 };
 
-/** Says where the library comes from. It is loaded when the first script runs. */
+/** Registers the loader of the shell library, which is called when the first script runs. */
 export function provideShellLibrary(from: () => LibraryFactory): void {
   load = from;
 }
 
-/** Time, and the seed of chance, for what the library does next. */
+/** Sets the time and the random seed for the library's next steps. */
 export function enterLibrary(now: Micros): void {
   present.now = now;
   present.chance = (Math.floor(now / 1_000) % 0x7fffffff) + 1;
 }
 
-/** A number from 0 (included) to 1 (excluded) that follows from when it is asked for, so that a replay gives it again. */
+/** Returns a pseudo-random number in [0, 1) that is seeded by the simulated time, so that replays repeat it. */
 function libraryChance(): number {
   present.chance = (present.chance * 48_271) % 0x7fffffff;
   return (present.chance - 1) / 0x7ffffffe;
@@ -75,7 +78,7 @@ function ownDate(): DateConstructor {
     static override now(): number {
       return Math.floor(present.now / 1_000);
     }
-    // Containers live in UTC, wherever the simulation runs.
+    // Containers use UTC, whatever the host's time zone.
     override getTimezoneOffset = () => 0;
     override getFullYear = this.getUTCFullYear;
     override getMonth = this.getUTCMonth;
@@ -89,11 +92,11 @@ function ownDate(): DateConstructor {
   return SimulatedDate as unknown as DateConstructor;
 }
 
-/** What the library's checksums ask of WebCrypto, which would answer in real time. */
+/** Synchronous versions of the hashes that the library requests from WebCrypto, which would answer in real time. */
 const hashes: Readonly<Record<string, (data: Uint8Array) => Uint8Array>> = { 'SHA-1': sha1, 'SHA-256': sha256 };
 
 function ownWorld(): World {
-  // No timer of the library ever fires: its limits of time are off, and what sleeps are programs of the simulation.
+  // The library's timers never fire. Its time limits are off, and only simulated programs sleep.
   const setTimer = () => ({ unref: () => {} });
   const clearTimer = () => {};
   const date = ownDate();
@@ -119,7 +122,7 @@ function ownWorld(): World {
     performance,
     crypto,
     process: undefined,
-    // Asking for Node's own would load its whole HTTP client.
+    // Accessing Node's `Headers` would load its whole HTTP client.
     Headers: undefined,
   };
   const globals = Object.create(globalThis) as object;
@@ -127,10 +130,10 @@ function ownWorld(): World {
   return [OwnPromise, setTimer, clearTimer, date, math, performance, globals];
 }
 
-/** Reads the interpreters of other languages, which come with the library. */
+/** Loads the source of the interpreters for other languages, which are bundled with the library. */
 export const interpretersSource = (): LibraryFactory['interpreters'] => load?.().interpreters;
 
-/** Throws when nobody provided it. */
+/** Returns the shell library, loading it on first use. Throws if no loader was registered. */
 export function shellLibrary(): Library {
   if (!library) {
     if (!load) throw new Error('the shell library was not provided');
@@ -139,14 +142,14 @@ export function shellLibrary(): Library {
   return library;
 }
 
-/** Gets the library ready before the first script, in steps between which the host does other things. */
+/** Warms up the library before the first script, yielding between steps so that the host can do other work. */
 export function* readyShellLibrary(): Generator<undefined, void> {
   shellLibrary();
   yield;
   parseWithLibrary(':');
 }
 
-/** Limits of the library's own work, so that no command holds the simulation for long. */
+/** Limits on the library's work, so that no command blocks the simulation for long. */
 export const libraryLimits = {
   maxExecutionTimeMs: Number.POSITIVE_INFINITY,
   maxOutputSize: 4 * 1024 ** 2,
@@ -159,7 +162,10 @@ export const libraryLimits = {
   maxStringLength: 4 * 1024 ** 2,
 };
 
-/** On the user's own machine only memory is a limit. Each name that the library has is here: its own limits are low. */
+/**
+ * The limits on the user's own machine, where only memory matters. Every limit of the library is overridden, because
+ * its defaults are low.
+ */
 export const hostLimits = {
   ...Object.fromEntries(
     [
@@ -168,13 +174,13 @@ export const hostLimits = {
       ...['maxTraversalWork', 'maxGlobOperations', 'maxQueryElements', 'maxCsvRows', 'maxCsvCells'],
     ].map((name) => [name, Number.MAX_SAFE_INTEGER]),
   ),
-  // Texts are split into one more at most, and that number has 32 bits.
+  // The library splits strings into at most this number plus one, which must fit in 32 bits.
   maxArrayElements: 2 ** 32 - 2,
   maxExecutionTimeMs: Number.POSITIVE_INFINITY,
   maxCallDepth: 1_000,
 };
 
-/** The syntax tree of a script. Throws the parser's error. */
+/** Parses a script into a syntax tree. Throws the parser's error. */
 export function parseWithLibrary(text: string): ScriptNode {
   parser ??= new (shellLibrary().Bash)({ defenseInDepth: false, executionLimits: libraryLimits });
   return parser.transform(text).ast;

@@ -1,12 +1,12 @@
 type Settle<T> = (value: T | PromiseLike<T>) => void;
 type Handler = ((value: never) => unknown) | null | undefined;
 
-/** Reactions that are due, in the order in which they became due. */
+/** The queue of promise reactions that are ready to run. */
 const due: (() => void)[] = [];
 
 /**
- * Runs what is due until nothing is: then whoever waits, waits for something outside. `limit` bounds the steps; false
- * when it was reached. The rest stays due.
+ * Runs queued reactions until none are left, so anything still pending waits for an outside event. Returns false after
+ * `limit` steps, and leaves the rest queued.
  */
 export function runTurns(limit = Number.POSITIVE_INFINITY): boolean {
   left = limit;
@@ -25,20 +25,20 @@ export function runTurns(limit = Number.POSITIVE_INFINITY): boolean {
   return true;
 }
 
-/** Steps that `runTurns` may still take. */
+/** The number of steps that `runTurns` may still take. */
 let left = 0;
-/** How many asynchronous functions are within each other on the stack. */
+/** The number of async functions nested on the call stack. */
 let depth = 0;
 const deepest = 100;
 
-/** Forgets what is due: nobody waits for it any more. */
+/** Discards the queued reactions, once their results are no longer needed. */
 export function dropTurns(): void {
   due.length = 0;
 }
 
 /**
- * A promise whose reactions run when `runTurns` is called and at no other time. The shell library is given this in
- * place of the language's own: so it computes within one event of the simulation, and a replay meets no race.
+ * A promise whose reactions run only when `runTurns` is called. The shell library uses it instead of the native
+ * Promise, so that a command computes within one simulation event and replays have no races.
  */
 export class OwnPromise<T = unknown> implements PromiseLike<T> {
   #state: 'pending' | 'kept' | 'broken' = 'pending';
@@ -66,8 +66,8 @@ export class OwnPromise<T = unknown> implements PromiseLike<T> {
   }
 
   /**
-   * Runs an asynchronous function, given as a generator that yields what it awaits. Where that is there already, the function
-   * goes on at once: commands await each word and line, and seldom anything that takes time.
+   * Runs an async function, given as a generator that yields what it awaits. An already settled value resumes it
+   * immediately, because commands await every word and line but rarely need to wait.
    */
   static run<T>(steps: Iterator<unknown, T, unknown>): OwnPromise<T> {
     const result = new OwnPromise<T>();
@@ -75,7 +75,7 @@ export class OwnPromise<T = unknown> implements PromiseLike<T> {
     return result;
   }
 
-  /** `failed`: what was awaited is broken, and `given` says why. */
+  /** Resumes the generator with `given`, or throws `given` into it if `failed` is true. */
   #goOn(steps: Iterator<unknown, T, unknown>, failed: boolean, given: unknown): void {
     depth++;
     try {

@@ -1,7 +1,7 @@
 let segmenter: Intl.Segmenter | undefined;
 
 function charactersOf(text: string): Intl.Segments {
-  // It takes a moment to load, and scripts never need it.
+  // Create the segmenter lazily: it is slow to load, and scripts never need it.
   segmenter ??= new Intl.Segmenter('en', { granularity: 'grapheme' });
   return segmenter.segment(text);
 }
@@ -13,12 +13,12 @@ interface State {
 
 const mostUndone = 200;
 
-/** A text and a cursor in it, with what was cut last and what can be undone. */
+/** The text being edited, with its cursor, the last cut text and the undo history. */
 export class Buffer {
   #text = '';
   #at = 0;
   #cut = '';
-  /** Cuts that follow one another are one. */
+  /** True directly after a cut. Consecutive cuts are joined into one. */
   #cutting = false;
   #before: State[] = [];
 
@@ -26,12 +26,12 @@ export class Buffer {
     return this.#text;
   }
 
-  /** Index of the cursor in the text. */
+  /** The cursor's index in the text. */
   get at(): number {
     return this.#at;
   }
 
-  /** Begins anew with a text, the cursor at its end. */
+  /** Replaces the text, clears the undo history and puts the cursor at the end. */
   reset(text = ''): void {
     this.#text = text;
     this.#at = text.length;
@@ -39,7 +39,7 @@ export class Buffer {
     this.#cutting = false;
   }
 
-  /** Another text in place of this one, as one step. */
+  /** Replaces the text as one undoable step. */
   set(text: string, at = text.length): void {
     this.#remember();
     this.#text = text;
@@ -52,7 +52,7 @@ export class Buffer {
     this.#at += text.length;
   }
 
-  /** Moves the cursor; false when it stands there already. */
+  /** Moves the cursor. Returns false if it is already there. */
   move(to: number): boolean {
     const target = Math.max(0, Math.min(this.#text.length, to));
     this.#cutting = false;
@@ -61,7 +61,7 @@ export class Buffer {
     return true;
   }
 
-  /** Takes away what is between the cursor and a place; `keep`: it can be put back elsewhere. */
+  /** Deletes the text between the cursor and the index `to`. With `keep`, the text is saved for pasting. */
   remove(to: number, keep = false): boolean {
     const [from, end] = [Math.min(to, this.#at), Math.max(to, this.#at)];
     if (from === end) return false;
@@ -77,12 +77,12 @@ export class Buffer {
     return true;
   }
 
-  /** Puts in what was cut last. */
+  /** Inserts the last cut text. */
   paste(): void {
     if (this.#cut !== '') this.insert(this.#cut);
   }
 
-  /** Swaps the characters around the cursor; at the end, the last two. */
+  /** Swaps the characters around the cursor, or the last two if the cursor is at the end. */
   swap(): boolean {
     const end = this.#at === this.#text.length ? this.#at : this.right;
     const [first, second] = [...charactersOf(this.#text.slice(0, end))].slice(-2).map(({ segment }) => segment);
@@ -92,7 +92,9 @@ export class Buffer {
     return true;
   }
 
-  /** Goes to the line above (-1) or below (1), to the same column if it is so long; false when there is none. */
+  /**
+   * Moves to the line above (-1) or below (1), keeping the column if possible. Returns false if there is no such line.
+   */
   vertical(by: -1 | 1): boolean {
     const column = this.#at - this.lineStart;
     const edge = by < 0 ? this.lineStart - 1 : this.lineEnd + 1;
@@ -111,29 +113,32 @@ export class Buffer {
     return true;
   }
 
-  /** Where the character before the cursor begins: letters with their marks and joined emoji are one. */
+  /**
+   * The start of the character before the cursor. A letter with its accents, or a joined emoji, counts as one
+   * character.
+   */
   get left(): number {
     const line = this.#text.slice(0, this.#at);
-    // No character is longer than this, and long texts are not looked through for each key.
+    // No character is longer than 64 code units. The limit avoids scanning a long text on every key.
     const start = Math.max(0, line.length - 64);
     const last = [...charactersOf(line.slice(start))].at(-1);
     return last ? start + last.index : 0;
   }
 
-  /** Where the character under the cursor ends. */
+  /** The end of the character under the cursor. */
   get right(): number {
     const [first] = charactersOf(this.#text.slice(this.#at, this.#at + 64));
     return this.#at + (first?.segment.length ?? 0);
   }
 
-  /** Start of the word before the cursor; `blank`: words end at blanks only. */
+  /** Returns the start of the word before the cursor. With `blank`, only white space separates words. */
   wordLeft(blank = false): number {
     const before = this.#text.slice(0, this.#at);
     const word = blank ? /\S+\s*$/ : /[\p{L}\p{N}_]+[^\p{L}\p{N}_]*$/u;
     return word.exec(before)?.index ?? 0;
   }
 
-  /** End of the word after the cursor. */
+  /** The end of the word after the cursor. */
   get wordRight(): number {
     return this.#at + (/^[^\p{L}\p{N}_]*[\p{L}\p{N}_]*/u.exec(this.#text.slice(this.#at))?.[0].length ?? 0);
   }

@@ -1,25 +1,25 @@
 import { widthOf } from '../../../formats/cells';
 
-/** What a word may become. */
+/** A possible completion of a word. */
 export interface Choice {
-  /** As it is put into the line. */
+  /** The text to insert into the line. */
   readonly text: string;
-  /** As it is listed, when that differs. */
+  /** The text to show in the list of completions, if it differs. */
   readonly label?: string;
   readonly description?: string;
-  /** More of the same word may follow: a folder's name, `--filter label=`. */
+  /** True if the word may continue, as after a folder name or `--filter label=`. */
   readonly open?: boolean;
 }
 
 export interface Choices {
-  /** Where the word begins in the text. */
+  /** The index at which the word being completed starts. */
   readonly from: number;
   readonly choices: readonly Choice[];
-  /** They are worth knowing, but none of them can stand here. */
+  /** True if the choices are only shown as a hint and can't be inserted here. */
   readonly onlyListed?: boolean;
 }
 
-/** What all choices begin with. */
+/** Returns the common prefix of all choices. */
 export function commonStart(choices: readonly Choice[]): string {
   let common = choices[0]?.text ?? '';
   for (const { text } of choices) while (!text.startsWith(common)) common = common.slice(0, -1);
@@ -28,14 +28,14 @@ export function commonStart(choices: readonly Choice[]): string {
 
 const labelOf = ({ label, text }: Choice): string => label ?? text;
 
-/** Up to this many are listed with their descriptions, a line each. */
+/** The maximum number of choices that are listed one per line with descriptions. */
 const mostDescribed = 16;
 
 function pad(text: string, width: number): string {
   return text + ' '.repeat(Math.max(0, width - widthOf(text)));
 }
 
-/** The lines that show choices on a screen of that size; what does not fit is counted. */
+/** Lays out completions as lines for a screen of the given size. A last line counts those that don't fit. */
 export function listed(choices: readonly Choice[], columns: number, rows: number): string[] {
   const widest = Math.max(...choices.map((choice) => widthOf(labelOf(choice))));
   const room = Math.max(3, rows - 2);
@@ -49,7 +49,7 @@ export function listed(choices: readonly Choice[], columns: number, rows: number
   } else {
     const across = Math.max(1, Math.floor((columns - 1) / (widest + 2)));
     const down = Math.ceil(choices.length / across);
-    // Sorted down the columns, as ls does it.
+    // Fill the columns from top to bottom, as `ls` does.
     lines = Array.from({ length: Math.min(down, room) }, (_, row) =>
       choices
         .filter((_choice, index) => index % down === row)

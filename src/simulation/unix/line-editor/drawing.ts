@@ -2,19 +2,25 @@ import { widthOf } from '../../../formats/cells';
 import type { Place } from './layout';
 import { placeAfter } from './layout';
 
-/** The screen that a command is written on. */
+/** The screen on which a command is edited. */
 export interface EditorScreen {
-  /** Shows text as it is: line ends are `\r\n`. */
+  /** Writes raw text, in which lines end with `\r\n`. */
   write(text: string): void;
   size(): { readonly columns: number; readonly rows: number };
-  /** Typed text is only echoed, as scripts and logs expect it from a container. Pastes come as keys, and lines have a limit. */
+  /**
+   * True if typed text is only echoed, as scripts and logs expect from a container. Pastes then arrive as keys, and
+   * line length is limited.
+   */
   readonly isPlain?: boolean;
 }
 
-/** The prompt of each further line of a command. */
+/** The prompt for a command's continuation lines. */
 const continued = '> ';
 
-/** A prompt and its text as the screen has them. A tab becomes blanks up to the next eighth column, which wrap as letters do. */
+/**
+ * Returns a prompt and its text as shown on screen. Tabs expand to spaces up to the next multiple of 8, which wrap like
+ * letters.
+ */
 const shown = (prompt: string, text: string): string =>
   (prompt + text.replaceAll('\n', `\n${continued}`)).replace(
     /(?<=^|[\t\n])([^\t\n]*)\t/g,
@@ -23,28 +29,34 @@ const shown = (prompt: string, text: string): string =>
 
 const fillsRow = ({ row, column }: Place): boolean => column === 0 && row > 0;
 
-/** A prompt and a text behind it on the screen, over as many rows as they take. */
+/** Draws a prompt and the text after it, over as many screen rows as needed. */
 export class Drawing {
   prompt = '';
-  /** The prompt and the text before the cursor, as they were written last. */
+  /** The prompt and the text before the cursor, as last drawn. */
   #before = { prompt: '', text: '' };
-  /** That text ends with an echo. A terminal keeps the cursor in the last cell of a full row until more comes. */
+  /**
+   * True if the last output was a plain echo. After a full row, a terminal keeps the cursor in the last cell until more
+   * text arrives.
+   */
   #isEchoed = false;
 
   constructor(private readonly screen: EditorScreen) {}
 
-  /** The cursor stands behind a prompt that began its line; without one, at the start of a free line. */
+  /**
+   * Resets the state: the cursor is after `prompt` on a new line, or at the start of an empty line if there is no
+   * prompt.
+   */
   restart(prompt = ''): void {
     this.#before = { prompt, text: '' };
     this.#isEchoed = true;
   }
 
-  /** Where a text ends on the screen. */
+  /** Returns the screen position at which a text ends. */
   #endOf(text: string, prompt = this.prompt): Place {
     return placeAfter({ row: 0, column: 0 }, shown(prompt, text), this.screen.size().columns);
   }
 
-  /** A text that was put in at the end, if it needs no more than itself. */
+  /** Shows text that was appended at the end, by echoing it if possible and redrawing otherwise. */
   appended(text: string, piece: string): void {
     const isEcho = this.screen.isPlain
       ? !piece.includes('\n')
@@ -59,19 +71,19 @@ export class Drawing {
     this.screen.write(written);
   }
 
-  /** The end of the text was taken away, up to the cursor. */
+  /** Updates the screen after the end of the text was deleted. */
   shortened(text: string): void {
     const [from, to] = [this.#endOf(this.#before.text), this.#endOf(text)];
     if (from.row === to.row && to.column > 0) this.#echo(`${'\b'.repeat(from.column - to.column)}\x1b[J`, text);
     else this.draw(text, text.length);
   }
 
-  /** Writes prompt and text again, and puts the cursor where it belongs. */
+  /** Redraws the prompt and the text, and positions the cursor. */
   draw(text: string, at: number): void {
     const all = shown(this.prompt, text);
     const end = this.#endOf(text);
     const cursor = this.#endOf(text.slice(0, at));
-    // After a change of the screen's size, the old text wraps elsewhere.
+    // Recompute the old position, because the old text wraps differently after a resize.
     const old = this.#endOf(this.#before.text, this.#before.prompt);
     const row = old.row - Number(this.#isEchoed && fillsRow(old));
     const up = row > 0 ? `\x1b[${row}A` : '';
@@ -83,17 +95,17 @@ export class Drawing {
     this.screen.write(`${up}\r\x1b[J${all.replaceAll('\n', '\r\n')}${wrap}${back}\r${right}`);
   }
 
-  /** Shows lines below the text, and the text once more below them. */
+  /** Prints lines below the text, then redraws the text below them. */
   below(lines: readonly string[], text: string, at: number): void {
     this.leave(text, at);
     this.screen.write(`${lines.join('\r\n')}\r\n`);
     this.draw(text, at);
   }
 
-  /** Leaves the text on the screen, and writes a mark behind it or goes to a new line. */
+  /** Ends the editing of a text on screen, by writing `mark` after it or moving to a new line. */
   leave(text: string, at: number, mark = '\r\n'): void {
     if (at !== text.length) this.draw(text, text.length);
-    // Behind a full last row the cursor is on a new line already.
+    // If the last row is full, the cursor is already on a new line.
     if (mark !== '\r\n' || this.#isEchoed || !fillsRow(this.#endOf(text))) this.screen.write(mark);
     this.restart();
   }

@@ -9,55 +9,52 @@ import type { History } from './history';
 import type { Key } from './keys';
 import { nextKey } from './keys';
 
-/** The answer at a prompt: a line with its end, the end of the input, or Ctrl-C. */
+/** The result of a prompt: a line including its newline, the end of input, or Ctrl-C. */
 export type Typed = { readonly line: string } | 'end' | 'interrupted';
 
 /** Reads commands at a terminal. */
 export interface CommandReader {
-  /** Shows the prompt and waits for a command: a line, or several when the first is not whole. */
+  /** Shows the prompt and waits for a command, which spans several lines if the first is incomplete. */
   line(prompt: string, isContinued?: boolean): Run<Typed>;
-  /** Its prompts begin on a line of their own, whatever was written before. */
+  /** True if prompts always start on a new line, whatever was printed before. */
   readonly ownLine?: boolean;
   readonly history?: History;
 }
 
-/** What the editor works on and asks. */
+/** The line editor's input, history and callbacks. */
 export interface EditorOptions extends EditorScreen {
   readonly source: Source;
   readonly history: History;
-  /** More lines must follow: an open quote, a loop without its end, a backslash. */
+  /** Returns true if more lines must follow, as after an open quote, an unfinished loop or a backslash. */
   incomplete?(text: string): boolean;
-  /** Whether Ctrl-D in an empty last line ends this text, as it does with a here-document. */
+  /** Returns true if Ctrl-D on an empty last line ends this text, as it does for a here-document. */
   endsByKey?(text: string): boolean;
-  /** Gives the choices for the word before the cursor. Without this, Tab is a character like others. */
+  /** Returns the completions for the word before the cursor. Without this callback, Tab inserts a tab. */
   complete?(text: string, at: number): Run<Choices | undefined>;
-  /** Keys are given as they are typed, or by lines again. */
+  /** Switches between raw mode, where keys arrive as typed, and line mode. */
   raw(on: boolean): void;
-  /** Whether the cursor is at the start of a line. */
+  /** Returns true if the cursor is at the start of a line. */
   atLineStart?(): boolean;
-  /** What else a terminal is told: around the prompt, and of the command that will run. */
+  /** Extra sequences to send to the terminal before and after the prompt, and before a command runs. */
   readonly marks?: { before(): string; after(): string; run(command: string): string };
 }
 
-/** Characters of a line in a container. */
+/** The maximum length of a command line in a container, in characters. */
 const longest = 4_096;
 
-/**
- * Reads commands at a terminal as people know it from bash: history, search, words, what was cut, and several lines that
- * are edited as one text.
- */
+/** A line editor like bash's, with history, search, word movement, cut and paste, and multi-line editing. */
 export class Editor {
   readonly #buffer = new Buffer();
   readonly #options: EditorOptions;
   readonly #drawing: Drawing;
-  /** What arrow keys lead through; what was changed there stays until the command is run. */
+  /** The history entries that the arrow keys step through. Edits to them last until a command is run. */
   #lines: string[] = [];
   #turn = 0;
-  /** Words that `Alt-.` takes one after the other. */
+  /** The history index and line position of the word that `Alt-.` inserted last. */
   #lastWord: { readonly turn: number; readonly start: number } | undefined;
-  /** What was listed last: a second Tab does not list it again. */
+  /** Identifies the last listing of completions, so that a second Tab doesn't repeat it. */
   #listed = '';
-  /** It stands at a prompt. */
+  /** True while the editor waits at a prompt. */
   reading = false;
 
   constructor(options: EditorOptions) {
@@ -65,17 +62,20 @@ export class Editor {
     this.#drawing = new Drawing(options);
   }
 
-  /** The screen has another size. */
+  /** Redraws the line after the screen was resized. */
   resized(): void {
     if (this.reading) this.#draw();
   }
 
-  /** Waits for a text behind a prompt, which the caller may have shown. After Ctrl-C and Ctrl-D, the caller ends the line. */
+  /**
+   * Reads a command at a prompt, which the caller has already printed if `isShown`. After Ctrl-C or Ctrl-D, the caller
+   * prints the newline.
+   */
   *line(prompt: string, isShown = false): Run<Typed> {
     const { history, isPlain, marks, source, write } = this.#options;
     this.#options.raw(true);
     this.reading = true;
-    // Only its last line is drawn again.
+    // Only the prompt's last line is ever redrawn.
     const last = prompt.lastIndexOf('\n') + 1;
     this.#drawing.prompt = prompt.slice(last);
     this.#drawing.restart(this.#drawing.prompt);
@@ -148,7 +148,7 @@ export class Editor {
   #edit(press: string): void {
     const buffer = this.#buffer;
     const { lineEnd, at, text } = buffer;
-    // What gives false could not be done.
+    // An action returns false if it wasn't possible.
     const deeds: Readonly<Record<string, () => unknown>> = {
       left: () => buffer.move(buffer.left),
       right: () => buffer.move(buffer.right),
@@ -193,7 +193,7 @@ export class Editor {
     else this.#draw();
   }
 
-  /** The last word of the last command; again: of the one before. */
+  /** Inserts the last word of the previous command. Each repeat goes one command further back. */
   #takeLastWord(): boolean {
     const turn = (this.#lastWord?.turn ?? this.#lines.length - 1) - 1;
     const word = /\S+$/.exec(this.#lines[turn]?.trimEnd() ?? '')?.[0];
@@ -214,7 +214,9 @@ export class Editor {
     return true;
   }
 
-  /** Ctrl-R: looks for a command of before that has what is typed in it. Other keys go on with what was found. */
+  /**
+   * Handles Ctrl-R: searches the history for the typed text. Any other key ends the search and applies to the match.
+   */
   *#search(): Run<Typed | undefined> {
     const { history, source, write } = this.#options;
     const { text, at } = this.#buffer;
@@ -254,7 +256,7 @@ export class Editor {
     }
   }
 
-  /** Tab: fills in what is certain, and lists the choices when nothing is. */
+  /** Handles Tab: completes as far as the choices agree, or lists them if nothing can be added. */
   *#completed(): Run<void> {
     const { text, at } = this.#buffer;
     const result = yield* this.#options.complete!(text, at);
@@ -265,7 +267,7 @@ export class Editor {
     }
     const word = text.slice(result.from, at);
     const common = commonStart(result.choices);
-    // A choice may write the word otherwise, with quotes for one.
+    // A choice may spell the typed word differently, for example with quotes.
     const better =
       others.length === 0 ? only.text + (only.open ? '' : ' ') : common.length > word.length ? common : word;
     if (better !== word && !result.onlyListed) {
@@ -282,7 +284,7 @@ export class Editor {
   }
 }
 
-/** Pasted text without what would steer the terminal, and without the end of its last line. */
+/** Removes control characters and trailing newlines from pasted text. */
 function clean(text: string): string {
   return text
     .replace(/\r\n?/g, '\n')

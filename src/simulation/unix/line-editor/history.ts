@@ -1,4 +1,4 @@
-/** Commands of before, oldest first, and where they are kept. */
+/** Persistent storage for the command history, oldest entry first. */
 export interface HistoryStore {
   load(): readonly string[];
   save(entries: readonly string[]): void;
@@ -6,7 +6,7 @@ export interface HistoryStore {
 
 const most = 1_000;
 
-/** What was typed, over sessions. */
+/** The command history, kept across sessions. */
 export class History {
   #entries: string[];
 
@@ -18,7 +18,7 @@ export class History {
     return this.#entries;
   }
 
-  /** Keeps each command, unless it begins with a blank or repeats the last one. */
+  /** Adds each command, unless it starts with white space or repeats the previous one. */
   add(...commands: readonly string[]): void {
     const all = [...this.#entries];
     for (const text of commands.map((command) => command.trimEnd()))
@@ -33,7 +33,7 @@ export class History {
     this.store?.save([]);
   }
 
-  /** The newest entry before `index` that has the text in it. */
+  /** Returns the index of the newest entry before the index `before` that contains the text. */
   search(text: string, before = this.#entries.length): number | undefined {
     for (let index = Math.min(before, this.#entries.length) - 1; index >= 0; index--)
       if (this.#entries[index]!.includes(text)) return index;

@@ -1,10 +1,10 @@
 import type { Source } from '../pipe';
 import type { Run } from '../run-command';
 
-/** A key or a paste: `text` to put in, or the name of what to do. */
+/** One unit of terminal input: typed text, pasted text, or the name of an editing action. */
 export type Key = { readonly text: string } | { readonly pasted: string } | { readonly press: string };
 
-/** Names of keys by what terminals send for them. Several names of one deed are one name. */
+/** The editing action for each sequence that terminals send. Several sequences can map to one action. */
 const sequences: Readonly<Record<string, string>> = {
   '\n': 'enter',
   '\t': 'tab',
@@ -88,7 +88,7 @@ function* pasted(source: Source): Run<string> {
   return text.slice(0, -pasteEnds.length);
 }
 
-/** Waits for the next key; undefined at the end of the input. */
+/** Waits for the next key. Returns undefined at the end of input. */
 export function* nextKey(source: Source): Run<Key | undefined> {
   const first = yield* character(source);
   if (first === undefined) return undefined;
@@ -102,7 +102,7 @@ export function* nextKey(source: Source): Run<Key | undefined> {
       sequence += next;
       if (/[@-~]/.test(next)) break;
     }
-    // Terminals have two ways to say where a cursor key leads.
+    // Terminals send cursor keys as either `ESC O` or `ESC [` sequences.
     sequence = sequence.replace('\x1bO', '\x1b[');
   }
   if (sequence === pasteBegins) return { pasted: yield* pasted(source) };

@@ -1,12 +1,12 @@
 import { cellsOf, escapeSequences } from '../../../formats/cells';
 
-/** A place on the screen, from the start of the prompt. */
+/** A screen position, relative to the start of the prompt. */
 export interface Place {
   readonly row: number;
   readonly column: number;
 }
 
-/** Where the cursor stands after writing text from a place on, on a screen that is so wide. */
+/** Returns the cursor position after writing text at `from`, on a screen that is `columns` wide. */
 export function placeAfter(from: Place, text: string, columns: number): Place {
   let { row, column } = from;
   for (const character of text.replace(escapeSequences, '')) {
@@ -16,7 +16,7 @@ export function placeAfter(from: Place, text: string, columns: number): Place {
       continue;
     }
     const cells = cellsOf(character);
-    // A wide character does not fit into the last cell.
+    // A wide character that doesn't fit in the last cell wraps to the next row.
     if (column + cells > columns) {
       row++;
       column = 0;

@@ -1,4 +1,4 @@
-// Line editing for the programs of a terminal: a container's shell, and the prompts of clients.
+// Creates a line editor on a terminal, for a container's shell or a client program's prompt.
 import { hasKeyboard, moreInput } from '../input';
 import { Source } from '../pipe';
 import type { Process } from '../process';
@@ -33,8 +33,8 @@ function clientOf(process: Process, terminal: Terminal) {
 }
 
 /**
- * The next lines behind the prompt that a client has shown; empty at the end of the input. At a terminal the line has an editor
- * and a history, and Ctrl-C gives `\x03`.
+ * Reads the next lines at a prompt that a client program has printed. Returns an empty string at the end of input. On a
+ * terminal it offers editing and history, and Ctrl-C returns `\x03`.
  */
 export function* readAtPrompt(process: Process, prompt: string): Run<string> {
   const { stdin, terminal } = process;
@@ -45,7 +45,7 @@ export function* readAtPrompt(process: Process, prompt: string): Run<string> {
   }
   const { source, history, editor } = clientOf(process, terminal);
   const ahead = source.peek();
-  // The terminal has shown the lines that were typed ahead.
+  // Complete lines that were typed ahead skip the editor, because the terminal has already echoed them.
   const isWhole = source.ended || (ahead.endsWith('\n') && !ahead.includes('\x1b'));
   const typed = isWhole ? { line: source.take() } : yield* editor.line(prompt, true);
   if (typeof typed === 'string') return typed === 'end' ? '' : '\x03';

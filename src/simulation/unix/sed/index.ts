@@ -15,12 +15,12 @@ import { Pace } from '../shell/pace';
 import type { Address, Command } from './script';
 import { parseSed, replacementText, SedError } from './script';
 
-/** Lines as they come, with a look at whether there is another one. */
+/** Reads lines as they arrive, and can check whether another line follows. */
 class Lines {
   #text = '';
-  /** Whether the last line that was taken had an end. */
+  /** True if the last line read had a terminator. */
   ended = true;
-  /** Characters of the lines so far. */
+  /** The number of characters read so far. */
   taken = 0;
 
   constructor(
@@ -28,7 +28,7 @@ class Lines {
     private readonly end: string,
   ) {}
 
-  /** Waits until there is a whole line or nothing more; true when there is something. */
+  /** Waits for a complete line or the end of input. Returns true if there is text to read. */
   *more(): Run<boolean> {
     for (;;) {
       const [input] = this.inputs;
@@ -39,13 +39,13 @@ class Lines {
       if (!ended) yield moreInput(input);
       else {
         this.inputs.shift();
-        // A last line without its end is a line of its own.
+        // A file's unterminated last line isn't joined with the next file.
         if (this.#text !== '' && this.inputs.length > 0) this.#text += this.end;
       }
     }
   }
 
-  /** Leaves the lines that weren't read to the next reader of an input. */
+  /** Puts the unread lines back for the input's next reader. */
   giveBack(input: Source): void {
     if (this.inputs[0] === input) input.putBack(this.#text);
   }
@@ -67,18 +67,18 @@ interface Options {
   write(text: string): void;
 }
 
-/** Runs a script on some lines. */
+/** Runs a sed script on a stream of lines. */
 class Editor {
   #pattern = '';
   #hold = '';
   #line = 0;
   #replaced = false;
   #last: Expression | undefined;
-  /** What was written last has no end. */
+  /** True if the last output had no line terminator. */
   #open = false;
-  /** Text that comes behind the line. */
+  /** The text queued for output after the current line. */
   #behind: string | undefined;
-  /** Ranges that have begun, and the line where they end, if it is known. */
+  /** The active ranges, each with its last line number, or 0 if that isn't known. */
   readonly #ranges = new Map<Command, number>();
   readonly #begun = new Set<Command>();
   readonly #written = new Set<string>();
@@ -94,7 +94,7 @@ class Editor {
     this.#pace = new Pace(process.turn && (() => process.turn!()));
   }
 
-  /** Exit code of `q`, or 0 at the end. */
+  /** Runs the script. Returns the exit code of `q`, or 0 at the end of input. */
   *run(): Run {
     let keeps = false;
     for (;;) {
@@ -103,7 +103,7 @@ class Editor {
       keeps = false;
       const outcome = yield* this.#cycle();
       if (outcome === 'again') {
-        // `D` goes on with what is left of the pattern.
+        // `D` restarts the cycle with the rest of the pattern space.
         keeps = true;
         continue;
       }
@@ -126,7 +126,7 @@ class Editor {
     return true;
   }
 
-  /** The last line may have no end: it gets one when something follows. */
+  /** Writes text, first terminating the previous line if it had no terminator. */
   #write(text: string): void {
     this.options.write((this.#open ? this.options.end : '') + text);
     this.#open = false;
@@ -142,7 +142,7 @@ class Editor {
     this.#behind = undefined;
   }
 
-  /** An expression, or the last one that was used where it is empty. */
+  /** Returns the expression, or the last one used if it is empty. */
   #used(expression: Expression | undefined): Expression {
     this.#last = expression ?? this.#last;
     if (!this.#last) throw new SedError('no previous regular expression');
@@ -173,7 +173,7 @@ class Editor {
     const end = this.#ranges.get(command);
     if (end === undefined) {
       const atOnce = from.type === 'line' && from.number === 0;
-      // A range from a line that another command kept away begins later.
+      // If another command skipped a range's first line, the range starts at a later line.
       const late =
         from.type === 'line' &&
         this.#line > from.number &&
@@ -201,7 +201,7 @@ class Editor {
     return true;
   }
 
-  /** One line through all commands; a number ends sed, less than 0 without a last print. */
+  /** Runs all commands on one line. A numeric result quits sed, and a negative one quits without the final print. */
   *#cycle(): Run<'deleted' | 'again' | undefined | number> {
     const { process, commands } = this;
     for (let at = 0, turns = 0; at < commands.length; at++) {
@@ -259,7 +259,7 @@ class Editor {
           yield* this.#next();
           break;
         case 'N': {
-          // Without another line, GNU's prints what there is.
+          // If there is no next line, GNU sed prints the pattern space and quits.
           if (!(yield* this.lines.more())) return 0;
           const before = this.#pattern;
           this.#flush();
@@ -300,7 +300,7 @@ class Editor {
           this.#write(command.text);
           break;
         case 'c':
-          // The text replaces a whole range, so it is written once.
+          // The text replaces the whole range, so it is written only once.
           if (!command.to || command.not || !this.#ranges.has(command)) this.#write(command.text);
           return 'deleted';
         case 'r': {
@@ -327,7 +327,7 @@ class Editor {
           if (command.text === '') return undefined;
           at = commands.findIndex(({ name, text }) => name === ':' && text === command.text);
           checkLimit(this.#pattern.length - 2 * this.lines.taken, 1e6, 'characters that a loop adds to its input');
-          // A loop without an end must not hold time still.
+          // Yield regularly, so that an endless loop doesn't freeze simulated time.
           if (++turns % 1_000 === 0) yield this.#pace.turn(process.sim);
         }
       }
@@ -340,7 +340,7 @@ class Editor {
     const used = this.#used(expression);
     let [result, from, count, behind] = ['', 0, 0, -1];
     for (const match of used.all(this.#pattern)) {
-      // Nothing fits right behind what fitted.
+      // Skip an empty match directly after the previous match.
       if (match.start === match.end && match.start === behind) continue;
       behind = match.end;
       if (++count < which) continue;
@@ -364,7 +364,7 @@ class Editor {
     return text;
   }
 
-  /** Follows the flags of an `s` that has replaced something. */
+  /** Applies the `e`, `p` and `w` flags after a successful substitution. */
   *#substituted({ replacement }: Command): Run<void> {
     const { runs, prints, file } = replacement!;
     if (runs) this.#pattern = (yield* this.#output(this.#pattern)).replace(/\n$/, '');
@@ -385,7 +385,7 @@ class Editor {
   }
 }
 
-/** `sed [-nErsz] [-i[SUFFIX]] [-e SCRIPT | -f FILE | SCRIPT] [FILE...]` of GNU. */
+/** Runs GNU sed: `sed [-nErsz] [-i[SUFFIX]] [-e SCRIPT | -f FILE | SCRIPT] [FILE...]`. */
 export const sed: Program = function* (process) {
   const words = process.argv.slice(1);
   const scripts: string[] = [];
@@ -454,7 +454,7 @@ export const sed: Program = function* (process) {
   quiet ||= scripts[0]!.startsWith('#n');
   let commands: Command[];
   try {
-    // `a text` may go on in the next `-e`.
+    // Join the scripts, because the text of an `a` command may continue in the next `-e`.
     commands = parseSed(scripts.join('\n'), extended, '-e expression #1', isGnu(process));
     const label = commands.find(
       ({ name, text }) =>
@@ -508,7 +508,7 @@ export const sed: Program = function* (process) {
       write: suffix === undefined ? process.stdout : write,
     }).run();
     if (suffix !== undefined) {
-      // It writes a new file, and gives that the name of the old one.
+      // `sed -i` renames a new file over the old one, which fails on a mount point.
       if (process.fs.isMountPoint?.(path)) {
         const folder = path.slice(0, path.lastIndexOf('/'));
         complain(
@@ -523,7 +523,7 @@ export const sed: Program = function* (process) {
           before,
           path,
         );
-      // The new file takes the place of a link, too.
+      // The new file also replaces a symbolic link.
       const isLink = process.fs.readLink(path) !== undefined && !process.argv.includes('--follow-symlinks');
       rewrite(process.fs, path, text, isLink);
     }

@@ -1,12 +1,12 @@
 import { contentOf } from '../../../formats/octets';
 import { Expression, ExpressionError, endOfList, fromBasic, hasPerlGroup, withoutPerl } from '../library/expression';
 
-/** A condition that a line must meet for a command to look at it. */
+/** A sed address: the condition that selects the lines for a command. */
 export type Address =
   | { readonly type: 'line'; readonly number: number }
   | { readonly type: 'step'; readonly first: number; readonly step: number }
   | { readonly type: 'last' }
-  /** Without an expression it is the last one that was used. */
+  /** A regex address. Without an expression, the last one used applies. */
   | { readonly type: 'fits'; readonly expression: Expression | undefined }
   | { readonly type: 'more'; readonly count: number }
   | { readonly type: 'multiple'; readonly of: number };
@@ -17,9 +17,9 @@ export interface Replacement {
   readonly all: boolean;
   readonly which: number;
   readonly prints: boolean;
-  /** The result is a command, whose output takes its place. */
+  /** True if the result is run as a command and replaced by its output (the `e` flag). */
   readonly runs: boolean;
-  /** `^` and `$` are to fit at each line of the pattern. */
+  /** True if `^` and `$` must match at each line of the pattern space (the `M` flag). */
   readonly byLines: boolean;
   readonly file: string | undefined;
 }
@@ -29,24 +29,24 @@ export interface Command {
   readonly from: Address | undefined;
   readonly to: Address | undefined;
   readonly not: boolean;
-  /** Text of `a`, `i` and `c`, a label, or a file. */
+  /** The text of `a`, `i` or `c`, a label, or a file name. */
   readonly text: string;
   readonly replacement?: Replacement;
-  /** For `y`: characters, and those that replace them. */
+  /** The character mapping of the `y` command. */
   readonly characters?: ReadonlyMap<string, string>;
-  /** For `{`: the place of its end. */
+  /** For a `{` command, the index of the first command after the block. */
   end?: number;
 }
 
-/** A script that can't be read: where, and why. */
+/** An error in a sed script, with its position and reason. */
 export class SedError extends Error {}
 
 const controls: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\x07', f: '\f', v: '\v' };
 
-/** A row of GNU's escapes for bytes (`\x41`, `\o101`, `\d065`), or any other escape. */
+/** Matches a run of GNU byte escapes (`\x41`, `\o101`, `\d065`), or any other single escape. */
 const byteEscapes = /((?:\\(?:x[\da-fA-F]{1,2}|o[0-7]{1,3}|d\d{1,3}))+)|\\[\s\S]/g;
 
-/** The text of such a row. Bytes that form a character of UTF-8 become that character. */
+/** Decodes a run of byte escapes. Bytes that form a UTF-8 character become that character. */
 const textOfBytes = (row: string): string =>
   contentOf(
     Uint8Array.from(row.slice(1).split('\\'), (one) =>
@@ -54,11 +54,11 @@ const textOfBytes = (row: string): string =>
     ),
   );
 
-/** Keeps signs of ASCII, such as `&`, from meaning more than themselves in a replacement. */
+/** Escapes ASCII characters such as `&`, so that they are literal in a replacement. */
 const asEscapes = (text: string): string =>
   text.replace(/[^\x80-\uffff]/g, (one) => `\\x${one.charCodeAt(0).toString(16).padStart(2, '0')}`);
 
-/** Reads a script of sed. */
+/** Parses a sed script. */
 class Reader {
   #at = 0;
   readonly #commands: Command[] = [];
@@ -68,7 +68,7 @@ class Reader {
     private readonly text: string,
     private readonly extended: boolean,
     private readonly title: string,
-    /** Alpine's C library knows `\d`, and GNU's doesn't. */
+    /** Alpine's C library supports `\d`, but GNU's doesn't. */
     private readonly isGnu: boolean,
   ) {}
 
@@ -125,7 +125,7 @@ class Reader {
       const label = /^[^\s;}]*/.exec(this.text.slice(this.#at))![0];
       this.#at += label.length;
       put({ text: label });
-      // A blank ends a label, too, and the next command may follow it.
+      // A space also ends a label, and the next command may follow it directly.
       return;
     } else if (/[erRwW]/.test(name)) put({ text: this.#line().trim() });
     else if (name === 's') put({ replacement: this.#replacement() });
@@ -152,13 +152,15 @@ class Reader {
     return line;
   }
 
-  /** The text that `a`, `i` and `c` add: the rest of the line, or the lines behind a backslash, which keep their spaces. */
+  /**
+   * Parses the text of `a`, `i` or `c`: the rest of the line, or the lines after a backslash, which keep their spaces.
+   */
   #added(): string {
     const begin = /^[ \t]*(?:\\(?:[ \t]*\n)?)?/.exec(this.text.slice(this.#at))![0];
     const isLast = this.#at + begin.length >= this.text.length;
     if (isLast && !begin.endsWith('\\')) this.#fail("expected \\ after `a', `c' or `i'");
     this.#at += begin.length;
-    // `$a\` adds nothing but the end of an open line.
+    // `$a\` only adds a missing newline at the end.
     if (isLast) return '';
     let text = '';
     for (; this.#at < this.text.length && this.text[this.#at] !== '\n'; this.#at++) {
@@ -170,7 +172,7 @@ class Reader {
     return `${plain.replace(/\\(.?)/gs, (_, next: string) => controls[next] ?? next)}\n`;
   }
 
-  /** Replaces the escapes for bytes, which only GNU's sed reads. */
+  /** Decodes byte escapes, which only GNU sed supports. */
   #withBytes(text: string, written = (bytes: string) => bytes): string {
     return this.isGnu
       ? text.replace(byteEscapes, (all, row?: string) => (row ? written(textOfBytes(row)) : all))
@@ -204,14 +206,14 @@ class Reader {
 
   #expression(source: string, ignoreCase: boolean): Expression | undefined {
     if (source === '') return undefined;
-    // A sign has its usual meaning here: `\x2e` fits any character.
+    // A decoded character keeps its regex meaning: `\x2e` matches any character.
     const plain = this.#withBytes(source);
     const extended = this.extended ? plain : fromBasic(plain);
     if (this.isGnu && hasPerlGroup(extended)) throw new ExpressionError();
     return Expression.of(this.isGnu ? withoutPerl(extended) : extended, { ignoreCase });
   }
 
-  /** Text up to a sign that has no backslash before it; undefined when it doesn't come in this line. */
+  /** Reads up to an unescaped delimiter. Returns undefined if the line ends first. */
   #until(end: string, isExpression: boolean): string | undefined {
     let text = '';
     for (; this.#at < this.text.length; this.#at++) {
@@ -219,15 +221,15 @@ class Reader {
       if (letter === '\n') return undefined;
       if (letter === '\\') {
         const next = this.text[++this.#at] ?? '';
-        // GNU's sed takes the backslash away, whatever the sign then means in the expression.
+        // GNU sed drops the backslash before a delimiter, even if that character is then special in the expression.
         if (next === end) text += !isExpression && end === '&' ? '\\&' : end;
         else text += isExpression && next === 'n' ? '\n' : `\\${next}`;
         continue;
       }
       const last = isExpression && letter === '[' ? endOfList(this.text, this.#at, false) : -1;
       if (last >= 0) {
-        // A backslash stands for itself in a list, unless it makes a sign such as a tab.
-        // A range up to the last byte has all characters beyond ASCII.
+        // In a bracket expression, a backslash is literal unless it forms a control character such as `\t`. A range up
+        // to `\xff` includes all non-ASCII characters.
         text += this.#withBytes(this.text.slice(this.#at, last + 1))
           .replace(/(?:\udc80|([^\x80-\uffff]))-\udcff/g, (_, first = '\x80') => `${first}-\uffff\u{10000}-\u{10ffff}`)
           .replace(/\\([\s\S])/g, (whole, next: string) => controls[next] ?? whole);
@@ -289,12 +291,14 @@ class Reader {
   }
 }
 
-/** Reads a script. Throws `SedError`. */
+/** Parses a sed script. Throws `SedError`. */
 export function parseSed(text: string, extended: boolean, title: string, isGnu: boolean): Command[] {
   return new Reader(text, extended, title, isGnu).whole();
 }
 
-/** The text that replaces a place that fits: groups, `&`, and letters changed by `\U`, `\L`, `\u`, `\l` up to `\E`. */
+/**
+ * Builds the replacement for a match, expanding groups, `&` and the case conversions `\U`, `\L`, `\u`, `\l` and `\E`.
+ */
 export function replacementText(template: string, groups: readonly (string | undefined)[]): string {
   let result = '';
   let all: 'U' | 'L' | '' = '';

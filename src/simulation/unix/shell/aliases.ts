@@ -3,16 +3,19 @@ import type { Shell } from './shell';
 import type { SimpleCommandNode, StatementNode } from './syntax';
 import { parseShell } from './syntax';
 
-/** The alias that a command begins with; undefined when it is none, is quoted, or is at work already. */
+/**
+ * Returns the alias that a command starts with. Returns undefined if the name isn't an alias, is quoted, or is already
+ * being expanded.
+ */
 function aliasOf({ name }: SimpleCommandNode, shell: Shell): string | undefined {
-  // In scripts, bash passes them over.
+  // By default, bash doesn't expand aliases in scripts.
   if (shell.isBash && !shell.first.interactive && !shell.shopts.has('expand_aliases')) return undefined;
   const [part, ...others] = name?.parts ?? [];
   if (part?.type !== 'Literal' || others.length > 0) return undefined;
   return shell.aliases.has(part.value) && !shell.expanding.has(part.value) ? part.value : undefined;
 }
 
-/** The statements of an alias's text, the last command with the words that followed the alias. */
+/** Returns an alias's statements, with the arguments that followed the alias added to the last command. */
 function withWords(statements: readonly StatementNode[], command: SimpleCommandNode): StatementNode[] {
   const last = statements.at(-1);
   const pipeline = last?.pipelines.at(-1);
@@ -29,7 +32,9 @@ function withWords(statements: readonly StatementNode[], command: SimpleCommandN
   return [...statements.slice(0, -1), { ...last, pipelines }];
 }
 
-/** What to run in place of a command that begins with an alias: its text is script, with all that script may have. */
+/**
+ * Returns the code to run instead of a command that starts with an alias. The alias's text may use any shell syntax.
+ */
 export function aliased(command: SimpleCommandNode, shell: Shell): (() => Run) | undefined {
   const name = aliasOf(command, shell);
   if (name === undefined) return undefined;

@@ -8,10 +8,10 @@ import type { CommandNode, StatementNode } from './syntax';
 import { parseShell } from './syntax';
 import { hear, leaves } from './traps';
 
-/** A job in the background that writes to a pipe or a substitution, whose reader waits for it. */
+/** A background job that writes to a pipe or a substitution, whose reader must wait for the job. */
 interface Writer {
   readonly output: Descriptor;
-  /** The job's last command: a program there takes the job's place. */
+  /** The job's last command. If that is a program, it replaces the job's process. */
   readonly last: CommandNode | undefined;
   readonly listeners: (() => void)[];
 }
@@ -21,14 +21,14 @@ const writerOf = new WeakMap<Signals, Writer>();
 
 const original = (one: Descriptor): Descriptor => (one.inherited ? original(one.inherited) : one);
 
-/** Does something once no job in the background writes to an open file. */
+/** Calls `act` once no background job writes to the descriptor any more. */
 export function afterWriters(output: Descriptor, act: () => void): void {
   const [writer] = writers.get(output) ?? [];
   if (writer) writer.listeners.push(() => afterWriters(output, act));
   else act();
 }
 
-/** Makes the reader of an open file wait. */
+/** Registers a writer on a descriptor, so that its reader waits until the writer is released. */
 export function hold(output: Descriptor, last?: CommandNode): Writer {
   const writer = { output: original(output), last, listeners: [] };
   writers.set(writer.output, (writers.get(writer.output) ?? new Set()).add(writer));
@@ -43,7 +43,10 @@ function release(writer: Writer): void {
   for (const listener of writer.listeners.splice(0)) listener();
 }
 
-/** A shell has other open files, by `exec` or for a program. A reader doesn't wait for a job that has closed its output for good. */
+/**
+ * Called when `exec` or a program's redirections change a shell's descriptors. Stops the reader from waiting for a job
+ * that has closed its output for good.
+ */
 export function noteFiles(shell: Shell, isExec: boolean): void {
   const writer = writerOf.get(shell.process.signals);
   if (!writer || shell.main !== shell || !(isExec || shell.leaf || shell.running === writer.last)) return;
@@ -55,17 +58,17 @@ function lastCommand(statement: StatementNode | undefined): CommandNode | undefi
   return command?.type === 'Subshell' ? lastCommand(command.body.at(-1)) : command;
 }
 
-/** Whether a statement writes its output to another place than the shell does. */
+/** Returns true if a statement redirects its stdout. */
 function leadsAway({ pipelines }: StatementNode): boolean {
   const { redirections = [] } = (pipelines.length === 1 && pipelines[0]!.commands.at(-1)) || {};
   return redirections.some(({ fd, operator }) => (fd ?? 1) === 1 && operator.includes('>'));
 }
 
-/** The name of a simple command, where it is a plain word. */
+/** Returns the name of a simple command, if it is a literal word. */
 export const nameOf = (command: CommandNode): string | undefined =>
   command.type === 'SimpleCommand' ? (command.name?.parts[0] as { value?: string } | undefined)?.value : undefined;
 
-/** Whether a command is a simple one that calls no function. */
+/** Returns true for a simple command that doesn't call a shell function. */
 export const isProgram = (command: CommandNode, { functions }: Shell): boolean =>
   command.type === 'SimpleCommand' && !functions.has(nameOf(command) ?? '');
 
@@ -81,7 +84,7 @@ export function background(statement: StatementNode, parent: Shell): void {
     function* (process) {
       writer = output && hold(output, lastCommand(statement));
       if (writer) writerOf.set(process.signals, writer);
-      // The shell goes on first.
+      // Let the parent shell continue first.
       yield* roomToFork(shell);
       const child = shell.child({ process: derive(process, { backgroundSince }), fds });
       if (typeof child === 'number') return child;
@@ -89,18 +92,19 @@ export function background(statement: StatementNode, parent: Shell): void {
       const [pipeline] = statement.pipelines;
       const parts = statement.pipelines.length === 1 ? pipeline!.commands : [];
       const arePrograms = parts.length > 0 && parts.every((one) => isProgram(one, shell));
-      // A program takes the job's place. A function or block keeps it, so a signal ends that and not only its command.
+      // A single program replaces the job's process. A function or block doesn't, so a signal ends all of it, not just
+      // its current command.
       child.leaf = arePrograms && parts.length === 1;
-      // The job itself doesn't fail: only commands within its functions and blocks do.
+      // The job itself doesn't trigger the ERR trap. Only commands in its functions and blocks do.
       if (arePrograms) child.traps.delete('ERR');
-      // The job of `( ... ) &` is that subshell itself, so that its traps get the job's signals.
+      // For `( ... ) &`, the job is the subshell itself, so its traps get the job's signals.
       const [only] = parts.length === 1 && !pipeline!.negated ? parts : [];
-      // Bash runs the last program of a subshell in its place, and `$!` of a pipeline is its last part.
+      // Bash replaces a subshell with its last program, and a pipeline's `$!` is its last command.
       const last = only?.type === 'Subshell' ? lastCommand(statement) : undefined;
       if (parts.length < 2) process.signals.leavesFront = () => !last || child.running !== last;
       if (only?.type !== 'Subshell') return yield* child.whole([{ ...statement, background: false }]);
       if (only.redirections.length === 0) return yield* child.whole(only.body);
-      // `exec` keeps the redirections for the traps, too.
+      // Apply the redirections with `exec`, so that they also hold for traps.
       const [opening] = parseShell('exec').statements;
       const commands = [{ ...opening!.pipelines[0]!.commands[0]!, redirections: only.redirections }];
       return yield* child.whole([{ ...opening!, pipelines: [{ ...opening!.pipelines[0]!, commands }] }, ...only.body]);

@@ -8,7 +8,7 @@ import type { FunctionDefinition } from './syntax';
 import { parseShell } from './syntax';
 import { legible } from './trace';
 
-/** Messages of this shell, which has BusyBox's words, and what bash says in their place. */
+/** Maps this shell's error messages, which follow BusyBox, to bash's wording. */
 const wordings: readonly (readonly [pattern: RegExp, text: string])[] = [
   [/^(.*): parameter not set or null$/s, '$1: parameter null or not set'],
   [/^(?!type: |hash: )([^/]*): not found$/, '$1: command not found'],
@@ -35,7 +35,7 @@ const wordings: readonly (readonly [pattern: RegExp, text: string])[] = [
   [/^(\[|test): (.*): unknown operand$/s, '$1: $2: unary operator expected'],
 ];
 
-/** The same of dash, which is `sh` on Debian and Ubuntu. */
+/** Maps the error messages to the wording of dash, which is `sh` on Debian and Ubuntu. */
 const ofDash: typeof wordings = [
   [/^can't open (.*): no such file$/s, 'cannot open $1: No such file'],
   [/^can't create (.*): nonexistent directory$/s, 'cannot create $1: Directory nonexistent'],
@@ -52,13 +52,13 @@ function reworded(message: string, words: typeof wordings): string {
   return found ? message.replace(found[0], found[1]) : message;
 }
 
-/** Whether a shell is dash. */
+/** Returns true if the shell imitates dash. */
 export const isDash = ({ isBash, process }: Shell): boolean => !isBash && isGnu(process);
 
-/** Whether a shell has bash's messages. A bash that stands in for a machine's `sh` has those of dash. */
+/** Returns true if the shell uses bash's messages. A bash that stands in for a machine's `sh` uses dash's. */
 export const hasBashWords = ({ isBash, shopts }: Shell): boolean => isBash && !shopts.has('dash_words');
 
-/** A message as the shell says it, with its name before it. */
+/** Formats an error message in the shell's dialect, prefixed with the shell's name. */
 export function wording(message: string, shell: Shell): string {
   const { name, line, process, frames } = shell;
   const { interactive } = shell.first;
@@ -68,28 +68,28 @@ export function wording(message: string, shell: Shell): string {
   if (option !== undefined) return `${name}: illegal option -- ${option}\n`;
   const lacking = /^no arg for -(.) option$/.exec(message)?.[1];
   if (lacking !== undefined) return `${name}: option requires an argument -- ${lacking}\n`;
-  // The file that the command stands in may be another than the script's own.
+  // The command may come from a file other than the main script.
   const place = interactive ? name.replace(/.*\//, '') : (frames.at(-1)?.source ?? name);
   const readable = message.replace(/(?<=^syntax error: unexpected ").*(?="$)/s, legible);
   return `${place}: ${shell.within}${interactive || line === 0 ? '' : `line ${line}: `}${reworded(readable, wordings)}\n`;
 }
 
-/** One function or file that runs: its name, where it was written, and the line that called it. */
+/** A call stack frame for a function or sourced file: its name, its source file, and the line that called it. */
 export interface Frame {
   readonly name: string;
   readonly source: string;
   readonly line: number;
 }
 
-/** The file of each function, and how many of its lines stand before the text that has the function. */
+/** The source file of each function, with the line offset of the text that defined it. */
 const sources = new WeakMap<FunctionDefinition, { readonly file: string; readonly linesBefore: number }>();
 const texts = new WeakMap<FunctionDefinition, string>();
 
-/** Whether the text that runs is that of `bash -c`. */
+/** Returns true if the running code is the argument of `bash -c`. */
 export const isLine = ({ frames, process }: Shell): boolean =>
   frames.length === 0 && process.argv.some((word) => /^-[a-z]*c$/.test(word));
 
-/** Remembers in which file a function was defined, and how. */
+/** Records a function's source file and source text. */
 export function defined(definition: FunctionDefinition, shell: Shell): void {
   if (!shell.isBash) return;
   const file = shell.frames.at(-1)?.source ?? (isLine(shell) ? 'environment' : 'main');
@@ -97,16 +97,16 @@ export function defined(definition: FunctionDefinition, shell: Shell): void {
   if (shell.source !== undefined) texts.set(definition, shell.source);
 }
 
-/** A function as a shell can read it again, for `declare -f`. */
+/** Returns a function's definition as `declare -f` prints it, so that a shell can parse it again. */
 export function functionText(definition: FunctionDefinition): string {
   const body = (texts.get(definition) ?? '').replace(/^\s*(?:function\s+)?[^\s(){}]+\s*(?:\(\s*\))?\s*/, '');
   return `${definition.name} () \n${body.replace(/^\{\s*/, '{ \n').replace(/\s*;?\s*\}$/, '\n}')}\n`;
 }
 
-/** The name of an exported function in the environment of programs. */
+/** Returns the name of the environment variable that holds an exported function. */
 export const exportedFunction = (name: string): string => `BASH_FUNC_${name}%%`;
 
-/** Runs something as a frame of its own: FUNCNAME, BASH_SOURCE and BASH_LINENO tell of it. */
+/** Runs code in a new stack frame, which shows in FUNCNAME, BASH_SOURCE and BASH_LINENO. */
 export function* framed<Result>(
   name: string,
   from: FunctionDefinition | string,
@@ -118,7 +118,7 @@ export function* framed<Result>(
   const source = typeof from === 'string' ? { file: from, linesBefore: 0 } : sources.get(from);
   tell([...frames, { name, source: source?.file ?? 'environment', line }], shell);
   shell.linesBefore = source?.linesBefore ?? 0;
-  // An error that ends the script names its file and line.
+  // Keep the frame after an error that ends the script, so that the message names the right file and line.
   let ends = false;
   try {
     const result = yield* run();
@@ -150,7 +150,7 @@ const release = '5.2.15(1)-release';
 /** The first line of `bash --version`. */
 export const bashVersionText = `GNU bash, version ${release} (${version[5]})\n`;
 
-/** What bash tells its scripts of itself. `script`: the file that it runs. */
+/** Sets bash's own variables, such as BASH_VERSION, and imports exported functions. `script` is the file being run. */
 export function bashVariables(shell: Shell, script: string | undefined): void {
   shell.isBash = toolName(shell.process.argv[0] ?? '') === 'bash';
   if (!shell.isBash) return;

@@ -9,7 +9,7 @@ import { retire, startJob } from './jobs';
 import type { Shell } from './shell';
 import type { WordPart } from './syntax';
 
-/** A process that a command writes to, as in `> >(tee log)`. */
+/** The process of a process substitution, as in `> >(tee log)`. */
 export interface Beside {
   readonly job: Job;
   readonly pipe: Pipe;
@@ -20,7 +20,7 @@ export interface Beside {
 
 type Substitution = Extract<WordPart, { type: 'ProcessSubstitution' }>;
 
-/** Starts a process substitution. `ended` is called just before the end of its output. */
+/** Starts a process substitution. `ended` is called just before its output is closed. */
 function start(part: Substitution, shell: Shell, parent: Process, ended?: (end: Source) => void): Beside {
   const { body, direction } = part;
   const pipe = new Pipe(shell.process);
@@ -52,14 +52,19 @@ function start(part: Substitution, shell: Shell, parent: Process, ended?: (end: 
   return { job, pipe, end: { source, isSubstitution: ended !== undefined } };
 }
 
-/** Runs a process substitution beside the command, with its output or input at the other end of what it gives. */
+/**
+ * Starts a process substitution concurrently with the command, and returns a descriptor connected to its output or
+ * input.
+ */
 export function beside(part: Substitution, shell: Shell): Descriptor {
   const started = start(part, shell, shell.process);
   if (part.direction === 'output') shell.readers.push(started);
   return started.end;
 }
 
-/** Makes a file in `/dev/fd`, and gives its number. All processes see that folder, so they can't share a number. */
+/**
+ * Creates a file in `/dev/fd` and returns its number. All processes share that folder, so each number must be unique.
+ */
 export function newFile({ fds, process: { fs } }: Shell, text = ''): number {
   let number = 63;
   while (fds.has(number) || fs.exists(`/dev/fd/${number}`))
@@ -68,14 +73,14 @@ export function newFile({ fds, process: { fs } }: Shell, text = ''): number {
   return number;
 }
 
-/** Runs a process substitution that is a word of a command, and gives the path of its open file. */
+/** Starts a process substitution that is a command's argument, and returns its `/dev/fd` path. */
 export function besideAsFile(part: Substitution, shell: Shell): string {
   const { process, running } = shell;
   const { fs, signals } = process;
   const number = newFile(shell);
   const path = `/dev/fd/${number}`;
   let isOpen = true;
-  // The shell presses no Ctrl-C where `timeout` limits the wait.
+  // Don't interrupt endless loops automatically if `timeout` already limits the wait.
   const isLimited = typeof running === 'object' && nameOf(running) === 'timeout';
   const started = start(part, shell, isLimited ? derive(process, { ctrlCAfter: undefined }) : process, (source) => {
     if (isOpen) fs.write(path, source.peek());
@@ -88,26 +93,27 @@ export function besideAsFile(part: Substitution, shell: Shell): string {
   const close = (readers: readonly Job[]): void => {
     const reader = readers.find(({ code }) => code === undefined);
     if (reader) return void reader.listeners.push(() => close(readers));
-    // Most programs write to the file, and not to the open one.
+    // Most programs write to the `/dev/fd` path of `>(...)` as a plain file, so pass that file's content on to the
+    // pipe.
     const written = (end.write && fs.read(path)) || '';
     isOpen = false;
     fs.remove(path);
     if (written !== '') pipe.write(written);
     if (end.write) afterWriters(end, () => pipe.end());
-    // `exec 3< "$1"` keeps it open.
+    // Leave the pipe open if the shell still holds it, as after `exec 3< "$1"`.
     else if (![...shell.fds.values()].includes(end)) pipe.close();
   };
   shell.temporary.push(() => {
     signals.front?.delete(job.running);
     shell.fds = new Map([...shell.fds].filter(([other]) => other !== number));
-    // Jobs that a function has started may still read it.
+    // Jobs that a function started may still be reading the file.
     close(end.source ? shell.jobs.filter((one) => !earlier.has(one)) : []);
     return end.write && started;
   });
   return path;
 }
 
-/** The shell writes no more to processes: waits until they have read it all, unless a job still writes to them. */
+/** Closes the input of `>(...)` processes and waits for them to exit, unless a background job still writes to them. */
 export function* finished(readers: readonly Beside[]): Run<void> {
   for (const { job, pipe, end, output } of readers) {
     afterWriters(end, () => pipe.end());

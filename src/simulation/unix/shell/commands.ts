@@ -40,10 +40,10 @@ import { ReadOnlyError } from './variables';
 import { restsOf, sleepsIn } from './waiting';
 import { asInScript, wordText } from './written';
 
-/** Builtins whose arguments are assignments: these are not split. */
+/** Builtins whose arguments are assignments, which aren't split into words. */
 const declarations = new Set(['export', 'local', 'readonly', 'declare', 'typeset', 'alias']);
 
-/** Builtins that run what may fail by itself. */
+/** Builtins that run other commands, so errors inside them aren't their own. */
 const running = new Set(['.', 'builtin', 'command', 'eval', 'exec', 'source']);
 
 /** Runs a compound command or defines a function. */
@@ -74,7 +74,7 @@ function* condition(statements: readonly StatementNode[], shell: Shell): Run<boo
   }
 }
 
-/** One turn of a loop; false when the loop is over. */
+/** Runs one iteration of a loop. Returns false after a `break`. */
 function* turn(body: readonly StatementNode[], shell: Shell): Run<boolean> {
   shell.loops++;
   try {
@@ -124,7 +124,7 @@ function* compound(command: CompoundCommand, shell: Shell): Run {
         const rest = rests();
         if (rest) yield rest;
       }
-      // `select` fails at the end of its input.
+      // `select` returns 1 at the end of its input.
       return shell.status === 1 && command.condition[0]?.sourceText?.startsWith('__choose ') ? 1 : status;
     }
     case 'For': {
@@ -139,7 +139,8 @@ function* compound(command: CompoundCommand, shell: Shell): Run {
         yield* trace(() => `for ${command.variable} in ${listed()}`, shell);
         if (!(yield* turn(command.body, shell))) break;
       }
-      // What ran before it is still in `$?` while the first turn begins.
+      // An empty loop returns 0. `$?` isn't reset earlier, because the first iteration must still see the previous
+      // status.
       return words.length > 0 ? shell.status : 0;
     }
     case 'CStyleFor': {
@@ -226,19 +227,22 @@ function* assign(assignment: Assignment, shell: Shell): Run<void> {
   else shell.variables.setElement(name, key, text);
 }
 
-/** `name=(...)` or `name+=(...)` as a word of `declare` or `local`: the name with its plus, and the words between the brackets. */
+/**
+ * An argument `name=(...)` or `name+=(...)` of `declare` or `local`: the name including any `+`, and the words in the
+ * parentheses.
+ */
 interface DeclaredList {
   readonly name: string;
   readonly words: readonly WordNode[];
 }
 
-/** Lists that `declare` and its like fill once the names are declared. */
+/** The arrays that `declare` and similar builtins fill after declaring their names. */
 type Lists = Map<
   string,
   { readonly items: readonly Item[]; readonly append: boolean; readonly old: Variable | undefined }
 >;
 
-/** Fills the lists of a command such as `declare`, which has just run. They become read only afterwards. */
+/** Fills the arrays of a command such as `declare` that has just run. They become read-only only after that. */
 function fillDeclared(lists: Lists, argv: readonly string[], shell: Shell): void {
   const { variables } = shell;
   for (const [name, { items, append, old }] of lists) {
@@ -254,7 +258,7 @@ function fillDeclared(lists: Lists, argv: readonly string[], shell: Shell): void
   }
 }
 
-/** The words of a command; of `export` and its like, assignments stay whole. */
+/** Expands a command's words. Assignments after `export` and similar builtins aren't split. */
 function* commandWords({ name, args }: SimpleCommandNode, shell: Shell, lists: Lists): Run<string[]> {
   const words = name ? yield* shell.expander.words([name]) : [];
   if (!declarations.has(words[0] ?? '')) return [...words, ...(yield* shell.expander.words(args))];
@@ -274,7 +278,7 @@ function* commandWords({ name, args }: SimpleCommandNode, shell: Shell, lists: L
   return words;
 }
 
-/** After `set -k`, the words `NAME=VALUE` behind a command are assignments too. */
+/** Implements `set -k`, which treats `NAME=VALUE` arguments after the command name as assignments too. */
 function withKeywords(command: SimpleCommandNode): SimpleCommandNode {
   const [assignments, args]: [SimpleCommandNode['assignments'], SimpleCommandNode['args']] = [
     [...command.assignments],
@@ -296,7 +300,7 @@ function withKeywords(command: SimpleCommandNode): SimpleCommandNode {
   return { ...command, assignments, args };
 }
 
-/** Runs a command with its assignments and redirections: a function, a builtin or a program. */
+/** Runs a simple command (a function, a builtin or a program) with its assignments and redirections. */
 export function* runSimple(written: SimpleCommandNode, shell: Shell): Run {
   const alias = aliased(written, shell);
   if (alias) return yield* alias();
@@ -310,11 +314,11 @@ export function* runSimple(written: SimpleCommandNode, shell: Shell): Run {
   if (argv.length === 0) {
     for (const assignment of command.assignments) yield* assign(assignment, shell);
     if (command.redirections.length > 0) yield* redirected(command.redirections, shell);
-    // A substitution's exit code is that of a command that has no other.
+    // Without a command name, the exit code is that of the last command substitution.
     return shell.substituted ? shell.status : 0;
   }
   const own = shell.functions.get(argv[0]!) ? undefined : builtins.get(argv[0]!);
-  // The parser takes the braces of `exec {NAME[1]}>&-` for a word.
+  // The parser treats the braces in `exec {NAME[1]}>&-` as an ordinary argument.
   const fdVariable = argv[0] === 'exec' ? /^\{(\w+\[\w+\])\}$/.exec(argv[1] ?? '')?.[1] : undefined;
   if (argv[0] === 'exec' && (argv.length === 1 || (fdVariable && argv.length === 2))) {
     yield* opened(
@@ -330,7 +334,7 @@ export function* runSimple(written: SimpleCommandNode, shell: Shell): Run {
       fillDeclared(lists, argv, shell);
       return status;
     }
-    // Assignments before a command hold for it only.
+    // Assignments before a command apply only to that command.
     const { variables } = shell;
     shell.variables = variables.copy(command.assignments.map(({ name }) => name.replace(/\[.*/s, '')));
     try {
@@ -349,7 +353,10 @@ export function* runSimple(written: SimpleCommandNode, shell: Shell): Run {
   return yield* shell.redirected(command.redirections, run, !own && !shell.functions.has(argv[0]!));
 }
 
-/** Variables that a function or a builtin such as `read` sets keep their values, except those assigned in front of it. */
+/**
+ * Keeps the variables that a function or a builtin such as `read` has set, except those assigned as a prefix of the
+ * command.
+ */
 function keepWritten(changed: Shell['variables'], { assignments }: SimpleCommandNode, shell: Shell): void {
   const own = new Set(assignments.map(({ name }) => name));
   for (const name of shell.variables.names()) if (!own.has(name) && !changed.has(name)) shell.variables.forget(name);
@@ -362,7 +369,7 @@ function keepWritten(changed: Shell['variables'], { assignments }: SimpleCommand
   }
 }
 
-/** Runs what a name stands for. `plain`: functions are passed over. */
+/** Runs the function, builtin or program that `argv` names. With `plain`, functions are skipped. */
 export function* dispatch(argv: readonly string[], shell: Shell, plain = false): Run {
   const name = argv[0]!;
   const { gate } = shell;
@@ -384,7 +391,7 @@ export function* dispatch(argv: readonly string[], shell: Shell, plain = false):
         shell.complain(name === 'unset' ? `unset: ${error.variable}: cannot unset: readonly variable` : error.message);
         return 1;
       }
-      // In bash a builtin that is used wrongly fails, and the script goes on.
+      // In bash, a misused builtin fails but the script continues.
       if (shell.isBash && error instanceof ShellFailure && !running.has(name)) {
         shell.complain(error.message);
         return error.code;
@@ -425,14 +432,14 @@ function* callFunction(definition: FunctionDefinition, argv: readonly string[], 
     shell.options = options;
     shell.inFunction--;
     if (outer !== undefined && !shell.traps.has('RETURN')) shell.traps.set('RETURN', outer);
-    // The EXIT trap sees the variables of the function that calls `exit`.
+    // Keep the locals of a function that calls `exit`, because the EXIT trap sees them.
     if (!exit?.isCalled) shell.variables.leaveFunction();
     shell.lastWord = argv.at(-1);
     shell.parameters = parameters;
   }
 }
 
-/** Runs a program: 127 with the shell's words when there is none. */
+/** Runs an external program. If it doesn't exist, prints the shell's error and returns 127. */
 export function* external(argv: readonly string[], shell: Shell, takesPlace: boolean): Run {
   const inputAt = argv.findIndex((word) => /^\/(?:dev\/stdin|(?:dev|proc\/self)\/fd\/0)$/.test(word));
   if (inputAt <= 0) return yield* program(argv, shell, takesPlace);
@@ -441,7 +448,7 @@ export function* external(argv: readonly string[], shell: Shell, takesPlace: boo
   return yield* program(argv.with(inputAt, path), shell, takesPlace);
 }
 
-/** The function that bash calls in a subshell for a command that it doesn't find. */
+/** The function that bash calls in a subshell when a command isn't found. */
 const notFound = 'command_not_found_handle';
 
 function* program(argv: readonly string[], shell: Shell, takesPlace: boolean): Run {
@@ -493,7 +500,7 @@ function* program(argv: readonly string[], shell: Shell, takesPlace: boolean): R
     if (shell.traps.size === 0) delete signals.handler;
     else if (handler) signals.handler = (number, press) => !(number === 2 && press) && handler(number);
     const process = derive(outer, { ...options, ...(input?.source ? {} : { stdin: noInput }) });
-    // The first process of a machine stands for its init.
+    // A machine's PID 1 represents init, so it keeps its name.
     if (process.pid !== 1 || !process.outside) process.processes.rename(process.pid, process);
     const result = started(process);
     return typeof result === 'number' ? result : yield* result;

@@ -3,7 +3,7 @@ import type { Choices } from '../line-editor/choices';
 import { programNames } from '../table';
 import type { Shell } from './shell';
 
-/** Completes the first word of a command with names of commands, others with files. */
+/** Returns Tab completions: command names for the first word of a command, and file names for other words. */
 export function completion(shell: Shell, before: string): Choices {
   const word = /[^\s;|&<>=]*$/.exec(before)![0];
   const from = before.length - word.length;

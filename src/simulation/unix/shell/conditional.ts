@@ -8,7 +8,7 @@ import type { Shell } from './shell';
 import type { Condition, WordNode } from './syntax';
 import { trace } from './trace';
 
-/** `-v NAME` and `-v NAME[KEY]`. */
+/** Evaluates the tests `-v NAME` and `-v NAME[KEY]`. */
 export function* isSet(text: string, shell: Shell): Run<boolean> {
   const [, name, key = ''] = /^(\w+)\[(.*)\]$/.exec(text) ?? [];
   if (name && /^[@*]$/.test(key) && !shell.variables.get(name)?.table) {
@@ -18,7 +18,7 @@ export function* isSet(text: string, shell: Shell): Run<boolean> {
   return (name ? shell.element(name, yield* shell.subscript(name, key)) : shell.parameter(text)) !== undefined;
 }
 
-/** Whether `-p` or `-f` holds for the name of an open file, such as `/dev/stdin`. */
+/** Evaluates `-p` or `-f` for a path that names a descriptor, such as `/dev/stdin`. */
 export function isOpenAs(operator: string, name: string, { fds }: Shell): boolean {
   const source = fds.get(
     name === '/dev/stdin' ? 0 : Number(/^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(name)?.[1]),
@@ -26,10 +26,10 @@ export function isOpenAs(operator: string, name: string, { fds }: Shell): boolea
   return (operator === '-p' ? source?.isPipe : operator === '-f' && source?.isFile) ?? false;
 }
 
-/** An expression of `=~` that can't be read: `[[` gives 2. */
+/** Thrown for an invalid regular expression after `=~`, which makes `[[` return 2. */
 export class WrongExpression extends Error {}
 
-/** `text =~ expression`. */
+/** Evaluates `text =~ expression` and sets BASH_REMATCH. */
 function matches(text: string, expression: string, shell: Shell): boolean {
   if (hasPerlGroup(expression)) throw new WrongExpression();
   const source = withoutPerl(expression);
@@ -43,7 +43,7 @@ function matches(text: string, expression: string, shell: Shell): boolean {
   return groups !== undefined;
 }
 
-/** What `[[ ... ]]` says. */
+/** Evaluates a `[[ ... ]]` condition. */
 export function* holds(condition: Condition, shell: Shell): Run<boolean> {
   const { expander } = shell;
   switch (condition.type) {
@@ -116,13 +116,13 @@ function compare(operator: string, a: bigint, b: bigint): boolean {
   }
 }
 
-/** A pattern as `set -x` shows it: with a backslash before each character of what is quoted. */
+/** Formats a pattern for `set -x`, which puts a backslash before each character of a quoted pattern. */
 function shownPattern(pattern: string, { parts }: WordNode): string {
   const quoted = parts.every(({ type }) => type === 'DoubleQuoted' || type === 'SingleQuoted');
   return quoted ? unescapePattern(pattern).replace(/[\s\S]/g, '\\$&') : pattern;
 }
 
-/** The files in which a test looks for some names: a machine makes a few only when they are asked for. */
+/** Returns the files in which a test looks up the given names. A machine creates some files only on demand. */
 export function* filesWith(names: readonly string[], { process, cwd }: Shell): Run<Files> {
   if (!process.filesFor || names.length === 0) return process.fs;
   return yield* process.filesFor(names.map((name) => normalizePath(name, cwd)).join(' '), process);

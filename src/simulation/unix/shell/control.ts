@@ -1,6 +1,6 @@
 /** Thrown through the interpreter by `exit`. */
 export class Exit {
-  /** `isCalled`: by the command itself, not by `set -e` or a signal. */
+  /** `isCalled` is true if the `exit` command caused this, rather than `set -e` or a signal. */
   constructor(
     readonly code: number,
     readonly isCalled = false,
@@ -20,24 +20,24 @@ export class FunctionReturn {
   constructor(readonly code: number) {}
 }
 
-/** An error that ends a script, and of an interactive shell the line: it says what is wrong. */
+/** A shell error that ends a script, or only the current line in an interactive shell. */
 export class ShellFailure extends Error {
-  /** Takes the message in place of the shell's error output. */
+  /** Receives the message instead of the shell's stderr. */
   write?: (text: string) => void;
 
   constructor(
     message: string,
     readonly code = 2,
-    /** It ends the script, and not the command alone. */
+    /** True if the error ends the whole script, not just the command. */
     readonly ends = code !== 1,
   ) {
     super(message);
   }
 }
 
-/** Thrown through the interpreter where a word of a command has a wrong expression: the rest of its line doesn't run. */
+/** Thrown through the interpreter when expanding a command's word fails. The rest of the line is skipped. */
 export class Discarded {
-  /** `isFatal`: it ends a script with `set -e`. */
+  /** `isFatal` is true if the error ends a script that has `set -e`. */
   constructor(readonly isFatal = false) {}
 }
 

@@ -3,17 +3,20 @@ import type { Run } from '../run-command';
 import { enlist, startJob } from './jobs';
 import type { Shell } from './shell';
 
-/** Begins the names of functions whose definition stands for `coproc NAME { ... }`. */
+/** The name prefix of the function definitions that represent `coproc NAME { ... }`. */
 export const coprocessMark = '__coproc_';
 
-/** The first free number of an open file from the top, as bash takes them. */
+/** Returns the highest free descriptor number up to 63, as bash allocates them. */
 function freeNumber({ fds }: Shell): number {
   let number = 63;
   while (fds.has(number)) number--;
   return number;
 }
 
-/** Runs something in the background, with pipes to its input and from its output: `NAME` holds their numbers. */
+/**
+ * Starts a coprocess in the background, with pipes to its stdin and from its stdout. The array `NAME` holds their
+ * descriptor numbers.
+ */
 export function startCoprocess(name: string, text: string, shell: Shell, run: (child: Shell) => Run): number {
   const [input, output] = [new Pipe(shell.process), new Pipe(shell.process)];
   const fds = new Map(shell.fds).set(0, { source: new Source(input) }).set(1, { write: (one) => output.write(one) });

@@ -10,13 +10,13 @@ import { commandText } from './written';
 
 type Loop = Extract<CommandNode, { type: 'While' | 'Until' | 'CStyleFor' }>;
 
-/** Conditions that hold at each turn, in the form of `while`. */
+/** Matches `while` conditions that are always true. */
 const always = /^(?::|(?:\/(?:usr\/)?bin\/)?true|\[ (?:1|true|1 (?:-eq|==?) 1) \]|sleep [\d.]+[smh]?)$/;
 
-/** Commands that end a loop from within, as its tree has them. */
+/** Matches commands that can end a loop, in the JSON of its syntax tree. */
 const ends = /"value":"(?:break|exec|exit|kill|return)"/;
 
-/** The text of a condition that is one command, also in brackets as in `while (true)`. */
+/** Returns the text of a condition that is a single command, even in parentheses as in `while (true)`. */
 function onlyCommand(list: Loop['body']): string {
   const [command, ...others] = list.flatMap(({ pipelines }) => pipelines.flatMap(({ commands }) => commands));
   if (others.length > 0) return '';
@@ -24,11 +24,11 @@ function onlyCommand(list: Loop['body']): string {
   return command?.type === 'SimpleCommand' ? commandText(command) : '';
 }
 
-/** Whether a loop goes on until the user presses Ctrl-C. */
+/** Returns true if a loop runs until the user presses Ctrl-C. */
 function isEndless(loop: Loop, { functions }: Shell): boolean {
   const text = loop.type === 'CStyleFor' ? (loop.condition ? '' : ':') : onlyCommand(loop.condition);
   if (loop.type === 'Until' ? text !== 'false' : !always.test(text)) return false;
-  // A function may end the loop as well.
+  // A function that the loop calls may end it too.
   const called = new Set<string>();
   const mayEnd = (tree: string): boolean =>
     ends.test(tree) ||
@@ -40,13 +40,16 @@ function isEndless(loop: Loop, { functions }: Shell): boolean {
   return !mayEnd(JSON.stringify(loop.body));
 }
 
-/** The containers, by their processes, in which a shell has begun such a loop. */
+/** The process tables of the containers in which a shell has started an endless loop. */
 export const loopsForever = new WeakSet<ProcessTable>();
 
-/** Time that a turn of an endless loop takes at least, so that it comes to its end. */
+/** The minimum duration of one iteration of an endless loop, so that the loop reaches its time limit. */
 const leastTurn = 50 * millisecond;
 
-/** Ends an endless loop after a while, where no user can press Ctrl-C. Undefined for all other loops. */
+/**
+ * Returns a check that interrupts an endless loop after a while, if no user can press Ctrl-C. Returns undefined for all
+ * other loops.
+ */
 export function ctrlCFor(loop: Loop, shell: Shell): (() => Run<boolean>) | undefined {
   if (!isEndless(loop, shell)) return undefined;
   const { ctrlCAfter, processes, sim } = shell.process;

@@ -1,8 +1,8 @@
-// The shell's `history`, and bash's short forms for earlier commands.
+// Implements the `history` builtin and bash's history expansion.
 import { isGnu } from '../gnu';
 import type { Shell } from './shell';
 
-/** `history [N]`, `history -c`: the commands of before with their numbers. A script has none. */
+/** Prints the numbered command history for `history [N]`, or clears it for `history -c`. Scripts have no history. */
 export function history([word]: readonly string[], shell: Shell): number {
   const isBusyBox = !shell.isBash && !isGnu(shell.process);
   if (!shell.isBash && !isBusyBox && !shell.process.outside) {
@@ -11,7 +11,7 @@ export function history([word]: readonly string[], shell: Shell): number {
   }
   const kept = shell.first.editor?.history;
   if (word === '-c') kept?.clear();
-  // The history has no file to write or read.
+  // There is no history file, so the options that read or write one do nothing.
   if (!kept || /^-[acnrw]+$/.test(word ?? '')) return 0;
   if (word !== undefined && !/^\d+$/.test(word)) {
     shell.complain(`history: ${word}: numeric argument required`);
@@ -30,7 +30,7 @@ const events = new RegExp(String.raw`${quoted}|(?<!\S)#.*|\n.*|(?<![^\s(])!([!$]
 
 const namedEvent = /^(\s*(?:sudo +)?)!(-?\d+|[\w./][\w./-]*)(?![^\s;&|])/;
 
-/** A command that is ready to run, and the line that bash prints where it has changed or dropped it. */
+/** A command after history expansion, with the line that bash prints if it changed or dropped the command. */
 export interface Expanded {
   readonly text: string;
   readonly notice?: string;
@@ -40,8 +40,8 @@ const changed = (text: string): Expanded => ({ text, notice: `${text}\n` });
 const dropped = (why: string): Expanded => ({ text: '', notice: `bash: ${why}\n` });
 
 /**
- * Expands `!!`, `!$`, `!N`, `!-N`, `!prefix` and `^old^new`. Pasted passwords have `!`, so unlike in bash the first two count only as
- * words of their own in the first line, and the others only as the first word.
+ * Expands `!!`, `!$`, `!N`, `!-N`, `!prefix` and `^old^new`. Pasted passwords may contain `!`, so unlike in bash, the
+ * first two apply only as separate words in the first line, and the others only as the first word.
  */
 export function withHistory(command: string, entries: readonly string[], before = entries.at(-1)): Expanded {
   const [, old, fresh = '', rest = ''] = /^\^([^^\n]+)(?:\^([^^\n]*)(?:\^(.*))?)?$/.exec(command) ?? [];

@@ -1,4 +1,5 @@
-// Ctrl-C in a shell. Bash waits for the program in front, and ends only if the signal has ended that program too.
+// Handles Ctrl-C in a shell. Bash waits for the foreground program, and exits only if the signal killed that program
+// too.
 import type { Press, Program } from '../process';
 import { catchCtrlC } from '../process';
 import { Interrupted } from './control';
@@ -6,10 +7,13 @@ import type { Job } from './jobs';
 import type { Shell } from './shell';
 import { hear, subshellsOf } from './traps';
 
-/** Gives SIGINT to a shell and to the subshells in its process. False when it ends the process at once. */
+/**
+ * Delivers SIGINT to a shell and the subshells in its process. Returns false if the signal must end the process
+ * immediately.
+ */
 export function interrupt(shell: Shell, press: Press | undefined): boolean {
   const { pid, signals } = shell.process;
-  // A signal for the shell alone doesn't reach its subshells.
+  // A signal sent only to the shell doesn't reach its subshells.
   if (!press && hear(shell, 2)) return true;
   const isTrapped = (one: Shell): boolean => press !== 'forced' && one.traps.has('INT');
   const endsByItself = shell.isBash && (pid !== 1 || shell.traps.get('EXIT'));
@@ -25,22 +29,22 @@ export function interrupt(shell: Shell, press: Press | undefined): boolean {
   return true;
 }
 
-/** Whether a child got Ctrl-C and ended by itself. */
+/** Returns true if a child got Ctrl-C but exited by itself instead of being killed. */
 export function hasOutlived({ code, running }: Job): boolean {
   const { ctrlC } = running.process.signals;
   return ctrlC === 'caught' || (ctrlC === 'typed' && code !== 130);
 }
 
-/** The command in front of an interrupted shell has ended. Throws `Interrupted` unless the shell goes on. */
+/** Called when an interrupted shell's foreground command has ended. Throws `Interrupted` unless the shell continues. */
 export function afterInterruption(shell: Shell, isOutlived: boolean): void {
   const { signals } = shell.process;
-  // Scripts of dash and BusyBox don't look at their child.
+  // Dash and BusyBox scripts end regardless of how their child ended.
   if (!isOutlived || !(shell.isBash || shell.interactive)) throw new Interrupted();
   shell.interrupted = false;
   catchCtrlC(signals);
 }
 
-/** A program inherits from its shell that Ctrl-C is ignored. It may still catch it. */
+/** Makes a program ignore Ctrl-C if its shell does. The program can still catch the signal. */
 export function withIgnoredCtrlC(program: Program, { traps }: Shell): Program {
   if (traps.get('INT') !== '') return program;
   return (process) => {

@@ -7,20 +7,20 @@ import { derive } from '../run-command';
 import { ShellFailure } from './control';
 import type { Shell } from './shell';
 
-/** A child of a shell. */
+/** A child process of a shell. */
 export interface Job {
   readonly pid: number;
   readonly running: Running;
   readonly text: string;
-  /** Its number in the shell's list, as in `%1`. */
+  /** The job number, as in `%1`. */
   number?: number;
-  /** Its exit code once it ended. */
+  /** The exit code, once the job has ended. */
   code: number | undefined;
-  /** Hear of its end. */
+  /** Callbacks that run when the job ends. */
   readonly listeners: (() => void)[];
 }
 
-/** What a child has of its own. */
+/** The properties that a child process doesn't inherit from its parent. */
 export interface ChildOptions {
   readonly argv: readonly string[];
   readonly env?: Map<string, string>;
@@ -32,7 +32,7 @@ export interface ChildOptions {
   readonly isTerminal?: (descriptor: number) => boolean;
 }
 
-/** Starts a program as a child of `parent`: with a number, a line in `ps`, and open to signals. */
+/** Starts a program as a child of `parent`. The child gets a PID, appears in `ps` and can receive signals. */
 export function startJob(program: Program, parent: Process, options: ChildOptions): Job {
   const { processes } = parent;
   if (processes.full) throw new ShellFailure("can't fork: Resource temporarily unavailable");
@@ -54,7 +54,7 @@ export function startJob(program: Program, parent: Process, options: ChildOption
     machine: parent.outside && parent.hostname,
     open: { files: () => child.descriptors },
     end: (code) => job.running?.end(code),
-    // Its first steps are made before it is known.
+    // A signal can arrive during the program's first steps, before `job.running` is set.
     signal: (number) => (job.running ? job.running.signal(number, true) : child.signals.handler?.(number)),
     vanish: () => job.running.vanish(),
   });
@@ -65,7 +65,7 @@ export function startJob(program: Program, parent: Process, options: ChildOption
     forgetRemoved(processes);
     for (const listener of job.listeners.splice(0)) listener();
   };
-  // A program may end before it is known.
+  // The program may exit before `job.running` is set.
   job.running = new Running(program, child, (code) => {
     if (job.running === undefined) early = code;
     else ended(code);
@@ -74,20 +74,20 @@ export function startJob(program: Program, parent: Process, options: ChildOption
   return job;
 }
 
-/** How many children that were waited for a shell remembers. */
+/** The number of reaped children that a shell remembers. */
 const remembered = 100;
 
-/** A child leaves the list of jobs; a second `wait` still gets its exit code. */
+/** Removes a child from the job list. A later `wait` still gets its exit code. */
 export function retire(job: Job, shell: Shell): void {
   shell.jobs = shell.jobs.filter((one) => one !== job);
   shell.awaited = [job, ...shell.awaited.slice(0, remembered)];
 }
 
-/** Whether a shell says when its jobs begin and end, as bash does at a prompt. */
+/** Returns true if a shell reports when jobs start and end, as bash does at a prompt. */
 const announces = ({ editor, isBash, frames }: Shell): boolean =>
   editor !== undefined && isBash && !frames.some(({ name }) => name === 'source');
 
-/** Puts a child into the list of jobs. */
+/** Adds a child to the job list. */
 export function enlist(job: Job, shell: Shell): void {
   job.number = (shell.jobs.at(-1)?.number ?? 0) + 1;
   shell.jobs.push(job);
@@ -95,7 +95,7 @@ export function enlist(job: Job, shell: Shell): void {
   if (announces(shell)) shell.err(`[${job.number}] ${job.pid}\n`);
 }
 
-/** The line of one of some jobs, as `jobs` prints it. */
+/** Formats one job's line as `jobs` prints it. */
 export function jobLine(job: Job, jobs: readonly Job[], { isBash }: Shell): string {
   const { code, number, text } = job;
   const mark = job === jobs.at(-1) ? '+' : job === jobs.at(-2) ? '-' : ' ';
@@ -104,7 +104,7 @@ export function jobLine(job: Job, jobs: readonly Job[], { isBash }: Shell): stri
   return `[${number}]${mark}  ${state.padEnd(isBash ? 24 : 27)}${text}${isBash && code === undefined ? ' &' : ''}\n`;
 }
 
-/** At a prompt, says which jobs have ended. They leave the list. */
+/** At a prompt, reports the jobs that have ended and removes them from the list. */
 export function reportJobs(shell: Shell): void {
   const { jobs } = shell;
   if (!announces(shell)) return;
@@ -114,14 +114,16 @@ export function reportJobs(shell: Shell): void {
   }
 }
 
-/** What a fork costs: a turn as of a loop, and a second's wait where the container has no room for more processes. */
+/**
+ * Waits for the cost of a fork: as much as one loop iteration, plus a second if the container's process table is full.
+ */
 export function* roomToFork(shell: Shell): Run<void> {
   const { sim, processes } = shell.process;
   yield shell.pace.turn(sim);
   if (processes.full) yield sleep(sim, second);
 }
 
-/** Waits for children that run in front: what ends the shell ends them, unless it has let go of them. */
+/** Waits for foreground children. If the shell is killed, they are too, unless it has detached them. */
 export function* inFront(jobs: readonly Job[], parent: Process): Run<void> {
   parent.signals.front ??= new Set();
   const { front } = parent.signals;
@@ -132,7 +134,7 @@ export function* inFront(jobs: readonly Job[], parent: Process): Run<void> {
       yield (resume) => {
         job.listeners.push(resume);
         return () => {
-          // Readers end first, or they would go on with a part of their input.
+          // End the readers first, or they would continue with partial input.
           for (const { running } of jobs.toReversed()) if (front.has(running)) running.end(137);
         };
       };

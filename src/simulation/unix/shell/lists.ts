@@ -3,14 +3,14 @@ import type { Shell } from './shell';
 import type { WordNode } from './syntax';
 import { nextIndex } from './variables';
 
-/** A value of a list. Without a key it follows the one before. `adds`: it was written `[key]+=text`. */
+/** One item of an array literal. Without a key, it follows the previous item. `adds` is true for `[key]+=text`. */
 export interface Item {
   readonly key?: string;
   readonly text: string;
   readonly adds?: boolean;
 }
 
-/** The values that `(1 2)` and `([a]=1 [b]=2)` stand for. */
+/** Expands the items of an array literal such as `(1 2)` or `([a]=1 [b]=2)`. */
 export function* itemsOf(words: readonly WordNode[], table: boolean, shell: Shell): Run<Item[]> {
   const items: Item[] = [];
   const plain: string[] = [];
@@ -19,24 +19,26 @@ export function* itemsOf(words: readonly WordNode[], table: boolean, shell: Shel
     const isKeyed = (first?.type === 'Literal' && first.value.startsWith('[')) || first?.type === 'Glob';
     const match = isKeyed ? /^\[([^\]]*)\](\+?)=([\s\S]*)$/.exec(yield* shell.expander.text(word)) : null;
     if (first && match) {
-      // The parser leaves single quotes in what it takes for a pattern.
+      // The parser leaves single quotes in text that it treats as a pattern.
       const given = first.type === 'Glob' ? match[1]!.replace(/^'(.*)'$/s, '$1') : match[1]!;
       const key = table ? given : String(shell.calculator.compute(given));
       items.push({ key, text: match[3]!, adds: match[2] === '+' });
     } else if (table) plain.push(yield* shell.expander.text(word));
     else for (const text of yield* shell.expander.words([word])) items.push({ text });
   }
-  // Without brackets, a table gets keys and values in turn.
+  // Without `[key]=`, an associative array takes alternating keys and values.
   for (let index = 0; index < plain.length; index += 2)
     items.push({ key: plain[index]!, text: plain[index + 1] ?? '' });
   return items;
 }
 
-/** Puts values into a list or table, as its declaration wants them. Throws when it is read only. */
+/**
+ * Stores items in an indexed or associative array, applying its declared attributes. Throws if the array is read-only.
+ */
 export function fillList(name: string, items: readonly Item[], append: boolean, shell: Shell): void {
   const { variables } = shell;
   const { value, table, integer } = variables.get(name) ?? {};
-  // An empty integer was only declared.
+  // An empty integer variable was only declared, so there is no old value to keep.
   const old = append && !(integer && value === '') ? value : undefined;
   const list = typeof old === 'object' ? old : new Map(old === undefined ? [] : [['0', old]]);
   variables.set(name, list);

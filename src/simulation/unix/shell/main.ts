@@ -24,7 +24,7 @@ import type { ScriptNode } from './syntax';
 import { parseShell, parseWhole, ShellSyntaxError } from './syntax';
 import { hear, leaves, pendingTraps, signalName, signalSubshells } from './traps';
 
-/** Signals that an interactive shell does not mind. */
+/** The signals that an interactive shell ignores. */
 const minded = new Set([3, 15, 20, 21, 22]);
 
 const runsCommand = ({ pid, commandPid = 1 }: Process): boolean => pid === commandPid;
@@ -47,7 +47,7 @@ function prompt(shell: Shell, continued: boolean): string {
 }
 
 function usualPrompt(shell: Shell): string {
-  // The small images of Oracle Linux set no prompt, and their `sh` is bash.
+  // Oracle Linux's slim images set no prompt, and their `sh` is bash.
   const oracle = shell.process.fs.read('/etc/oracle-release');
   if (oracle) return `${toolName(shell.name)}-${oracle.includes(' 8.') ? '4.4' : '5.1'}\\$ `;
   if (/(?:^|\/)bash$/.test(shell.name))
@@ -55,7 +55,7 @@ function usualPrompt(shell: Shell): string {
   return shell.name === 'dash' || shell.process.fs.read('/etc/debian_version') !== undefined ? '\\$ ' : '\\w \\$ ';
 }
 
-/** Runs one script that was read; gives its exit code when it ends the shell. */
+/** Runs a parsed script. Returns an exit code only if the script ends the shell. */
 function* runTree(shell: Shell, tree: ScriptNode): Run<number | undefined> {
   const { terminal } = shell.process;
   const modes = terminal && { echo: terminal.echo, byKeys: terminal.byKeys };
@@ -65,7 +65,7 @@ function* runTree(shell: Shell, tree: ScriptNode): Run<number | undefined> {
     if (error instanceof Exit) return error.code;
     if (error instanceof Interrupted) {
       if (!shell.interactive) return 130;
-      // The command had no chance to undo its `stty`.
+      // Restore the terminal's modes, because the interrupted command couldn't undo its `stty`.
       if (terminal) Object.assign(terminal, modes);
       if (!shell.editor?.ownLine) shell.err('\n');
       shell.status = 130;
@@ -78,11 +78,14 @@ function* runTree(shell: Shell, tree: ScriptNode): Run<number | undefined> {
   return undefined;
 }
 
-/** The next line of the input: at a terminal behind a prompt and with an editor. Empty or undefined at the end. */
+/**
+ * Reads the next input line, with a prompt and line editor on a terminal. Returns an empty string or undefined at the
+ * end of input.
+ */
 function* typedLine(shell: Shell, source: Source, continued: boolean): Run<string | undefined> {
   const { editor } = shell;
   if (!continued) reportJobs(shell);
-  // Without an echo there is nothing to edit: `stty -echo` hides a password.
+  // Skip the editor when echo is off, since `stty -echo` is meant to hide a password.
   if (!editor || shell.process.terminal?.echo === false) {
     if (shell.interactive) shell.err(prompt(shell, continued));
     return yield* nextLine(source, shell, Number.POSITIVE_INFINITY);
@@ -92,7 +95,7 @@ function* typedLine(shell: Shell, source: Source, continued: boolean): Run<strin
   return typeof typed === 'string' ? undefined : typed.line;
 }
 
-/** Reads its input line by line, or a script, and runs each command as soon as it is whole. */
+/** Reads stdin or a script line by line, and runs each command as soon as it is complete. */
 function* fromInput(shell: Shell, source = shell.fds.get(0)?.source): Run {
   const { terminal } = shell.process;
   if (shell.interactive && terminal && source)
@@ -143,7 +146,7 @@ function* fromInput(shell: Shell, source = shell.fds.get(0)?.source): Run {
   return shell.status;
 }
 
-/** A script that was loaded from the world did what it is for, such as installing something. */
+/** Assumes that a placeholder for a downloaded script did its job, such as installing something. */
 function noteUnknown({ process }: Shell, text: string): void {
   if (text.startsWith(assumedText) && text.trimEnd() === assumedText) process.guesses?.('a script', true);
 }
@@ -152,7 +155,7 @@ const setsVerbose = /^[ \t]*set\s.*(?:-[a-z]*v|-o\s+verbose)/m;
 
 function* fromText(shell: Shell, text: string): Run {
   noteUnknown(shell, text);
-  // It shows each line before it runs what stands there.
+  // With `set -v`, read line by line, so that each line is printed before it runs.
   if (shell.options.has('verbose') || setsVerbose.test(text))
     return yield* fromInput(shell, new Source(textInput(text)));
   let tree: ScriptNode;
@@ -165,19 +168,22 @@ function* fromText(shell: Shell, text: string): Run {
   const [statement] = tree.statements;
   const [pipeline] = statement?.pipelines ?? [];
   const [command] = pipeline?.commands ?? [];
-  // The only command takes the shell's place.
+  // If the script is a single command, that command replaces the shell.
   shell.leaf =
     tree.statements.length === 1 &&
     statement?.pipelines.length === 1 &&
     !statement.background &&
     pipeline?.commands.length === 1 &&
     command?.type === 'SimpleCommand' &&
-    // Debian's dash stays the first process.
+    // Debian's dash remains the container's first process.
     (!runsCommand(shell.process) || shell.isBash || !isGnu(shell.process));
   return yield* shell.guarded(() => shell.lines(tree.statements));
 }
 
-/** Whether a person's bash reads `~/.bashrc`. It never reads the user's real one, which a bind mount may show, too. */
+/**
+ * Returns true if a user's interactive bash reads `~/.bashrc`. It never reads the user's real file, even through a bind
+ * mount.
+ */
 function readsBashrc({ isBash, process }: Shell): boolean {
   const { argv, env, fs, machine, outside } = process;
   if (!isBash || !hasPerson(process) || argv.includes('--norc')) return false;
@@ -190,13 +196,13 @@ function readsBashrc({ isBash, process }: Shell): boolean {
 
 interface Invocation {
   readonly options: readonly string[];
-  /** The options of `shopt` behind `-O`. */
+  /** The `shopt` options given with `-O`. */
   readonly shopts: readonly string[];
   readonly command: string | undefined;
   readonly rest: readonly string[];
   readonly interactive: boolean;
   readonly login: boolean;
-  /** The script comes from the input, though words follow: `sh -s -- ARGS...`. */
+  /** True if the script comes from stdin even though arguments follow, as in `sh -s -- ARGS...`. */
   readonly input: boolean;
 }
 
@@ -229,7 +235,7 @@ function read(argv: readonly string[]): Invocation {
   };
 }
 
-/** The end of a shell that doesn't find its script. */
+/** Prints the error of a shell that can't open its script, and returns the exit code. */
 function withoutScript(process: Process, own: string, file: string): number {
   const isDenied = process.fs.denies?.(normalizePath(file, process.cwd), 4);
   if (toolName(own) === 'bash') {
@@ -244,10 +250,10 @@ function withoutScript(process: Process, own: string, file: string): number {
   return 2;
 }
 
-/** The first line of a script that dash runs on a machine. */
+/** Matches the shebang line of a script that dash would run on a machine. */
 const forSh = /^#! *(?:\/usr)?\/bin\/(?:env +)?sh\b/;
 
-/** `sh -c LINE [NAME ARGS...]`, `sh FILE ARGS...`, or `sh [-s ARGS...]` reading its input. */
+/** Runs a shell as `sh -c LINE [NAME ARGS...]`, as `sh FILE ARGS...`, or as `sh [-s ARGS...]`, which reads stdin. */
 export const shellProgram: Program = function* (process: Process): Run {
   const own = process.argv[0] ?? 'sh';
   if (toolName(own) === 'bash' && process.argv[1] === '--version') {
@@ -265,7 +271,7 @@ export const shellProgram: Program = function* (process: Process): Run {
     const path = normalizePath(first, process.cwd);
     const content = process.fs.read(path) ?? (first.includes('/') ? undefined : process.fs.read(`/usr/bin/${first}`));
     if (content === undefined) {
-      // An image's own script, such as its entrypoint, is a program without a text.
+      // An image's own script, such as its entrypoint, is a simulated program with no source text.
       const inner = derive(process, { argv: rest, takesPlace: process.takesPlace || runsCommand(process) });
       const script = /\.sh$|entrypoint/.test(first) ? findProgram(inner, first) : 'missing';
       if (typeof script !== 'string') {
@@ -279,7 +285,7 @@ export const shellProgram: Program = function* (process: Process): Run {
       }
       return withoutScript(process, own, first);
     }
-    // Files of the user's own machine come as their editors save them.
+    // The user's own files arrive as their editor saved them, possibly as UTF-16 or with CRLF.
     if (process.turn && /^[^\n]*\0/.test(content)) {
       process.stderr(`${first}: ${first}: cannot execute binary file\n`);
       if (isUtf16(content)) process.stderr('It is UTF-16 text: save the file as UTF-8.\n');
@@ -305,10 +311,10 @@ export const shellProgram: Program = function* (process: Process): Run {
 function* lived(shell: Shell, { options, shopts, login }: Invocation, run: () => Run, script?: string): Run {
   bashVariables(shell, script);
   const { process, variables } = shell;
-  // Scripts save IFS and put it back. No shell takes it from its environment.
+  // Set IFS, because scripts save and restore it. No shell inherits it from the environment.
   variables.declare('IFS', { value: ' \t\n' });
   if (!variables.get('PS4')) variables.declare('PS4', { value: '+ ' });
-  // Debian's sh doesn't count.
+  // Debian's sh doesn't increment SHLVL.
   if (shell.isBash || !isGnu(process)) {
     const level = Number(process.env.get('SHLVL')) || 0;
     variables.declare('SHLVL', { value: `${level + 1}`, exported: true });

@@ -4,11 +4,11 @@ import type { Wait } from '../process';
 import { sleep } from '../process';
 
 /**
- * What turns of loops cost, so that no loop holds virtual time still or fills it with events: the first thousand turns
- * without a rest are quick, the next thousands less, and one that never rests is slow.
+ * Charges virtual time for loop iterations, so that no loop freezes time or floods it with events. The first thousand
+ * iterations without a sleep are fast, the next thousands are slower, and later ones are slowest.
  */
 export class Pace {
-  /** `turn` takes the place of all this where time is not virtual. */
+  /** In real time, the callback `own` replaces this pacing. */
   constructor(private readonly own?: () => Wait) {}
 
   #turns = 0;
@@ -17,7 +17,7 @@ export class Pace {
   turn(sim: Simulation): Wait {
     if (this.own) return this.own();
     const cost = this.#turns < 1_000 ? millisecond / 10 : this.#turns < 10_000 ? millisecond : 20 * millisecond;
-    // It rested meanwhile.
+    // Reset the count if the loop has slept since the last iteration.
     if (sim.now > this.#last) this.#turns = 0;
     this.#turns++;
     this.#last = sim.now + cost;

@@ -8,7 +8,7 @@ import { inFront, roomToFork, startJob } from './jobs';
 import type { Shell } from './shell';
 import type { CommandNode, PipelineNode } from './syntax';
 
-/** A place that one process passes once it is open. */
+/** Blocks one process until the gate is opened. */
 class Gate {
   #open = false;
   #resume: (() => void) | undefined;
@@ -27,7 +27,7 @@ class Gate {
   }
 }
 
-/** Runs something in a shell that reads from a pipe meanwhile. */
+/** Runs code with the shell's stdin connected to a pipe. */
 function* withInput(pipe: Pipe, shell: Shell, run: () => Run): Run {
   const { fds } = shell;
   shell.fds = new Map(fds).set(0, { source: new Source(pipe) });
@@ -39,7 +39,7 @@ function* withInput(pipe: Pipe, shell: Shell, run: () => Run): Run {
   }
 }
 
-/** A single command is a pipeline, too. Groups, branches and loops leave PIPESTATUS as their last command set it. */
+/** Sets PIPESTATUS after a single command. Groups, conditionals and loops leave it as their last command set it. */
 export function tellStatus({ type }: CommandNode, { variables, status }: Shell): void {
   if (type !== 'SimpleCommand' && type !== 'Subshell') return;
   const told = variables.get('PIPESTATUS')?.value;
@@ -47,7 +47,7 @@ export function tellStatus({ type }: CommandNode, { variables, status }: Shell):
   else variables.declare('PIPESTATUS', { value: new Map([['0', String(status)]]) });
 }
 
-/** `time` tells how long a pipeline took. */
+/** Prints how long a pipeline took, for `time`. */
 export function tellTime(pipeline: PipelineNode, began: number, shell: Shell): void {
   const seconds = (shell.process.sim.now - began) / 1_000_000;
   const [minutes, rest] = [Math.floor(seconds / 60), seconds % 60];
@@ -66,17 +66,17 @@ export function tellTime(pipeline: PipelineNode, began: number, shell: Shell): v
   );
 }
 
-/** Runs the commands of a pipeline beside each other, each in a shell of its own. */
+/** Runs the commands of a pipeline concurrently, each in its own subshell. */
 export function* runPipeline(shell: Shell, { commands, pipeStderr }: PipelineNode): Run {
-  // Functions that pipe into themselves would grow for ever within one moment.
+  // Charge time for the fork, or a function that pipes into itself would recurse forever in one instant.
   if (commands.length > 1) yield* roomToFork(shell);
   const jobs: Job[] = [];
   const final = commands.at(-1)!;
   if (final.type === 'SimpleCommand') shell.at(final.line, final);
-  // All begin in their order, as `set -x` shows. Then each writer waits until its reader is ready to hear it.
+  // The commands start in order, as `set -x` shows. Each writer then waits until its reader is ready.
   const gates = commands.slice(1).map(() => new Gate());
   let input: Pipe | undefined;
-  // `shopt -s lastpipe`: what the last command sets stays.
+  // With `shopt -s lastpipe`, the last command runs in this shell, so its variables persist.
   const own = shell.shopts.has('lastpipe') && !shell.interactive ? commands.at(-1) : undefined;
   for (const [index, command] of (own ? commands.slice(0, -1) : commands).entries()) {
     const gate = gates[index];
@@ -94,7 +94,7 @@ export function* runPipeline(shell: Shell, { commands, pipeStderr }: PipelineNod
         const child = shell.child({ process, fds });
         if (typeof child === 'number') return child;
         child.leaf = command.type === 'SimpleCommand';
-        // The pipeline as a whole fails, not a simple command in it.
+        // The ERR trap fires for the whole pipeline, not for a simple command in it.
         if (isProgram(command, shell)) child.traps.delete('ERR');
         process.signals.handler = (number, press) => number === 2 && press !== undefined && interrupt(child, press);
         if (child.leaf) child.gate = gate?.pass;
@@ -123,7 +123,8 @@ export function* runPipeline(shell: Shell, { commands, pipeStderr }: PipelineNod
   for (const gate of gates.reverse()) gate.open();
   const last = own && input && [yield* withInput(input, shell, () => shell.command(own))];
   yield* inFront(jobs, shell.process);
-  // A script looks at the command that ends last, which is one that catches the signal. A prompt looks at all.
+  // After Ctrl-C, a script continues if any command of the pipeline survived it. An interactive shell stops if any was
+  // killed.
   const isCut = shell.interactive && jobs.some((job) => job.code === 130 && !hasOutlived(job));
   if (shell.interrupted) afterInterruption(shell, !isCut && !own && jobs.some(hasOutlived));
   const codes = [...jobs.map(({ code }) => code ?? 137), ...(last ?? [])];

@@ -1,7 +1,7 @@
 import { hostnameOf } from '../machine';
 import type { Shell } from './shell';
 
-/** A prompt's text with what its escapes stand for. `\[` and `\]` enclose what takes no room, and are not shown. */
+/** Expands the backslash escapes in a prompt. `\[` and `\]`, which enclose zero-width text, are removed. */
 export function decodedPrompt(text: string, shell: Shell): string {
   const home = shell.variables.text('HOME') ?? '/root';
   const folder =

@@ -1,17 +1,19 @@
 import type { Process } from '../process';
 
-/** `$RANDOM` of one shell: numbers that follow from when they are drawn, so that a replay gives them again. */
+/** Generates a shell's `$RANDOM`. The numbers depend on the simulated time, so that a replay repeats them. */
 export class RandomNumbers {
   #last = 0;
   #seeded = false;
 
-  /** Goes on from a number that was assigned: the same one gives the same numbers again. */
+  /** Seeds the generator with an assigned value. The same seed produces the same numbers. */
   seed(text: string): void {
     this.#last = Number.parseInt(text, 10) || 0;
     this.#seeded = true;
   }
 
-  /** A number below 32768. Beside a real engine it may become a password. */
+  /**
+   * Returns a number below 32768. With a real engine it uses real entropy, because the number may become a password.
+   */
   draw({ sim, pid, entropy, outside }: Process): number {
     if (entropy && !this.#seeded && outside?.isReal?.()) return entropy() & 0x7fff;
     const from = this.#seeded ? this.#last : this.#last + Math.floor(sim.now / 1_000) + pid * 7_919;

@@ -7,7 +7,7 @@ import { completion } from './completion';
 import { withHistory } from './history';
 import type { Shell } from './shell';
 
-/** Reads the lines of a container's shell. */
+/** Creates the interactive command reader of a container's shell. */
 export function readerOn(terminal: Terminal, source: Source, shell: Shell): CommandReader {
   const history = new History();
   let isInCommand = false;
@@ -16,7 +16,7 @@ export function readerOn(terminal: Terminal, source: Source, shell: Shell): Comm
     history,
     // biome-ignore lint/correctness/useYield: a container has its names at once
     *complete(text, at) {
-      // A pasted loop or here-document keeps the tabs that indent it.
+      // Insert a literal tab here, so that a pasted loop or here-document keeps its indentation.
       if (isInCommand && text.trim() === '') return { from: at, choices: [{ text: '\t', open: true }] };
       return completion(shell, text.slice(0, at));
     },

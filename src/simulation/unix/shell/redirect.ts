@@ -21,22 +21,25 @@ type Files = Map<number, Descriptor>;
 
 const largest = 16 * 1024 ** 2;
 
-/** The terminal of each machine's or container's processes, as `/dev/tty` opens it. */
+/** The terminal that `/dev/tty` opens, for each machine's or container's process table. */
 const terminals = new WeakMap<Process['processes'], Descriptor>();
 
 export const terminalOf = ({ processes }: Process): Descriptor | undefined => terminals.get(processes);
 
-/** The place for text that a process writes to `/dev/tty`. A machine's script without a terminal shows it with its errors. */
+/**
+ * Returns the target for a process's writes to `/dev/tty`. For a machine's script without a terminal, the text appears
+ * with its errors.
+ */
 export function screenOf(process: Process): Descriptor | undefined {
   if (!process.outside && !process.tty) return undefined;
   return terminalOf(process) ?? { write: process.outside?.say ?? ((text) => process.stdout(text)) };
 }
 
-/** Notes the terminal that a shell begins at: its commands reach it also from within a pipe. */
+/** Records the terminal on which a shell starts, so that its commands can reach it even inside a pipeline. */
 export function noteTerminal({ process, fds }: Shell): void {
   const input = fds.get(0);
   const write = (fds.get(1)?.terminal && !fds.get(2)?.terminal ? fds.get(1) : fds.get(2))?.write;
-  // A script that a script starts may have its output led elsewhere: the first shell of a machine knows best.
+  // Keep the terminal of a machine's first shell, because a nested script's output may be redirected.
   if (process.outside && terminals.has(process.processes)) return;
   if (input?.terminal && write) terminals.set(process.processes, { ...input, write });
 }
@@ -74,7 +77,9 @@ function devices(path: string, process: Process, fds: ReadonlyMap<number, Descri
   }
 }
 
-/** Opens a file for a redirection, and waits for the other end of a named pipe. Throws what the shell says when it cannot. */
+/**
+ * Opens a file for a redirection, waiting for the other end if it is a named pipe. Throws the shell's error on failure.
+ */
 function* open(
   name: string,
   how: 'read' | 'write' | 'append',
@@ -105,7 +110,7 @@ function* open(
   }
   const folder = path.slice(0, path.lastIndexOf('/')) || '/';
   try {
-    // Steps whose files aren't listed may have made the folder.
+    // An earlier step whose files are unknown may have created the folder.
     if (process.anyFile && !fs.exists(folder)) fs.makeFolder(folder);
     if (name === '' || !process.fs.isFolder(folder)) throw new Error('nonexistent directory');
     if (how === 'append' && fs.append) fs.append(path, '');
@@ -132,7 +137,7 @@ function copied(target: string, fds: ReadonlyMap<number, Descriptor>): Descripto
   return found;
 }
 
-/** `<<-`: lines of a here-document without the tabs that they begin with. What is expanded keeps its own. */
+/** Strips leading tabs from the lines of a `<<-` here-document. Expanded values keep their tabs. */
 function withoutTabs(content: WordNode): WordNode {
   let begins = true;
   const strip = (part: WordPart): WordPart => {
@@ -148,12 +153,15 @@ function withoutTabs(content: WordNode): WordNode {
   return { ...content, parts: content.parts.map(strip) };
 }
 
-/** The text of a here-document: a backslash is a sign of its own before most others. */
+/** Expands a here-document, in which a backslash is literal before most characters. */
 function* documentText(content: WordNode, shell: Shell): Run<string> {
   return yield* shell.expander.text(withQuotesKept(content));
 }
 
-/** Single quotes and most backslashes are letters in a here-document, also in the word of `${name:-word}`. */
+/**
+ * Makes single quotes and most backslashes literal, as they are in a here-document, even in the word of
+ * `${name:-word}`.
+ */
 function withQuotesKept(word: WordNode): WordNode {
   const parts = word.parts.map((part): WordPart => {
     if (part.type === 'SingleQuoted') return { type: 'Literal', value: `'${part.value}'` };
@@ -170,7 +178,10 @@ function withQuotesKept(word: WordNode): WordNode {
   return { ...word, parts };
 }
 
-/** `{name}> FILE` opens a file with a free number and keeps that in a variable; `{name}>&-` closes it. */
+/**
+ * Returns the descriptor number for `{name}> FILE`, a free one that is stored in the variable. For `{name}>&-`, returns
+ * the stored number.
+ */
 function numberFor(
   variable: string,
   target: Redirection['target'],
@@ -187,7 +198,7 @@ function numberFor(
   return free;
 }
 
-/** The file of a redirection. In bash its name may be one of several words, which is a mistake. */
+/** Expands a redirection's file name. In bash, it is an error if the name expands to several words. */
 function* nameOf(target: WordNode, shell: Shell): Run<string> {
   const isPlain = target.parts.every(({ type }) => type === 'Literal' || type === 'DoubleQuoted');
   if (!shell.isBash || isPlain) return yield* shell.expander.text(target);
@@ -196,15 +207,15 @@ function* nameOf(target: WordNode, shell: Shell): Run<string> {
   return words[0]!;
 }
 
-/** Open files that one shell has more than another. */
+/** Returns the closable descriptors that are in `now` but not in `before`. */
 export function added(now: ReadonlyMap<number, Descriptor>, before: ReadonlyMap<number, Descriptor>): Descriptor[] {
   const known = new Set(before.values());
   return [...now.values()].filter((one) => one.close && !known.has(one));
 }
 
 /**
- * The open files once a command's redirections are over: it began with `during`, and ended with `after`. A file that `exec` changed
- * in it stays so, unless the command had redirected the same number.
+ * Returns the descriptors after undoing a command's redirections. The command started with `during` and ended with
+ * `after`. A change made by `exec` persists, unless the command had redirected the same number.
  */
 export function restored(before: Files, during: Files, after: Files): Files {
   if (during === after) return before;
@@ -218,7 +229,7 @@ export function restored(before: Files, during: Files, after: Files): Files {
   return fds;
 }
 
-/** `exec 3> FILE`, `exec 3>&-`: the shell's own open files change. */
+/** Applies redirections to the shell itself, as in `exec 3> FILE` and `exec 3>&-`. */
 export function* opened(redirections: readonly Redirection[], shell: Shell): Run<void> {
   const before = shell.fds;
   shell.fds = yield* redirected(redirections, shell);
@@ -227,7 +238,7 @@ export function* opened(redirections: readonly Redirection[], shell: Shell): Run
   noteFiles(shell, true);
 }
 
-/** Expands a word of a redirection. With `goesOn`, an unset variable fails the command and not the script. */
+/** Expands a word of a redirection. With `goesOn`, an unset variable fails only the command, not the script. */
 function* expanded(expansion: Run<string>, goesOn: boolean): Run<string> {
   try {
     return yield* expansion;
@@ -236,13 +247,16 @@ function* expanded(expansion: Run<string>, goesOn: boolean): Run<string> {
   }
 }
 
-/** The open files after some redirections. `ofProgram`: they are a program's, so bash makes them in the child. */
+/**
+ * Returns the descriptors after applying redirections. `ofProgram` is true for an external program, whose redirections
+ * bash performs in the child.
+ */
 export function* redirected(redirections: readonly Redirection[], shell: Shell, ofProgram = false): Run<Files> {
   const fds = new Map(shell.fds);
   try {
     yield* redirect(redirections, fds, shell, ofProgram);
   } catch (error) {
-    // The redirections before the failed one hold for its message, as in `2> /dev/null < missing`.
+    // Redirections before the failed one apply to its error message, as in `2> /dev/null < missing`.
     if (error instanceof ShellFailure && fds.get(2) !== shell.fds.get(2))
       error.write = (text) => fds.get(2)?.write?.(text);
     throw error;
@@ -302,7 +316,7 @@ function* redirect(redirections: readonly Redirection[], fds: Files, shell: Shel
         )
           throw new ShellFailure(`can't create ${name}: File exists`, 1);
         fds.set(fd ?? 1, yield* open(name, 'write', shell, fds));
-        // `<f >f` empties the file before the command reads it.
+        // `<f >f` truncates the file before the command reads it.
         for (const { file, source } of added(fds, shell.fds))
           if (source?.isFile && file?.path === normalizePath(name, shell.cwd)) source.take();
         break;

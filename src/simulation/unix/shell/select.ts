@@ -3,7 +3,7 @@ import { nextLine } from './builtins/read';
 import { Interrupted } from './control';
 import type { Shell } from './shell';
 
-/** A menu as bash writes it: in columns from above to below, with tabs between them. */
+/** Formats a `select` menu as bash does, in tab-separated columns filled from top to bottom. */
 export function menuOf(words: readonly string[], width: number): string {
   const digits = String(words.length).length;
   const column = Math.max(...words.map(({ length }) => length)) + digits + 4;
@@ -35,13 +35,13 @@ function show(words: readonly string[], shell: Shell): void {
   shell.err(menuOf(words, Number(shell.variables.text('COLUMNS') ?? 80)));
 }
 
-/** The menu is shown with the first question: only then errors go where the loop sends them. */
+/** Defers the menu until the first prompt, because only then is the loop's stderr redirection in effect. */
 function menu(words: readonly string[], shell: Shell): number {
   shell.asks = words.length > 0;
   return 0;
 }
 
-/** Reads the number of a choice into `REPLY`, and the word of that number into a variable; gives 1 at the end of the input. */
+/** Reads the number of a choice into `REPLY`, and the chosen word into a variable. Returns 1 at the end of input. */
 function* choose([name = '', ...words]: readonly string[], shell: Shell): Run {
   const source = shell.fds.get(0)?.source;
   if (words.length === 0) return 2;

@@ -40,25 +40,30 @@ import type { Traps } from './traps';
 import { exitTrap, pendingTraps, trapped } from './traps';
 import { nextIndex, ReadOnlyError, Variables } from './variables';
 
-/** How deep functions, subshells and substitutions may be in each other. */
+/** The maximum nesting depth of functions, subshells and substitutions. */
 const deepest = 100;
-/** Characters that variables may have on the user's own machine: as many as one text. */
+/**
+ * The total size allowed for variables on the user's own machine, in characters. It equals the maximum length of one
+ * string.
+ */
 const hostMemory = 2 ** 29;
 
-/** Commands whose failure is told of; others hold the command that failed. */
+/**
+ * The command types whose failure triggers the ERR trap and `set -e`. Other types only contain the command that failed.
+ */
 const telling = new Set(['SimpleCommand', 'Subshell', 'ArithmeticCommand', 'ConditionalCommand']);
 
-/** Commands that calculate by themselves, as bash names them in its messages. */
+/** The prefix of bash's arithmetic error messages, for commands that evaluate expressions themselves. */
 const prefixes: Readonly<Record<CommandNode['type'], string>> = {
   ...{ SimpleCommand: '', FunctionDef: '', Group: '', Subshell: '', If: '', For: '', While: '', Until: '', Case: '' },
   ...{ CStyleFor: '((: ', ArithmeticCommand: '((: ', ConditionalCommand: '[[: ' },
 };
 
-/** One shell: its variables, functions and open files, and what it does with a script. */
+/** A shell instance: its variables, functions and open files, and the interpreter for its scripts. */
 export class Shell {
   status = 0;
   readonly name: string;
-  /** The builtin that has the text of which a message tells: `eval: `. */
+  /** A prefix for error messages that names the builtin whose text is running, such as `eval: `. */
   within = '';
   parameters: readonly string[];
   cwd: string;
@@ -66,89 +71,92 @@ export class Shell {
   fds: Map<number, Descriptor>;
   functions = new Map<string, FunctionDefinition>();
   aliases = new Map<string, string>();
-  /** Aliases that are at work: in their own text they stand for themselves. */
+  /** The aliases currently being expanded, which aren't expanded again in their own text. */
   expanding = new Set<string>();
   options = new Set<string>();
   traps: Traps = new Map();
-  /** Traps of the shell that this one was forked from: `trap` shows them until it sets its own. */
+  /** The parent shell's traps, which `trap` lists until this shell sets its own. */
   outerTraps: Traps = new Map();
-  /** Names of the traps that run: none of them starts again meanwhile. */
+  /** The names of the running traps, which can't be triggered again meanwhile. */
   trapping: readonly string[] = [];
-  /** Signals that came and whose trap has not run yet. */
+  /** The received signals whose traps haven't run yet. */
   signals: number[] = [];
-  /** Wakes a `wait` or `read`. */
+  /** Wakes a blocked `wait` or `read`. */
   wake: (() => void) | undefined;
   jobs: Job[] = [];
-  /** Children that ended and have left `jobs`, the last one first. */
+  /** The children that have exited and left `jobs`, newest first. */
   awaited: readonly Job[] = [];
-  /** Jobs of the shell that this one was forked from: bash shows them in `$(jobs -p)` and `jobs | wc -l`. */
+  /** The parent shell's jobs, which bash lists in `$(jobs -p)` and `jobs | wc -l`. */
   outerJobs: readonly Job[] = [];
   lastJob: Job | undefined;
   interactive = false;
-  /** It is bash: braces make words. */
+  /** True if the shell imitates bash, which enables features such as brace expansion. */
   isBash = false;
-  /** Functions and files that run, the outermost first; bash alone keeps them. */
+  /** The call stack of functions and sourced files, outermost first. Only bash keeps it. */
   frames: readonly Frame[] = [];
-  /** Line of the command that runs. */
+  /** The line number of the current command. */
   line = 0;
-  /** How many lines of the script stand before the text that runs: substitutions and `eval` have texts of their own. */
+  /** The number of script lines before the running text. Substitutions and `eval` are parsed as separate texts. */
   linesBefore = 0;
-  /** While a trap runs, lines are those of the command that it is about. */
+  /** True while a trap runs, so that the line number stays that of the triggering command. */
   heldLine = false;
-  /** The EXIT trap sees the command that ended the script. */
+  /** True while the EXIT trap runs, so that it sees the command that ended the script. */
   heldCommand = false;
-  /** The command that runs or ran last. */
+  /** The current or most recent command. */
   running: SimpleCommandNode | string | undefined;
-  /** A `select` begins. */
+  /** True if a `select` loop has started and must still show its menu. */
   asks = false;
-  /** `$_`: the last word of the command before. */
+  /** The value of `$_`: the last argument of the previous command. */
   lastWord: string | undefined;
-  /** The mask that `umask` shows. */
+  /** The current umask. */
   mask: number;
-  /** The limits, once `ulimit` has changed one. */
+  /** The resource limits, once `ulimit` has changed any. */
   limits: Process['limits'];
-  /** How far `getopts` is in the word of OPTIND. */
+  /** The position of `getopts` within the argument that OPTIND points to. */
   option: { readonly index: number; readonly offset: number } | undefined;
-  /** Text of the statement that runs. */
+  /** The source text of the current statement. */
   source: string | undefined;
-  /** How many substitutions are around it. */
+  /** The number of substitutions that enclose this shell. */
   substitutions = 0;
-  /** What `pushd` keeps. */
+  /** The directory stack of `pushd`. */
   folders: string[] = [];
-  /** Options of `shopt`. */
+  /** The enabled `shopt` options. */
   shopts = new Set(['patsub_replacement']);
-  /** The shell that its process began with: subshells share the process. */
+  /** The top-level shell of this process. Subshells share their parent's process. */
   readonly main: Shell;
-  /** The shell that all its forks come from: they have its number in `$$`. */
+  /** The original shell that all forks descend from. Its PID is their `$$`. */
   readonly first: Shell;
-  /** Where SECONDS counts from. */
+  /** The time from which SECONDS counts. */
   secondsFrom: number;
-  /** How deep in functions the ERR trap was set: deeper ones have it with `set -E` alone. */
+  /** The function depth at which the ERR trap was set. Deeper functions inherit it only with `set -E`. */
   errorTrapDepth = 0;
-  /** Reads what is typed at its terminal. */
+  /** The reader for commands typed at the shell's terminal. */
   editor: CommandReader | undefined;
-  /** Ctrl-C was typed, and the shell has no trap for it. */
+  /** True if Ctrl-C was typed and the shell has no trap for it. */
   interrupted = false;
-  /** The subshell that runs or ran last in its process. */
+  /** The current or most recent subshell in this process. */
   subshell: Shell | undefined;
-  /** Where a failure does not end the script: conditions. */
+  /** Above 0 in contexts where a failure doesn't end the script, such as conditions. */
   tolerant = 0;
   depth = 0;
   loops = 0;
-  /** It is within a loop that sleeps. */
+  /** True inside a loop that calls `sleep`. */
   isPolling = false;
   inFunction = 0;
-  /** The command at hand took the output of another one. */
+  /** True if the current command contained a command substitution. */
   substituted = false;
-  /** It has only one command to run, which takes its place. */
+  /** True if the shell has only one command to run, which replaces it. */
   leaf = false;
-  /** The wait of its next command, once the words are known. */
+  /** Blocks the next command of a pipeline, after its words are expanded, until its reader is ready. */
   gate: Wait | undefined;
-  /** Each takes a file in `/dev/fd` away after the command, and gives the process that still reads it. */
+  /**
+   * Cleanup callbacks that run after the command. Each removes a file in `/dev/fd` and returns the process that still
+   * reads it.
+   */
   temporary: (() => Beside | undefined)[] = [];
-  /** Processes that `exec > >(...)` writes to: they end with the shell. */
+  /** The processes that `exec > >(...)` writes to, which end with the shell. */
   readers: Beside[] = [];
-  /** Open files that `exec 3> FILE` opened: the shell lets them go. */
+  /** The descriptors opened by `exec 3> FILE`, which the shell must close. */
   held = new Set<Descriptor>();
   pace: Pace;
   readonly random = new RandomNumbers();
@@ -208,7 +216,7 @@ export class Shell {
     this.expander = new Expander(this);
   }
 
-  /** A shell that begins with all of this one, and whose changes stay its own. */
+  /** Creates a subshell with a copy of this shell's state, so that its changes don't affect this one. */
   fork(changes: { readonly process?: Process; readonly fds?: Map<number, Descriptor> } = {}): Shell {
     if (this.depth >= deepest) throw new ShellFailure('maximum nesting level exceeded');
     const child = new Shell(changes.process ?? this.process, this.name, this.parameters, this);
@@ -245,7 +253,7 @@ export class Shell {
     return child;
   }
 
-  /** A fork for a child of its own; its exit code, told of, where there can be none. */
+  /** Forks a subshell for a child process. If that fails, prints the error and returns the exit code. */
   child(changes: { readonly process: Process; readonly fds: Map<number, Descriptor> }): Shell | number {
     try {
       return this.fork(changes);
@@ -265,34 +273,34 @@ export class Shell {
     this.fds.get(2)?.write?.(text);
   }
 
-  /** Says what is wrong. */
+  /** Prints an error message in the shell's dialect. */
   complain(message: string, write = (text: string) => this.err(text)): void {
     write(wording(message, this));
   }
 
-  /** Ends the script with a message. */
+  /** Ends the script with an error message. */
   fail(message: string, code = this.isBash ? 1 : 2): never {
     throw new ShellFailure(message, code, true);
   }
 
-  /** A command begins at a line of the script. */
+  /** Records the script line, and the command, that the shell is about to run. */
   at(line: number | undefined, command?: SimpleCommandNode | string): void {
     if (!line || this.heldLine) return;
     this.line = line + this.linesBefore;
     if (command && !this.heldCommand) this.running = command;
   }
 
-  /** SECONDS counts on from a number that was assigned. */
+  /** Makes SECONDS count up from an assigned number. */
   countFrom(seconds: string): void {
     this.secondsFrom = this.process.sim.now - (Number.parseInt(seconds, 10) || 0) * 1_000_000;
   }
 
-  /** A parameter or variable by name; undefined when it is not set. */
+  /** Returns the value of a parameter or variable, or undefined if it is unset. */
   parameter(name: string): string | undefined {
     return parameterOf(name, this);
   }
 
-  /** The key of an element: the last one is -1, whatever is missing before it. */
+  /** Resolves a negative array index. -1 is the last element, even in a sparse array. */
   placeOf(name: string, key: string): string {
     const variable = this.variables.get(name);
     if (!key.startsWith('-') || variable?.table || typeof variable?.value !== 'object') return key;
@@ -306,19 +314,22 @@ export class Shell {
     return value.get(this.placeOf(name, key));
   }
 
-  /** Sets a variable for a command of the script. `set -a` exports it. */
+  /** Assigns a variable on behalf of the script, and exports it under `set -a`. */
   assign(name: string, value: string): void {
     this.variables.set(name, value);
     if (this.options.has('allexport')) this.variables.declare(name, { exported: true });
   }
 
-  /** The value that a variable gets for a text, which `+=` adds to `old`. An integer computes both. */
+  /**
+   * Returns the value to store when `text` is assigned, or added to `old` with `+=`. For an integer variable, both are
+   * evaluated and summed.
+   */
   valueFor(name: string, text: string, old = ''): string {
     const { calculator } = this;
     return this.variables.get(name)?.integer ? String(calculator.compute(old) + calculator.compute(text)) : old + text;
   }
 
-  /** The key that the text between `[` and `]` stands for. */
+  /** Evaluates the array subscript between `[` and `]` to a key. */
   *subscript(name: string, text: string): Run<string> {
     if (this.variables.get(name)?.table) return yield* this.expander.source(text.replace(/^(["'])(.*)\1$/, '$2'));
     if (/^\d+$/.test(text)) return text;
@@ -331,14 +342,14 @@ export class Shell {
     return found && { path, modified: found.modified };
   }
 
-  /** Whether a text fits a pattern of `case` or `[[`. */
+  /** Returns true if a text matches a pattern of `case` or `[[`. */
   fits(pattern: string, text: string): boolean {
     return this.shopts.has('nocasematch')
       ? fitsPattern(pattern.toLowerCase(), text.toLowerCase())
       : fitsPattern(pattern, text);
   }
 
-  // Scripts
+  // Running scripts
 
   *statements(statements: readonly StatementNode[]): Run {
     for (const statement of statements) {
@@ -348,7 +359,7 @@ export class Shell {
     return this.status;
   }
 
-  /** The commands of a script. Where one has a wrong expression, bash goes on with the next line. */
+  /** Runs the top-level statements of a script. After an expansion error, bash continues with the next line. */
   *lines(statements: readonly StatementNode[]): Run {
     for (let from = 0; from < statements.length; ) {
       const statement = statements[from++]!;
@@ -377,7 +388,7 @@ export class Shell {
   }
 
   *#chain({ pipelines, operators, sourceText }: StatementNode): Run {
-    // A signal may have come while the words of a function's call or of a loop were expanded.
+    // A signal may have arrived while the words of a function call or a loop were being expanded.
     if (this.signals.length > 0) yield* pendingTraps(this);
     for (const [index, pipeline] of pipelines.entries()) {
       const before = index > 0 ? operators[index - 1] : undefined;
@@ -396,14 +407,15 @@ export class Shell {
       const isWhole = pipelines.length === 1 && pipeline.commands.length === 1 && sourceText;
       if (isWhole && /^(?:ConditionalCommand|Subshell)$/.test(type) && !this.heldCommand)
         this.running = sourceText.trim();
-      // The commands within other compound commands have reported it already, or may fail: `for x in a b; do [ -f $x ] && cat $x; done`.
+      // In other compound commands, the inner command has already reported the failure or may fail: `for x in a b; do [
+      // -f $x ] && cat $x; done`.
       if (pipeline.commands.length > 1 || telling.has(type)) yield* this.#failed();
     }
     if (this.signals.length > 0) yield* pendingTraps(this);
     return this.status;
   }
 
-  /** Runs a text. What stands before a mistake is done before the mistake is told. */
+  /** Runs script text. The commands before a syntax error run before the error is reported. */
   *script(text: string): Run {
     let trees: Iterable<ScriptNode>;
     try {
@@ -415,7 +427,7 @@ export class Shell {
     try {
       for (const { statements } of trees) yield* this.lines(statements);
     } catch (error) {
-      // Bash drops a line whose list of values has an operator, and goes on.
+      // Bash skips a line whose array literal contains an operator, and continues.
       const place = error instanceof ShellSyntaxError && hasBashWords(this) ? error.place : undefined;
       if (!place || this.options.has('errexit') || !hasOperatorInList(place.text ?? '')) throw error;
       this.told(error);
@@ -450,7 +462,7 @@ export class Shell {
   }
 
   *command(command: CommandNode): Run {
-    // A function's commands leave what was made for its call.
+    // Commands inside a function must not clean up the temporary files of the function's call.
     const others = this.temporary.length;
     try {
       const status = yield* command.type === 'SimpleCommand' ? runSimple(command, this) : runCommand(command, this);
@@ -460,7 +472,7 @@ export class Shell {
       if (this.isBash && error instanceof ArithmeticError) {
         const within = prefixes[command.type];
         this.complain(within + error.inBash);
-        // The words of a simple command were wrong: then bash drops the rest of the line.
+        // After an arithmetic error in a simple command's words, bash skips the rest of the line.
         if (within === '') throw new Discarded();
         return 1;
       }
@@ -470,7 +482,8 @@ export class Shell {
       }
       if (!(error instanceof ShellFailure) || error.ends) throw error;
       this.complain(error.message, error.write);
-      // No command within a loop or a group has run and told of it, as with `done < missing`.
+      // If a loop's or group's own redirection fails, as in `done < missing`, no inner command has reported the
+      // failure.
       this.status = 1;
       if (!telling.has(command.type)) yield* this.#failed();
       return 1;
@@ -479,7 +492,7 @@ export class Shell {
     }
   }
 
-  /** Runs something with other open files. */
+  /** Runs code with redirections applied. */
   redirected<Result>(redirections: readonly Redirection[], run: () => Run<Result>, ofProgram = false): Run<Result> {
     return redirections.length === 0 ? run() : this.#withFiles(redirections, run, ofProgram);
   }
@@ -493,7 +506,7 @@ export class Shell {
       this.fds = yield* redirected(redirections, this, ofProgram);
       during = this.fds;
       opened = added(during, before);
-      // Readers that `exec` starts within the command outlast it.
+      // Readers that `exec` starts inside the command outlive the command.
       const own = this.readers;
       this.readers = readers;
       if (ofProgram) noteFiles(this, false);
@@ -507,7 +520,7 @@ export class Shell {
     }
   }
 
-  /** Runs what a name stands for. `plain`: functions are passed over. */
+  /** Runs the function, builtin or program that `argv` names. With `plain`, functions are skipped. */
   dispatch(argv: readonly string[], plain = false): Run {
     return dispatch(argv, this, plain);
   }
@@ -516,12 +529,12 @@ export class Shell {
     return [...builtins.keys()];
   }
 
-  /** Runs a program; `takesPlace`: instead of the shell. */
+  /** Runs an external program. With `takesPlace`, the program replaces the shell. */
   external(argv: readonly string[], takesPlace: boolean): Run {
     return external(argv, this, takesPlace);
   }
 
-  /** Starts a program in front and waits for its end. */
+  /** Starts a program in the foreground and waits for it to exit. */
   *front(start: () => Job): Run {
     const job = start();
     yield* inFront([job], this.process);
@@ -529,12 +542,12 @@ export class Shell {
     return job.code ?? 137;
   }
 
-  /** Runs statements to the end of this shell: with its EXIT trap. Gives the exit code. */
+  /** Runs statements as this shell's whole life, including its EXIT trap, and returns the exit code. */
   *whole(statements: readonly StatementNode[]): Run {
     return yield* this.leave(yield* this.guarded(() => this.statements(statements)));
   }
 
-  /** The shell ends with an exit code, or with that of its EXIT trap. After Ctrl-C it ends with 130. */
+  /** Exits the shell. Returns the given code, the EXIT trap's code, or 130 after Ctrl-C. */
   *leave(code: number): Run {
     let given = yield* exitTrap(this, code);
     if (this.interrupted) given = 130;
@@ -544,13 +557,13 @@ export class Shell {
     return given ?? code;
   }
 
-  /** The exit code from before the trap that runs: a bare `exit` keeps it. */
+  /** The exit code from before the running trap, which a bare `exit` keeps. */
   leavingWith: number | undefined;
 
-  /** Whether `exit` was called in what ran last under `guarded`. */
+  /** True if the code that last ran under `guarded` called `exit`. */
   exited = false;
 
-  /** Runs something; what ends a script becomes its exit code, with its message told. */
+  /** Runs code, and turns an `exit` or a script error into an exit code, printing the error's message. */
   *guarded(run: () => Run): Run {
     this.exited = false;
     try {
@@ -564,7 +577,7 @@ export class Shell {
     }
   }
 
-  /** Tells what went wrong and gives the exit code for it. Throws what is no error of a script. */
+  /** Prints a script error and returns its exit code. Rethrows any other error. */
   told(error: unknown): number {
     return told(error, this);
   }

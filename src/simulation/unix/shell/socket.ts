@@ -7,13 +7,13 @@ import { ShellFailure } from './control';
 import { startJob } from './jobs';
 import type { Shell } from './shell';
 
-/** Bash's `/dev/tcp/HOST/PORT`: a connection that a redirection opens. Undefined for any other path. */
+/** Opens the connection for a redirection to bash's `/dev/tcp/HOST/PORT`. Returns undefined for any other path. */
 export function* socketAt(path: string, shell: Shell): Run<Descriptor | undefined> {
   const [, kind, host = '', port = ''] = /^\/dev\/(tcp|udp)\/([^/]+)\/(\d+)$/.exec(path) ?? [];
   if (!shell.isBash || kind === undefined) return undefined;
   const [asked, answered] = [new Pipe(shell.process), new Pipe(shell.process)];
   const source = new Source(answered);
-  // Datagrams need no connection.
+  // UDP needs no connection.
   if (kind === 'udp') return { source, write: () => {} };
   const connected = yield* connect(shell.process, host, Number(port));
   if (connected.kind === 'unknown') {
@@ -28,7 +28,7 @@ export function* socketAt(path: string, shell: Shell): Run<Descriptor | undefine
   let isTalking = false;
   const write = (text: string): void => {
     asked.write(text);
-    // A check of the port writes an empty line at most.
+    // A port check writes at most an empty line, which doesn't start a conversation.
     if (isTalking || text.trim() === '') return;
     isTalking = true;
     startJob(

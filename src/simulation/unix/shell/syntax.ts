@@ -12,14 +12,14 @@ export type Arithmetic = Extract<CommandNode, { type: 'ArithmeticCommand' }>['ex
 export type Condition = Extract<CommandNode, { type: 'ConditionalCommand' }>['expression'];
 export type Parameter = Extract<WordPart, { type: 'ParameterExpansion' }>;
 
-/** A script that cannot be read, in the words of BusyBox's shell. */
+/** A syntax error in a script, with the message of BusyBox's shell. */
 export class ShellSyntaxError extends Error {
-  /** The lines at which the faulty command begins and at which the parser has stopped. */
+  /** The line on which the faulty command starts, and the line on which the parser stopped. */
   lines: readonly number[] = [];
 
   /**
-   * `incomplete`: more lines may make it whole. `place`: the line of a script that has the mistake, where that is known; `open` is the
-   * sign that begins there and has no end.
+   * `incomplete` is true if more lines could complete the script. `place` is the faulty line, if known, and its `open`
+   * is the unclosed quote or bracket there.
    */
   constructor(
     message: string,
@@ -34,7 +34,7 @@ const endOfFile = 'syntax error: unexpected end of file';
 const remembered = 500;
 const trees = new Map<string, ScriptNode>();
 
-/** Scripts are read once: the trees of the last ones are kept. Throws `ShellSyntaxError`. */
+/** Parses a script, caching the most recent syntax trees. Throws `ShellSyntaxError`. */
 export function parseShell(text: string): ScriptNode {
   let tree = trees.get(text);
   if (tree) return tree;
@@ -56,9 +56,9 @@ const coprocess = new RegExp(
 const simpleCoprocess = new RegExp(`${atCommand}coproc(?=[ \\t])`, 'g');
 
 /**
- * What the parser doesn't know, as what it does: `select` as a menu and a loop with a choice before each turn, `coproc NAME { ... }` as
- * the definition of a function with a name of its own, `coproc COMMAND` as a command, the default `{\}` in quotes,
- * `<<=` with a blank so that it begins no here-document, and the pattern `!(a)` behind empty quotes.
+ * Rewrites syntax that the parser lacks. `select` becomes a menu and a loop that asks before each iteration. `coproc
+ * NAME { ... }` becomes a specially named function, and `coproc COMMAND` a builtin. The default `{\}` is quoted, `<<=`
+ * gets a space so that it doesn't start a here-document, and the pattern `!(a)` gets empty quotes in front.
  */
 function inKnownWords(text: string): string {
   const known = text
@@ -67,7 +67,7 @@ function inKnownWords(text: string): string {
     .replace(/(?<=\$\{\w+:?[-=])\{\\\}(?=\})/g, '"{}"')
     .replace(/<<=(?<=\(\(.*)/g, '< <=')
     .replace(/(?<=[\w"-] +)(?<!\b(?:if|elif|while|until|then|do|else) +)!\(/g, (sign, at: number, all: string) =>
-      // Bash knows the pattern from the line behind the option on.
+      // Bash accepts the pattern only from the line after `shopt -s extglob`.
       /shopt -s .*extglob.*\n/.test(all.slice(0, at)) ? `""${sign}` : sign,
     );
   return known.replace(selectLoop, (_, before: string, blank: string, name: string, words = '"$@"', end: string) => {
@@ -93,10 +93,10 @@ function read(text: string): ScriptNode {
   return tree;
 }
 
-/** Adds the lines that the library's error names. */
+/** Adds the line numbers from the library's parse error. */
 function withLines(error: ShellSyntaxError, given: unknown, text: string): ShellSyntaxError {
   const { places, line } = given as { places?: readonly number[]; line?: number };
-  // Only a here-document without an end has no line.
+  // Only the error for an unterminated here-document has no line number.
   const offsets = places ?? (line === undefined && error.incomplete ? [text.lastIndexOf('<<')] : undefined);
   const first = error.place?.line ?? line;
   error.lines = offsets?.map((at) => text.slice(0, at).split('\n').length) ?? (first ? [first] : []);
@@ -115,7 +115,7 @@ function translated(error: unknown, text: string): ShellSyntaxError {
     return new ShellSyntaxError(endOfFile, true, { line: begin, open: quote });
   }
   if (/bad substitution/.test(message)) return new ShellSyntaxError('syntax error: bad substitution', false);
-  // The text of a here-document that begins in the last line is empty.
+  // A here-document that starts on the last line has empty text.
   if (token?.type === 'EOF' || token?.value === '') {
     if (/redirection target/.test(message)) return new ShellSyntaxError('syntax error: unexpected newline', false);
     return new ShellSyntaxError(endOfFile, true);
@@ -125,11 +125,11 @@ function translated(error: unknown, text: string): ShellSyntaxError {
   return new ShellSyntaxError(text.length > 1_000_000 ? 'syntax error: script too long' : 'syntax error', false);
 }
 
-/** The words behind each `<<` of a text. */
+/** Returns the delimiter after each `<<` in a text. */
 export const delimitersOf = (text: string): string[] =>
   [...text.matchAll(/<<-?[ \t]*\\?(["']?)([^\s"'<>|&;()]+)\1/g)].map((match) => match[2]!);
 
-/** A script without the end of its here-document is read as if its end were there. */
+/** Parses a complete script, treating an unterminated here-document as ending with the script. */
 export function parseWhole(text: string): ScriptNode {
   try {
     return parseShell(text);
@@ -145,11 +145,11 @@ export function parseWhole(text: string): ScriptNode {
   }
 }
 
-/** Fewest lines that are read together: each reading also goes through the lines before. */
+/** The minimum number of lines parsed at once, because each parse also passes over all earlier lines. */
 const linesAtOnce = 500;
 
 /**
- * The commands of a script with a mistake, as shells read them: one after the other, so that those before the mistake have run when
+ * Parses a script with a syntax error piece by piece, as shells do, so that the earlier commands have run by the time
  * it throws.
  */
 export function* upToMistake(script: string): Generator<ScriptNode, void> {
@@ -159,14 +159,14 @@ export function* upToMistake(script: string): Generator<ScriptNode, void> {
     let end = last;
     let tree: ScriptNode | undefined;
     let mistake: ShellSyntaxError | undefined;
-    // It drops the command that isn't whole, until the rest can be read.
+    // Drop the incomplete command at the end until the rest parses.
     while (!tree && end > begin) {
       if (end < lines.length && lines[end - 1]!.endsWith('\\')) {
         end--;
         continue;
       }
       try {
-        // The lines before keep the numbers right.
+        // Leading newlines keep the line numbers correct.
         tree = parseShell('\n'.repeat(begin) + lines.slice(begin, end).join('\n'));
       } catch (error) {
         if (!(error instanceof ShellSyntaxError)) throw error;
@@ -183,18 +183,18 @@ export function* upToMistake(script: string): Generator<ScriptNode, void> {
   }
 }
 
-/** Whether a line has an operator among the values of an array, as `a=(x | y)`. */
+/** Returns true if a line has an operator inside an array literal, as in `a=(x | y)`. */
 export const hasOperatorInList = (line: string): boolean =>
   /\w\+?=\([^()]*[|&;<>]/.test(line.replace(/\\.|'[^']*'|"[^"]*"|[$<>]\([^()]*\)/g, ''));
 
-/** The error with its place, where the lines up to `end` were read. */
+/** Returns the error with its position, given that the lines up to `end` were parsed. */
 function placed(error: ShellSyntaxError, lines: readonly string[], end: number): ShellSyntaxError {
   const line = Math.min(end, error.lines.at(-1) ?? end);
   const place = error.incomplete ? { line: lines.length + 1 } : { line, text: lines[line - 1]! };
   return new ShellSyntaxError(error.message, false, error.place?.open === undefined ? place : error.place);
 }
 
-/** The first line of a statement that says one. */
+/** Returns the first line number found in a statement's syntax tree. */
 export function lineOf({ pipelines }: StatementNode): number | undefined {
   for (const { commands } of pipelines)
     for (const command of commands) {

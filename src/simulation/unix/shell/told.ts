@@ -6,7 +6,7 @@ import type { Shell } from './shell';
 import { ShellSyntaxError } from './syntax';
 import { OutOfMemory, ReadOnlyError } from './variables';
 
-/** Tells what went wrong in a script and gives the exit code for it. Throws what is no error of a script. */
+/** Prints a script error and returns its exit code. Rethrows any other error. */
 export function told(error: unknown, shell: Shell): number {
   if (error instanceof LoopControl) return 0;
   if (error instanceof Discarded) return 1;

@@ -2,7 +2,7 @@ import type { Run } from '../run-command';
 import { decodedPrompt } from './prompt';
 import type { Shell } from './shell';
 
-/** A word as bash shows it: quoted where it must be. */
+/** Quotes a word where needed, as bash's `set -x` does. */
 export function shown(word: string): string {
   if (word === '') return "''";
   if (/[ \t\n'"\\|&;()<>!{}*[\]?^$`]|^[~#]|[=:]~/.test(word)) return `'${word.replaceAll("'", "'\\''")}'`;
@@ -18,7 +18,7 @@ const escapes: Readonly<Record<string, string>> = {
   '\x07': '\\a',
 };
 
-/** `$'a\nb'`. */
+/** Quotes a string in ANSI-C style, such as `$'a\nb'`. */
 export function ansiQuoted(word: string): string {
   const text = word.replace(
     // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what `$'...'` is for
@@ -28,17 +28,19 @@ export function ansiQuoted(word: string): string {
   return `$'${text}'`;
 }
 
-/** A name in a message: with escapes where it has control characters, as `$'\\r'`. */
+/** Formats a name for an error message, escaping control characters as in `$'\r'`. */
 export const legible = (name: string): string =>
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these can't be seen
   /[\x00-\x1f\x7f]/.test(name) ? ansiQuoted(name) : name;
 
-/** With `set -x`: tells what runs, behind PS4 whose first character stands once for each substitution around it. */
+/**
+ * Prints the command under `set -x`, after PS4. The first character of PS4 is repeated for each enclosing substitution.
+ */
 export function trace(text: () => string, shell: Shell): Run<void> {
   return shell.options.has('xtrace') ? traced(text, shell) : nothing;
 }
 
-/** It has ended: going through it costs less than a generator for each command. */
+/** A shared, finished generator. Iterating over it is cheaper than creating one for each command. */
 const nothing: Run<void> = (function* () {})();
 nothing.next();
 

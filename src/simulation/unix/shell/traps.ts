@@ -3,7 +3,7 @@ import { Exit } from './control';
 import type { Shell } from './shell';
 import { parseShell, parseWhole } from './syntax';
 
-/** Action by name: `EXIT`, `TERM`, `INT`; an empty action ignores. */
+/** The trap actions by name, such as `EXIT`, `TERM` or `INT`. An empty action ignores the signal. */
 export type Traps = Map<string, string>;
 
 const names =
@@ -11,19 +11,19 @@ const names =
     ' ',
   );
 
-/** `SIGTERM`, `term` or `15` -> 15; undefined for what is no signal. */
+/** Parses `SIGTERM`, `term` or `15` to the signal number. Returns undefined for an invalid signal. */
 export function signalOf(text: string): number | undefined {
   if (/^\d+$/.test(text)) return Number(text) < 65 ? Number(text) : undefined;
   const index = names.indexOf(text.toUpperCase().replace(/^SIG/, ''));
   return index < 0 ? undefined : index;
 }
 
-/** 15 -> `TERM`. */
+/** Returns a signal's name, such as `TERM` for 15. */
 export function signalName(number: number): string {
   return names[number] ?? String(number);
 }
 
-/** All signals as bash lists them. */
+/** Formats the table of all signals as bash lists them. */
 export function signalTable(): string {
   const middle = 49;
   const real = (number: number): string => {
@@ -39,9 +39,9 @@ export function signalTable(): string {
     .join('');
 }
 
-/** How a shell hears a signal: true when its trap will run or it is ignored. */
+/** Delivers a signal to a shell. Returns true if a trap will run or the signal is ignored. */
 export function hear(shell: Shell, number: number): boolean {
-  // A shell can't trap a signal that was ignored at its start.
+  // A shell can't trap a signal that was ignored when it started.
   if (number === 1 && shell.process.signals.ignoresHangUp) return true;
   const action = shell.traps.get(signalName(number));
   if (action === undefined) return false;
@@ -52,10 +52,10 @@ export function hear(shell: Shell, number: number): boolean {
   return true;
 }
 
-/** Signals that end nobody who doesn't handle them. */
+/** Returns true for signals that don't end a process by default. */
 export const isHarmless = (number: number): boolean => [17, 18, 23, 28].includes(number);
 
-/** A signal that nobody handles ends the shell after the command at hand. */
+/** Makes an unhandled signal end the shell after the current command. */
 export function dies(shell: Shell, number: number): void {
   shell.signals.push(-number);
   shell.wake?.();
@@ -63,15 +63,18 @@ export function dies(shell: Shell, number: number): void {
 
 export const isDying = ({ signals }: Shell): boolean => signals.some((number) => number < 0);
 
-/** The subshells that run within each other in a shell's own process. */
+/** Returns the nested subshells that run in a shell's own process. */
 export const subshellsOf = ({ subshell }: Shell): Shell[] => (subshell ? [subshell, ...subshellsOf(subshell)] : []);
 
-/** Gives a signal to the subshells of a shell. */
+/** Delivers a signal to a shell's subshells. */
 export function signalSubshells(shell: Shell, number: number): void {
   if (!isHarmless(number)) for (const one of subshellsOf(shell)) if (!hear(one, number)) dies(one, number);
 }
 
-/** Bash runs its EXIT trap when a signal ends it, so it ends by itself. */
+/**
+ * Makes bash exit by itself on a fatal signal, so that its EXIT trap runs. Returns false if the default action applies
+ * instead.
+ */
 export function leaves(shell: Shell, number: number): boolean {
   const isFirst = shell.process.pid === 1 && !shell.traps.get('EXIT');
   if (!shell.isBash || isFirst || isHarmless(number)) return false;
@@ -81,11 +84,11 @@ export function leaves(shell: Shell, number: number): boolean {
   return true;
 }
 
-/** How many traps of a shell run within each other. */
+/** The nesting depth of each shell's running traps. */
 const depths = new WeakMap<Shell, number>();
 const deepestTrap = 30;
 
-/** Runs the traps of the signals that came. */
+/** Runs the traps of all pending signals. */
 export function* pendingTraps(shell: Shell): Run<void> {
   while (shell.signals.length > 0) {
     const signal = shell.signals.shift()!;
@@ -94,7 +97,7 @@ export function* pendingTraps(shell: Shell): Run<void> {
     if (!action) continue;
     const { status, leavingWith } = shell;
     const depth = depths.get(shell) ?? 0;
-    // A trap that sends its own signal, as `kill 0` does, fills the stack of a real shell.
+    // A trap that sends its own signal, as `kill 0` does, overflows the stack of a real shell.
     if (depth >= deepestTrap) {
       shell.traps.clear();
       throw new Exit(128 + names.indexOf('SEGV'));
@@ -111,7 +114,7 @@ export function* pendingTraps(shell: Shell): Run<void> {
   }
 }
 
-/** Runs the trap of ERR, DEBUG or RETURN. */
+/** Runs the ERR, DEBUG or RETURN trap. */
 export function* trapped(shell: Shell, name: string): Run<void> {
   const action = shell.traps.get(name);
   const { status, trapping } = shell;
@@ -128,7 +131,7 @@ export function* trapped(shell: Shell, name: string): Run<void> {
   }
 }
 
-/** Runs the EXIT trap, once. Gives the exit code that the trap chooses. After Ctrl-C only bash runs it. */
+/** Runs the EXIT trap once, and returns its exit code if it calls `exit`. After Ctrl-C, only bash runs the trap. */
 export function* exitTrap(shell: Shell, code: number): Run<number | undefined> {
   const action = shell.traps.get('EXIT');
   const { interrupted } = shell;

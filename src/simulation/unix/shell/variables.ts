@@ -1,44 +1,46 @@
 import { bytesOf } from '../../../formats/octets';
 
-/** A variable of the shell: a text, a list by index, or a table by key. */
+/** A shell variable: a string, an indexed array or an associative array. */
 export interface Variable {
-  /** One text, or texts by index or key. */
+  /** A string, or the elements by index or key. */
   value: string | Map<string, string>;
-  /** Keys are texts and not numbers. */
+  /** True for an associative array. */
   readonly table?: boolean;
-  /** What is assigned is worked out first. */
+  /** True if assigned values are evaluated as arithmetic. */
   readonly integer?: boolean;
-  /** Letters that each assigned text is turned into. */
+  /** The case that assigned values are converted to. */
   readonly letters?: 'lower' | 'upper';
-  /** Another variable that this one stands for; empty until the first assignment names it. */
+  /** The name that this nameref refers to. Empty until the first assignment sets it. */
   readonly reference?: string;
-  /** A list that was declared, and to which nothing was assigned yet. */
+  /** True for an array that was declared but never assigned. */
   isBare?: boolean;
   exported?: boolean;
   readonly?: boolean;
 }
 
-/** The place of a key in a table of bash: one of 1,024, by the hash of its octets (FNV-1). */
+/** Returns the bucket of a key in bash's associative arrays: one of 1,024, by the FNV-1 hash of its bytes. */
 function placeOf(key: string): number {
   let hash = 2_166_136_261;
   for (const octet of bytesOf(key)) hash = Math.imul(hash, 16_777_619) ^ octet;
   return hash & 1_023;
 }
 
-/** Keys and values in the order in which bash tells them: of a list by index, of a table by the place of the keys. */
+/**
+ * Returns keys and values in bash's order: by index for an indexed array, and by hash bucket for an associative one.
+ */
 export function entriesOf({ value, table }: Variable): readonly (readonly [key: string, text: string])[] {
   if (typeof value === 'string') return [['0', value]];
   const entries = [...value];
   if (!table) return entries.sort(([a], [b]) => Number(a) - Number(b));
   const places = new Map(entries.map(([key]) => [key, placeOf(key)]));
-  // Of two at the same place the later one comes first.
+  // Within a bucket, the key added later comes first.
   return entries.reverse().sort(([a], [b]) => places.get(a)! - places.get(b)!);
 }
 
-/** A number for each list that none of its indexes exceeds. */
+/** An upper bound on the indexes of each array. */
 const bounds = new WeakMap<ReadonlyMap<string, string>, number>();
 
-/** The index behind the highest one of a list. Loops that add to its end or take from there need no search. */
+/** Returns an array's highest index plus one. A cached bound spares loops that push or pop a full scan. */
 export function nextIndex(list: ReadonlyMap<string, string>): number {
   const bound = bounds.get(list);
   const last =
@@ -53,46 +55,46 @@ function put(list: Map<string, string>, key: string, value: string): void {
   if (Number(key) > (bounds.get(list) ?? Number.POSITIVE_INFINITY)) bounds.set(list, Number(key));
 }
 
-/** The characters that a variable takes. */
+/** Returns the size of a variable in characters. */
 function sizeOf({ value }: Variable): number {
   return typeof value === 'string'
     ? value.length
     : [...value].reduce((sum, [key, text]) => sum + key.length + text.length, 0);
 }
 
-/** The text of a variable as `$name` gives it: of a list the element 0. */
+/** Returns a variable's value as `$name` expands it. For an array, that is element 0. */
 function textOf(variable: Variable | undefined): string | undefined {
   if (variable === undefined) return undefined;
   return typeof variable.value === 'string' ? variable.value : variable.value.get('0');
 }
 
-/** A text in the letters that a variable was declared with. */
+/** Converts a string to the case that a variable was declared with. */
 function inLetters(variable: Variable | undefined, text: string): string {
   return !variable?.letters ? text : variable.letters === 'lower' ? text.toLowerCase() : text.toUpperCase();
 }
 
-/** A variable was written that must not be. */
+/** Thrown on an attempt to change a read-only variable. */
 export class ReadOnlyError extends Error {
   constructor(readonly variable: string) {
     super(`${variable}: is read only`);
   }
 }
 
-/** Memory of a container's shell for its variables, in characters. */
+/** The total size allowed for the variables of a container's shell, in characters. */
 const usualMemory = 8 * 1024 ** 2;
 
-/** Variables outgrew their memory. */
+/** Thrown when a shell's variables exceed their memory limit. */
 export class OutOfMemory extends Error {
   constructor() {
     super('out of memory');
   }
 }
 
-/** The variables of one shell, with what functions have of their own. */
+/** The variables of one shell, including the local variables of functions. */
 export class Variables {
   readonly #all = new Map<string, Variable>();
   readonly #frames: Map<string, Variable | undefined>[] = [];
-  /** Names that `export` got without a value: they are unset, and exported once they have one. */
+  /** Names that were passed to `export` without a value. They are unset, and become exported once assigned. */
   readonly #promised = new Set<string>();
   #size = 0;
 
@@ -103,7 +105,7 @@ export class Variables {
     for (const [name, value] of environment) this.#all.set(name, { value, exported: true });
   }
 
-  /** For a subshell: what it changes stays its own. With `names`, that holds only for their elements, and other lists are shared. */
+  /** Copies the variables for a subshell. With `names`, only those arrays are copied, and other arrays are shared. */
   copy(names?: readonly string[]): Variables {
     const copy = new Variables([], this.memory);
     const own = names?.map((name) => this.#real(name));
@@ -118,7 +120,7 @@ export class Variables {
     return copy;
   }
 
-  /** The variable that a name stands for: another one, where it was declared with `-n`. */
+  /** Follows namerefs (`declare -n`) to the name of the real variable. */
   #real(name: string): string {
     let real = name;
     for (let turn = 0; turn < 8; turn++) {
@@ -129,12 +131,12 @@ export class Variables {
     return real;
   }
 
-  /** The name that a reference stands for. */
+  /** Returns the name that a nameref refers to. */
   referenceOf(name: string): string | undefined {
     return this.#all.get(name)?.reference;
   }
 
-  /** Changes the global variable of a name, although a function has its own. */
+  /** Runs `change` on the global variable of a name, even if a function's local variable hides it. */
   globally(name: string, change: () => void): void {
     const frame = this.#frames.find((one) => one.has(name));
     const swap = (): void => {
@@ -160,7 +162,7 @@ export class Variables {
     return textOf(this.get(name));
   }
 
-  /** Throws when it is read only. */
+  /** Sets a variable. Throws if it is read-only. */
   set(given: string, wanted: string | Map<string, string>): void {
     const name = this.#real(given);
     const old = this.#all.get(name);
@@ -180,14 +182,14 @@ export class Variables {
     this.#all.set(name, { ...old, value, ...(this.#promised.delete(name) && { exported: true }) });
   }
 
-  /** `export NAME`. */
+  /** Marks a variable as exported, even if it has no value yet. */
   export(given: string): void {
     const name = this.#real(given);
     if (this.#all.has(name)) this.declare(name, { exported: true });
     else this.#promised.add(name);
   }
 
-  /** Sets one element; makes the list when there is none. */
+  /** Sets one array element, creating the array if needed. */
   setElement(given: string, key: string, wanted: string): void {
     const name = this.#real(given);
     const old = this.#all.get(name);
@@ -204,7 +206,7 @@ export class Variables {
     this.#all.set(name, { value: '', ...old, ...(old?.isBare && changes.value && { isBare: false }), ...changes });
   }
 
-  /** Whether a name is in use, also as one that stands for another. */
+  /** Returns true if a name is declared, even as a nameref. */
   has(name: string): boolean {
     return this.#all.has(name);
   }
@@ -215,7 +217,7 @@ export class Variables {
     this.#all.delete(name);
   }
 
-  /** Takes a variable away, whatever it is. */
+  /** Removes a variable, even if it is read-only or a nameref. */
   forget(name: string): void {
     this.#all.delete(name);
   }
@@ -224,7 +226,7 @@ export class Variables {
     return [...this.#all.keys()].sort();
   }
 
-  /** Programs get the exported variables that aren't arrays. */
+  /** Returns the environment for programs: the exported variables that aren't arrays. */
   environment(): Map<string, string> {
     const result = new Map<string, string>();
     for (const [name, { exported, value }] of this.#all)
@@ -243,14 +245,14 @@ export class Variables {
     }
   }
 
-  /** Gives a function its own variable of a name. One that `isAssigned` goes to programs as the outer one does. */
+  /** Declares a function's local variable. With `isAssigned`, it is exported if the outer variable is. */
   local(name: string, isAssigned = false): void {
     const frame = this.#frames.at(-1);
     if (!frame || frame.has(name)) return;
     const old = this.#all.get(name);
     const isGlobal = old?.readonly && !this.#frames.some((one) => one.has(name));
     frame.set(name, old);
-    // A function may hide a constant of its caller, but no global one.
+    // A function may shadow a caller's read-only local variable, but not a read-only global.
     if (isAssigned && isGlobal) return;
     if (isAssigned && old?.exported) this.#all.set(name, { value: '', exported: true });
     else this.#all.delete(name);
@@ -259,7 +261,7 @@ export class Variables {
   #grow(by: number): void {
     this.#size += by;
     if (this.#size <= this.memory) return;
-    // The sum still has the values that are gone.
+    // Recount, because the running total still includes removed values.
     const all = [this.#all, ...this.#frames].flatMap((one) => [...one.values()]);
     this.#size = all.reduce((sum, variable) => sum + (variable ? sizeOf(variable) : 0), by);
     if (this.#size > this.memory) throw new OutOfMemory();

@@ -5,22 +5,25 @@ import type { Shell } from './shell';
 import type { CommandNode } from './syntax';
 import { entriesOf } from './variables';
 
-/** A loop is looked at each time after so many turns, for `watched` turns. */
+/** Every `period` iterations, a loop is checked for progress during its last `watched` iterations. */
 const period = 1_000;
 const watched = 10;
-/** Turns in a row with docker commands after which a loop waits, whatever it counts. */
+/**
+ * The number of consecutive iterations with docker commands after which a loop counts as polling, even if its variables
+ * change.
+ */
 const mostPolls = 10_000;
-/** A turn of a loop that waits takes at least this part of the time since the loop began. */
+/** One iteration of a polling loop takes at least this fraction of the time since the loop started. */
 const share = 1 / 500;
 
-/** Words of a loop's tree with which it gets on, although its variables may stay the same. */
+/** Matches words in a loop's syntax tree that mean progress even if its variables stay the same. */
 const getsOn = /"value":"(?:read|getopts|__choose)"|RANDOM/;
 
-/** The command `sleep` in a loop's tree. */
+/** The `sleep` command as it appears in the JSON of a loop's syntax tree. */
 const sleeping = '"name":{"type":"Word","parts":[{"type":"Literal","value":"sleep"}]';
 const sleepers = new WeakMap<CommandNode, boolean>();
 
-/** Whether a script's loop has `sleep` among its commands. */
+/** Returns true if a script's loop contains a `sleep` command. */
 export function sleepsIn(loop: CommandNode, { process }: Shell): boolean {
   if (!process.needsRests) return false;
   if (!sleepers.has(loop)) sleepers.set(loop, JSON.stringify(loop).includes(sleeping));
@@ -31,8 +34,9 @@ const stateOf = ({ variables, parameters }: Shell): string =>
   JSON.stringify([parameters, variables.names().map((name) => entriesOf(variables.get(name)!))]);
 
 /**
- * Slows a script's loop down that only waits for something, so that the swarm's time gets to it, or to the script's limit, in a few
- * thousand turns. The loop calls the function after each turn, and rests as it says.
+ * Slows down a script's loop that only polls, so that simulated time reaches the awaited event or the script's time
+ * limit in a few thousand iterations. The loop calls the returned function after each iteration, and yields any wait
+ * that it returns.
  */
 export function restsOf(loop: CommandNode, shell: Shell): () => Wait | undefined {
   const { needsRests, sim } = shell.process;

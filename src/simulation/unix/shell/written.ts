@@ -1,11 +1,13 @@
 import type { Arithmetic, Parameter, Redirection, ScriptNode, SimpleCommandNode, WordNode, WordPart } from './syntax';
 
-/** A word as it stands in a script, as far as its parts tell. */
+/** Reconstructs a word's source text from its parsed parts, as closely as possible. */
 export function wordText({ parts }: WordNode): string {
   return parts.map((part) => partText(part)).join('');
 }
 
-/** A text of `wordText` as the script has it: the parser takes `${A}` and `$A` for the same. */
+/**
+ * Finds the script's exact spelling of a `wordText` result, because the parser doesn't distinguish `${A}` from `$A`.
+ */
 export function asInScript(text: string, script = ''): string {
   const pattern = text.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&').replace(/\\\$(\w+)/g, '\\$(?:$1|\\{$1\\})');
   return new RegExp(pattern).exec(script)?.[0] ?? text;
@@ -48,7 +50,7 @@ const scriptText = ({ statements }: ScriptNode): string =>
 const calculation = ({ originalText, expression }: Arithmetic): string =>
   originalText ?? ('value' in expression ? String(expression.value) : '');
 
-/** `name:-word`, `name##pattern`: what stands between `${` and `}`. */
+/** Reconstructs the text between `${` and `}`, such as `name:-word` or `name##pattern`. */
 function operationText(name: string, operation: NonNullable<Parameter['operation']>): string {
   const word = (one: WordNode | null): string => (one ? wordText(one) : '');
   const twice = (sign: string, all: boolean): string => (all ? sign + sign : sign);
@@ -83,7 +85,7 @@ function operationText(name: string, operation: NonNullable<Parameter['operation
   }
 }
 
-/** Braces stand for themselves in shells other than bash. */
+/** Turns a brace expansion back into literal text, as shells other than bash treat it. */
 export function asWritten(part: WordPart): WordPart[] {
   if (part.type !== 'BraceExpansion') return [part];
   const literal = (value: string): WordPart => ({ type: 'Literal', value });
@@ -102,7 +104,7 @@ function redirectionText({ fd, operator, target }: Redirection): string {
   return `${fd ?? ''}${operator}${close}${wordText(target)}`;
 }
 
-/** A command as bash writes it for BASH_COMMAND. */
+/** Formats a command as bash does for BASH_COMMAND. */
 export function commandText({ assignments, name, args, redirections }: SimpleCommandNode): string {
   return [
     ...assignments.map((one) => `${one.name}${one.append ? '+' : ''}=${one.value ? wordText(one.value) : ''}`),

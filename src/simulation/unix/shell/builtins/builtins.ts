@@ -8,7 +8,7 @@ import { mapfile } from './mapfile';
 import { readBuiltins } from './read';
 import { variableBuiltins } from './variables';
 
-/** The commands of the shell's own by name. */
+/** The shell's builtins, by name. */
 export const builtins: ReadonlyMap<string, (words: readonly string[], shell: Shell) => Run | number> = new Map(
   Object.entries({
     ...controlBuiltins,

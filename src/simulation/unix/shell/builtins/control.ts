@@ -24,13 +24,13 @@ import { ulimit } from './ulimit';
 
 const binary = /^(?:=|==|!=|<|>|-(?:eq|ne|lt|le|gt|ge|nt|ot|ef|a|o))$/;
 
-/** The complaint of bash about a test whose words don't fit together, mostly because a variable is empty. */
+/** Returns bash's error message for malformed `test` arguments, which an empty variable usually causes. */
 function misfit(words: readonly string[]): string | undefined {
   const [first = '', second = ''] = words;
   if (words.length === 2 && !/^(?:!|-[a-zA-Z])$/.test(first)) return `${first}: unary operator expected`;
   if (words.length === 3 && !binary.test(second) && !/^[!(]$/.test(first)) return `${second}: binary operator expected`;
   const counted = words.length === 3 && /^-(?:eq|ne|[lg][te])$/.test(second) ? words : [];
-  // Blanks may follow a number, but not the line end of Windows.
+  // Spaces may follow a number, but the carriage return of a Windows line ending may not.
   const returned = counted.find((word) => word.endsWith('\r'));
   if (returned !== undefined) return `${returned}: integer expression expected`;
   if (words.length > 4 && !words.some((word) => /^(?:-a|-o|!|\()$/.test(word))) return 'too many arguments';
@@ -52,7 +52,7 @@ function* tested(name: 'test' | '[', words: readonly string[], shell: Shell): Ru
     return 2;
   }
   const isTerminal = (descriptor: number) => shell.fds.get(descriptor)?.terminal ?? false;
-  // `-v NAME` asks the shell: the test gets `-n` with a text or none.
+  // Only the shell can answer tests such as `-v NAME`, so they are rewritten to `-n` with a non-empty or empty string.
   const isOption = shell.isBash && words[0] === '-o' && /^[a-z]+$/.test(words[1] ?? '');
   const asked = isOption ? ['-n', shell.options.has(words[1]!) ? 'on' : '', ...words.slice(2)] : [...words];
   for (const [at, word] of words.entries()) {
@@ -75,10 +75,13 @@ function number(shell: Shell, word: string | undefined, fallback: number): numbe
   return Number(word);
 }
 
-/** Sets how a prompt of bash behaves: scripts that people bring into theirs do so, and go on. */
+/**
+ * A no-op for builtins that configure bash's prompt, such as `complete` and `bind`, so that sourced scripts that use
+ * them continue.
+ */
 const forPrompt = (_: readonly string[], shell: Shell): number => (shell.isBash ? 0 : 127);
 
-/** Runs a text within a script. In bash, a mistake in it ends the text alone. */
+/** Runs the text of `eval` or a sourced file. In bash, a syntax error ends only that text. */
 function* inner(text: string, shell: Shell, from?: string): Run {
   shell.substitutions++;
   try {
@@ -123,7 +126,7 @@ function* source(words: readonly string[], shell: Shell): Run {
   }
 }
 
-/** `. FILE`. Dash looks for a name without a slash in PATH alone. */
+/** Implements `. FILE`. Dash looks up a name without a slash only in PATH. */
 function dot(words: readonly string[], shell: Shell): Run {
   const [file, ...parameters] = words;
   if (file === undefined || file.includes('/') || !shell.shopts.has('dash_dot')) return source(words, shell);
@@ -132,7 +135,7 @@ function dot(words: readonly string[], shell: Shell): Run {
   return source([found ?? shell.fail(`.: ${file}: not found`, 2), ...parameters], shell);
 }
 
-/** `eval WORD...`. */
+/** Implements `eval`: joins the arguments and runs them as a script. */
 export function* evaluate(words: readonly string[], shell: Shell): Run {
   const text = words.join(' ');
   if (text.split('\n').every((line) => /^\s*(?:#|$)/.test(line))) return 0;
@@ -158,7 +161,7 @@ const keywords = new Set(
   '! [[ ]] { } case coproc do done elif else esac fi for function if in select then time until while'.split(' '),
 );
 
-/** What a name stands for, in the words of `type -t`; undefined for nothing. */
+/** Classifies a name as `type -t` does. Returns undefined for an unknown name. */
 function kindOf(name: string, shell: Shell): 'alias' | 'keyword' | 'function' | 'builtin' | 'file' | undefined {
   if (shell.aliases.has(name)) return 'alias';
   if (shell.isBash && keywords.has(name)) return 'keyword';
@@ -167,7 +170,7 @@ function kindOf(name: string, shell: Shell): 'alias' | 'keyword' | 'function' | 
   return place(shell, name) === undefined ? undefined : 'file';
 }
 
-/** `type`, `command -v`: what a name stands for. */
+/** Prints what each name refers to, for `type` and `command -v`. */
 function about(words: readonly string[], shell: Shell, short: boolean): number {
   let status = 0;
   for (const name of words) {
@@ -192,11 +195,11 @@ function about(words: readonly string[], shell: Shell, short: boolean): number {
     else if (kind === 'alias') shell.out(`alias ${name}='${alias}'\n`);
     else shell.out(`${kind === 'file' ? path : name}\n`);
   }
-  // One name that it finds is enough for `command -v` of bash.
+  // In bash, `command -v` succeeds if it finds at least one of the names.
   return short && shell.isBash && words.some((name) => kindOf(name, shell)) ? 0 : status;
 }
 
-/** `type [-tpPa] NAME...`. */
+/** Implements `type [-tpPa] NAME...`, which shows what each name refers to. */
 function type(words: readonly string[], shell: Shell): number {
   const letters = shell.isBash ? words.filter((word) => /^-[atpPf]+$/.test(word)).join('') : '';
   if (letters === '') return about(words, shell, false);
@@ -258,7 +261,7 @@ function trap(words: readonly string[], shell: Shell): number {
   return status;
 }
 
-/** `pushd` and `popd` go to a folder and tell of all that are kept. */
+/** Changes the directory for `pushd` and `popd`, and prints the directory stack. */
 function entered(target: string, shell: Shell): number {
   shell.variables.set('OLDPWD', shell.cwd);
   shell.variables.set('PWD', target);
@@ -274,19 +277,19 @@ function foldersText(shell: Shell): string {
     .join(' ');
 }
 
-/** `u=rwx,g=rx,o=rx`: what new files may have at most. */
+/** Formats a umask as the permissions that it allows, such as `u=rwx,g=rx,o=rx`. */
 const symbolic = (mask: number): string =>
   [...'ugo']
     .map((who, at) => `${who}=${[...'rwx'].filter((_, bit) => !((mask >> (6 - 3 * at)) & (4 >> bit))).join('')}`)
     .join(',');
 
-/** `break` where there is no loop. */
+/** Handles `break` or `continue` outside a loop. */
 function outside(name: string, shell: Shell): number {
   if (shell.isBash) shell.complain(`${name}: only meaningful in a \`for', \`while', or \`until' loop`);
   return 0;
 }
 
-/** The shell's commands that steer what runs. */
+/** The builtins for control flow, command lookup and the working directory. */
 export const controlBuiltins: Readonly<Record<string, (words: readonly string[], shell: Shell) => Run | number>> = {
   ':'() {
     return 0;
@@ -300,7 +303,7 @@ export const controlBuiltins: Readonly<Record<string, (words: readonly string[],
   *exit([word], shell) {
     if (shell.interactive && /^bash$|\/bash$/.test(shell.name) && !shell.process.outside) shell.err('exit\n');
     const code = number(shell, word, shell.leavingWith ?? shell.status) & 255;
-    // Within a function bash runs the trap at once, so the redirections of the call still count.
+    // Inside a function, bash runs the EXIT trap immediately, so the call's redirections still apply.
     throw new Exit((shell.isBash && shell.inFunction > 0 ? yield* exitTrap(shell, code) : undefined) ?? code, true);
   },
   logout(words, shell) {
@@ -326,7 +329,7 @@ export const controlBuiltins: Readonly<Record<string, (words: readonly string[],
     throw new LoopControl('continue', number(shell, word, 1));
   },
   *exec(words, shell) {
-    // The program takes the shell's place, so no trap runs at its end.
+    // The program replaces the shell, so the EXIT trap doesn't run.
     if (!shell.interactive) shell.traps.delete('EXIT');
     throw new Exit(yield* shell.external(words.slice(words[0] === '-a' ? 2 : Number(words[0] === '--')), true));
   },
@@ -375,7 +378,7 @@ export const controlBuiltins: Readonly<Record<string, (words: readonly string[],
     shell.out(word === undefined ? `${frame.line} ${outer.source}\n` : `${frame.line} ${outer.name} ${outer.source}\n`);
     return 0;
   },
-  // The parser doesn't know `coproc`: this takes its place.
+  // The parser doesn't support `coproc`, so this builtin stands in for it.
   __coproc(words, shell) {
     return startCoprocess('COPROC', words.join(' '), shell, (child) => child.dispatch(words));
   },

@@ -7,7 +7,7 @@ import { inFront, jobLine, reportJobs, retire } from '../jobs';
 import type { Shell } from '../shell';
 import { dies, hear, isHarmless, pendingTraps, signalName, signalOf, signalTable } from '../traps';
 
-/** The child that a process's number, `%NUMBER`, `%%`, `%-` or the first letters of a command mean. */
+/** Finds the job for a PID, `%NUMBER`, `%%`, `%-`, or `%` followed by the start of a command. */
 function jobOf({ jobs, awaited }: Shell, word: string): Job | undefined {
   if (!word.startsWith('%')) return [...jobs, ...awaited].find(({ pid }) => pid === Number(word));
   const name = word.slice(1);
@@ -15,7 +15,7 @@ function jobOf({ jobs, awaited }: Shell, word: string): Job | undefined {
   return jobs.find(({ number, text }) => (/^\d+$/.test(name) ? number === Number(name) : text.startsWith(name)));
 }
 
-/** `wait -n [-p VARIABLE] [CHILD...]`: the next child that ends. */
+/** Implements `wait -n [-p VARIABLE] [CHILD...]`, which waits for the next child to exit. */
 function* waitForNext(wanted: readonly string[], variable: string | undefined, shell: Shell): Run {
   const jobs = shell.jobs.filter((job) => wanted.length === 0 || wanted.some((word) => jobOf(shell, word) === job));
   while (jobs.length > 0) {
@@ -37,7 +37,7 @@ function* waitForNext(wanted: readonly string[], variable: string | undefined, s
   return 127;
 }
 
-/** Waits for children; a signal with a trap ends the waiting with 128 and its number. */
+/** Waits for children. A trapped signal ends the wait with status 128 plus the signal number. */
 function* wait(words: readonly string[], shell: Shell, isInFront = false): Run {
   const variable = words.find((_, at) => /^-n?p$/.test(words[at - 1] ?? ''));
   const wanted = words.filter((word) => !word.startsWith('-') && word !== variable);
@@ -77,8 +77,8 @@ function* wait(words: readonly string[], shell: Shell, isInFront = false): Run {
 }
 
 /**
- * The processes of the group that `0` or `-PID` means. A script leads a group, and a job does so under `set -m` or
- * `setsid`. Any other word stands for itself.
+ * Expands the `kill` target `0` or `-PID` to the PIDs of that process group. A script leads a group, and so does a job
+ * under `set -m` or `setsid`. Other targets are returned unchanged.
  */
 function groupOf(word: string, shell: Shell): readonly string[] {
   if (!/^(?:0|-\d+)$/.test(word)) return [word];
@@ -91,7 +91,7 @@ function groupOf(word: string, shell: Shell): readonly string[] {
   const group = [leader];
   for (const { pid, parent } of shell.process.processes.list())
     if (pid !== leader && group.includes(parent)) group.push(pid);
-  // Parents end first, or they would go on with their next command. The script sends the signals, so it ends last.
+  // Signal parents first, or they would run their next command. The script comes last, because it sends the signals.
   return (job ? group : [...group.slice(1), leader]).map(String);
 }
 
@@ -99,7 +99,7 @@ function* kill(words: readonly string[], shell: Shell): Run {
   let signal = 15;
   const targets = [...words];
   if (targets[0] === '-l' && targets.length > 1) {
-    // A number or the exit code of what a signal ended, or a name.
+    // Each argument is a signal number, the exit code of a killed process, or a signal name.
     for (const word of targets.slice(1))
       shell.out(`${/^\d+$/.test(word) ? signalName(Number(word) & 127) : (signalOf(word) ?? '')}\n`);
     return 0;
@@ -148,16 +148,16 @@ function* kill(words: readonly string[], shell: Shell): Run {
       if (shell !== main) dies(main, signal);
       throw new Exit(128 + signal);
     }
-    // At a prompt, `%1` means all processes of the job.
+    // At a prompt, `%1` means all of the job's processes.
     if (job && signal !== 0 && job.code === undefined) {
       job.running.signal(signal);
       continue;
     }
     const entry = pid === undefined ? undefined : shell.process.processes.get(pid);
-    // A member of a group may have ended with another one.
+    // A group member may already have exited along with another member.
     if (!entry && !targets.includes(word)) continue;
     if (!entry && shell.process.outside && /^\d+$/.test(word)) {
-      // On a machine, the program knows the processes of the engine and of its containers.
+      // On a machine, use the `kill` program, which also knows the processes of the engine and its containers.
       const stderr = (text: string) => shell.complain(text.replace(/^kill: (?=can't)|\n$/g, ''));
       status =
         (yield* call(derive(shell.process, { argv: ['kill', `-${signal}`, word], stderr, signals: {} }))) || status;
@@ -169,7 +169,7 @@ function* kill(words: readonly string[], shell: Shell): Run {
   return status;
 }
 
-/** The shell's commands for its children. */
+/** The job control builtins. */
 export const jobBuiltins: Readonly<Record<string, (words: readonly string[], shell: Shell) => Run | number>> = {
   wait,
   kill,

@@ -4,7 +4,9 @@ import type { Shell } from '../shell';
 import { evaluate } from './control';
 import { nextLine } from './read';
 
-/** `mapfile [-t] [-d END] [-n COUNT] [-O ORIGIN] [-s SKIPPED] [-C COMMAND -c EVERY] [NAME]`: the lines of a file into an array. */
+/**
+ * Reads lines into an array: `mapfile [-t] [-d END] [-n COUNT] [-O ORIGIN] [-s SKIPPED] [-C COMMAND -c EVERY] [NAME]`.
+ */
 export function* mapfile(words: readonly string[], shell: Shell): Run {
   const options = readOptions(words, { flags: 't', values: 'ndsuOCc' });
   const source = shell.fds.get(Number(options.value('u') ?? 0))?.source;

@@ -9,7 +9,10 @@ import { fillList } from '../lists';
 import type { Shell } from '../shell';
 import { pendingTraps } from '../traps';
 
-/** A line, waiting for it at most until a time; undefined when none came in time. `enough` characters need no end. */
+/**
+ * Reads a line, or returns undefined if none arrives by the time `until`. Once `enough` characters have arrived, no
+ * terminator is needed.
+ */
 export function* nextLine(
   source: Source,
   shell: Shell,
@@ -38,7 +41,7 @@ export function* nextLine(
   }
 }
 
-/** All that an open file still gives. */
+/** Reads the rest of an input. */
 export function* readWhole(source: Source | undefined, shell: Shell): Run<string> {
   let text = '';
   for (;;) {
@@ -48,7 +51,7 @@ export function* readWhole(source: Source | undefined, shell: Shell): Run<string
   }
 }
 
-/** Takes a line apart for the names of `read`: the last one gets the rest. */
+/** Splits a line into fields for the variables of `read`. The last field gets the remainder. */
 function split(line: string, count: number, separators: string): string[] {
   const blanks = [...separators].filter((one) => /[ \t\n]/.test(one));
   const isBlank = (one: string | undefined) => one !== undefined && blanks.includes(one);
@@ -65,13 +68,16 @@ function split(line: string, count: number, separators: string): string[] {
     while (isBlank(rest[0])) rest = rest.slice(1);
   }
   while (isBlank(rest.at(-1))) rest = rest.slice(0, -1);
-  // A single field loses the separator that ends it.
+  // If the remainder is a single field, drop its trailing separator.
   const isSingle = rest !== '' && rest.split('').findIndex((one) => separators.includes(one)) === rest.length - 1;
   result.push(isSingle ? rest.slice(0, -1) : rest);
   return result;
 }
 
-/** Splits a line for `read` without `-r`. An escaped separator doesn't split it, so an unused code point replaces that separator meanwhile. */
+/**
+ * Splits a line for `read` without `-r`. An escaped separator must not split, so it is temporarily replaced with an
+ * unused code point.
+ */
 function splitEscaped(line: string, count: number, separators: string): string[] {
   const held = (_: string, one: string) =>
     separators.includes(one) ? `\ufdd0${String.fromCharCode(0xfdd1 + separators.indexOf(one))}` : one;
@@ -80,7 +86,7 @@ function splitEscaped(line: string, count: number, separators: string): string[]
   );
 }
 
-/** Sets `NAME` or `NAME[KEY]`. */
+/** Assigns to a variable `NAME` or an array element `NAME[KEY]`. */
 function* store(into: string, text: string, shell: Shell): Run<void> {
   const [, name = into, key] = /^([A-Za-z_]\w*)\[([\s\S]*)\]$/.exec(into) ?? [];
   if (key === undefined) shell.assign(name, shell.valueFor(name, text));
@@ -110,7 +116,7 @@ function* read(words: readonly string[], shell: Shell): Run {
           shell.complain(`read: ${value}: invalid number`);
           return 1;
         }
-        // `-N` takes ends of lines for characters like others.
+        // `-N` treats newlines as ordinary characters.
         if (letter === 'N') end = '\0';
       } else if (letter === 'u') descriptor = Number(value);
       else if (letter === 'a') array = value;
@@ -121,7 +127,7 @@ function* read(words: readonly string[], shell: Shell): Run {
   }
   const source = shell.fds.get(descriptor)?.source;
   if (!source) return 1;
-  // `-t 0` only asks whether there is input.
+  // `-t 0` only checks whether input is available.
   if (until === shell.process.sim.now) return source.peek() !== '' || source.ended ? 0 : 1;
   const isTyped = shell.fds.get(descriptor)?.terminal;
   if (prompt !== '' && isTyped) shell.err(prompt);
@@ -140,7 +146,7 @@ function* read(words: readonly string[], shell: Shell): Run {
       if (shell.interrupted) return shell.status;
       isLate = line === undefined;
       if (isLate && !shell.isBash) return 1;
-      // Bash keeps the part of a line that came in time.
+      // On a timeout, bash keeps the partial line.
       text += line ?? source.take();
       complete = !!line?.endsWith(end);
       if (complete) text = text.slice(0, -1);
@@ -151,7 +157,7 @@ function* read(words: readonly string[], shell: Shell): Run {
     show?.();
     if (terminal) terminal.byKeys = byKeys;
   }
-  // The end of a line stays for the next `read`, unless a person had to press Enter.
+  // The newline stays for the next `read`, unless a user had to press Enter.
   if (characters !== undefined && text.length >= characters + (complete && isTyped ? 1 : 0)) {
     source.putBack(text.slice(characters) + (complete ? end : ''));
     text = text.slice(0, characters);
@@ -185,7 +191,7 @@ function* read(words: readonly string[], shell: Shell): Run {
 function* getopts([options = '', name = '', ...given]: readonly string[], shell: Shell): Run {
   const words = given.length > 0 ? given : shell.parameters;
   let index = Number(shell.variables.text('OPTIND') ?? 1);
-  // A script that begins anew sets OPTIND.
+  // Start at the first letter if the script has reset OPTIND.
   let offset = shell.option?.index === index ? shell.option.offset : 1;
   const finish = (letter: string, code: number): number => {
     shell.variables.set(name, letter);
@@ -234,7 +240,7 @@ function* getopts([options = '', name = '', ...given]: readonly string[], shell:
 function* printf(words: readonly string[], shell: Shell): Run {
   const into = words[0] === '-v' ? words[1] : undefined;
   const [format, ...values] = into === undefined ? (words[0] === '--' ? words.slice(1) : words) : words.slice(2);
-  // Bash takes `printf "--- title\n"` for options.
+  // Bash treats the format in `printf "--- title\n"` as an option.
   const option = /^-(?!-$|v$)./s.exec(words[0] ?? '')?.[0];
   if ((format === undefined || option !== undefined) && shell.isBash) {
     if (option !== undefined) shell.complain(`printf: ${option}: invalid option`);
@@ -245,7 +251,7 @@ function* printf(words: readonly string[], shell: Shell): Run {
     shell.err('BusyBox multi-call binary.\n\nUsage: printf FORMAT [ARG]...\n');
     return 1;
   }
-  // `%(%F)T`: -1 is now, and -2 the start of the shell.
+  // For `%(%F)T`, -1 means now and -2 means the shell's start time.
   const timeText = (seconds: number, wanted: string): string => {
     const { sim, processes, pid } = shell.first.process;
     const time =
@@ -261,7 +267,7 @@ function* printf(words: readonly string[], shell: Shell): Run {
   return bad.length > 0 || (shell.isBash && wrong !== undefined) ? 1 : 0;
 }
 
-/** The shell's commands that read words and lines, and `printf`. */
+/** The builtins `read`, `getopts` and `printf`. */
 export const readBuiltins: Readonly<Record<string, (words: readonly string[], shell: Shell) => Run | number>> = {
   read,
   getopts,

@@ -1,7 +1,7 @@
 import type { Limit } from '../../machine';
 import type { Shell } from '../shell';
 
-/** The limits by their letters: the name, and how many of its units make one of the shell's. */
+/** The limits by option letter: the limit's name, and the factor from `ulimit`'s unit to the raw value. */
 const kinds: Readonly<Record<string, readonly [name: string, unit: number]>> = {
   c: ['core', 512],
   f: ['fsize', 512],
@@ -17,7 +17,7 @@ const usual: readonly Limit[] = [
   { Name: 'stack', Soft: 8_388_608, Hard: -1 },
 ];
 
-/** The lines of `/proc/PID/limits`: name, title and unit. */
+/** The rows of `/proc/PID/limits`: name, title and unit. */
 const lines = [
   ['cpu', 'cpu time', 'seconds'],
   ['fsize', 'file size', 'bytes'],
@@ -28,7 +28,7 @@ const lines = [
   ['memlock', 'locked memory', 'bytes'],
 ] as const;
 
-/** `/proc/PID/limits` with the limits that `ulimit` has. */
+/** Formats `/proc/PID/limits` with the same limits that `ulimit` shows. */
 export function limitsText(own: readonly Limit[]): string {
   const rows = lines.map(([name, title, unit]) => {
     const { Soft = -1, Hard = -1 } = [...own, ...usual].find(({ Name }) => Name === name) ?? {};
@@ -39,7 +39,7 @@ export function limitsText(own: readonly Limit[]): string {
     .join('');
 }
 
-/** `ulimit [-SH] [-cflnstu] [LIMIT]` shows and sets a limit, which holds no program back. */
+/** Shows or sets a limit: `ulimit [-SH] [-cflnstu] [LIMIT]`. Limits aren't enforced. */
 export function ulimit(words: readonly string[], shell: Shell): number {
   const letters = words.filter((word) => word.startsWith('-')).join('');
   const [Name, unit] = kinds[letters.replace(/[-SH]/g, '').at(-1) ?? 'f'] ?? ['', 1];

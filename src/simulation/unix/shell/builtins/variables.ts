@@ -6,7 +6,7 @@ import type { Shell } from '../shell';
 import { ansiQuoted, shown, trace } from '../trace';
 import { entriesOf, ReadOnlyError } from '../variables';
 
-/** Options of `set` by their letters. */
+/** The long names of the options of `set`, by letter. */
 export const flags: Readonly<Record<string, string>> = {
   e: 'errexit',
   u: 'nounset',
@@ -44,7 +44,7 @@ const longOptions = new Set([
   ],
 ]);
 
-/** Sets options from words such as `-eu` and `-o pipefail`; gives the words that are left, or what is wrong with one. */
+/** Applies options such as `-eu` and `-o pipefail`. Returns the remaining arguments, or an error message. */
 export function setOptions(words: readonly string[], shell: Shell): readonly string[] | string {
   const rest = [...words];
   while (rest[0] !== undefined && /^[-+]./.test(rest[0])) {
@@ -125,7 +125,7 @@ function declare(word: string, kind: Declaration, shell: Shell): void {
     shell.variables.declare(name, changes);
 }
 
-/** `([a]=1 [b]=2)` or `(1 2)`, as words after `declare` give it. */
+/** Parses an array literal in an argument of `declare`, such as `([a]=1 [b]=2)` or `(1 2)`. */
 function listOf(text: string, table: boolean): Map<string, string> {
   const result = new Map<string, string>();
   const inner = /^\(([\s\S]*)\)$/.exec(text.trim())?.[1] ?? text;
@@ -159,7 +159,7 @@ function* exported(words: readonly string[], shell: Shell): Run {
   return 0;
 }
 
-/** `set -x` shows what `export` and `readonly` assign behind them. */
+/** Traces an assignment made by `export` or `readonly`, which `set -x` prints after the command. */
 function* assignedTrace(word: string, shell: Shell): Run<void> {
   const name = word.slice(0, word.indexOf('=')).replace(/\+$/, '');
   yield* trace(() => `${name}=${shown(shell.variables.text(name) ?? '')}`, shell);
@@ -182,12 +182,12 @@ function exportFunctions(names: readonly string[], shell: Shell): number {
 
 function* local(words: readonly string[], shell: Shell): Run {
   if (shell.inFunction === 0) shell.fail('local: not in a function');
-  // `local -`: the function's end brings the options from before back.
+  // After `local -`, the previous options are restored when the function returns.
   if (words.includes('-')) shell.options = new Set(shell.options);
   return yield* declared(words, shell);
 }
 
-/** `declare -p`: a variable as it would be declared. */
+/** Formats a variable's declaration as `declare -p` prints it. */
 export function declaration(name: string, shell: Shell): string | undefined {
   const variable = shell.variables.get(name);
   if (!variable) return undefined;
@@ -206,7 +206,7 @@ export function declaration(name: string, shell: Shell): string | undefined {
   return `declare -${letters || '-'} ${name}${variable.isBare ? '' : `=${text}`}`;
 }
 
-/** `declare -p [NAME...]`, `declare -f`, `declare -F [NAME...]`. */
+/** Prints variables or functions for `declare -p`, `declare -f` and `declare -F`. */
 function told(letters: string, names: readonly string[], shell: Shell): number {
   let status = 0;
   if (/f/i.test(letters)) {
@@ -265,7 +265,7 @@ function* declared(words: readonly string[], shell: Shell): Run {
   };
   for (const word of operands) {
     const name = /^\w+/.exec(word)?.[0] ?? '';
-    // A reference to its own name means the caller's variable.
+    // A nameref to its own name refers to the caller's variable.
     if (letters.includes('n') && word === `${name}=${name}` && shell.inFunction > 0) continue;
     if (letters.includes('g')) shell.variables.globally(name, () => declareOne(word, name));
     else {
@@ -288,7 +288,7 @@ function* readonly(words: readonly string[], shell: Shell): Run {
 
 type Builtin = (words: readonly string[], shell: Shell) => Run | number;
 
-/** A command that declares variables: bash tells of words that name none, and goes on with the others. */
+/** Wraps a builtin that declares variables. In bash, it reports invalid names and continues with the valid ones. */
 function declaring(command: string, run: (words: readonly string[], shell: Shell) => Run): Builtin {
   return function* (words, shell) {
     const isAboutFunctions = words.some((word) => /^-\w*[fFp]/.test(word));
@@ -301,7 +301,7 @@ function declaring(command: string, run: (words: readonly string[], shell: Shell
   };
 }
 
-/** The shell's commands for its variables, parameters and options. */
+/** The builtins for variables, positional parameters and options. */
 export const variableBuiltins: Readonly<Record<string, Builtin>> = {
   set,
   export: declaring('export', exported),

@@ -1,7 +1,7 @@
 import type { Run } from '../../run-command';
 import type { Arithmetic } from '../syntax';
 
-/** An arithmetic expression that cannot be computed, in the words of BusyBox's shell and of bash. */
+/** An error in an arithmetic expression, with both BusyBox's message and bash's. */
 export class ArithmeticError extends Error {
   constructor(
     message: string,
@@ -11,15 +11,15 @@ export class ArithmeticError extends Error {
   }
 }
 
-/** What expressions need of their shell. */
+/** The access to the shell that arithmetic expressions need. */
 export interface ArithmeticHost {
   variable(name: string): string | undefined;
   element(name: string, key: string): string | undefined;
   isBash(): boolean;
-  /** Whether keys of a variable are texts and not numbers. */
+  /** Returns true if a variable is an associative array. */
   isTable(name: string): boolean;
   assign(name: string, key: string | undefined, value: string): void;
-  /** The text of a piece of script such as `${x}` or `$(command)`. */
+  /** Expands a piece of script such as `${x}` or `$(command)`. */
   expanded(source: string): Run<string>;
 }
 
@@ -27,7 +27,7 @@ const deepest = 64;
 const wrap = (value: bigint) => BigInt.asIntN(64, value);
 const truth = (value: boolean) => (value ? 1n : 0n);
 
-/** How closely the operators of two sides bind; `**` binds to the right. */
+/** The precedence of each binary operator. `**` is handled separately, because it is right-associative. */
 const levels: ReadonlyMap<string, number> = new Map(
   ['||', '&&', '|', '^', '&', '== !=', '<= >= < >', '<< >>', '+ -', '* / %'].flatMap((operators, level) =>
     operators.split(' ').map((operator) => [operator, level] as const),
@@ -36,26 +36,26 @@ const levels: ReadonlyMap<string, number> = new Map(
 const tokens = /\s*(\w[\w#@]*|<<=|>>=|\*\*|\+\+|--|&&|\|\||<<|>>|[-+*/%&^|<>=!]=|[\s\S]?)/y;
 const assigning = /^(?:(?:<<|>>|[-+*/%&^|])?=)$/;
 
-/** A place of an expression that has a value and may get another one. */
+/** A variable or array element that an expression can read and assign. */
 interface Place {
   readonly name: string;
   readonly key: string | undefined;
 }
 
-/** Computes expressions in 64 bits, as the shells do. */
+/** Evaluates arithmetic expressions with 64-bit integers, as shells do. */
 export class Calculator {
   #depth = 0;
 
   constructor(private readonly host: ArithmeticHost) {}
 
-  /** Computes an expression of a script: the shell first replaces each `$`, and then reads the result. */
+  /** Evaluates an expression from a script. Each `$` is expanded first, then the result is parsed. */
   *value({ originalText: given = '' }: Arithmetic): Run<bigint> {
-    // The parser puts blanks between some signs.
+    // Remove the spaces that the parser inserts inside some operators.
     const originalText = given.replace(/([<>|&]) =/g, '$1=').replace(/< +<=/g, '<<=');
     return this.compute(yield* this.#replaced(originalText));
   }
 
-  /** Computes a word of `let`, in which bash replaces each `$` between the brackets of an element. */
+  /** Evaluates an argument of `let`. Bash expands each `$` inside an array subscript first. */
   *word(text: string): Run<bigint> {
     const parts = this.host.isBash() ? text.split(/(?<=\w)(\[(?:[^[\]]|\[[^[\]]*\])*\])/) : [text];
     for (const [at, part] of parts.entries()) if (at % 2 === 1) parts[at] = yield* this.#replaced(part);
@@ -64,14 +64,14 @@ export class Calculator {
 
   *#replaced(text: string): Run<string> {
     if (!/[$`"\\]/.test(text)) return text;
-    // Quotes mean nothing here, but for those of commands within it.
+    // Remove double quotes, except those inside command substitutions.
     const plain = text.replace(/(\$\((?:[^()]|\([^()]*\))*\)|`[^`]*`)|"/g, (_, command = '') => command);
     return yield* this.host.expanded(plain);
   }
 
-  /** Computes a text in which nothing is left to replace. */
+  /** Evaluates an expression that is already fully expanded. */
   compute(text: string): bigint {
-    // bash doesn't take the line end of Windows for a blank.
+    // Bash doesn't treat the carriage return of a Windows line ending as white space.
     if (text.includes('\r') && this.host.isBash()) {
       const token = text.slice(text.indexOf('\r'));
       throw new ArithmeticError(`${text}: syntax error: invalid arithmetic operator (error token is "${token}")`);
@@ -89,14 +89,14 @@ export class Calculator {
   }
 }
 
-/** Computes one text while it reads it. */
+/** Evaluates one expression while parsing it. */
 class Evaluation {
   #at = 0;
-  /** Where the token that is looked at begins, and the one before it. */
+  /** The start offsets of the current token and the previous one. */
   #from = 0;
   #before = 0;
   #token = '';
-  /** Where nothing is to happen: the side of `&&`, `||` or `?` that doesn't count. */
+  /** Above 0 while parsing the skipped side of `&&`, `||` or `?`, which must have no side effects. */
   #idle = 0;
 
   constructor(
@@ -160,7 +160,7 @@ class Evaluation {
     return value;
   }
 
-  /** A variable or an element, when one stands here. */
+  /** Parses a variable or an array element, if one comes next. */
   #place(): Place | undefined {
     if (!/^[A-Za-z_]\w*$/.test(this.#token)) return undefined;
     const name = this.#token;
@@ -203,7 +203,7 @@ class Evaluation {
     return condition === 0n ? no : yes;
   }
 
-  /** Two sides and more, as far as their operators bind at least so closely. */
+  /** Evaluates a chain of binary operators whose precedence is at least `least`. */
   #level(least: number): bigint {
     let left = this.#power();
     for (;;) {
@@ -235,7 +235,7 @@ class Evaluation {
       this.#go();
       const place = this.#place();
       if (!place) {
-        // `--1` is a minus before another one.
+        // Before a number, `--` is just two minus signs.
         const value = this.#unary();
         return value;
       }
@@ -272,7 +272,7 @@ class Evaluation {
     return value;
   }
 
-  /** `10`, `0x1f`, `017`, `2#101`. */
+  /** Parses a number such as `10`, `0x1f`, `017` or `2#101`. */
   #number(token: string): bigint {
     const [, given, digits = ''] = /^(\d+)#([\w@]*)$/.exec(token) ?? [];
     if (given === undefined) {

@@ -11,23 +11,23 @@ import { parameterValue } from './parameter';
 import { fitsPattern, isPattern } from './pattern';
 import { substitute } from './substitution';
 
-/** The words that a command gets at most: in a container, and on the user's own machine. */
+/** The maximum number of arguments of a command, in a container and on the user's own machine. */
 const mostWords = { container: 20_000, host: 1_000_000 };
 
-/** An escaped character, a text in single or double quotes, or what stands between those. */
+/** Matches an escaped character, a single- or double-quoted string, or the text between those. */
 const choicePieces = /\\(.)|'([^']*)'|"((?:\\.|[^"\\])*)"|(?:\$\{[^}]*\}|\$\([^)]*\)|[^\\'"])+|./gs;
 
-/** A word in which nothing is left to do, as most are. */
+/** Returns the text of a word that needs no expansion, which is the common case. */
 function plainText({ parts: [part, ...others] }: WordNode): string | undefined {
   const isPlain = part?.type === 'Literal' && others.length === 0 && part.value !== '' && !isPattern(part.value);
   return isPlain ? part.value : undefined;
 }
 
-/** Makes words of a script into the words that a command gets. */
+/** Expands the words of a script into a command's arguments. */
 export class Expander {
   constructor(private readonly shell: Shell) {}
 
-  /** All words, split and with file names filled in. */
+  /** Expands words fully, including field splitting and globbing. */
   *words(words: readonly WordNode[]): Run<string[]> {
     const result: string[] = [];
     const most = this.shell.process.turn ? mostWords.host : mostWords.container;
@@ -69,17 +69,17 @@ export class Expander {
     return kept?.length ? kept : undefined;
   }
 
-  /** A word as one text: nothing is split. */
+  /** Expands a word to one string, without field splitting. */
   *text(word: WordNode | null | undefined): Run<string> {
     return word ? (plainText(word) ?? (yield* this.#whole(word, (text) => text)).text) : '';
   }
 
-  /** A word as a pattern: what is quoted stands for itself. */
+  /** Expands a word to a glob pattern, in which quoted text is literal. */
   *pattern(word: WordNode | null | undefined): Run<string> {
     return word ? (yield* this.#whole(word)).pattern : '';
   }
 
-  /** A word as a regular expression: what is quoted stands for itself. */
+  /** Expands a word to a regular expression, in which quoted text is literal. */
   *expression(word: WordNode): Run<string> {
     const fields = new Fields('', (text) => text.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&'));
     yield* this.#parts(word.parts, fields, false);
@@ -87,7 +87,10 @@ export class Expander {
     return fields.done.map(({ pattern }) => pattern).join(' ');
   }
 
-  /** The last word of `${name/pattern/word}`, for what fits: in bash, an `&` that isn't quoted stands for that. */
+  /**
+   * Expands the replacement of `${name/pattern/word}` to a function of the match. In bash, an unquoted `&` stands for
+   * the match.
+   */
   *replacement(word: WordNode | null | undefined): Run<(fitting: string) => string> {
     const { text, pattern } = word
       ? yield* this.#whole(word, (quoted) => quoted.replace(/[&\\]/g, '\\$&'))
@@ -97,7 +100,7 @@ export class Expander {
     return (fitting) => pattern.replace(/\\([&\\])|&/g, (_, sign?: string) => sign ?? fitting);
   }
 
-  /** Text of a piece of script such as `$(command)`, as if it stood between double quotes. */
+  /** Expands a piece of script such as `$(command)` as if it were in double quotes. */
   *source(text: string): Run<string> {
     const command = parseShell(`: "${text}"`).statements[0]?.pipelines[0]?.commands[0];
     return command?.type === 'SimpleCommand' ? yield* this.text(command.args[0]) : '';
@@ -116,7 +119,9 @@ export class Expander {
     };
   }
 
-  /** The parser leaves quotes and expansions in `@(…)` and its like as they are written. */
+  /**
+   * Expands the inside of an extended glob such as `@(...)`, where the parser leaves quotes and expansions as written.
+   */
   *#choices(written: string, fields: Fields, quoted: boolean): Run<void> {
     for (const [piece, escaped, single, double] of written.matchAll(choicePieces)) {
       const text = double === undefined ? (escaped ?? single) : yield* this.source(double);
@@ -124,7 +129,10 @@ export class Expander {
     }
   }
 
-  /** `isResult`: the parts are the result of an expansion, so that their own blanks part words, as in `${tag:+--tag $tag}`. */
+  /**
+   * Expands the parts of a word into `fields`. With `isResult`, the parts come from an expansion, so their literal
+   * spaces split words, as in `${tag:+--tag $tag}`.
+   */
   *#parts(parts: readonly WordPart[], fields: Fields, quoted: boolean, isResult = false): Run<void> {
     for (const [at, part] of parts.entries()) {
       switch (part.type) {
@@ -165,7 +173,7 @@ export class Expander {
           else fields.add(this.#home(part.user), true);
           break;
         case 'BraceExpansion':
-          // Where one text is wanted, as in an assignment, braces stand for themselves.
+          // Braces are literal in contexts that need a single string, such as an assignment.
           yield* this.#parts(asWritten(part), fields, quoted);
           break;
       }
@@ -195,7 +203,7 @@ export class Expander {
   }
 }
 
-/** The words that `{a,b}` and `{1..3}` make. `allow` throws for too many. */
+/** Performs brace expansion, such as `{a,b}` and `{1..3}`. `allow` throws if there are too many words. */
 function braces(word: WordNode, expand: boolean, allow: (count: number) => void): WordNode[] {
   if (!word.parts.some((part) => part.type === 'BraceExpansion')) return [word];
   if (!expand) return [{ type: 'Word', parts: word.parts.flatMap(asWritten) }];
@@ -234,6 +242,8 @@ function choicesOf(item: BraceItem, allow: (count: number) => void): WordPart[][
   return result;
 }
 
-/** Whether the text before a `~` ends with `=` and isn't an assignment, as `--file=` and `type=bind,src=`. */
+/**
+ * Returns true if the text before a `~` ends with `=` but isn't an assignment, as in `--file=` and `type=bind,src=`.
+ */
 const isBehindOption = (part: WordPart | undefined): boolean =>
   part?.type === 'Literal' && part.value.endsWith('=') && !/^[A-Za-z_]\w*\+?=$/.test(part.value);

@@ -1,26 +1,26 @@
 import { escapePattern } from './pattern';
 
-/** One word that an expansion makes: its text, and the same as a pattern, in which what was quoted is escaped. */
+/** One word produced by expansion: its text, and the same text as a pattern with the quoted parts escaped. */
 export interface Field {
   text: string;
   pattern: string;
-  /** It stays, even when it is empty. */
+  /** True if part of the word was quoted, so it is kept even when empty. */
   quoted: boolean;
 }
 
-/** Collects the words that a word of a script becomes. */
+/** Collects the fields that one word of a script expands to. */
 export class Fields {
   readonly done: Field[] = [];
   #open: Field | undefined;
 
-  /** `allow` hears how many words a text was split into so far, and throws for too many. */
+  /** `allow` is called with the number of fields so far, and throws if there are too many. */
   constructor(
     private readonly separators: string,
     private readonly quoting: (text: string) => string = escapePattern,
     private readonly allow?: (count: number) => void,
   ) {}
 
-  /** Text that is not split. `quoted`: nor are its special characters special. */
+  /** Appends text without splitting it. If `quoted`, its pattern characters are literal too. */
   add(text: string, quoted: boolean): void {
     this.#open ??= { text: '', pattern: '', quoted: false };
     this.#open.text += text;
@@ -28,7 +28,7 @@ export class Fields {
     if (quoted) this.#open.quoted = true;
   }
 
-  /** Result of an unquoted expansion: split at IFS. */
+  /** Appends the result of an unquoted expansion, splitting it at IFS. */
   split(text: string): void {
     if (text === '') return;
     if (!this.#separates(text)) {
@@ -71,12 +71,12 @@ export class Fields {
     return false;
   }
 
-  /** The word is over; what comes next begins another one. */
+  /** Ends the current field, so that further text starts a new one. */
   end(): void {
     if (this.#open && (this.#open.text !== '' || this.#open.quoted)) this.done.push(this.#open);
     this.#open = undefined;
   }
 }
 
-/** Collects a word that stays one text, as the value of an assignment does. */
+/** Collects a word that stays a single string, such as the value of an assignment. */
 export class WholeField extends Fields {}

@@ -3,7 +3,7 @@ import { fitsPattern, isPattern, unescapePattern } from './pattern';
 
 const most = 1_000_000;
 
-/** A folder and all below it, as `**` stands for them. */
+/** Yields a folder and all folders below it, as `**` matches them. */
 function* foldersBelow(fs: Files, shown: string, path: string): Generator<{ shown: string; path: string }, void> {
   yield { shown, path };
   for (const name of fs.list(path)) {
@@ -13,7 +13,10 @@ function* foldersBelow(fs: Files, shown: string, path: string): Generator<{ show
   }
 }
 
-/** Names of files that fit a pattern, sorted; undefined when it is none or nothing fits: then it stands for itself. */
+/**
+ * Returns the sorted paths that match a glob pattern. Returns undefined if the text isn't a pattern or nothing matches,
+ * in which case it stays literal.
+ */
 export function glob(
   fs: Files,
   pattern: string,

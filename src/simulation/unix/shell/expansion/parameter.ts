@@ -11,23 +11,23 @@ import { asWritten } from '../written';
 import type { Expander } from './expand';
 import { fitsPattern, removeFitting, replaceFitting } from './pattern';
 
-/** A text, a list that becomes a word each, or the parts of a word to take its place. */
+/** The result of a parameter expansion: a string, an array with one word per item, or a word to expand instead. */
 type Value = string | string[] | WordNode;
 type Operation = NonNullable<Parameter['operation']>;
 
-/** `name[key]` taken apart. */
+/** Splits `name[key]` into its name and key. */
 function subscript(parameter: string): { readonly name: string; readonly key: string } | undefined {
   const match = /^([A-Za-z_]\w*)\[([\s\S]*)\]$/.exec(parameter);
   return match ? { name: match[1]!, key: match[2]! } : undefined;
 }
 
-/** Operations that say what a missing value means. */
+/** The expansion operators that handle an unset value themselves. */
 const providing = /^(?:DefaultValue|AssignDefault|ErrorIfUnset|UseAlternative)$/;
 
-/** Lists that bash has by itself, and this shell may lack. */
+/** Matches bash's built-in arrays, which this shell may lack. */
 const ownLists = /^(?:BASH_|(?:DIRSTACK|FUNCNAME|GROUPS|PIPESTATUS)$)/;
 
-/** The elements that `$@`, `$*`, `${x[@]}` and `${x[*]}` stand for; undefined for what is one text. */
+/** Returns the elements of `$@`, `$*`, `${x[@]}` or `${x[*]}`, or undefined for a scalar parameter. */
 function elements(parameter: string, shell: Shell): string[] | undefined {
   if (parameter === '@' || parameter === '*') return [...shell.parameters];
   const found = subscript(parameter);
@@ -36,11 +36,11 @@ function elements(parameter: string, shell: Shell): string[] | undefined {
   return variable ? entriesOf(variable).map(([, text]) => text) : [];
 }
 
-/** The place where `${x:OFFSET}` begins. An offset from the end that is too large gives nothing. */
+/** Returns the start index of `${x:OFFSET}`. A negative offset beyond the start selects nothing. */
 const startIn = ({ length }: { readonly length: number }, offset: number): number =>
   offset >= 0 ? offset : -offset > length ? length : length + offset;
 
-/** A text so that each character has one place: an emoji has two in a text of JavaScript. */
+/** Makes a string indexable by character, because an emoji takes two code units in JavaScript. */
 const characters = (text: string): string | string[] => (/[\ud800-\udbff]/.test(text) ? [...text] : text);
 
 function* single(parameter: string, shell: Shell): Run<string | undefined> {
@@ -49,7 +49,7 @@ function* single(parameter: string, shell: Shell): Run<string | undefined> {
   return shell.element(found.name, yield* shell.subscript(found.name, found.key));
 }
 
-/** The value of `$name` or `${name...}`. `quoted`: it becomes one word. */
+/** Expands `$name` or `${name...}`. `quoted` is true if the result becomes a single word. */
 export function* parameterValue(part: Parameter, shell: Shell, expander: Expander, quoted: boolean): Run<Value> {
   const { parameter, operation } = part;
   if (operation?.type === 'BadSubstitution' && shell.isBash) {
@@ -65,7 +65,7 @@ export function* parameterValue(part: Parameter, shell: Shell, expander: Expande
   if (operation?.type === 'Indirection') {
     const reference = shell.variables.referenceOf(parameter);
     if (reference && !operation.innerOp) return reference;
-    // The parser takes `${!}` and `${!:-x}` for references without a name.
+    // The parser treats `${!}` and `${!:-x}` as indirections without a name.
     const name = parameter === '' ? '!' : ((yield* single(parameter, shell)) ?? '');
     if (shell.isBash && name !== '' && !/^(?:\w+(?:\[.*\])?|[-!#$*?@])$/s.test(name))
       shell.fail(`${name}: invalid variable name`);
@@ -77,7 +77,7 @@ export function* parameterValue(part: Parameter, shell: Shell, expander: Expande
       quoted,
     );
   }
-  // Loops ask for the number of elements at each turn.
+  // A fast path, because loops often read an array's length in every iteration.
   const counted =
     operation?.type === 'Length' && shell.variables.get(/^(\w+)\[[@*]\]$/.exec(parameter)?.[1] ?? '')?.value;
   if (counted instanceof Map && counted.size > 0) return String(counted.size);
@@ -129,13 +129,13 @@ function* ofList(
     const all = parameter === '@' || parameter === '*' ? [shell.name, ...list] : list;
     const offset = Number(yield* shell.calculator.value(operation.offset));
     const length = operation.length ? Number(yield* shell.calculator.value(operation.length)) : undefined;
-    // An offset counts the indexes of a list, also those that are missing.
+    // An array's offset counts indexes, including unset ones.
     const variable = shell.variables.get(subscript(parameter)?.name ?? '');
     const isIndexed = variable && !variable.table && offset > 0;
     const start = isIndexed ? entriesOf(variable).filter(([key]) => Number(key) < offset).length : startIn(all, offset);
     return joined(all.slice(start, length === undefined ? undefined : start + Math.max(0, length)));
   }
-  // `"${list[@]+"${list[@]}"}"` gives no word for an empty list.
+  // `"${list[@]+"${list[@]}"}"` expands to no word for an empty array.
   if (operation.type === 'UseAlternative' && list.length === 0) return joined([]);
   if (providing.test(operation.type)) {
     const whole = list.length === 0 ? undefined : list.join(' ');
@@ -150,7 +150,10 @@ function* ofList(
   return joined(results);
 }
 
-/** The first `}` ends `${json:-{}}`, although the parser counts braces: the others follow a value, too. */
+/**
+ * Returns the extra `}` of a default such as `${json:-{}}`. The parser balances braces, but a shell stops at the first
+ * `}` and appends the rest even to a set value.
+ */
 function closing({ parts }: WordNode): string {
   const last = parts.flatMap(asWritten).at(-1);
   return (last?.type === 'Literal' && /\}+$/.exec(last.value)?.[0]) || '';
@@ -180,7 +183,7 @@ function* applied(
     }
     case 'ErrorIfUnset': {
       if (!missing(operation.checkEmpty)) return value!;
-      // Quotes within it never show.
+      // The message never shows its quotes.
       const text = (yield* expander.text(operation.word)).replace(/^'([^']*)'$/, '$1');
       shell.fail(`${parameter}: ${text || (operation.checkEmpty ? 'parameter not set or null' : 'parameter not set')}`);
       break;
@@ -200,7 +203,7 @@ function* applied(
     case 'PatternReplacement': {
       const given = yield* expander.pattern(operation.pattern);
       const replacement = yield* expander.replacement(operation.replacement);
-      // Behind `//`, a `%` or `#` stands for itself.
+      // After `//`, a `%` or `#` is literal.
       const { all, anchor } = operation;
       const pattern = all && anchor ? (anchor === 'end' ? '%' : '#') + given : given;
       return replaceFitting(value ?? '', pattern, replacement, { all, anchor: all ? null : anchor });

@@ -5,7 +5,7 @@ type Unit =
   | { readonly kind: 'set'; readonly negated: boolean; readonly holds: (character: string) => boolean }
   | List;
 
-/** `@(a|b)`, `!(a)` and their like. */
+/** An extended glob such as `@(a|b)` or `!(a)`. */
 interface List {
   readonly kind: 'list';
   readonly sign: string;
@@ -29,17 +29,17 @@ const classes: Readonly<Record<string, RegExp>> = {
 
 const special = /[*?[\]\\()|!+@^-]/g;
 
-/** A text that a pattern takes as it is. */
+/** Escapes text so that a pattern matches it literally. */
 export function escapePattern(text: string): string {
   return text.replace(special, '\\$&');
 }
 
-/** What a pattern without special characters stands for. */
+/** Returns the literal text of a pattern that has no wildcards. */
 export function unescapePattern(pattern: string): string {
   return pattern.replace(/\\([\s\S])/g, '$1');
 }
 
-/** Whether something in it is more than text. */
+/** Returns true if a pattern contains an unescaped wildcard. */
 export function isPattern(pattern: string): boolean {
   return /[*?]|[+@!]\(|\[[\s\S]*\]/.test(pattern.replace(/\\[\s\S]/g, ''));
 }
@@ -113,7 +113,7 @@ function fits(unit: Unit, character: string): boolean {
   return true;
 }
 
-/** Whether a whole text fits: in time that grows with the product of the lengths at most. */
+/** Returns true if the whole text matches. The time is at most proportional to the product of both lengths. */
 function matches(units: readonly Unit[], text: string): boolean {
   let [unit, index, star, from] = [0, 0, -1, 0];
   while (index < text.length) {
@@ -136,7 +136,10 @@ function matches(units: readonly Unit[], text: string): boolean {
 let lastPattern = '';
 let lastUnits: readonly Unit[] = [];
 
-/** Where the list behind `@(` and its like ends, with its choices; undefined when it doesn't. */
+/**
+ * Parses the alternatives after `@(` or a similar opener, and returns them with the end index. Returns undefined if the
+ * list is unclosed.
+ */
 function choices(pattern: string, from: number): { readonly all: readonly string[]; readonly end: number } | undefined {
   const all = [''];
   for (let [at, depth] = [from, 1]; at < pattern.length; at++) {
@@ -161,14 +164,17 @@ function unitsOf(pattern: string): readonly Unit[] {
   return lastUnits;
 }
 
-/** The numbers from one to another. */
+/** Returns the integers from `first` to `last`, inclusive. */
 function upTo(first: number, last: number): number[] {
   const all: number[] = [];
   for (let one = first; one <= last; one++) all.push(one);
   return all;
 }
 
-/** All places, in their order, at which a fitting part ends that begins at one of `starts`. `isBack`: places count from the text's end. */
+/**
+ * Returns, in order, the end positions of all matches that begin at one of `starts`. With `isBack`, positions count
+ * from the end of the text.
+ */
 function endsOf(units: readonly Unit[], text: string, starts: readonly number[], isBack = false): readonly number[] {
   const { length } = text;
   let places = starts;
@@ -200,13 +206,14 @@ function behindList(
     return ends;
   }
   for (const end of once(starts)) ends.add(end);
-  // This loop also comes to the places that it adds.
+  // The loop also visits the positions that it adds.
   if (sign === '*' || sign === '+') for (const end of ends) for (const next of once([end])) ends.add(next);
   return ends;
 }
 
 /**
- * Whether a text fits a pattern of the shell: `*`, `?`, `[...]`, `@(a|b)` and its like, and `\` before what stands for itself.
+ * Returns true if a text matches a shell pattern. Supports `*`, `?`, `[...]`, extended globs such as `@(a|b)`, and `\`
+ * escapes.
  */
 export function fitsPattern(pattern: string, text: string): boolean {
   const units = unitsOf(pattern);
@@ -215,13 +222,13 @@ export function fitsPattern(pattern: string, text: string): boolean {
     : matches(units, text);
 }
 
-/** Takes a fitting beginning or end away: the shortest, or the longest when `greedy`. */
+/** Removes the shortest matching prefix or suffix, or the longest if `greedy`. */
 export function removeFitting(text: string, pattern: string, side: 'prefix' | 'suffix', greedy: boolean): string {
   const size = endsOf(unitsOf(pattern), text, [0], side === 'suffix').at(greedy ? -1 : 0) ?? 0;
   return side === 'prefix' ? text.slice(size) : text.slice(0, text.length - size);
 }
 
-/** Replaces the longest fitting parts: the first or all, or only one at the start or end. */
+/** Replaces the longest match of a pattern: the first one, all of them, or only one anchored at the start or end. */
 export function replaceFitting(
   text: string,
   pattern: string,
@@ -237,7 +244,7 @@ export function replaceFitting(
     const size = endsOf(units, text, [0], true).at(-1);
     return size === undefined ? text : text.slice(0, length - size) + replacement(text.slice(length - size));
   }
-  // One pass from the end finds all places at which a fitting part begins.
+  // One backward pass finds all positions at which a match starts.
   const sizes = how.anchor === 'start' ? [length] : endsOf(units, text, upTo(0, length), true).toReversed();
   let result = '';
   let rest = 0;

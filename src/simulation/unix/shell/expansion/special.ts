@@ -3,14 +3,14 @@ import { flags } from '../builtins/variables';
 import type { Shell } from '../shell';
 import { commandText } from '../written';
 
-/** `$-`: letters of the options that are set, in the order of bash. */
+/** Returns `$-`: the letters of the active options, in bash's order. */
 function optionLetters({ options, interactive }: Shell): string {
   const set = new Set([...options, 'hashall', 'braceexpand', ...(interactive ? ['monitor'] : [])]);
   const letters = [...'abefhkmntuvxBCEHPT'].filter((letter) => flags[letter] !== undefined && set.has(flags[letter]));
   return `${interactive ? 'i' : ''}${letters.join('')}`;
 }
 
-/** A parameter or variable by name, as `$?` and `$SECONDS`; undefined when it is not set. */
+/** Returns the value of a variable or a special parameter such as `$?` or `$SECONDS`, or undefined if it is unset. */
 export function parameterOf(name: string, shell: Shell): string | undefined {
   switch (name) {
     case '?':

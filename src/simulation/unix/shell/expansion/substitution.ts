@@ -9,10 +9,10 @@ import type { ScriptNode } from '../syntax';
 import { isDying, pendingTraps } from '../traps';
 import { OutOfMemory } from '../variables';
 
-/** The longest text that one substitution may give. */
+/** The maximum length of a command substitution's output. */
 const longest = 4 * 1024 ** 2;
 
-/** Collects the output of a substitution's commands. `linesBefore`: as in `Shell`. */
+/** Runs a command substitution and collects its output. `linesBefore` is the line offset, as in `Shell`. */
 function* capture(script: ScriptNode, shell: Shell, linesBefore: number): Run<string> {
   let text = '';
   const fds = new Map(shell.fds);
@@ -28,7 +28,7 @@ function* capture(script: ScriptNode, shell: Shell, linesBefore: number): Run<st
   if (!isDash(shell) && !shell.shopts.has('inherit_errexit')) child.options.delete('errexit');
   const status = yield* child.whole(script.statements);
   if (shell.interrupted) throw new Interrupted();
-  // A signal has cut the text short, so no command may get it.
+  // A signal has cut the output short, so no command may use it.
   if (isDying(shell)) yield* pendingTraps(shell);
   shell.status = status;
   let isOver = false;
@@ -48,7 +48,7 @@ function* capture(script: ScriptNode, shell: Shell, linesBefore: number): Run<st
   return text;
 }
 
-/** `$(...)`: without the ends of lines at its end. */
+/** Expands `$(...)`, removing trailing newlines. */
 export function* substitute(script: ScriptNode, shell: Shell): Run<string> {
   const only = script.statements.length === 1 ? script.statements[0]! : undefined;
   const command = only?.pipelines.length === 1 ? only.pipelines[0]!.commands[0] : undefined;
