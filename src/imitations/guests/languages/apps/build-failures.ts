@@ -5,7 +5,7 @@ import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { ofPackages } from '../../../../simulation/unix/process';
 import { manifestIn } from './libraries';
 
-/** How a program ends for want of something. */
+/** The error message and exit code of a program that lacks something it needs. */
 export interface Failure {
   readonly said: string;
   readonly code: number;
@@ -13,9 +13,9 @@ export interface Failure {
 
 interface Need {
   readonly command: RegExp;
-  /** One of them must be in the folder, or in one above it. */
+  /** The command needs one of these files, in its working directory or a parent. */
   readonly files: readonly string[];
-  /** Whether the tool needs them with these variables. */
+  /** Returns true if the tool needs the files, given these environment variables. */
   readonly applies?: (env: Process['env']) => boolean;
   readonly fails: (folder: string) => Failure;
 }
@@ -24,7 +24,7 @@ const npm = (lines: string): string => `${lines.replace(/^/gm, 'npm error ').rep
 
 const noModule = 'go.mod file not found in current directory or any parent directory';
 
-/** A command of Go that needs a module from version 1.`since` on. */
+/** Describes a `go` command that needs a module in Go 1.`since` and later. */
 const ofGo = (command: RegExp, since: number, said: string): Need => ({
   command,
   files: ['go.mod', 'go.work'],
@@ -77,10 +77,10 @@ const needs: readonly Need[] = [
   },
 ];
 
-/** Options by which these tools work in another folder. */
+/** Matches the options that make these build tools work in another directory. */
 const elsewhere = /^(?:--prefix|-C|--cwd|--dir|--working-dir|--manifest-path|--gemfile|-g|--global)(?:=|$)/;
 
-/** How a tool of a build fails because a file isn't there that it begins with; undefined when it has what it needs. */
+/** Returns the failure of a build tool whose input file is missing, or undefined if the tool has what it needs. */
 function lackingFile({ argv, cwd, env, fs }: Process): Failure | undefined {
   const [name = '', ...words] = argv;
   const line = [toolName(name), ...words].join(' ');
@@ -104,13 +104,13 @@ function scriptsOf(process: Process): Readonly<Record<string, unknown>> | undefi
   return manifest && { ...manifest.scripts };
 }
 
-/** An installation of all that a project needs, which ends with the project's own `prepare`. */
+/** Matches a command that installs all of a project's dependencies and then runs its `prepare` script. */
 const installation = /^(?:npm (?:ci|clean-install|i|install)|pnpm (?:i|install)|yarn(?: install)?)(?: -\S+)*$/;
 
 const compilerHelp = (code: string): string =>
   `tsc: The TypeScript Compiler\n\nCOMMON COMMANDS\n\n  tsc\n  Compiles the current project (tsconfig.json in the working directory.)\n\n${code}`;
 
-/** How a script of the project fails: it isn't there, or it compiles and the settings for that aren't there. */
+/** Returns the failure of a package.json script that doesn't exist, or that runs `tsc` without a tsconfig.json. */
 function lackingScript(process: Process): Failure | undefined {
   const [name = '', ...words] = process.argv;
   const line = [toolName(name), ...words].join(' ');
@@ -119,7 +119,7 @@ function lackingScript(process: Process): Failure | undefined {
   const isOther = words.some((word) => elsewhere.test(word) || /^--(?:if-present|ignore-scripts)$/.test(word));
   const scripts = script === undefined || isOther ? undefined : scriptsOf(process);
   if (!scripts) return undefined;
-  // npm itself knows these.
+  // npm has built-in defaults for `env`, `restart` and `start`.
   if (asked && line.startsWith('npm') && !Object.hasOwn(scripts, asked) && !/^(?:env|restart|start)$/.test(asked))
     return { said: npm(`Missing script: "${asked}"\n\nTo see a list of scripts, run:\n  npm run`), code: 1 };
   const called = /^(?:npm|pnpm|yarn) run ([\w:.-]+)$/.exec(String(scripts[script!]))?.[1];
@@ -130,8 +130,8 @@ function lackingScript(process: Process): Failure | undefined {
 }
 
 /**
- * How a tool of a build fails for want of a file or script; undefined when it does its work. `guessed` are the sources of files that
- * may be there: packages bring none of a project.
+ * Returns the failure of a build tool that misses a file or script, or undefined if it succeeds. `guessed` lists the
+ * sources that may have added unknown files. System packages don't count, as they add no project files.
  */
 export const failureOf = (process: Process, guessed: ReadonlySet<string>): Failure | undefined =>
   lackingScript(process) ?? ([...guessed].every((source) => source === ofPackages) ? lackingFile(process) : undefined);

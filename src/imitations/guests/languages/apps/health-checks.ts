@@ -1,4 +1,4 @@
-// Runs the files of an application that a health check or an exec names.
+// Runs the application files that a health check or `docker exec` names.
 
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import { isAssumed, isOneOfMany } from '../../../../simulation/daemon/containers/processes/main-process';
@@ -15,7 +15,7 @@ import { phpCommand, phpProgram } from '../php/server';
 import { programPath, pythonCommand, pythonProgram } from '../python/python';
 import { ofUnknownWork } from './libraries';
 
-/** The text of the file that `node` or `python` is to run; undefined where the simulation doesn't have it. */
+/** Returns the source of the file that `node` or `python` would run, or undefined if the simulation doesn't have it. */
 function sourceOf(process: Process, argv: readonly string[]): string | undefined {
   const python = pythonCommand(argv);
   const file = python ? programPath(process, python, process.cwd) : nodeCommand(argv.slice(1)).file;
@@ -23,14 +23,17 @@ function sourceOf(process: Process, argv: readonly string[]): string | undefined
   return text === undefined || looksStandIn(text) ? undefined : text;
 }
 
-/** Runs `php FILE`, other than in a build. Other commands, and files that need more than is simulated, are left to `otherwise`. */
+/** Runs `php FILE`, except in a build. `otherwise` handles other commands, and files that need unsimulated features. */
 export const withPhp = (argv: readonly string[], otherwise: Program): Program =>
   function* (process) {
     const status = process.isBuild ? undefined : yield* phpProgram(process, argv);
     return status ?? (yield* finish(otherwise, process));
   };
 
-/** `node FILE`, `php FILE` and unknown package managers, which may bring any program, beside a container's first process. */
+/**
+ * Returns the program for a command that runs beside a container's first process: `node FILE`, `php FILE`, or an
+ * unsimulated package manager, which may install any program.
+ */
 export function besideFirst(argv: readonly string[]): Program | undefined {
   if (phpCommand(argv)) return withPhp(argv, unsimulated);
   if (/(?:^|\/)(?:emerge|pacman|swupd|tdnf|zypper)$/.test(argv[0] ?? ''))
@@ -42,40 +45,43 @@ export function besideFirst(argv: readonly string[]): Program | undefined {
   return program && ((process) => (sourceOf(process, argv) === undefined ? unsimulated : program)(process));
 }
 
-/** The simulation's words for what it lacks. */
+/** Matches the messages in which the simulation reports an unsupported feature. */
 const ofGaps = /[Tt]he simulation |what it does is not simulated/;
-/** Errors that a correct program may have in the simulation alone. */
+/** Matches errors that a correct program may raise only because it runs in the simulation. */
 const doubtful = /\b(?:Attribute|Import|Key|ModuleNotFound|Name|NotImplemented|Reference|Type)Error\b/;
 const catches = /\b(?:catch|except)\b/;
-/** Words of programs that look at files and processes, which a program that isn't simulated would have made. */
+/** Matches source code that inspects files or processes, which an unsimulated program might have created. */
 const looksInside = /\b(?:child_process|fs|glob|open|os\.(?:listdir|path|stat|system)|pathlib|subprocess)\b/;
 
 interface Result {
-  /** Undefined where the simulation doesn't know it. */
+  /** The exit code, or undefined if the simulation can't determine it. */
   readonly status: number | undefined;
   readonly output: string;
-  /** Its requests, each with the status of the answer. */
+  /** The requests that the check sent, each with its response status. */
   readonly asked: readonly (readonly [question: Parameters<Process['http']>, status: number])[];
 }
 
-/** `ran`: the count at the last run of the file. */
+/** A check's cached result. `ran` is the value of `count` when the file last ran. */
 type Row = Result & { readonly pid: number; readonly ran: number; count: number };
 
 const statusOf = (outcome: HttpOutcome): number => (outcome.kind === 'answer' ? outcome.status : 0);
 
-/** The last result of each command line of a container's check, and how many checks in a row had it. */
+/** For each container and health check command: the last result, and the number of consecutive checks that had it. */
 const rows = new WeakMap<Container, Map<string, Row>>();
 
 /**
- * Whether the last result holds. A run costs much time, so a check repeats the requests of the last one instead. The longer their
- * statuses and the result stay the same, the more rarely the file runs.
+ * Returns true if a check's cached result is still valid. Running the file is slow, so this only repeats the last run's
+ * requests. The longer their statuses and the result stay the same, the less often the file runs.
  */
 function holds({ asked, count, ran }: Row, source: string, process: Process): boolean {
   if (count > ran * (looksInside.test(source) ? 1.03 : 1.2)) return false;
   return asked.every(([question, status]) => statusOf(process.http(...question)) === status);
 }
 
-/** A health check that runs a file of the application. `guess` takes its place where the simulation may be the cause of its failure. */
+/**
+ * Returns a health check that runs one of the application's files. Falls back to `guess` if the simulation may be the
+ * cause of a failure.
+ */
 export const ownCheck = (container: Container, guess: Program): Program =>
   function* (process) {
     const { argv } = process;
@@ -88,7 +94,7 @@ export const ownCheck = (container: Container, guess: Program): Program =>
       const result = yield* resultOf(container, program, source, process);
       const count = row?.pid === container.pid && row.status === result.status ? row.count : 0;
       row = { ...result, pid: container.pid, count, ran: count };
-      // A line with the time in it is another one each time.
+      // Limits the cache: a command line that contains the time differs on each run.
       if (known.size > 9) known.clear();
       rows.set(container, known.set(argv.join(' '), row));
     }
@@ -101,7 +107,7 @@ export const ownCheck = (container: Container, guess: Program): Program =>
 function* resultOf(container: Container, program: Program, source: string, process: Process): Run<Result> {
   let output = '';
   const asked: Result['asked'][number][] = [];
-  // Its build has run programs whose files are missing here.
+  // True if the image's build ran unsimulated programs, whose output files are missing here.
   const lacksFiles = contentsOf(container.definition).tools.has(ofUnknownWork);
   let [isRefused, isUnknown] = [false, source.includes('::1')];
   const write = (text: string) => {
@@ -110,7 +116,7 @@ function* resultOf(container: Container, program: Program, source: string, proce
   const http: Process['http'] = (host, port, request) => {
     const outcome = process.http(host, port, request);
     asked.push([[host, port, request], statusOf(outcome)]);
-    // Nobody knows the ports of a server that isn't simulated, nor the world outside.
+    // The ports of an unsimulated server are unknown, and so are hosts outside the swarm.
     const isKnown = host.startsWith('127.')
       ? !isAssumed(container) || container.site?.listens?.(port, host) === false
       : /^(?:10|172|192)\./.test(host);

@@ -1,4 +1,4 @@
-// The user's own applications, in all languages.
+// Runs the user's own applications, in all supported languages.
 
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import { endServer } from '../../../../simulation/daemon/containers/processes/background-server';
@@ -27,27 +27,33 @@ import { requestCheck } from './request-checks';
 import { openWebApp } from './web-app';
 import { mayBeWebApp, withoutRunner } from './web-command';
 
-/** Commands that start a server, wherever a script has them. */
+/** Matches commands that start a server, at any position in a script. */
 const servers =
   /^(?:supervisord|gunicorn|uvicorn|flask run|(?:npm|pnpm|yarn)(?: run)? start|python\S* \S*manage\.py runserver)(?: |$)/;
 
-/** Whether files of a container came from a build here, or from the machine. */
+/** Returns true if a container has files from a simulated build or from a mount. */
 const hasGivenFiles = ({ definition, mounts }: Container): boolean =>
   definition.files !== undefined || mounts.length > 0;
 
-/** The command line of a container's server: its own, or the one of a server that a shell started in it. */
+/**
+ * Returns the command line of a container's server: the container's own command, or the one that a shell started in it.
+ */
 function serverArgv(container: Container, process: Process, started = container.shellServer): readonly string[] {
   const { definition, argv } = container;
   const words = withoutRunner(started?.argv ?? unwrapped(definition, argv));
   const [file = ''] = words;
-  // Files that only the image's makers know aren't looked for: each container would get files of its own.
+  // Looks for the script only among built or mounted files: a lookup in any other image would give each container its
+  // own file system.
   const text =
     file.includes('/') && hasGivenFiles(container) ? process.fs.read(normalizePath(file, process.cwd)) : undefined;
   const interpreter = interpreterOf(text ?? '');
   return interpreter === undefined ? words : [interpreter, ...words];
 }
 
-/** The web application that a container runs, where its program can be run. It says what it says at its start when `isStart`. */
+/**
+ * Returns the web application that a container runs, if its program can be simulated. The application prints its
+ * startup messages only if `isStart` is set.
+ */
 function webAppOf(container: Container, started = container.shellServer, isStart = false): Server | undefined {
   const process = container.serverProcess(started);
   if (!process) return undefined;
@@ -67,7 +73,10 @@ function webAppOf(container: Container, started = container.shellServer, isStart
   return owner.site;
 }
 
-/** `pip install flask` for `python -m pip install flask`, and likewise for Poetry and its like; undefined for other commands. */
+/**
+ * Turns `python -m pip install flask` into `pip install flask`, and likewise for Poetry, Pipenv and uv. Returns
+ * undefined for other commands.
+ */
 function installerOfPython(argv: readonly string[], definition: ImageDefinition): readonly string[] | undefined {
   const { module = '', words = [] } = pythonCommand(argv) ?? {};
   const line = [module, ...(module === 'uv' && words[0] === 'pip' ? words.slice(1) : words)];
@@ -79,12 +88,12 @@ const applications: Applications = {
     const python = pythonCommand(argv);
     return python?.code !== undefined || python?.file === '-' || takesCode(argv[0]!, argv[1]!);
   },
-  // Python alone runs what it reads.
+  // `python` without arguments runs its standard input.
   isInterpreted: (argv) => Boolean((argv.length === 1 && pythonCommand(argv)) || perlLine(argv)),
   isFileServer: isPythonServer,
   installs: installsModules,
   inlineServer,
-  // The container's own command may name another program of its build than the image does.
+  // A container's command may start a different built Go program than the image's default command does.
   startsServer: ({ argv, name, process }) =>
     (argv === process.argv && goProgramOf(process, argv, process.cwd) !== undefined) ||
     servers.test([name, ...argv.slice(1)].join(' ')),
@@ -97,12 +106,13 @@ const applications: Applications = {
   job,
   check({ container, process, started }) {
     const { argv, definition } = container;
-    // A shell may have fetched or made the script of an image that wasn't built here.
+    // Checks a command that a shell started only if the image was built here. In other images the shell may have
+    // downloaded or generated the script.
     const inner = definition.complete ? started : undefined;
     return missingPart(container, process, inner?.argv ?? unwrapped(definition, argv), inner?.cwd ?? process.cwd);
   },
   mayRun: ({ container, process }) => mayBeWebApp(process, serverArgv(container, process), true),
-  // After the swarm was closed, only programs in Python start again at once: others start with the first request.
+  // When a swarm is reopened, only Python programs restart at once. Other programs start with the first request.
   *run({ container, process, started }, isStart) {
     const argv = serverArgv(container, process, started);
     if (isStart ? !mayBeWebApp(process, argv, hasGivenFiles(container)) : !pythonCommand(argv)) return undefined;
@@ -113,7 +123,7 @@ const applications: Applications = {
   hears(container, signal) {
     const process = container.serverProcess();
     if (!process || !mayBeWebApp(process, serverArgv(container, process), hasGivenFiles(container))) return false;
-    // After the swarm was closed it starts only now. A program in Python that runs is there already.
+    // In a reopened swarm, the signal starts the application first. A running Python program has already been started.
     const application = pythonCommand(serverArgv(container, process)) ? container.site : webAppOf(container);
     return application?.hears?.(signal) ?? false;
   },

@@ -18,7 +18,7 @@ import { installedBy, leavePackages, ofUnknownWork, pinnedBy, rowsBy } from './l
 const installers =
   /^(?:bundle|cargo|composer|corepack|t?dnf|emerge|gem|git|go|install|microdnf|npm|pacman|pip3?|pipx|pnpm|poetry|rpm|swupd|uv|yarn|yum|zypper)$/;
 
-/** An installer, a compiler or an unknown tool. It leaves the signs of its work that later commands look for. */
+/** Imitates an installer, a compiler or an unknown tool. Leaves the files and markers that later commands look for. */
 export function job({ container, argv, name }: Command): Program {
   return withPhp(argv, function* (process) {
     const { builds, definition } = container;
@@ -31,7 +31,7 @@ export function job({ container, argv, name }: Command): Program {
     else noteImitated(process);
     if (!builds && name === 'git' && argv.includes('clone'))
       process.stderr("git: the simulation doesn't reach the real network: the clone has no files\n");
-    // Its user would take silence for the program's success.
+    // Without this message, the user would assume that the program succeeded.
     else if (!builds && !installers.test(name) && !/^(?:go|jar|javac|mvn|gradle)/.test(name))
       process.stderr(`${name}: what this program does is not simulated\n`);
     if (name === 'go' || name === 'go-wrapper') buildGo(process);

@@ -1,4 +1,4 @@
-// The libraries that pip and npm install. An image keeps their names among its programs, each behind a mark.
+// The prefix of libraries that pip and npm installed. An image stores their names in its list of programs.
 
 import { contentsOf } from '../../../../simulation/daemon/images/contents';
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
@@ -10,10 +10,10 @@ import { changeProject, leaveModules, projectOf } from '../node/npm';
 
 const mark = '?+';
 
-/** Stands among installed programs where one that isn't simulated may have made files. */
+/** A marker in the list of installed programs: an unsimulated program may have created files. */
 export const ofUnknownWork = '?files';
 
-/** The same, where it may have filled a file of SQLite. */
+/** A marker in the list of installed programs: an unsimulated program may have filled an SQLite database. */
 export const ofUnknownRows = '?rows';
 
 export const rowsBy = ({ argv }: Process): string[] =>
@@ -23,7 +23,10 @@ export const rowsBy = ({ argv }: Process): string[] =>
     ? [ofUnknownRows]
     : [];
 
-/** Releases from which on a library answers in another way. Flask has its requests from Werkzeug, whose releases have the same numbers. */
+/**
+ * The releases in which a library changed its responses. Flask's request handling comes from Werkzeug, which has the
+ * same release numbers.
+ */
 const changes = [
   { library: 'flask', pinned: ['werkzeug', 'flask'], release: 2.001, python: 3.007 },
   { library: 'fastapi', pinned: ['fastapi'], release: 0.122, python: 3.008 },
@@ -31,13 +34,16 @@ const changes = [
 
 const oldMark = '?old-';
 
-/** 3.007 for `3.7.1`; NaN without a version. */
+/** Converts a version to a comparable number, such as 3.007 for `3.7.1`. Returns NaN without a version. */
 function releaseOf(text = ''): number {
   const [major = '', minor = 0] = text.split('.');
   return parseInt(major, 10) + Number(minor) / 1_000;
 }
 
-/** The libraries that a process has in a release before their change: pinned, or the last for its Python. */
+/**
+ * Returns the libraries that a process has in a release older than the one in `changes`, because they are pinned or its
+ * Python is too old.
+ */
 export const oldLibraries = (process: Process): readonly string[] =>
   changes
     .filter(
@@ -46,7 +52,7 @@ export const oldLibraries = (process: Process): readonly string[] =>
     )
     .map(({ library }) => library);
 
-/** Libraries whose own needs are known, with those of them that programs import or start. */
+/** Libraries whose dependencies are known, each with the dependencies that programs may import or start. */
 const brings = new Map<string, readonly string[]>([
   ...`axios blinker body-parser click cors django dotenv express flask gunicorn ioredis itsdangerous jinja2
     markupsafe mongodb morgan mysql mysql2 nodemon pg pip prom-client prometheus-client psycopg2 pymongo pymysql redis
@@ -57,13 +63,16 @@ const brings = new Map<string, readonly string[]>([
     'flask-cors': ['flask'],
     'psycopg2-binary': ['psycopg2'],
     'python-dotenv': ['dotenv'],
-    // Some releases have them.
+    // Only some FastAPI releases depend on these.
     fastapi: ['dotenv', 'uvicorn'],
     mongoose: ['mongodb'],
   }),
 ]);
 
-/** Libraries that no other one of that list needs, and that no image of a language has. */
+/**
+ * Matches libraries that can be reported as missing: no language image includes them, and no other library in `brings`
+ * needs them.
+ */
 export const missed =
   /^(?:axios|cors|django|dotenv|express|fastapi|flask|gunicorn|ioredis|mongodb|mongoose|mysql2|pg|psycopg2|pymongo|pymysql|redis|requests|uvicorn)$/;
 
@@ -74,7 +83,10 @@ interface Manifest {
   readonly workspaces?: unknown;
 }
 
-/** The package.json of a folder; undefined when it isn't JSON. `otherwise` is the text of one that is missing. */
+/**
+ * Parses a folder's package.json, or returns undefined if it isn't valid JSON. Parses `otherwise` if the file is
+ * missing.
+ */
 export function manifestIn({ fs }: Process, folder: string, otherwise = ''): Manifest | undefined {
   try {
     return Object(JSON.parse(fs.read(normalizePath('package.json', folder)) ?? otherwise)) as Manifest;
@@ -91,7 +103,7 @@ function ofNpm(process: Process, words: readonly string[]): readonly string[] | 
   return [...named, ...Object.keys({ ...manifest.dependencies, ...manifest.devDependencies })];
 }
 
-/** The requirements of `pip install`, each with its version. */
+/** Returns the requirements of `pip install`, including their versions. */
 function wantedOfPip({ cwd, fs }: Process, words: readonly string[]): readonly string[] {
   const isList = (word = '') => /^(?:-r|--requirement)$/.test(word);
   return words.flatMap((word, at) => {
@@ -100,7 +112,7 @@ function wantedOfPip({ cwd, fs }: Process, words: readonly string[]): readonly s
   });
 }
 
-/** The marks of the libraries that a command pins to a release before their change. */
+/** Returns a marker for each library that a command pins to a release older than the one in `changes`. */
 export function pinnedBy(process: Process): readonly string[] {
   const lines = /\bpip3? install\b/.test(process.argv.join(' ')) ? wantedOfPip(process, process.argv) : [];
   const pins = lines.map((line) => /^([\w-]+)(?:\[.*\])? *== *(\d+\.\d+)/.exec(line.toLowerCase()));
@@ -114,12 +126,15 @@ function ofPip(process: Process, words: readonly string[]): readonly string[] | 
   const names = wantedOfPip(process, words)
     .map((line) => line.replace(/[#<=>~!;].*/, '').trim())
     .filter(Boolean);
-  // A folder, an address or another option may make any file.
+  // Installing from a folder or URL, or with another option, may create any file.
   if (!names.every((name) => /^[a-z][\w.[\],-]*$/i.test(name))) return undefined;
   return names.map((name) => name.toLowerCase().replaceAll('_', '-'));
 }
 
-/** The marked names of the libraries that a command installs; undefined where it may do more than that. */
+/**
+ * Returns the prefixed names of the libraries that a command installs, or undefined if the command may do more than
+ * that.
+ */
 export function installedBy(process: Process): readonly string[] | undefined {
   const [program = '', verb = 'install', ...words] = process.argv;
   const line = `${toolName(program)} ${verb}`;
@@ -128,11 +143,14 @@ export function installedBy(process: Process): readonly string[] | undefined {
   return names?.map((name) => mark + name);
 }
 
-/** Whether a built image, with what a container of it installed, is sure to lack a library. */
+/**
+ * Returns true if a library is certainly missing from a built image and from the `extra` packages that its container
+ * installed.
+ */
 export function lacksLibrary(name: string, definition: ImageDefinition, extra: Iterable<string> = []): boolean {
   if (!definition.complete || !missed.test(name)) return false;
   return [...contentsOf(definition).tools, ...extra].every((tool) => {
-    // The system has libraries of its own, as `python3-flask`.
+    // System packages such as `python3-flask` provide libraries, too.
     if (!tool.startsWith(mark))
       return tool !== name && tool !== ofUnknownWork && !/^(?:node|py(?:thon)?\d?)-/.test(tool);
     const library = tool.slice(mark.length);
@@ -140,10 +158,12 @@ export function lacksLibrary(name: string, definition: ImageDefinition, extra: I
   });
 }
 
-/** Stands before the folder into which a build has installed packages of npm, or before the name of a global one. */
+/**
+ * The prefix of a marker that names the folder where a build installed npm packages, or a globally installed package.
+ */
 export const placeMark = '?at-';
 
-/** Leaves the signs by which programs see that npm or Composer has installed packages. */
+/** Leaves the files and markers that show later programs that npm or Composer has installed packages. */
 export function leavePackages(process: Process, isBuild: boolean): void {
   const { argv, cwd, fs } = process;
   const line = [toolName(argv[0] ?? ''), ...argv.slice(1)].join(' ');
@@ -161,11 +181,14 @@ export function leavePackages(process: Process, isBuild: boolean): void {
     if (/^npm (?:init (?:-y|--yes)$|(?:ci|i|install)\b)/.test(line) && projectOf(process) === cwd)
       changeProject(process);
   } catch {
-    // The folder may belong to this user in the real image.
+    // Ignores write errors: in the real image, the folder may belong to this user.
   }
 }
 
-/** Whether a package or pip has brought Supervisor. An image that comes with its own has settings that the simulation can't see. */
+/**
+ * Returns true if a system package or pip installed Supervisor. Images that ship with it don't count, as the simulation
+ * can't see their configuration.
+ */
 export function hasSupervisor({ servers, tools = [] }: ImageDefinition, extra?: ReadonlySet<string>): boolean {
   return ['supervisorctl', `${mark}supervisor`].some((name) => extra?.has(name) || (servers && tools.includes(name)));
 }

@@ -1,4 +1,4 @@
-// Finds the program, script or library that a container's command needs and that its image is sure to lack.
+// Detects a program, script or library that a container's command needs and that is certainly missing from its image.
 
 import { isAtOrBelow, mountAround } from '../../../../formats/paths';
 import type { Container } from '../../../../simulation/daemon/containers/container';
@@ -15,7 +15,7 @@ import { interpreters } from './inline-server';
 import { lacksLibrary, manifestIn, missed, ofUnknownWork, placeMark } from './libraries';
 import { applicationOf, scriptOf } from './web-command';
 
-/** Whether a step of BuildKit adds no files of PHP but those of the context. */
+/** Returns true if a BuildKit step can't add PHP files other than those in the build context. */
 function makesNoPhp({ createdBy }: BuildStep): boolean {
   const commands = /^RUN \/bin\/sh -c (.*) # buildkit$/s.exec(createdBy)?.[1]?.split('&&');
   if (commands) return commands.every((one) => /^\s*(?:a2enmod|docker-php-ext-\w+) [\w\s=/-]+$/.test(one));
@@ -23,15 +23,15 @@ function makesNoPhp({ createdBy }: BuildStep): boolean {
 }
 
 /**
- * Whether a file that PHP includes, and that isn't there, is missing from the real container, too: the build has only copied files
- * into Docker Hub's `php`. Composer may have filled `vendor` before the build.
+ * Returns true if a missing PHP include would also be missing in the real container, because the build only copied
+ * files into Docker Hub's `php` image. Excludes `vendor`, which Composer may have filled before the build.
  */
 export function lacksPhpFile({ definition, extraTools, mounts }: Container, path: string): boolean {
   if (definition.madeFrom !== 'php' || extraTools?.size || !definition.steps?.every(makesNoPhp)) return false;
   return !mountAround(mounts, path) && !/^\/(?:etc|run|usr(?!\/src\/))\/|\/vendor\//.test(path);
 }
 
-/** Whether a command names a program that a built image is sure to lack. */
+/** Returns true if a command's program is certainly missing from a built image. */
 export function lacksProgram(command: string, definition: ImageDefinition): boolean {
   if (!definition.complete) return false;
   const { files, tools } = contentsOf(definition);
@@ -47,14 +47,17 @@ export function lacksProgram(command: string, definition: ImageDefinition): bool
   );
 }
 
-/** Whether the simulation knows that a file is at a path of a container, or that none is. */
+/** Returns true if the simulation knows for certain whether a file exists at this path in a container. */
 function isKnown({ definition, extraTools, mounts }: Container, path: string): boolean {
   if (mounts.some(({ target }) => isAtOrBelow(path, target))) return false;
   if (definition.complete) return !packageFolders.test(path) && !extraTools?.has(ofUnknownWork);
   return !hasUnlistedFiles(definition) && definition.servers === undefined;
 }
 
-/** Whether a mount of a known folder hides all packages of npm that the build has installed, and brings none in their place. */
+/**
+ * Returns true if a bind mount of a known folder hides all npm packages that the build installed, and provides none
+ * itself.
+ */
 function hidesModules({ definition, extraTools, mounts }: Container, { env, fs }: Process, folder: string): boolean {
   const mount = mountAround(mounts, `${folder}/package.json`);
   if (mount?.type !== 'bind' || mount.assumed || !definition.complete || extraTools?.size || env.has('NODE_PATH'))
@@ -63,11 +66,11 @@ function hidesModules({ definition, extraTools, mounts }: Container, { env, fs }
   const places = [...tools].filter((tool) => tool.startsWith(`${placeMark}/`));
   if (places.length === 0 || !places.every((one) => isAtOrBelow(one.slice(placeMark.length), mount.target)))
     return false;
-  // A step may have moved them, and a setting may name another folder.
+  // A build step may have moved the packages, or a setting may name another folder for them.
   const moves = /\b(?:cp|ln|mv|rsync) .*node_modules|modules[-_](?:dir|folder)|\.yarnrc/i;
   if (definition.steps?.some(({ createdBy }) => moves.test(createdBy)) || fs.exists(`${mount.target}/.yarnrc`))
     return false;
-  // `npm run setup` may have installed them in a container, where it isn't simulated.
+  // A script such as `npm run setup` may have installed the packages in a container, which isn't simulated.
   if (/\b(?:npm|pnpm|yarn) (?:ci|i|install)\b/.test(fs.read(`${mount.target}/package.json`) ?? '')) return false;
   const parts = folder.split('/');
   const paths = parts.map((_, at) => [...parts.slice(0, at + 1), 'node_modules'].join('/'));
@@ -76,7 +79,7 @@ function hidesModules({ definition, extraTools, mounts }: Container, { env, fs }
   );
 }
 
-/** The failure of `npm run dev` where a mount hides the program of its script, or the first file's libraries. */
+/** Returns the failure of `npm run dev` when a mount hides the script's program or the entry file's libraries. */
 function hiddenByMount(container: Container, process: Process, argv: readonly string[], cwd: string) {
   const { fs } = process;
   const npm = scriptOf(argv, fs.read(normalizePath('package.json', cwd)) ?? '');
@@ -93,7 +96,7 @@ function hiddenByMount(container: Container, process: Process, argv: readonly st
   return { said: `${npm.heading}sh: ${line}${program}: not found\n`, code: 127 };
 }
 
-/** The failure of a program whose outermost level imports a library or file that isn't there. */
+/** Returns the failure of a program that imports a missing library or file at its top level. */
 function lackingImport(container: Container, process: Process, file: string): Failure | undefined {
   const { definition, extraTools, mounts } = container;
   const { fs } = process;
@@ -106,7 +109,7 @@ function lackingImport(container: Container, process: Process, file: string): Fa
     : /^(?:(?:const|let|var) [^=\n]+= *require\(|require\(|import [^'"\n]*)['"]((?:\.\.?\/[\w./-]*)?[\w-]+)['"]/gm;
   const folders = [folder, normalizePath('..', folder), process.cwd];
   const has = (name: string) => folders.some((one) => fs.exists(normalizePath(name, one)));
-  // A lock file may be all that `COPY` has brought of an `npm install` on the machine.
+  // If `npm install` ran on the machine, the lock file may be the only trace of it that `COPY` brought into the image.
   const isCopied = (name: string) =>
     has('node_modules') ||
     ((has('package-lock.json') || has('yarn.lock')) &&
@@ -132,7 +135,8 @@ function lackingScript(container: Container, process: Process, name: string, scr
   if (process.fs.exists(path))
     return /\.(?:[cm]?js|py)$/.test(path) ? lackingImport(container, process, path) : undefined;
   const isPython = pythonCommand([name]) !== undefined;
-  // A folder with other programs in Python is known. Elsewhere a tool of the build may have made the script.
+  // If the folder has other Python files, its contents count as known. Otherwise a build tool may have generated the
+  // script.
   const hasOthers = isPython && process.fs.list(normalizePath('..', path)).some((one) => one.endsWith('.py'));
   if (!hasOthers && !isKnown(container, path)) return undefined;
   const tool = toolName(name);
@@ -143,7 +147,7 @@ function lackingScript(container: Container, process: Process, name: string, scr
   return { said: `${name}: can't open file '${path}': ${why}\n`, code: isPython ? 2 : 1 };
 }
 
-/** The failure of `npm start` or of a server in Python, in a built image. */
+/** Returns the failure of `npm start` or of a Python server whose application is missing from a built image. */
 function lackingApplication(container: Container, process: Process, argv: readonly string[], cwd: string) {
   const { env, fs } = process;
   const manifest = fs.read(normalizePath('package.json', cwd));
@@ -169,7 +173,7 @@ function lackingApplication(container: Container, process: Process, argv: readon
     const failure = lackingImport(container, process, `${path}.py`);
     return failure && { ...failure, code };
   }
-  // A library may be the application.
+  // A module with an unusual name may come from an installed library.
   if (!server || fs.exists(path) || !/^(?:app|main|server|wsgi)\b/.test(module)) return undefined;
   const said =
     server === 'uvicorn'
@@ -178,7 +182,10 @@ function lackingApplication(container: Container, process: Process, argv: readon
   return { said: `${said}\n`, code };
 }
 
-/** The error of an interpreter or server whose script or library is missing. Images of languages have no scripts of their own. */
+/**
+ * Returns the failure of an interpreter or server whose script or library is missing. Language images contain no
+ * scripts of their own.
+ */
 export function missingPart(
   container: Container,
   process: Process,
@@ -191,7 +198,7 @@ export function missingPart(
   if (complete && /^(?:flask|gunicorn|npm|uvicorn)$/.test(tool))
     return lackingApplication(container, process, argv, cwd);
   const isJar = complete && tool === 'java' && words.includes('-jar');
-  // PHP's server runs no file at its start.
+  // PHP's built-in server runs no file at startup.
   if ((!isJar && !interpreters.has(tool)) || (tool === 'php' && words.includes('-S'))) return undefined;
   const script = (isJar ? words.slice(words.indexOf('-jar')) : words).find((word) => !word.startsWith('-')) ?? '';
   return /\.(?:[cm]?js|jar|py|rb|php|pl)$/.test(script)

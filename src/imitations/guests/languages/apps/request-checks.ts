@@ -1,4 +1,5 @@
-// Health checks that start an interpreter only to send a request, as `python -c "urllib.request.urlopen(...)"`. A start costs much time.
+// Caches health checks that start an interpreter only to send a request, such as `python -c
+// "urllib.request.urlopen(...)"`. Starting an interpreter is slow.
 
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import type { HttpOutcome, Process, Program } from '../../../../simulation/unix';
@@ -7,7 +8,7 @@ import { nodeCommand } from '../node/command';
 import { nodeLine } from '../node/node';
 import { pythonCommand, pythonProgram } from '../python/python';
 
-/** The words of programs that send requests, and look at nothing but the statuses of the answers. */
+/** The identifiers allowed in a program that only sends requests and checks the response statuses. */
 const ofRequests = new Set(
   (
     'AF_INET Error Exception Request SOCK_STREAM SystemExit and assert await catch close connect connect_ex const ' +
@@ -18,17 +19,17 @@ const ofRequests = new Set(
 );
 
 function onlyAsks(code: string): boolean {
-  // A text may have code in braces, or name Node's event for a body.
+  // Drops string literals, except for interpolated code in braces and Node's `data` event, which reads a body.
   const bare = code.replace(/(["'`])(.*?)\1/g, (_, __, text: string) => ` ${text.match(/\{.*\}|^data$/) ?? ''} `);
-  // Shorter words are variables, or keywords such as `if`.
+  // Words of one or two letters are variables, or keywords such as `if`.
   return (bare.match(/\b[A-Za-z_]\w{2,}/g) ?? []).every((word) => ofRequests.has(word));
 }
 
-/** The status of an answer that came at once. */
+/** Returns the status of an immediate response, or undefined for any other outcome. */
 const statusOf = (outcome: HttpOutcome): number | undefined =>
   outcome.kind === 'answer' && !outcome.took ? outcome.status : undefined;
 
-/** A run that passed. */
+/** The record of a health check run that passed. */
 interface Passed {
   readonly line: string;
   readonly output: string;
@@ -38,8 +39,8 @@ interface Passed {
 const passed = new WeakMap<Container, Passed>();
 
 /**
- * The program for such a check; undefined for others. Once it has passed, the simulation repeats its requests to its own container, and
- * runs it again when they get other statuses.
+ * Returns the program for a health check that only sends requests, or undefined for other checks. After a pass, the
+ * simulation just repeats the requests to the check's own container, and reruns the code when a status changes.
  */
 export function requestCheck(container: Container, argv: readonly string[]): Program | undefined {
   const ofNode = nodeLine(argv);
@@ -48,7 +49,7 @@ export function requestCheck(container: Container, argv: readonly string[]): Pro
   const line = argv.join(' ');
   return function* (process) {
     const last = passed.get(container);
-    /** The program gets these answers, so that the server hears no request twice. */
+    /** If the code has to run again, it reuses these responses, so that the server gets no request twice. */
     const early: HttpOutcome[] = [];
     const isAlike = ([question, status]: Passed['asked'][number]): boolean => {
       early.push(process.http(...question));

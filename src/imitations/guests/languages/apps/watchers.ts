@@ -1,24 +1,24 @@
-// Programs that start an application for Node, and outlive it.
+// A program, such as nodemon, that starts a Node application and outlives it.
 import { optionValue } from '../../../../simulation/unix/option-value';
 
 export interface Watcher {
-  /** Its lines before the application's first start, and before later ones. */
+  /** The watcher's output before the application's first start (`first`) and before each restart (`again`). */
   readonly first?: string;
   readonly again?: string;
-  /** Its lines after the application's end with status 0, and with another one. */
+  /** The watcher's output after the application exits with 0 (`done`) or with another code (`failed`). */
   readonly done?: string;
   readonly failed?: string;
-  /** It ends when the application fails. */
+  /** True if the watcher exits when the application fails. */
   readonly givesUp?: boolean;
-  /** It starts the application again without a change of the code. */
+  /** True if the watcher restarts the application even when its code hasn't changed. */
   readonly restarts?: boolean;
-  /** It ends at a signal with the signal's status; others end with 0. */
+  /** True if a signal makes the watcher exit with 128 plus the signal's number. Other watchers exit with 0. */
   readonly showsSignal?: boolean;
 }
 
 export const pm2: Watcher = { restarts: true };
 
-/** `node --watch`, with the words of the application. */
+/** Returns the messages of `node --watch` for the application's command line. */
 export const nodeWatch = (command: string): Watcher => ({
   again: `Restarting '${command}'\n`,
   done: `Completed running '${command}'\n`,
@@ -28,7 +28,7 @@ export const nodeWatch = (command: string): Watcher => ({
 const withValue = /^(?:-[deiswx]|--(?:config|delay|exec|ext|ignore|signal|watch))$/;
 const without = /^(?:-[CILVq]|--(?:exitcrash|legacy-watch|no-colou?rs|no-stdin|quiet|verbose))$/;
 
-/** The command that nodemon runs, and nodemon's lines. `main`: the project's main file. */
+/** Returns the command that nodemon runs, and nodemon's messages. `main` is the project's main file. */
 export function nodemon(words: readonly string[], main: string): { argv: readonly string[]; watcher: Watcher } {
   const isOwn = (word: string) => withValue.test(word.replace(/=.*/s, '')) || without.test(word);
   const rest = words.filter((word, at) => !isOwn(word) && !withValue.test(words[at - 1] ?? ''));

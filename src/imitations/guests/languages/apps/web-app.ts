@@ -28,16 +28,16 @@ import { ofUnknownWork, oldLibraries } from './libraries';
 import type { Application } from './web-command';
 import { applicationOf, endBySignal } from './web-command';
 
-/** How often a program does something by itself. */
+/** The maximum number of times that a program is woken up for its timers. */
 const mostTurns = 10_000;
 
-/** After so many health checks in a row a program is taken as steady: each costs time and memory. */
+/** After this many consecutive health checks, a program counts as stable, since each check costs time and memory. */
 const mostProbes = 200;
 
-/** Pieces of output that are held back. */
+/** The maximum number of output chunks that are held back. */
 const mostHeld = 200;
 
-/** Usual packages that add no pages to an application. */
+/** Matches common packages that add no routes to an application. */
 const withoutPages = new RegExp(
   `^(?:${`aio_pika aiohttp amqplib apscheduler asyncpg bcrypt boto3 bs4 celery confluent_kafka cryptography cv2 dateutil decimal elasticsearch fastapi\\.middleware
   flask_bcrypt flask_limiter flask_login flask_migrate flask_session httpx joblib jose jsonwebtoken jwt kafka kafkajs keras lightgbm loguru matplotlib minio mlflow moment motor nltk numpy onnxruntime openai
@@ -46,8 +46,9 @@ const withoutPages = new RegExp(
 );
 
 /**
- * A web application that a container runs, in Python or JavaScript. What it needs besides the modules in `python/modules` and
- * `node/modules` isn't simulated: it gets stand-ins for those, and answers that depend on one are unknown.
+ * A web application in Python or JavaScript that runs in a container. Only the modules in `python/modules` and
+ * `node/modules` are simulated. Other modules are replaced by stand-ins, and a response that depends on a stand-in is
+ * unknown.
  */
 export class WebApp implements Server {
   readonly waits = true;
@@ -55,53 +56,56 @@ export class WebApp implements Server {
   readonly #host: ProgramHost;
   readonly #interpreter: Interpreter;
   readonly #work: PythonWork | undefined;
-  /** It has listened on a port. */
+  /** True once the program has listened on a port. */
   #serves = false;
-  /** It has opened its port ahead of loading its application, as Gunicorn does. */
+  /** True if the server has opened its port but is still loading its application, as Gunicorn does. */
   #isLoading = false;
-  /** The open ports, each with the address that it listens on. */
+  /** The open ports, each with the address that it is bound to. */
   readonly #ports = new Map<number, string>();
-  /** Those that it serves without a log while it does other work, as for its metrics. */
+  /** Ports that the program serves without logging while it does other work, such as a metrics port. */
   readonly #sidePorts = new Set<number>();
-  /** It heard a signal, so it has a reason to end. */
+  /** True once the program has received a signal, which gives it a reason to exit. */
   #isStopping = false;
   #isOver = false;
-  /** It asked a database, and the connection may keep it running. */
+  /** True if the program has queried a database. The open connection may keep it running. */
   #isConnected = false;
-  /** It writes lines about requests itself, or none. */
+  /** True if the program handles its own access log, or writes none. */
   #logs = false;
   #isQuiet: boolean;
-  /** The program asked for something that isn't simulated: what it did after that says nothing. */
+  /** True if the program is "lost": it used an unsimulated feature, so its later behaviour can't be trusted. */
   #isLost = false;
-  /** A part that isn't simulated may have added pages. */
+  /** True if an unsimulated package may have added routes. */
   #mayHavePages = false;
-  /** The present request has met a route of the program's own, so its 404 is meant. */
+  /** True if the current request matched one of the program's own routes, so that a 404 is intended. */
   #isRouted = false;
-  /** The present answer depends on a stand-in. */
+  /** True if the current response depends on a stand-in for an unsimulated package. */
   #isDoubtful = false;
-  /** Output of a program that is lost, until it turns out to be a server. */
+  /**
+   * Output printed after the program used an unsimulated feature. It is held back until the program turns out to be a
+   * server.
+   */
   #held: (readonly [stream: 'stdout' | 'stderr', text: string])[] = [];
   readonly #ends: (code: number) => void;
   #next: Timer | undefined;
   #turns = 0;
-  /** The time at which its last client gets an answer. */
+  /** The time at which the last waiting client gets its response. */
   #busyUntil = 0;
-  /** Health checks since the last other request. */
+  /** The number of health checks since the last ordinary request. */
   #probes = 0;
   #asked: (HttpRequest & { readonly port: number }) | undefined;
   #reply: HttpReply | undefined;
   readonly #cwd: string;
-  /** It starts again when its code changes. */
+  /** True if the application restarts when its code changes. */
   #reloads: boolean;
-  /** The files of its code, with the texts that it has read. */
+  /** The application's source files, each with the contents that were loaded. */
   readonly #code = new Map<string, string | undefined>();
-  /** Its code has changed, and the simulation can't run the new one. */
+  /** True if the code has changed and the simulation can't run the new version. */
   #isOutdated = false;
-  /** It has ended, and its watcher goes on. */
+  /** True if the application has exited while its watcher keeps running. */
   #awaitsChange = false;
   readonly #started: Micros;
 
-  /** Throws where the program needs something that isn't simulated, or serves nothing. */
+  /** Starts the application. Throws if it needs an unsimulated feature, or serves nothing. */
   constructor(process: Process, cwd: string, application: Application, isQuiet: boolean, ends: (code: number) => void) {
     this.#application = application;
     this.#ends = ends;
@@ -137,7 +141,7 @@ export class WebApp implements Server {
     if (application.language === 'python') {
       this.#work = new PythonWork(this.#host, () => this.#serves);
       this.#code = new Map(programFiles(process, folder));
-      // A config is mounted under its name, which may lack `.py`.
+      // A program that is mounted as a config has the config's name, which may lack `.py`.
       const text = (file && process.fs.read(file)) ?? '';
       if (file && /\bserve_forever\b/.test(text)) this.#code.set(file, text);
       this.#interpreter = new Python(python, this.#host, this.#code as Map<string, string>, file);
@@ -176,7 +180,7 @@ export class WebApp implements Server {
     this.#awaitsChange = true;
     this.#ports.clear();
     process.stdout(watcher?.[code === 0 ? 'done' : 'failed'] ?? '');
-    // pm2 tries 16 times with a program that ends within a second of its start.
+    // pm2 gives up after 16 tries if a program exits within a second of its start.
     const isUnstable =
       watcher?.restarts && !isAgain && !this.#asked && process.sim.now + after < this.#started + second;
     this.#isOver = Boolean(isUnstable || (watcher?.givesUp && code !== 0));
@@ -207,7 +211,7 @@ export class WebApp implements Server {
         false,
         this.#ends,
       );
-      // Nobody follows a program in Python that waits before it serves.
+      // After a reload, nothing would resume a Python program that waits before it starts serving.
       if (next.#work && !next.#serves && next.#work.status === undefined) return undefined;
       process.stderr(next.#work?.failure ?? '');
       return next;
@@ -230,13 +234,16 @@ export class WebApp implements Server {
     if (!last) return false;
     this.#isStopping = true;
     this.#host.process.stderr(last.said ?? '');
-    // These servers finish their open requests first.
+    // Java servers, Gunicorn and Uvicorn finish their open requests before they exit.
     const isOrderly = this.#application.java || /^(?:gunicorn|uvicorn)$/.test(this.#application.server ?? '');
     this.#end(last.code, isOrderly ? this.#busyFor : 0);
     return true;
   }
 
-  /** Whether the real program would end so, too. One that is lost is believed only when it fails for want of its database. */
+  /**
+   * Returns true if the real program would also exit with this code. After an unsimulated feature, an exit counts only
+   * if it follows a signal or a refused database connection.
+   */
   #endsTruly(code: number | undefined): boolean {
     return !this.#isLost || this.#isStopping || (this.#host.isRefused && Boolean(code));
   }
@@ -245,13 +252,13 @@ export class WebApp implements Server {
     for (const [stream, text] of this.#held.splice(0)) this.#host.process[stream](text);
   }
 
-  /** Goes on with a program in Python. */
+  /** Keeps a Python program running until it exits or serves requests. */
   *work(): Generator<Wait, number | undefined, void> {
     const work = this.#work;
     if (!work) return undefined;
     const { process } = this.#host;
     try {
-      // Servers such as gunicorn have handlers of their own.
+      // Servers such as Gunicorn have their own signal handlers.
       const status = yield* work.follow(this.#interpreter, !this.#application.server);
       this.#host.subscribers.close();
       if (work.isDoubtful) this.#loseStart();
@@ -267,7 +274,7 @@ export class WebApp implements Server {
     }
   }
 
-  /** A server that has waited at its start, and then needs what isn't simulated, goes on as a stand-in. */
+  /** Replaces a server with a stand-in if it waited during startup and then needed an unsimulated feature. */
   #loseStart(): void {
     const { process, program } = this.#host;
     const isServer = !program.file || /\b(?:django|fastapi|flask)\b/.test(wholeProgram(process, String(program.file)));
@@ -275,12 +282,12 @@ export class WebApp implements Server {
     if (isServer && !this.#serves) this.#host.ask('lacks', '"its start"');
   }
 
-  /** Lets the program do what it does by itself when the time comes, as often as is right for an example. */
+  /** Schedules the program's next timer, up to `mostTurns` times, or ends the program if it has nothing left to do. */
   #follow(isStart = false): void {
     this.#next?.cancel();
     this.#next = undefined;
     const due = this.#interpreter.due();
-    // It has nothing left to do. A program in Go ends when its `main` does, which may wait for a signal.
+    // An idle program exits. A Go program exits only when its `main` returns, and `main` may be waiting for a signal.
     const mayEnd = !this.#application.go && (isStart || this.#isStopping || !this.#isConnected);
     if (due === undefined && mayEnd && !this.#work && this.#ports.size === 0 && this.#endsTruly(0))
       this.#end(0, this.#serves ? 0 : this.#host.slept * millisecond);
@@ -311,20 +318,21 @@ export class WebApp implements Server {
     return address !== undefined && (client === undefined || isOpenTo(client, address, this.#host.process));
   }
 
-  /** Go and Java take 0.0.0.0 for all addresses of both kinds. */
+  /** Returns true if a port is bound to IPv4 only. Go and Java treat 0.0.0.0 as all IPv4 and IPv6 addresses. */
   lacksIPv6(port: number): boolean {
-    // A command may bind further addresses.
+    // The command line may bind an IPv6 address as well.
     if (this.#host.process.argv.some((word) => word.includes('[::'))) return false;
     return !this.#application.go && !this.#application.java && /^\d+\./.test(this.#ports.get(port) ?? '');
   }
 
   answer(port: number, request: HttpRequest): HttpReply {
     this.#probes = request.isProbe ? this.#probes + 1 : 0;
-    // A request can't wait for the load, so the load ends at once. That would use up the tries of a program that waits for its database.
+    // A request can't wait for the application to load, so loading finishes at once. The exception is a program that
+    // waits for its database, as it would use up its retries.
     const hurries = this.#isLoading && !this.#sidePorts.has(port) && !request.isProbe && this.#work?.isIdle;
     if (hurries && this.#host.isRefused) return noAnswer;
     if (this.#isOutdated || (!this.#serves && !this.#sidePorts.has(port) && !hurries)) return unknownReply;
-    // It may ask itself before it answers.
+    // Saves the state of the outer request: the program may send a request to itself before it responds.
     const before = [this.#asked, this.#reply, this.#isDoubtful, this.#isRouted] as const;
     this.#isDoubtful = this.#isRouted = false;
     this.#asked = { ...request, port };
@@ -351,7 +359,7 @@ export class WebApp implements Server {
     else this.#host.process[stream](line);
   }
 
-  /** Answers what servers ask; undefined for what all programs ask. */
+  /** Handles the host calls that are specific to servers. Returns undefined for calls that all programs share. */
   #answerTo(kind: string, given: Readonly<Record<string, unknown>>, value: unknown): unknown {
     if (this.#work && (kind !== 'exit' || !this.#serves)) {
       const told = this.#work.answerTo(kind, value);
@@ -367,7 +375,7 @@ export class WebApp implements Server {
       this.#logAccess(this.#asked, given[0] === 2 ? 'stderr' : 'stdout', String(given[1]));
       return true;
     }
-    // A page may miss the files that programs of its build would have made.
+    // A page may fail only because it misses files that unsimulated build steps would have created.
     if (kind === 'page fails' && this.#host.process.hasTool(ofUnknownWork)) this.#isDoubtful = true;
     if (kind === 'page fails' && (this.#isLost || this.#isDoubtful)) return true;
     if (kind === 'without types') return withoutTypes(String(value));
@@ -403,7 +411,7 @@ export class WebApp implements Server {
       this.#reply ??= noAnswer;
       if (!this.#endsTruly(Number(value))) return true;
       this.#release();
-      // A thread in Python may have slept where it can't wait.
+      // Delays the exit by the time that a Python thread slept at a point where it couldn't really wait.
       this.#end(Number(value), this.#work && !this.#asked ? this.#host.slept * millisecond : 0);
       return true;
     }
@@ -431,7 +439,10 @@ export class WebApp implements Server {
     return true;
   }
 
-  /** A package that isn't simulated may have the missing page, or keep the program from failing. */
+  /**
+   * Returns true if a response can't be trusted. An unsimulated package might have served the missing page or prevented
+   * the error.
+   */
   #isUnknown(status: number): boolean {
     return (
       this.#isDoubtful || (this.#mayHavePages && !this.#isRouted && status === 404) || (this.#isLost && status >= 500)
@@ -439,7 +450,7 @@ export class WebApp implements Server {
   }
 }
 
-/** PHP's own server, or a program that prints something and ends. */
+/** Starts PHP's built-in server, or runs a PHP script that prints its output and exits. */
 function openPhp(
   process: Process,
   argv: readonly string[],
@@ -458,7 +469,10 @@ function openPhp(
   return undefined;
 }
 
-/** A program that was built here, in Go or Java, as texts of JavaScript. Throws a `ProgramError` for what isn't translated. */
+/**
+ * Translates a Go or Java program that was built here into JavaScript. Throws a `ProgramError` for code that can't be
+ * translated.
+ */
 function translated(process: Process, argv: readonly string[], cwd: string): Application | undefined {
   const go = goProgramOf(process, argv, cwd);
   const java = go ? undefined : javaProgramOf(process, argv, cwd);
@@ -479,7 +493,7 @@ function translated(process: Process, argv: readonly string[], cwd: string): App
   }
 }
 
-/** The program that `python` starts, where it is a file that is there. */
+/** Returns the application that `python` starts, if its file exists. */
 function pythonApplication(process: Process, argv: readonly string[], cwd: string): Application | undefined {
   const command = pythonCommand(argv);
   const file = command && programPath(process, command, cwd);
@@ -492,11 +506,14 @@ function pythonApplication(process: Process, argv: readonly string[], cwd: strin
   };
 }
 
-/** Words of programs that wait for requests. */
+/** Matches identifiers that are typical of programs that wait for requests. */
 const serving =
   /\b(?:aiohttp|bind|bottle|cherrypy|dash|django|fastapi|flask|grpc|HTTPServer|listen|runserver|sanic|serve\w*|socketserver|streamlit|tornado|uvicorn)\b/i;
 
-/** A program that can't be run, and says why. With the packages that its image installed it would run, so it's taken as running. */
+/**
+ * Returns a server that prints why its program can't be simulated. If the image installed packages, the real program
+ * would probably work, so it counts as running.
+ */
 const failed = (process: Process, why: string): Server => ({
   answer: () => unknownReply,
   listens: () => false,
@@ -508,12 +525,13 @@ const failed = (process: Process, why: string): Server => ({
   },
 });
 
-/** Processes whose program was tried, and isn't a web application that can be simulated. */
+/** Processes whose program has already been tried and isn't a web application that can be simulated. */
 const unknown = new WeakSet<Process>();
 
 /**
- * The web application that a command line starts; undefined where it is none, or needs what isn't simulated. `isQuiet`: it said
- * before what it says at its start. `ends` is called when the program ends itself.
+ * Starts the web application of a command line. Returns undefined if there is none, or if it needs unsimulated
+ * features. `isQuiet` suppresses startup messages that were printed before. `ends` is called when the program exits by
+ * itself.
  */
 export function openWebApp(
   process: Process,

@@ -10,44 +10,50 @@ import { pythonCommand } from '../python/python';
 import type { Watcher } from './watchers';
 import { nodemon, nodeWatch, pm2 } from './watchers';
 
-/** The program of a container: a file, or an application of a module that a server of its own runs. */
+/** The program of a container: a file, or an application object in a module that a server such as Gunicorn runs. */
 export interface Application extends Partial<NodeCommand> {
   readonly language: 'python' | 'javascript';
   readonly module?: string;
-  /** The folder of that module, where it isn't the working folder. */
+  /** The folder that contains `module`, if it isn't the working directory. */
   readonly folder?: string;
   readonly name?: string;
   readonly port?: number;
-  /** Address that it listens on. */
+  /** The address that the application listens on. */
   readonly host?: string;
   readonly debug?: boolean;
-  /** It starts again when a file of its code changes. */
+  /** True if the application restarts when one of its source files changes. */
   readonly reloads?: boolean;
-  /** It has done so. Its watcher outlives its end, and waits for the next change. */
+  /** True if the application has been reloaded. If it then exits, its watcher waits for the next change. */
   readonly isAgain?: boolean;
   readonly watcher?: Watcher;
-  /** Its runner reads TypeScript. */
+  /** True if the application is started by a runner that reads TypeScript. */
   readonly isTyped?: boolean;
-  /** It writes at once what it prints. */
+  /** True if the application's output is unbuffered. */
   readonly isUnbuffered?: boolean;
-  /** Arguments of the program. */
+  /** The program's arguments. */
   readonly argv?: readonly string[];
-  /** The application as it was named. */
+  /** The application's name as the user wrote it. */
   readonly title?: string;
-  /** A program in Go, as `_go/run.js` wants it. */
+  /** A translated Go program, in the form that `_go/run.js` expects. */
   readonly go?: { readonly main: string; readonly texts: Readonly<Record<string, string>> };
-  /** A program in Java, as `_java/run.js` wants it. */
+  /** A translated Java program, in the form that `_java/run.js` expects. */
   readonly java?: Omit<JavaProgram, 'sources'> & { readonly texts: readonly string[] };
-  /** A folder that `serve` or `http-server` shows. `isSingle`: its start page answers for files that are missing. */
+  /**
+   * The folder that `serve` or `http-server` serves. With `isSingle`, the index page is served in place of missing
+   * files.
+   */
   readonly shown?: { readonly folder: string | undefined; readonly isSingle: boolean };
-  /** The script that npm runs for it, and what npm says before. */
+  /** The script that npm runs to start the application, and the heading that npm prints first. */
   readonly npm?: { readonly script: string; readonly heading: string };
-  /** The server of its own, and what it is told. */
+  /** The application server, such as `gunicorn`, and its options. */
   readonly server?: string;
   readonly options?: Readonly<Record<string, string | number>>;
 }
 
-/** Whether a command line names an interpreter, a server of applications or, in a container that `hasFiles`, a program that was built here. */
+/**
+ * Returns true if a command line starts an interpreter, an application server or, if the container `hasFiles`, a
+ * program that was built here.
+ */
 export const mayBeWebApp = (process: Process, argv: readonly string[], hasFiles: boolean): boolean =>
   /^(?:python[\d.]*|fastapi|flask|gunicorn|http-server|serve|uvicorn|uwsgi|node|nodejs|nodemon|php|pm2-runtime|ts-node(?:-dev)?|tsnd|tsx|npm|yarn|pnpm)$/.test(
     toolName(argv[0] ?? ''),
@@ -56,7 +62,7 @@ export const mayBeWebApp = (process: Process, argv: readonly string[], hasFiles:
 
 const usualPorts: Readonly<Record<string, number>> = { fastapi: 8_000, flask: 5_000, gunicorn: 8_000, uvicorn: 8_000 };
 
-/** A command line without the tools in front that only choose its packages: `uv run`, `poetry run`, `npx`. */
+/** Strips a leading tool that only selects the packages for a command: `uv run`, `poetry run`, `npx`. */
 export function withoutRunner(argv: readonly string[]): readonly string[] {
   const words = /^(?:(?:uv|poetry|pipenv|pdm) run|npx)\b/.exec([toolName(argv[0] ?? ''), argv[1]].join(' '))?.[0];
   if (words === undefined) return argv;
@@ -70,7 +76,7 @@ export function withoutRunner(argv: readonly string[]): readonly string[] {
   return command[0]?.endsWith('.py') ? ['python', ...command] : command;
 }
 
-/** The command that `npm start` or `yarn dev` runs, from the text of package.json. */
+/** Looks up the script that `npm start` or `yarn dev` runs in the text of package.json. */
 export function scriptOf([name = '', ...words]: readonly string[], manifest: string): Application['npm'] {
   const wanted = name === 'npm' ? (words[0] === 'run' ? words[1] : words[0]) : words.find((word) => word !== 'run');
   try {
@@ -83,7 +89,7 @@ export function scriptOf([name = '', ...words]: readonly string[], manifest: str
   }
 }
 
-/** `serve -s build -l 3000` and `http-server dist -p 80` of npm. */
+/** Parses the command line of an npm file server: `serve -s build -l 3000` or `http-server dist -p 80`. */
 function fileServer(name: string, words: readonly string[], env: ReadonlyMap<string, string>): Application {
   const isServe = name === 'serve';
   const given = optionValue(words, '--port', '-p', '--listen', '-l') ?? env.get('PORT') ?? '';
@@ -95,15 +101,19 @@ function fileServer(name: string, words: readonly string[], env: ReadonlyMap<str
   return { language: 'javascript', server: name, port, shown: { folder, isSingle } };
 }
 
-/** Gives the text of a file by its path from the working folder. */
+/** Reads a file by its path relative to the working directory. */
 type Reader = (path: string) => string | undefined;
 
-/** The address and the application that Gunicorn's file of settings and its variables name, as its arguments. */
+/**
+ * Returns Gunicorn arguments for the address and the application that its configuration file and environment variables
+ * specify.
+ */
 function gunicornWords(words: readonly string[], env: ReadonlyMap<string, string>, read: Reader): readonly string[] {
   const text = read(optionValue(words, '--config', '-c') ?? 'gunicorn.conf.py') ?? '';
   const line = (name: string) => new RegExp(`^${name} *=(.*)`, 'm').exec(text)?.[1];
   const bind = line('bind');
-  // The file is a program. Where it computes the address, the port is a variable's or the last number that it names.
+  // The configuration file is Python code. If it computes the address, this uses the PORT variable or the last number
+  // in it as the port.
   const port =
     (/PORT/.test(text) && env.get('PORT')) || (bind?.match(/\d{2,5}(?![\d.])/g) ?? text.match(/\b\d{4}\b/g))?.at(-1);
   const plain = /^ *\[?["']([^"'{%]+)["']\]?\s*(?:#|$)/.exec(bind ?? '')?.[1];
@@ -116,13 +126,13 @@ function gunicornWords(words: readonly string[], env: ReadonlyMap<string, string
     : more;
 }
 
-/** Options of ts-node, ts-node-dev and tsx that take a value, besides those of Node. */
+/** Matches the options of ts-node, ts-node-dev and tsx that take a value, other than Node's own. */
 const ofRunners = /^(?:-[OP]|--(?:compiler-options|exclude|ignore(?:-watch)?|include|project|tsconfig|watch))$/;
 
-/** Modules that let Node read TypeScript. */
+/** Matches the modules that let Node read TypeScript. */
 const readsTypes = /^(?:ts-node|tsx)(?:\/|$)/;
 
-/** The program of `ts-node`, `ts-node-dev` or `tsx`. */
+/** Returns the application that `ts-node`, `ts-node-dev` or `tsx` starts. */
 function typedApplication(name: string, words: readonly string[]): Application | undefined {
   const watches = name === 'tsx' && /^(?:--)?watch$/.test(words[0] ?? '');
   const rest = words.slice(watches ? 1 : 0);
@@ -131,7 +141,10 @@ function typedApplication(name: string, words: readonly string[]): Application |
   return command.file === undefined ? undefined : { language: 'javascript', ...command, isTyped: true, reloads };
 }
 
-/** The application that a command line starts: `python app.py`, `flask run`, `gunicorn app:app`, `node server.js`. */
+/**
+ * Returns the application that a command line starts: `python app.py`, `flask run`, `gunicorn app:app`, `node
+ * server.js`.
+ */
 export function applicationOf(
   argv: readonly string[],
   env: ReadonlyMap<string, string>,
@@ -141,7 +154,7 @@ export function applicationOf(
   let name = toolName(program);
   if (/^(?:npm|yarn|pnpm)$/.test(name)) {
     const npm = scriptOf([name, ...words], read('package.json') ?? '');
-    // The server is the last of its commands, behind its variables.
+    // The server is the script's last command, after any variable assignments.
     const command = npm?.script.replace(/^.*&&/, '').replace(/^\s*(?:cross-env\s+)?(?:\w+=\S*\s+)*/, '');
     const application =
       command === undefined
@@ -158,7 +171,7 @@ export function applicationOf(
   }
   if (/^(?:node|nodejs|pm2-runtime)$/.test(name)) {
     const command = nodeCommand(words[0] === 'start' && name === 'pm2-runtime' ? words.slice(1) : words);
-    // Such a file of pm2 only names its programs.
+    // A pm2 configuration file only lists programs, and isn't an application itself.
     if (name === 'pm2-runtime' && /\.(?:config\.c?js|json|ya?ml)$/.test(command.file ?? '')) return undefined;
     const reloads = words.slice(0, words.indexOf(command.file ?? '')).some((word) => /^--watch(?:-path|$)/.test(word));
     if ((command.file ?? command.code) === undefined) return undefined;
@@ -167,7 +180,7 @@ export function applicationOf(
     const watcher = name === 'pm2-runtime' ? pm2 : reloads && nodeWatch([command.file, ...command.words].join(' '));
     return { language: 'javascript', ...command, preloads, reloads, isTyped, ...(watcher && { watcher }) };
   }
-  // Programs of other images are called `serve`, too.
+  // Images without Node may have an unrelated program named `serve`.
   if (/^(?:serve|http-server)$/.test(name) && env.has('NODE_VERSION')) return fileServer(name, words, env);
   const python = pythonCommand(argv);
   if (python) {
@@ -206,7 +219,7 @@ export function applicationOf(
     return { language: 'python', module, port, host, server: 'uvicorn', reloads };
   }
   if (name === 'uwsgi') {
-    // With `--socket` it speaks a protocol of its own.
+    // Only HTTP ports count: with `--socket`, uWSGI speaks its own protocol.
     const [, host, at] = /^(.*):(\d+)$/.exec(value('--http', '--http-socket') ?? '') ?? [];
     const [module, app = value('--callable') ?? 'application'] =
       value('--module', '-w', '--wsgi-file')
@@ -238,18 +251,21 @@ export function applicationOf(
   };
 }
 
-/** How an application that is a container's first process ends at SIGINT or SIGTERM, where its own code doesn't hear them; undefined if it goes on. */
+/**
+ * Returns how a container's first process exits on SIGINT or SIGTERM if the application has no handler, or undefined if
+ * it keeps running.
+ */
 export function endBySignal(
   { go, java, language, npm, reloads, server, watcher }: Application,
   signal: number,
   { cwd }: Process,
 ): { readonly code: number; readonly said?: string } | undefined {
   if (signal !== 2 && signal !== 15) return undefined;
-  // Go's runtime sends itself the signal again, which has no effect on a first process, and gives up.
+  // Go's runtime sends itself the signal again, which has no effect on PID 1, and then exits with 2.
   if (go) return { code: 2 };
   if (java) return { code: 128 + signal };
   if (/^(?:gunicorn|http-server|serve|uvicorn)$/.test(server ?? '')) return { code: 0 };
-  // Python has a handler for Ctrl-C, so that also reaches a first process. Flask's reloader has one for SIGTERM.
+  // Python installs a handler for SIGINT, so that signal also stops PID 1. Flask's reloader installs one for SIGTERM.
   if (language === 'python' && (signal === 2 || reloads)) return { code: 0 };
   if (!npm) return watcher && { code: watcher.showsSignal ? 128 + signal : 0 };
   const lines = [

@@ -3,29 +3,29 @@ import { marks, packed, unpacked } from '../../../../simulation/unix/built-progr
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { Process } from '../../../../simulation/unix/process';
 
-/** The sources of a program, by the paths of its packages. */
+/** The source files of a Go program, by package path. */
 export interface GoProgram {
   readonly main: string;
   readonly packages: Readonly<Record<string, readonly string[]>>;
-  /** Texts that the linker gives variables, by their packages and names. */
+  /** The strings that the linker assigns to variables, by package and variable name. */
   readonly values?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
-/** Beginning of each program that was built here, before its sources. */
+/** The prefix of every Go binary that was built here. The program's sources follow it. */
 const mark = marks.go;
-/** A program with more folders is too large to run here. */
+/** The maximum number of folders in a Go module. A larger program isn't run. */
 const most = 200;
 
 const isSource = (name: string): boolean => name.endsWith('.go') && !name.endsWith('_test.go');
 
-/** The folder of `go.mod` at or above a folder, and the name of its module. */
+/** Finds `go.mod` in a folder or its parents, and returns its folder and the module's name. */
 function moduleOf(process: Process, folder: string): readonly [root: string, name: string] | undefined {
   const name = /^module\s+(\S+)/m.exec(process.fs.read(normalizePath('go.mod', folder)) ?? '')?.[1];
   if (name !== undefined) return [folder, name];
   return folder === '/' ? undefined : moduleOf(process, normalizePath('..', folder));
 }
 
-/** The texts of a package's files and, for a module, of all packages below its folder. */
+/** Reads the sources of a main package and, if it belongs to a module, of all packages in that module. */
 function sourcesOf(process: Process, place: string): GoProgram | undefined {
   const { fs } = process;
   const textsIn = (folder: string) =>
@@ -50,7 +50,7 @@ function sourcesOf(process: Process, place: string): GoProgram | undefined {
   return { main: 'main', packages };
 }
 
-/** The variables that `-ldflags "-X main.version=1.0"` sets. */
+/** Returns the variables that `-ldflags "-X main.version=1.0"` sets. */
 function linkedValues(words: readonly string[]): NonNullable<GoProgram['values']> {
   const at = words.findLastIndex((word) => /^--?ldflags\b/.test(word));
   const flags = at < 0 ? '' : (/=(.*)/s.exec(words[at]!)?.[1] ?? words[at + 1] ?? '');
@@ -62,7 +62,10 @@ function linkedValues(words: readonly string[]): NonNullable<GoProgram['values']
   return Object.fromEntries(values);
 }
 
-/** Writes the program that `go build` or `go install` makes, with its sources in it. False where there is none. */
+/**
+ * Writes the binary of `go build` or `go install`, which contains the sources. Returns false if there is nothing to
+ * build.
+ */
 export function buildGo(process: Process): boolean {
   noteUnchecked(process.sim, 'compiler', 'go');
   const { argv, cwd, env, fs } = process;
@@ -84,7 +87,10 @@ export function buildGo(process: Process): boolean {
   return true;
 }
 
-/** The program that a command line starts: one that was built here, `go run`, or `go-wrapper run` of `golang:onbuild`. */
+/**
+ * Returns the Go program that a command line starts: a binary built here, `go run`, or `go-wrapper run` in
+ * `golang:onbuild`.
+ */
 export function goProgramOf(
   process: Process,
   [name = '', ...words]: readonly string[],
@@ -92,14 +98,17 @@ export function goProgramOf(
 ): GoProgram | undefined {
   if (name === 'go' && words[0] === 'run')
     return sourcesOf(process, normalizePath(words.slice(1).find((word) => !word.startsWith('-')) ?? '.', cwd));
-  // That script runs the program that it has built from the folder.
+  // `go-wrapper` runs the program that it built from the working directory.
   if (name === 'go-wrapper' && words[0] === 'run') return sourcesOf(process, cwd);
   const places = name.includes('/') ? [cwd] : (process.env.get('PATH') ?? '').split(':');
   const found = places.map((folder) => process.fs.read(normalizePath(name, folder))).find((text) => text !== undefined);
   return unpacked(mark, found);
 }
 
-/** The words that a program gets, with its name first. `go run` keeps its own flags and the sources. */
+/**
+ * Returns the arguments that a Go program receives, starting with its name. Omits the flags and source files of `go
+ * run`.
+ */
 export function ownWords(argv: readonly string[]): readonly string[] {
   if (argv[0] === 'go-wrapper') return ['app', ...argv.slice(2)];
   if (argv[0] !== 'go') return argv;

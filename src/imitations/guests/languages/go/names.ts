@@ -1,14 +1,14 @@
 import type { Part } from '../runtime/syntax';
 import { isFraction } from './operators';
 
-/** Words that JavaScript keeps for itself. */
+/** Matches the names that are reserved in JavaScript. */
 const reserved =
   /^(?:arguments|async|await|catch|class|delete|do|enum|eval|export|extends|finally|function|implements|in|instanceof|let|new|null|private|protected|public|require|static|super|this|throw|try|typeof|undefined|void|while|with|yield)$/;
 
-/** The variables of a package in Go, with their names in JavaScript. */
+/** Maps the variables of a Go package to their JavaScript names. */
 export class Names {
   readonly scopes: Map<string, string>[] = [new Map()];
-  /** Types of variables, where their declarations show them. */
+  /** The types of those variables whose declarations reveal them. */
   readonly types = new Map<string, string | undefined>();
   #count = 0;
 
@@ -16,7 +16,7 @@ export class Names {
     return `_${++this.#count}`;
   }
 
-  /** A variable's name: one that hides another gets a number. */
+  /** Declares a variable and returns its JavaScript name. A name that shadows another gets a numeric suffix. */
   declare(name: string): string {
     if (name === '_') return '';
     const isKnown = this.scopes.some((scope) => scope.has(name)) || reserved.test(name);
@@ -30,13 +30,13 @@ export class Names {
     return this.scopes.findLast((scope) => scope.has(name))?.get(name) ?? (reserved.test(name) ? `${name}$` : name);
   }
 
-  /** The name of a value's type, where its text shows it. */
+  /** Returns the name of a value's type, if the source code reveals it. */
   typeOf(value: Part | undefined, text = ''): string | undefined {
     if (value?.name === 'VariableName') return this.types.get(this.resolve(value.text));
     return isFraction(text) ? 'float64' : value?.name === 'TypedLiteral' ? value.values[0]!.text : undefined;
   }
 
-  /** A copy of a value, if its type may be one of the program's structs. */
+  /** Returns code that copies a value, if its type may be one of the program's structs. */
   copied(value: string, type = ''): string {
     return this.scopes.some((scope) => scope.has(type)) ? `_copied(${value}, ${this.resolve(type)})` : value;
   }

@@ -1,12 +1,13 @@
-// Go's order of operators. The parser takes `a + b.c` for `(a + b).c` and `!f(x)` for `(!f)(x)`, so its expressions are read again.
+// Applies Go's operator precedence. The parser reads `a + b.c` as `(a + b).c` and `!f(x)` as `(!f)(x)`, so expressions
+// are parsed again.
 import type { Part } from '../runtime/syntax';
 
-/** An operator, or an operand. The beginning of an operand such as `b.c` is found by `baseOf`. */
+/** An operator or an operand. For an operand such as `b.c`, `baseOf` finds the `b`. */
 type Word = string | Part;
 
 const withSuffix = /^(?:(?:Call|Index|Selector|Slice)Expr|TypeAssertion(?:Expr)?)$/;
 
-/** The operators and operands of an expression, in the order of its text. */
+/** Returns the operators and operands of an expression in source order. */
 export function wordsOf(one: Part): Word[] {
   const [first, second, third] = one.parts.filter(({ name }) => !name.endsWith('Comment'));
   if (one.name === 'BinaryExp') return [...wordsOf(first!), second!.text, ...wordsOf(third!)];
@@ -14,13 +15,16 @@ export function wordsOf(one: Part): Word[] {
   return withSuffix.test(one.name) ? [...wordsOf(first!).slice(0, -1), one] : [one];
 }
 
-/** The operand in front of a field, an index or the arguments of a call. */
+/** Returns the operand that precedes a field selector, an index or a call's arguments. */
 export const baseOf = (one: Part): Part => wordsOf(one.parts[0]!).at(-1) as Part;
 
-/** Binary operators, from those that bind least. */
+/** Binary operators, from the lowest precedence to the highest. */
 const levels = ['||', '&&', '== != < <= > >=', '+ - | ^', '* / % << >> & &^'].map((all) => all.split(' '));
 
-/** Numbers have no types here, so this comment stands before a text whose value is a float, even if it is whole. */
+/**
+ * A marker in generated code for an expression that is a float even if its value is whole. JavaScript numbers don't
+ * carry that type.
+ */
 export const fraction = '/*float*/';
 export const isFraction = (text: string): boolean => /^\(*\/\*float|^\d+\.\d*$|^\(await _builtins\.float/.test(text);
 
@@ -35,7 +39,7 @@ export function binary(operator: string, left: string, right: string): string {
   return `(${left} ${operator} ${right})`;
 }
 
-/** An expression in JavaScript. `operand` translates an operand with the unary operators in front of it. */
+/** Translates an expression to JavaScript. `operand` translates an operand together with its unary operators. */
 export function inOrder(one: Part, operand: (part: Part, operators: readonly string[]) => string): string {
   const words = wordsOf(one);
   const read = (level: number): string => {

@@ -1,11 +1,14 @@
 import { parser } from '@lezer/go';
 import { Part } from '../runtime/syntax';
 
-/** Texts and comments, and the two forms that the parser refuses: `true` or `false` at a line's end, and `for range`. */
+/**
+ * Matches strings, comments, and two forms that the parser rejects: `true` or `false` at the end of a line, and `for
+ * range`.
+ */
 const forms =
   /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`[^`]*`|\/\/.*|\/\*[\s\S]*?\*\/|\b(true|false)(?=[ \t\r]*(?:\/\/|\n))|\b(for) +range\b/g;
 
-/** The tree of a file in Go. */
+/** Parses a Go file into a syntax tree. */
 export function parsed(given: string): Part {
   const source = given.replace(forms, (text, truth, loop) => (truth ? `${text};` : loop ? 'for _ := range' : text));
   return new Part(parser.parse(source).topNode, source);

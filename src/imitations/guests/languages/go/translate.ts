@@ -6,23 +6,25 @@ import { parsed } from './parse';
 
 const numbers = /^(?:u?int(?:8|16|32|64)?|uintptr|float(?:32|64)|byte|rune)$/;
 const types = /Type$|^TypeName$/;
-/** Several results are a list. */
+/** Returns the code for a function's results. Multiple results become an array. */
 const listOf = (all: readonly string[]): string => (all.length > 1 ? `[${all.join(', ')}]` : (all[0] ?? ''));
 
 interface Function {
-  /** Results that have names. */
+  /** The function's named results. */
   readonly results: readonly string[];
   isDeferring: boolean;
 }
 
-/** A package in Go as a function in JavaScript. All functions are asynchronous: those of Go may wait wherever they are. */
+/**
+ * Translates a Go package into a JavaScript function. All functions become async, because Go code may block anywhere.
+ */
 class Translator {
   readonly #names = new Names();
   readonly #functions: Function[] = [];
-  /** Statements that `break` ends, innermost last: a loop, or a `switch` with this label. */
+  /** The statements that `break` can leave, innermost last: undefined for a loop, or the label of a `switch`. */
   readonly #breaks: (string | undefined)[] = [];
 
-  /** `values`: texts that the linker gives variables of the package. */
+  /** `values` holds the strings that the linker assigns to the package's variables. */
   constructor(private readonly values: Readonly<Record<string, string>>) {}
 
   package(sources: readonly string[]): string {
@@ -90,7 +92,7 @@ class Translator {
     return `_struct(${JSON.stringify(name)}, [${fields.join(', ')}])`;
   }
 
-  /** The value of a variable that was given none. */
+  /** Returns the code for a type's zero value. */
   #zero(type: Part): string {
     if (type.name === 'TypeName') {
       if (numbers.test(type.text)) return '0';
@@ -105,7 +107,7 @@ class Translator {
     return `Array.from({ length: ${this.#expression(size!)} }, () => ${this.#zero(element!)})`;
   }
 
-  /** Text that tells a type at run time: a struct, or `{ of }` for the type of elements. */
+  /** Returns code that describes a type at run time: a struct's class, or an object whose `of` is the element type. */
   #typeText(type: Part): string {
     if (type.name === 'TypeName')
       return /^(?:error|any|bool|string)$/.test(type.text) || numbers.test(type.text)
@@ -168,7 +170,7 @@ class Translator {
     return `${this.#names.resolve(type)}.prototype.${name} = ${this.#function(one, '', receiver.get('DefName')?.text ?? '_', receiver.get('TypeName')?.text)};`;
   }
 
-  /** `iota` counts the lines of a list; a line without a value repeats the one before. */
+  /** Translates a `const` block. `iota` counts its lines, and a line without a value repeats the previous one. */
   #constants(declaration: Part): string {
     let last = '';
     return this.#specs(declaration)
@@ -182,7 +184,7 @@ class Translator {
       .join('\n');
   }
 
-  /** `var a, b int = 1, 2` */
+  /** Translates a declaration such as `var a, b int = 1, 2`. */
   #variable(spec: Part, isLocal = true): string {
     const type = spec.parts.find((one) => types.test(one.name));
     const at = spec.parts.findIndex(({ name }) => name === '=');
@@ -266,7 +268,10 @@ class Translator {
     }
   }
 
-  /** `a, err := f()`: names that the block has already keep their variables. */
+  /**
+   * Translates a short declaration such as `a, err := f()`. Names that are already declared in the block keep their
+   * variables.
+   */
   #short(one: Part): string {
     const at = one.parts.findIndex(({ name }) => name === ':=');
     const given = one.parts.slice(at + 1).filter(({ name }) => name !== ',' && name !== ';');
@@ -285,7 +290,7 @@ class Translator {
       : `${declared}[${targets.join(', ')}] = ${values};`;
   }
 
-  /** Values for so many names: the last of two names may ask whether there was a value. */
+  /** Translates the right side of an assignment to `count` names, including the `value, ok` forms. */
   #listed(given: readonly Part[], count: number): string {
     const [first] = given;
     if (count === 1) return this.#expression(first!);
@@ -392,7 +397,7 @@ class Translator {
     return `${label}: { ${start} const ${label} = ${subject}; ${bound} ${branches.join(' else ')} }`;
   }
 
-  /** `select`, with cases that receive. */
+  /** Translates a `select` statement. Cases that send aren't supported. */
   #select(block: Part): string {
     const label = this.#names.fresh();
     const cases: [head: Part, ...body: Part[]][] = [];
@@ -420,7 +425,7 @@ class Translator {
     return `${label}: { const ${label} = await _select(${channels.join(', ')}); ${branches.join(' ')} }`;
   }
 
-  /** `isChannel`: it gives the channel of `<-channel`. */
+  /** Translates an expression. With `isChannel`, translates `<-channel` to the channel itself. */
   #expression(one: Part, isChannel = false): string {
     const whole = inOrder(one, (part, operators) => {
       const mark = part.name === 'VariableName' && /^float/.test(this.#names.typeOf(part) ?? '') ? fraction : '';
@@ -434,7 +439,7 @@ class Translator {
     return one.name === 'VariableName' ? this.#names.copied(whole, this.#names.typeOf(one)) : whole;
   }
 
-  /** An operand without the operators that the parser has put into it. */
+  /** Translates an operand, ignoring the operators that the parser wrongly nested in it. */
   #plain(one: Part): string {
     const { name, text } = one;
     switch (name) {
@@ -495,7 +500,7 @@ class Translator {
       : `_pointer(() => ${text}, (_value) => { ${this.#putInto(value, '_value')} })`;
   }
 
-  /** Names before a colon are fields, or keys of a map. */
+  /** Translates a composite literal. A name before a colon is a struct field or a map key. */
   #literal(type: string, literal: Part): string {
     const elements = literal.all('Element').map((element) => {
       const key = element.get('Key');
@@ -512,7 +517,9 @@ class Translator {
     return `_made(${type}, [${elements.join(', ')}])`;
   }
 
-  /** `isLater`: it gives a function that makes the call, with the arguments as they are now. */
+  /**
+   * Translates a call. With `isLater`, the code evaluates the arguments now and returns a function that makes the call.
+   */
   #call(one: Part, isLater = false): string {
     const work = baseOf(one);
     const given = one.get('Arguments')!;
@@ -537,7 +544,7 @@ class Translator {
   }
 }
 
-/** `a; b; c` with places for what isn't there. */
+/** Splits `a; b; c` into its parts and semicolons, with undefined for each omitted part. */
 function separated(clause: Part): readonly (Part | undefined)[] {
   const parts: (Part | undefined)[] = [undefined];
   for (const one of clause.parts) {
@@ -547,6 +554,6 @@ function separated(clause: Part): readonly (Part | undefined)[] {
   return parts;
 }
 
-/** The text in JavaScript of a package, from the texts of its files. Throws a `TranslationError`. */
+/** Translates the source files of a Go package to JavaScript. Throws a `TranslationError` for unsupported syntax. */
 export const translateGo = (sources: readonly string[], values: Readonly<Record<string, string>> = {}): string =>
   new Translator(values).package(sources);

@@ -6,17 +6,17 @@ import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { Process } from '../../../../simulation/unix/process';
 import { toolName } from '../../../../simulation/unix/table';
 
-/** The sources of a program, and its settings by their names. */
+/** The sources of a Java program, and its settings by name. */
 export interface JavaProgram {
   readonly sources: readonly string[];
   readonly settings: Readonly<Record<string, string>>;
-  /** Settings of its command line, which go before variables: `-Da=b` and `--a=b`. */
+  /** Settings from the command line (`-Da=b` and `--a=b`), which take precedence over environment variables. */
   readonly options?: Readonly<Record<string, string>>;
-  /** Class that was named to start. */
+  /** The main class, if the command line names one. */
   readonly main?: string;
 }
 
-/** Beginning of each archive that was built here, before its sources. */
+/** The prefix of every Java archive that was built here. The program's sources follow it. */
 const mark = marks.java;
 
 const packageOf = (source: string): string => /^\s*package\s+([\w.]+)/m.exec(source)?.[1] ?? '';
@@ -30,7 +30,7 @@ function sourcesBelow(process: Process, folder: string): string[] {
   });
 }
 
-/** `{ server: { port: 80 } }` as `server.port`. */
+/** Flattens nested settings, such as `{ server: { port: 80 } }` to `server.port`. */
 function flat(value: unknown, name = ''): [string, string][] {
   if (typeof value !== 'object' || value === null) return [[name, String(value ?? '')]];
   return Object.entries(value).flatMap(([key, one]) => flat(one, name ? `${name}.${key}` : key));
@@ -47,14 +47,14 @@ function settingsOf({ fs }: Process, folder: string): Readonly<Record<string, st
   }
 }
 
-/** The text of the first of some files that a folder has. */
+/** Returns the contents of the first of the named files that a folder has. */
 const textIn = ({ fs }: Process, folder: string, ...names: readonly string[]): string =>
   names.map((name) => fs.read(normalizePath(name, folder))).find(Boolean) ?? '';
 
 const gradleBuild = ['build.gradle', 'build.gradle.kts'];
 const gradleSettings = ['settings.gradle', 'settings.gradle.kts'];
 
-/** The archive that Maven or Gradle writes for a project, or for a module of it in a folder. */
+/** Returns the path of the archive that Maven or Gradle writes for the project or module in `folder`. */
 function archiveOf(process: Process, isMaven: boolean, folder: string, root: string): string {
   if (!isMaven) {
     const build = textIn(process, folder, ...gradleBuild);
@@ -74,12 +74,12 @@ function archiveOf(process: Process, isMaven: boolean, folder: string, root: str
     text.replace(/\$\{(?:project\.)?([\w.-]+)\}/g, (whole, name) =>
       name === 'version' ? version : (tag(name, own) ?? tag(name, all) ?? whole),
     );
-  // A version may be a property itself.
+  // Substitutes twice, because the version may itself be a property.
   const name = withValues(withValues(tag('finalName', pom) ?? `${tag('artifactId', own)}-${version}`));
   return `target/${name}.${tag('packaging', own) === 'war' ? 'war' : 'jar'}`;
 }
 
-/** The folders of a project: its own, and those of its modules. */
+/** Returns a project's root folder and the folders of its modules. */
 function foldersOf(process: Process, isMaven: boolean, root: string): readonly string[] {
   const folders = new Set([root]);
   for (const folder of folders) {
@@ -93,7 +93,7 @@ function foldersOf(process: Process, isMaven: boolean, root: string): readonly s
   return [...folders];
 }
 
-/** Whether Spring Security, a filter or an interceptor may refuse requests. */
+/** Returns true if Spring Security, a filter or an interceptor may refuse requests. */
 function isGuarded(build: string, sources: readonly string[], settings: object): boolean {
   const code = sources.join('\n');
   const refuses = (source: string) =>
@@ -121,7 +121,7 @@ function programIn(process: Process, folder: string): JavaProgram {
   return { sources, settings: { ...settings, ...(isGuarded(files.join(), sources, settings) && { guarded: 'yes' }) } };
 }
 
-/** The class files of a program. */
+/** Returns the paths of a program's class files. */
 const classesOf = ({ sources }: JavaProgram, folder: string): string[] =>
   sources.flatMap((source) => {
     const names = source.matchAll(/^(?:public\s+|final\s+|abstract\s+)*(?:class|record|enum|interface)\s+(\w+)/gm);
@@ -129,10 +129,13 @@ const classesOf = ({ sources }: JavaProgram, folder: string): string[] =>
     return [...names].map(([, name]) => normalizePath(`./${place}/${name}.class`, folder));
   });
 
-/** A program, and the files that a tool makes of it. */
+/** A Java program, and the files that a build tool creates from it. */
 type Built = readonly [JavaProgram, readonly string[]];
 
-/** The programs that `mvn package`, `gradle build`, `javac Main.java` or `jar -xf app.jar` reads; undefined without any. */
+/**
+ * Returns the programs that `mvn package`, `gradle build`, `javac Main.java` or `jar -xf app.jar` processes, or
+ * undefined if it has no input.
+ */
 function built(process: Process): readonly Built[] | undefined {
   const { argv, cwd, fs } = process;
   const [name, ...words] = [toolName(argv[0]!), ...argv.slice(1)];
@@ -156,7 +159,7 @@ function built(process: Process): readonly Built[] | undefined {
   const goal = isMaven
     ? /^(?:package|verify|install|deploy|assembly:single)$/
     : /^:?(?:[\w-]+:)*(?:build|assemble|jar|bootJar|shadowJar)$/;
-  // Others clean up, test or look, but these start the program.
+  // Matches the goals that start the program. The remaining goals only clean, test or inspect.
   const starts = /(?:^|:)(?:run|bootRun|java|dev)$/;
   if (!words.some((word) => goal.test(word))) return words.some((word) => starts.test(word)) ? undefined : [];
   return foldersOf(process, isMaven, root)
@@ -164,24 +167,30 @@ function built(process: Process): readonly Built[] | undefined {
     .map((folder) => [programIn(process, folder), [normalizePath(archiveOf(process, isMaven, folder, root), folder)]]);
 }
 
-/** Writes what a build tool makes, with the program's sources in each file. False where it has nothing to work with. */
+/**
+ * Writes a Java build tool's output files, each containing the program's sources. Returns false if there is nothing to
+ * build.
+ */
 export function buildJava(process: Process): boolean {
   noteUnchecked(process.sim, 'compiler', 'javac');
   const { argv, cwd, fs } = process;
   const programs = built(process);
-  // Dockerfiles copy these folders of an archive too.
+  // Dockerfiles also copy these folders of an extracted archive.
   if (programs && toolName(argv[0]!) === 'jar')
     for (const folder of ['BOOT-INF/lib', 'META-INF']) fs.makeFolder(normalizePath(folder, cwd));
   for (const [program, files] of programs ?? [])
     for (const file of files) {
       fs.makeFolder(normalizePath('..', file));
-      // Programs in Kotlin, Scala or Groovy are servers of which no more is known.
+      // A program in Kotlin, Scala or Groovy becomes a generic assumed server.
       fs.write(file, program.sources.length > 0 ? packed(mark, program) : `${assumedText}\n`);
     }
   return programs !== undefined;
 }
 
-/** The program that a command line starts: `java -jar` with an archive that was built here, `java Main`, `java Main.java` or `mvn spring-boot:run`. */
+/**
+ * Returns the Java program that a command line starts: `java -jar` with an archive built here, `java Main`, `java
+ * Main.java` or `mvn spring-boot:run`.
+ */
 export function javaProgramOf(process: Process, argv: readonly string[], cwd: string): JavaProgram | undefined {
   const { fs } = process;
   const [name = '', ...words] = argv;

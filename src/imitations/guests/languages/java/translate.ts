@@ -8,31 +8,38 @@ const members = /^(?:Field|Method|Constructor)Declaration$/;
 const wordsOfModules = /\b(?:exports|module|opens?|provides|requires|to|transitive|uses|with)\b/;
 const quoted = /"""[\s\S]*?"""|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\/\/.*|\/\*[\s\S]*?\*\//;
 
-/** Changes what fits a form, outside of texts and comments. */
+/** Replaces the matches of a pattern, except inside strings and comments. */
 const inCode = (source: string, form: RegExp, change: (found: string) => string): string =>
   source.replace(new RegExp(`${quoted.source}|(${form.source})`, 'g'), (whole, found) =>
     found ? change(found) : whole,
   );
 
-/** A value that a variable has which was given none. */
+/** Returns the code for a Java type's default value. */
 const zero = (type: string): string =>
   type === 'boolean' ? 'false' : /^(?:byte|short|int|long|float|double|char)$/.test(type) ? '0' : 'null';
 
-/** A class in Java as a class in JavaScript, with its annotations and the types of its fields beside it. Names of fields begin with `$`. */
+/**
+ * Translates Java classes to JavaScript classes, with their annotations and field types as metadata. Field names get
+ * the prefix `$`.
+ */
 class Translator {
-  /** Variables of methods, innermost last, by their names there. */
+  /** The scopes of local variables, innermost last. Each maps Java names to JavaScript names. */
   readonly #locals: Map<string, string>[] = [];
-  /** Fields and methods of the classes around, innermost last; those with `true` belong to the class itself. */
+  /** The fields and methods of the enclosing classes, innermost last. `true` marks a static member. */
   readonly #members: { readonly name: string; readonly names: ReadonlyMap<string, boolean> }[] = [];
-  /** Classes whose own methods the file imports, by the methods' names or `*`. */
+  /** The file's static imports: the class for each imported method name or `*`. */
   readonly #imported = new Map<string, string>();
   #package = '';
-  /** Whether the file has numbers with fractions: nothing tells them from whole ones when they are divided. */
+  /**
+   * True if the file uses floating-point types. Its divisions are then refused, since floats and integers look alike at
+   * run time.
+   */
   #hasFractions = false;
   #count = 0;
 
   file(given: string): string {
-    // The parser takes the `>>` of nested types for a shift, and names such as `to` for words of modules.
+    // Works around the parser, which reads the `>>` of nested generics as a shift, and names such as `to` as module
+    // keywords.
     const source = inCode(given, /\b[A-Z]\w*<[\w\s,.?<>[\]]*>>/, (type) => type.replace(/>(?=>)/g, '> '));
     const masked = inCode(source, wordsOfModules, (word) => `_${word.slice(1)}`);
     const top = new Part(parser.parse(masked).topNode, source);
@@ -79,7 +86,7 @@ class Translator {
     return `_java.define(${text(name)}, () => ${this.#class(one, name, one.get('Superclass')?.values.at(-1)?.text, begin)});`;
   }
 
-  /** `{ GetMapping: { value: '/' } }` */
+  /** Translates annotations to an object such as `{ GetMapping: { value: '/' } }`. */
   #notes(one: Part): string {
     const notes = (one.get('Modifiers')?.all('MarkerAnnotation', 'Annotation') ?? []).map((note) => {
       const given = (note.get('AnnotationArgumentList')?.values ?? []).map((part) => {
@@ -131,7 +138,7 @@ class Translator {
             `{ name: ${text(word.get('Definition')!.text)}, type: ${text(typeOf(word))}, notes: ${this.#notes(word)} }`,
         );
         if (!isStatic) note('method', part, own, `, parameters: [${words.join(', ')}]`);
-        // Methods of one name differ in the number of what they get.
+        // Overloaded methods aren't supported.
         const isAgain = lines.some((line) => line.startsWith(`${isStatic ? 'static ' : ''}${own}(`));
         if (isAgain) throw new TranslationError(`several methods ${own}`);
         lines.push(`${isStatic ? 'static ' : ''}${own}${this.#function(part)}`);
@@ -254,7 +261,7 @@ class Translator {
     return one.has('default') ? 'default' : values.map((value) => `case ${value}`).join(': ');
   }
 
-  /** `case 1 -> 2` */
+  /** Translates a `switch` with arrow cases, such as `case 1 -> 2`. */
   #rules(one: Part): string {
     const rules = one
       .get('SwitchBlock')!
@@ -292,7 +299,7 @@ class Translator {
     });
   }
 
-  /** A name: a variable, a field of a class around, or a class. */
+  /** Translates a name, which is a local variable, a field of an enclosing class, or a class. */
   #name(name: string): string {
     const local = this.#locals.findLast((scope) => scope.has(name))?.get(name);
     if (local) return local;
@@ -444,5 +451,5 @@ class Translator {
 
 const typeOf = (one: Part): string => one.parts.find((part) => isType.test(part.name))?.text ?? '';
 
-/** The text in JavaScript of a file. Throws a `TranslationError`. */
+/** Translates a Java file to JavaScript. Throws a `TranslationError` for unsupported syntax. */
 export const translateJava = (source: string): string => new Translator().file(source);

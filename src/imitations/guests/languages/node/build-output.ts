@@ -5,17 +5,20 @@ import { toolName } from '../../../../simulation/unix/table';
 import { commandsOf } from './front-end';
 import { compileTypeScript } from './tsc';
 
-/** It needs a package that isn't simulated, so it is taken as a server. */
+/** The stand-in for a NestJS main file. It requires an unsimulated package, so it is assumed to be a server. */
 const nestMain = "// The simulation doesn't compile this program.\nrequire('@nestjs/core').NestFactory.create();\n";
 
-/** A call of `tsc` that writes files. */
+/** Matches a `tsc` command that writes files. */
 const compiles =
   /(?:^|[;&] *|\b(?:exec|npx|pnpm|yarn) |\/)tsc(?![\w-])(?![^;&\n]* (?:--noEmit|--version|-v)\b)([^;&|\n]*)/m;
 
-/** The other commands of a script don't run, so the program would lack the files that they copy. */
+/**
+ * Matches commands that copy or move files. Only `tsc` runs from a script, so the compiled program would miss those
+ * files.
+ */
 const movesFiles = /\b(?:cd|copy\w*|cp(?:Sync|x|y)?|mv|ncp|rsync)\b/;
 
-/** Leaves stand-ins for the runtime that `jlink` makes and the main file of `nest build`, and makes the files of `tsc`. */
+/** Writes the output of `tsc`, and stand-ins for the runtime that `jlink` builds and the main file of `nest build`. */
 export function buildOutput(process: Process): void {
   const { argv, cwd, fs } = process;
   const leave = (name: string, text: string, mode: number): void => {

@@ -1,13 +1,13 @@
-/** A command line of Node. */
+/** A parsed `node` command line. */
 export interface NodeCommand {
-  /** The program itself, after `-e` or `-p`. */
+  /** The inline code given with `-e` or `-p`. */
   readonly code?: string;
-  /** Node prints the value of the code. */
+  /** True if Node prints the value of the inline code. */
   readonly shows?: boolean;
-  /** A file, or `-` for the input. */
+  /** The script's path, or `-` for standard input. */
   readonly file?: string;
   readonly words: readonly string[];
-  /** Modules that Node loads before the program. */
+  /** The modules that Node loads before the program. */
   readonly preloads: readonly string[];
   readonly envFiles: readonly string[];
 }
@@ -15,7 +15,7 @@ export interface NodeCommand {
 const withValue =
   /^(?:-[Cepr]|-pe|--(?:conditions|env-file(?:-if-exists)?|eval|(?:experimental-)?loader|import|print|require|watch-path))$/;
 
-/** Reads the words behind `node`: `[OPTION...] [-e CODE | FILE] [WORD...]`. */
+/** Parses the arguments of `node`: `[OPTION...] [-e CODE | FILE] [ARG...]`. */
 export function nodeCommand(words: readonly string[]): NodeCommand {
   const rest = [...words];
   const preloads: string[] = [];

@@ -3,9 +3,12 @@ import { optionValue } from '../../../../simulation/unix/option-value';
 import type { Process } from '../../../../simulation/unix/process';
 import { toolName } from '../../../../simulation/unix/table';
 
-/** Where a tool for pages finds the start page and the files that it copies, and where it puts them. */
+/**
+ * The paths of a front-end build tool: its index page, the folder of static files that it copies, and its output
+ * folder.
+ */
 interface Layout {
-  /** A tool that generates its start page has none. */
+  /** The source of the index page. Undefined for a tool that generates this page. */
   readonly page?: string;
   readonly copied: string;
   readonly target: string;
@@ -27,7 +30,7 @@ function angularTarget(process: Process): string {
   return /:application$/.test(builder) ? `${base}/${browser}` : String(base);
 }
 
-/** The text of a tool's file of settings, without lines that are comments. */
+/** Returns the contents of a tool's config file, without comment lines. */
 const settingsOf = ({ fs, cwd }: Process, tool: string): string =>
   ['js', 'ts', 'mjs', 'mts', 'cjs']
     .map((end) => fs.read(normalizePath(`${tool}.config.${end}`, cwd)))
@@ -35,7 +38,7 @@ const settingsOf = ({ fs, cwd }: Process, tool: string): string =>
     .replace(/^\s*\/\/.*/gm, '');
 
 function hugoLayout(words: readonly string[], { fs, cwd }: Process): Layout {
-  // Hugo's images work in `/src`.
+  // Hugo's images use `/src` as their working directory.
   const source = optionValue(words, '--source', '-s') ?? (cwd === '/' && fs.isFolder('/src') ? '/src' : '.');
   const folder = normalizePath(source, cwd);
   const settings = ['hugo', 'config'].flatMap((name) =>
@@ -46,7 +49,7 @@ function hugoLayout(words: readonly string[], { fs, cwd }: Process): Layout {
   return { copied: normalizePath('static', folder), target: normalizePath(target, folder) };
 }
 
-/** The layout of Next.js, Astro or Hugo, where it builds a site that needs no server of its own. */
+/** Returns the layout of a Next.js, Astro or Hugo build, if it produces a static site. */
 function generatedLayout(command: string, process: Process): Layout | undefined {
   const hugo = /(?:^|&& |\n)(?:\S*\/)?hugo(?: build)?( -[^&\n]*)? *(?:$|&|\n)/.exec(command);
   if (hugo) return hugoLayout(hugo[1]?.split(' ') ?? [], process);
@@ -72,7 +75,10 @@ function layoutOf(command: string, process: Process): Layout | undefined {
   };
 }
 
-/** A command line, or the project's script that `npm run NAME` or `yarn NAME` runs, with a line for each script that this one calls. */
+/**
+ * Returns the command line, or for `npm run NAME` and `yarn NAME` the project's script, followed by one line for each
+ * script that it calls.
+ */
 export function commandsOf(process: Process): string {
   const [name = '', ...words] = process.argv;
   if (!/^(?:bun|npm|pnpm|yarn)$/.test(toolName(name))) return process.argv.join(' ');
@@ -93,7 +99,7 @@ export function commandsOf(process: Process): string {
 
 const generatedPage = "<!DOCTYPE html>\n<p>The simulation doesn't generate the pages of this site.</p>\n";
 
-/** Makes the folder that a tool for pages builds: the start page and the public files, without scripts. */
+/** Creates the output folder of a front-end build: the index page and the static files, but no scripts. */
 export function buildPages(process: Process): boolean {
   const { cwd, fs } = process;
   const layout = layoutOf(commandsOf(process), process);
@@ -110,7 +116,7 @@ export function buildPages(process: Process): boolean {
     }
   };
   copy(normalizePath(layout.copied, cwd), target);
-  // A page that the real tool has generated stays.
+  // Keeps an index page that the real tool generated.
   if (layout.page === undefined && fs.exists(`${target}/index.html`)) return true;
   fs.write(`${target}/index.html`, page.replaceAll('%PUBLIC_URL%', '').replaceAll('<%= BASE_URL %>', '/'));
   return true;

@@ -19,10 +19,10 @@ import { JavaScript } from './quickjs';
 
 const version = 'v20.19.2';
 
-/** A program's timers come so often. Then it only answers requests. */
+/** The maximum number of timer wake-ups for a program. After that, it only answers requests. */
 const mostTurns = 10_000;
 
-/** `otherwise` takes the place of a program as soon as that needs something that isn't simulated. */
+/** Runs a Node program. `otherwise` takes over as soon as the program needs an unsimulated feature. */
 function* run(process: Process, given: NodeCommand, otherwise?: Program): Run {
   const { cwd, env, fs, sim, stderr } = process;
   const file = given.file && normalizePath(given.file, cwd);
@@ -69,7 +69,7 @@ function* run(process: Process, given: NodeCommand, otherwise?: Program): Run {
   });
   const node = new JavaScript(interpreterLibrary().javaScript, host);
   let failure = '';
-  /** Lets the program do all that it does without waiting. */
+  /** Runs the program until it has to wait, and records any failure. */
   const step = (work: () => void): void => {
     host.waited = 0;
     host.slept = 0;
@@ -112,7 +112,7 @@ function* run(process: Process, given: NodeCommand, otherwise?: Program): Run {
   try {
     step(() => node.start());
     for (let turns = 0; ; turns++) {
-      // The program has done a step, and its time passes now.
+      // Replays the last step's output, letting simulated time pass where the program slept.
       let passed = 0;
       for (const { at, stream, text } of [...said.splice(0), { at: host.slept, stream: 'stdout', text: '' } as const]) {
         if (at > passed) yield sleep(sim, (at - passed) * millisecond);
@@ -147,7 +147,9 @@ function* run(process: Process, given: NodeCommand, otherwise?: Program): Run {
 
 const isNode = (name: string): boolean => /(?:^|\/)node(?:js)?$/.test(name);
 
-/** `node -e PROGRAM`, `node -p EXPRESSION` and `node --version`; undefined for all else. */
+/**
+ * Returns the program for `node -e CODE`, `node -p EXPRESSION` or `node --version`, or undefined for other commands.
+ */
 export function nodeLine([name = '', ...words]: readonly string[]): Program | undefined {
   if (!isNode(name)) return undefined;
   if (words[0] === '--version' || words[0] === '-v')
@@ -159,7 +161,7 @@ export function nodeLine([name = '', ...words]: readonly string[]): Program | un
   return command.code === undefined ? undefined : (process) => run(process, command);
 }
 
-/** `node FILE`, and `node -` with the program on the input. */
+/** Returns the program for `node FILE`, or for `node -`, which reads its code from standard input. */
 export function nodeFile([name = '', ...words]: readonly string[], otherwise?: Program): Program | undefined {
   if (!isNode(name)) return undefined;
   const { file = '', ...command } = nodeCommand(words);

@@ -1,4 +1,4 @@
-// The files of a project that npm, Yarn and pnpm change. No package is fetched.
+// Makes the changes that npm, Yarn and pnpm make to a project's files. No package is downloaded.
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import type { Process } from '../../../../simulation/unix/process';
@@ -14,7 +14,7 @@ export function readManifest({ cwd, fs }: Pick<Process, 'cwd' | 'fs'>): Record<s
   }
 }
 
-/** The package.json that `npm init -y` writes. */
+/** Returns the package.json that `npm init -y` writes. */
 function newManifest(process: Process): Record<string, unknown> {
   const files = process.fs.list(process.cwd).filter((name) => name.endsWith('.js'));
   return {
@@ -35,17 +35,20 @@ const otherLocks: Readonly<Record<string, readonly [file: string, text: string]>
   yarn: ['yarn.lock', '# yarn lockfile v1\n'],
 };
 
-/** The folder of the project that a command works on. */
+/** Returns the folder of the project that an npm, Yarn or pnpm command works on. */
 export const projectOf = ({ argv, cwd }: Process): string =>
   normalizePath(optionValue(argv, '--prefix', '--cwd', '--dir', '-C') ?? '.', cwd);
 
-/** An empty `node_modules` stands for the installed packages. */
+/** Creates an empty `node_modules` folder, which stands for the installed packages. */
 export function leaveModules(process: Process): void {
   const path = normalizePath('node_modules', projectOf(process));
   if (!process.fs.exists(path)) process.fs.makeFolder(path);
 }
 
-/** Options that take a value, and those that don't. With any of them, an install saves the packages that it names. */
+/**
+ * The known options with a value (`withValue`) and without one (`switches`). None of them stops an install from saving
+ * its packages.
+ */
 const withValue =
   /^(?:-C|--(?:cache|cache-folder|cwd|dir|include|loglevel|modules-folder|network-timeout|omit|only|prefix|registry))$/;
 const switches =
@@ -54,14 +57,17 @@ const switches =
 const operandsOf = (argv: readonly string[]): string[] =>
   argv.filter((word, at) => at > 0 && !word.startsWith('-') && !withValue.test(argv[at - 1]!));
 
-/** Whether a command of npm, Yarn or pnpm installs packages. Yarn does so without a verb. */
+/** Returns true if an npm, Yarn or pnpm command installs packages. Plain `yarn` does so, too. */
 export function installsModules(argv: readonly string[]): boolean {
   const [tool = ''] = argv;
   const [verb = tool === 'yarn' ? 'install' : ''] = operandsOf(argv);
   return /^(?:npm|pnpm|yarn)$/.test(tool) && /^(?:install|i|add|ci)$/.test(verb) && !asksVersion(argv);
 }
 
-/** The names and versions that an install saves. An unknown option may take one of the words, or forbid the change. */
+/**
+ * Returns the names and versions that an install saves. Returns none if an option is unknown, as it may take an
+ * argument or disable saving.
+ */
 function savedBy(argv: readonly string[]): (readonly [name: string, version: string | undefined])[] {
   const isKnown = (word: string) => !word.startsWith('-') || switches.test(word) || withValue.test(word.split('=')[0]!);
   if (!argv.every(isKnown)) return [];
@@ -71,7 +77,7 @@ function savedBy(argv: readonly string[]): (readonly [name: string, version: str
     .flatMap((found) => (found ? [[found[1]!, found[2]] as const] : []));
 }
 
-/** Does `init`, or installs packages for a project. False for other commands. */
+/** Runs `init`, or installs a project's packages. Returns false for other commands. */
 export function changeProject(process: Process): boolean {
   const { argv, fs, stdout } = process;
   const [verb = 'install'] = operandsOf(argv);

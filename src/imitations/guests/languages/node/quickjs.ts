@@ -1,11 +1,11 @@
 import type { Interpreter, ProgramWorld } from '../runtime/interpreter';
 import { chanceOf, dateOf, MeteredProgram, ProgramError } from '../runtime/interpreter';
 
-/** A value within the interpreter. */
+/** A reference to a value inside the interpreter. */
 type Handle = object;
 type Result = { readonly value: Handle; readonly error?: undefined } | { readonly error: Handle };
 
-/** As much of QuickJS as is used here. */
+/** The part of the QuickJS API that this file uses. */
 interface QuickJS {
   newRuntime(): {
     setMemoryLimit(bytes: number): void;
@@ -26,19 +26,21 @@ interface QuickJS {
   };
 }
 
-/** QuickJS as `scripts/build/interpreters.mjs` prepares it. */
+/** QuickJS, as prepared by `scripts/build/interpreters.mjs`. */
 export interface JavaScriptLibrary {
   make(program: object, date: object, performance: object, mostBytes: number): QuickJS;
-  /** Its WebAssembly, as a text. */
+  /** The interpreter's WebAssembly, encoded as a string. */
   readonly program: string;
-  /** Modules of Node and npm that it lacks, by their files. */
+  /** The source of the simulated Node and npm modules, by file name. */
   readonly modules: Readonly<Record<string, string>>;
 }
 
-/** The interpreter asks so often, after some thousand steps each time, whether a program may go on. */
+/**
+ * The number of interrupt checks after which a program is stopped. QuickJS makes one check every few thousand steps.
+ */
 const patience = 2_000;
 
-/** A program for Node. */
+/** Runs a Node program in QuickJS. */
 export class JavaScript implements Interpreter {
   readonly #runtime: ReturnType<QuickJS['newRuntime']>;
   readonly #context: ReturnType<ReturnType<QuickJS['newRuntime']>['newContext']>;
@@ -88,18 +90,18 @@ export class JavaScript implements Interpreter {
     this.#call('goOn', signal);
   }
 
-  /** Lets a program that has nothing left to do tell its exit code. */
+  /** Ends a program that has nothing left to do, so that it reports its exit code. */
   end(): void {
     this.#told('end');
   }
 
-  /** Whether the program does something with a signal. */
+  /** Returns true if the program has a handler for a signal. */
   hears(signal: number): boolean {
     this.#turns = 0;
     return this.#told('hears', signal) === true;
   }
 
-  /** The result of a function of `start.js`. */
+  /** Calls a function of `start.js` and returns its result. */
   #told(name: string, value?: number): unknown {
     if (this.#metered.isSpent) return undefined;
     const context = this.#context;
@@ -108,7 +110,10 @@ export class JavaScript implements Interpreter {
     return context.dump(this.#taken(context.callFunction(work, this.#program, ...values)));
   }
 
-  /** Calls a function of `start.js`, and does what follows from it until nothing is left, or the program waits for a request. */
+  /**
+   * Calls a function of `start.js`, then runs promise jobs and timers until none is left or the program waits for a
+   * request.
+   */
   #call(name: 'run' | 'answer' | 'goOn', value?: number): void {
     this.#turns = 0;
     this.#metered.run(() => {
@@ -129,7 +134,7 @@ export class JavaScript implements Interpreter {
     return (result as { readonly value: Handle }).value;
   }
 
-  /** An error as Node shows it, without the places in our own modules. */
+  /** Formats an error as Node does, without the stack frames of the simulated modules. */
   #fault(error: Handle): ProgramError {
     const { name = 'Error', message = '', stack = '' } = Object(this.#context.dump(error)) as Record<string, string>;
     const places = stack.split('\n').filter((line) => line.trim() !== '' && !/node:|\(native\)/.test(line));

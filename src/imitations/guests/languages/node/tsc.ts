@@ -7,13 +7,16 @@ import { withoutTypes } from './typescript';
 
 type Files = Process['fs'];
 
-/** The settings of a project, with absolute paths. */
+/** The settings of a TypeScript project, with absolute paths. */
 type Project = Partial<Record<'outDir' | 'rootDir', string> & Record<'files' | 'include' | 'exclude', string[]>>;
 
-/** A project with more sources is too large to run here. */
+/** The maximum number of source files. A larger project isn't compiled. */
 const most = 500;
 
-/** Reads a tsconfig.json and those of the project that it extends. Throws where one is wrong or asks for no plain files. */
+/**
+ * Reads a tsconfig.json and the local files that it extends. Throws if one is invalid or doesn't emit separate
+ * JavaScript modules.
+ */
 function projectOf(fs: Files, file: string): Project {
   const text = (fs.read(file) ?? fs.read(`${file}.json`) ?? '')
     .replace(/("(?:\\.|[^"\\])*")|\/\/.*|\/\*[\s\S]*?\*\//g, '$1')
@@ -28,7 +31,7 @@ function projectOf(fs: Files, file: string): Project {
   return project;
 }
 
-/** Whether one of the patterns names a file or a folder above it. */
+/** Returns true if one of the glob patterns matches a file or one of its parent folders. */
 const isNamed = (path: string, patterns: readonly string[]): boolean =>
   patterns.some((pattern) => {
     const marks: Record<string, string> = { '/**': '(?:/.*)?', '*': '[^/]*', '?': '[^/]' };
@@ -43,7 +46,7 @@ const sourcesIn = (fs: Files, folder: string): readonly string[] =>
     return fs.isFolder(path) ? sourcesIn(fs, path) : /(?<!\.d)\.ts$/.test(name) ? [path] : [];
   });
 
-/** The texts that `tsc` writes, by their paths. Throws where it can't make all of them. */
+/** Returns the contents of the files that `tsc` writes, by path. Throws if any of them can't be produced. */
 function outputOf({ cwd, fs }: Process, words: readonly string[]): ReadonlyMap<string, string> {
   const given = normalizePath(optionValue(words, '--project', '-p', '--build', '-b') ?? '.', cwd);
   const settings = /\.json$/.test(given) ? given : normalizePath('tsconfig.json', given);
@@ -68,7 +71,7 @@ function outputOf({ cwd, fs }: Process, words: readonly string[]): ReadonlyMap<s
       const stem = normalizePath(name.replace(/\.js$/, ''), normalizePath('..', path));
       const forms = ['.ts', '.d.ts', '/index.ts', '/index.d.ts', '.js', '/index.js', ''].map((end) => stem + end);
       const imported = forms.find((one) => fs.exists(one) && !fs.isFolder(one));
-      // A generator that isn't simulated may make it.
+      // An unsimulated code generator may create the missing file.
       if (imported === undefined) throw new Error(`${name} is missing`);
       sources.add(imported);
     }
@@ -82,7 +85,10 @@ function outputOf({ cwd, fs }: Process, words: readonly string[]): ReadonlyMap<s
   return new Map([...texts].filter(([path]) => isAtOrBelow(path, root)).map(([path, text]) => [target(path), text]));
 }
 
-/** Writes all the JavaScript that `tsc` makes with these arguments, or none: a part of a program would fail where the real one runs. */
+/**
+ * Writes all of `tsc`'s JavaScript output for these arguments, or none of it: a partial program would fail where the
+ * real one works.
+ */
 export function compileTypeScript(process: Process, words: readonly string[]): void {
   noteUnchecked(process.sim, 'compiler', 'tsc');
   try {
@@ -91,6 +97,6 @@ export function compileTypeScript(process: Process, words: readonly string[]): v
       process.fs.write(path, text);
     }
   } catch {
-    // A stand-in answers for the program.
+    // Without compiled files, a stand-in answers in place of the program.
   }
 }

@@ -1,21 +1,25 @@
 import { interpreterLibrary } from '../runtime/library';
 
-/** Sucrase leaves decorators as they are, and drops namespaces with their code. */
+/**
+ * Matches decorators and namespaces. Sucrase leaves decorators untranslated, and drops namespaces together with their
+ * code.
+ */
 const untranslated = /^[ \t]*@[\w.]+(?:\(|\s*$)|^(?:export )?(?:namespace|module) [\w.]+\s*\{/m;
 
-/** Only a module of ECMAScript may have these. */
+/** Matches `import.meta` and top-level `await`, which only an ES module may use. */
 const ofModule = /\bimport\.meta\b|^(?:\w.*= *)?await\b/m;
 
-/** The text in JavaScript of a file in TypeScript, without a check of its types; undefined where it can't be made. */
+/** Translates TypeScript to JavaScript without checking types. Returns undefined if it can't be translated. */
 export function withoutTypes(source: string): string | undefined {
   if (untranslated.test(source)) return undefined;
   try {
     const { code } = interpreterLibrary().sucrase.transform(source, {
       transforms: ofModule.test(source) ? ['typescript'] : ['typescript', 'imports'],
-      // Projects without `esModuleInterop` call what `import * as` gives, and import no defaults of packages.
+      // Guesses that `esModuleInterop` is off if a file uses `import * as` and no default imports. Such code calls the
+      // namespace as a function.
       enableLegacyTypeScriptModuleInterop: /^import \*/m.test(source) && !/^import \w+(?:,| from)/m.test(source),
     });
-    // `start.js` doesn't blame the program for a mistake of syntax in a text with this line.
+    // The word "TypeScript" in this comment tells `start.js` not to blame the program for syntax errors.
     return `${code}\n// The simulation made this of TypeScript.\n`;
   } catch {
     return undefined;

@@ -1,4 +1,4 @@
-// Makes functions from the Perl of one-liners: scalars, conditions, matches and substitutions, without loops.
+// A compiled piece of a Perl one-liner. Scalars, conditions, matches and substitutions are supported, but not loops.
 import { numberOf } from '../../../../simulation/unix/awk/values';
 import { matchesOf } from './patterns';
 import type { Scalar, State } from './values';
@@ -6,13 +6,13 @@ import { isTrue, limited, listed, operators, plain, quotemeta, text, truth, unar
 
 export interface Code {
   (state: State): Scalar;
-  /** The name of the variable that it reads. */
+  /** Returns the name of the variable that this code reads, if the code is a variable. */
   readonly place?: (state: State) => string;
-  /** A match, which gives its groups where a list is wanted. */
+  /** True if this code is a pattern match, which Perl evaluates to its groups in list context. */
   readonly isMatch?: boolean;
 }
 
-/** Binary operators, the weakest first. */
+/** Binary operators, from the lowest precedence to the highest. */
 const levels = [/\|\||\/\//y, /&&/y, /[=!]=|(?:eq|ne)\b/y, /[<>]=?/y, /[-+.](?![=.])/y, /[*/%](?![=*/])|x(?![a-z=])/y];
 const closing: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '<': '>' };
 const escapes: Readonly<Record<string, string>> = { e: '\x1b', n: '\n', r: '\r', t: '\t' };
@@ -31,7 +31,7 @@ function combined(sign: string, left: Code, right: Code): Code {
   };
 }
 
-/** Reads a program. It throws at the first text that isn't simulated. */
+/** Compiles a Perl program to functions. Throws at the first construct that isn't simulated. */
 export class Compiler {
   readonly BEGIN: Code[] = [];
   readonly END: Code[] = [];
@@ -57,7 +57,7 @@ export class Compiler {
     return found;
   }
 
-  /** As `#next`, behind blanks and comments. */
+  /** Skips whitespace and comments, then consumes a match of the pattern. */
   #take(pattern: RegExp): string | undefined {
     this.#next(/(?:\s|#.*)*/y);
     return this.#next(pattern);
@@ -156,7 +156,7 @@ export class Compiler {
   #term(): Code {
     if (this.#take(/!/y)) return negated(this.#term());
     if (this.#take(/-(?=[\d$(])/y)) return combined('-', () => 0, this.#term());
-    // A list on the left of an assignment takes a list.
+    // Refuses `(...) =`, which would be a list assignment.
     if (this.#take(/\(/y)) return this.#closed(this.#expression(), /\)(?!\s*=[^=~])/y);
     const number = this.#take(/(?:0|[1-9]\d*)(?:\.\d+)?(?:e\d+)?(?!\w)/y);
     if (number) return () => Number(number);
@@ -196,7 +196,7 @@ export class Compiler {
     );
   }
 
-  /** The variable behind a `$`. */
+  /** Compiles the variable that follows a `$`. */
   #variable(): Code {
     const written = this.#next(/\{\w+\}|[1-9]\d*|[a-z_]\w*|[&.]/iy) ?? this.#refuse();
     const name = written.replace(/[{}]/g, '');
@@ -211,7 +211,7 @@ export class Compiler {
     return variable((state) => `${name}{${text(key(state))}`);
   }
 
-  /** The text between the next sign and its partner. */
+  /** Returns the text between the next delimiter and its closing counterpart. */
   #quoted(): string {
     const open = this.#next(/\s*[^\w\s]/y)?.trim() ?? this.#refuse();
     const start = this.#at;
@@ -223,7 +223,7 @@ export class Compiler {
     return closing[open] ? inner : inner.replace(/\\(.)/gs, (whole, letter) => (letter === open ? letter : whole));
   }
 
-  /** The source as a text with variables and escapes, up to `\E`. */
+  /** Compiles the source as a string with interpolated variables and escapes. An inner string ends at `\E`. */
   #filled(kind: 'pattern' | 'replacement' | 'text', isInner = false): Code {
     const parts: Code[] = [];
     while (this.#at < this.source.length && !(isInner && this.#next(/\\E/y))) {
@@ -249,7 +249,7 @@ export class Compiler {
     return escapes[name] ?? (/[a-z\d]/i.test(name) ? this.#refuse() : name);
   }
 
-  /** A match or a substitution of `subject`; undefined where none comes next. */
+  /** Compiles a match or substitution on `subject`. Returns undefined if neither comes next. */
   #pattern(subject: Code): Code | undefined {
     const kind = this.#take(/[ms](?=[^\w\s'])|(?=\/)/y);
     if (kind === undefined) return undefined;

@@ -16,7 +16,7 @@ import { Compiler } from './compile';
 import type { State } from './values';
 import { Leave, listed, plain, text } from './values';
 
-/** Reads a command line. Throws for one that isn't simulated. */
+/** Parses a `perl` command line and compiles its code. Throws if it isn't simulated. */
 function commandOf([, ...words]: readonly string[]) {
   const options = new Map<string, string>();
   let source = '';
@@ -39,7 +39,7 @@ function commandOf([, ...words]: readonly string[]) {
 
 type Command = ReturnType<typeof commandOf>;
 
-/** Runs the program for one line, as `-n` and `-p` do. */
+/** Runs the program on one input line, as `-n` and `-p` do. */
 function workOn(line: string, { options, main }: Command, state: State): void {
   const { scalars, lists } = state;
   scalars.set('_', line).set('.', Number(scalars.get('.') ?? 0) + 1);
@@ -72,7 +72,7 @@ function* readLines(input: Input, command: Command, state: State): Run<void> {
   }
 }
 
-/** With `-i`, a file changes only when the program has got through it. */
+/** Runs the program on each input file. With `-i`, a file changes only after all of it has been processed. */
 function* readFiles(command: Command, state: State): Run<void> {
   const { cwd, fs, stdin, stderr } = state.process;
   const { ARGV: files } = state.lists;
@@ -108,10 +108,10 @@ function stateOf({ options, words }: Command, process: Process): State {
   return { process, scalars, lists: { ARGV: words, F: [] }, groups: [], write: process.stdout };
 }
 
-/** `perl -e`, with `-n`, `-p`, `-i`, `-l`, `-a`, `-F`, `-s` and `-0777`. */
+/** Runs Perl one-liners: `perl -e`, with `-n`, `-p`, `-i`, `-l`, `-a`, `-F`, `-s` and `-0777`. */
 export const perl: Program = function* (process) {
   const [, , code = '', ...words] = process.argv;
-  // Scripts for macOS write this in place of `timeout`.
+  // Scripts for macOS use this idiom in place of `timeout`.
   if (/^alarm shift(?: @ARGV)?; *exec @ARGV;?$/.test(code)) {
     const ended = yield* call(derive(process, { argv: ['timeout', ...words.slice(Number(words[0] === '--'))] }));
     return ended === 124 ? 142 : ended;
@@ -138,13 +138,13 @@ export const perl: Program = function* (process) {
       `perl: the simulation runs simple one-liners alone, and stops at: ${messageOf(error).replace(/\s+/g, ' ')}\n`,
     );
     if (process.outside) return 255;
-    // Containers take programs that they don't know as done.
+    // In a container, a program that can't be simulated counts as successful.
     standsIn(process);
     return 0;
   }
 };
 
-/** The same program where it can read a command line; undefined for other programs. */
+/** Returns the `perl` program if the command line is a one-liner that can be simulated, and otherwise undefined. */
 export function perlLine(argv: readonly string[]): Program | undefined {
   try {
     return toolName(argv[0] ?? '') === 'perl' && commandOf(argv) ? perl : undefined;

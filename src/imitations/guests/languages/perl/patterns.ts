@@ -1,21 +1,21 @@
-// Perl's regular expressions.
+// Matches Perl's regular expressions.
 import type { Match } from '../../../../simulation/unix/library/expression';
 import { Expression, endless, native } from '../../../../simulation/unix/library/expression';
 
-/** An escape, a list, or a sign that flags change. */
+/** Matches an escape, a character class, or a character whose meaning depends on the flags. */
 const sign = /\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|[$^.]/gs;
 
-/** The places in a text that fit an expression. Throws for one that isn't simulated. */
+/** Yields the matches of a Perl regular expression in a string. Throws if the expression isn't simulated. */
 export function* matchesOf(given: string, flags: string, text: string): Generator<Match, void> {
   const inline = /^\(\?([ims]+)\)/.exec(given);
   if (inline) return yield* matchesOf(given.slice(inline[0].length), flags + inline[1], text);
   const source = given.replace(sign, (one) => ({ '\\h': '[ \\t]', '\\R': '(?:\\r\\n|[\\n-\\r])' })[one] ?? one);
   const byLines = flags.includes('m');
-  // Perl's `$` also fits before a last line end. The safe engine can say that only for one line.
+  // Perl's `$` also matches before a final newline. The safe regex engine can express that only for single-line input.
   const isSubtle = !byLines && /(?<!\\)\$/.test(source) && /\n./s.test(text);
   if (!isSubtle && !/\(\?<?[=!]|\\[1-9KZ]/.test(source)) {
     const own = source.replace(sign, (one) => (one === '$' ? '(?m:$)' : one));
-    // No line begins at the end of a text.
+    // Skips a match of `^` at the very end of the text, where no new line starts.
     for (const match of Expression.of(`(?${flags.replace(/[^ims]/g, '')}:${own})`, { first: true }).all(text))
       if (match.start === 0 || match.start < text.length || !/^\^[^|]*$/.test(source)) yield match;
     return;

@@ -1,4 +1,4 @@
-// Perl's scalars, with their operators and functions.
+// A Perl scalar value. This file also has the operators and functions on scalars.
 import { bytesOf } from '../../../../formats/octets';
 import { second } from '../../../../simulation/runtime';
 import { formatted } from '../../../../simulation/unix/awk/functions';
@@ -8,18 +8,18 @@ import { floating } from '../../../../simulation/unix/programs/text/printf';
 
 export type Scalar = number | string | undefined;
 
-/** The state of a program that runs. */
+/** The state of a running Perl program. */
 export interface State {
   readonly process: Process;
-  /** Scalars by name, also `_`, `.` and `\`, and the members of hashes as `ENV{HOME`. */
+  /** The scalar variables by name, including `_`, `.` and `\`. Hash elements have keys such as `ENV{HOME`. */
   readonly scalars: Map<string, Scalar>;
   readonly lists: Record<'ARGV' | 'F', string[]>;
-  /** Texts of the last match, the whole first. */
+  /** The groups of the last match, starting with the whole match. */
   groups: readonly Scalar[];
   write(text: string): void;
 }
 
-/** Ends the program with a status, or without one the work on a line. */
+/** Thrown to exit the program with a status or, without one, to skip to the next input line. */
 export class Leave {
   constructor(readonly status?: number) {}
 }
@@ -29,7 +29,7 @@ export const text = (value: Scalar): string => textOf(value, digits);
 export const isTrue = (value: Scalar): boolean => Boolean(value) && value !== '0';
 export const truth = (value: boolean): Scalar => (value ? 1 : '');
 
-/** Letters that a text may have. */
+/** The maximum length of a string, in characters. */
 const longest = 2 ** 26;
 
 export function limited(value: string, times = 1): string {
@@ -42,7 +42,7 @@ function divisor(value: number): number {
   return value;
 }
 
-/** Texts have letters here, where Perl has bytes. */
+/** Refuses codes beyond ASCII, because strings hold characters here, but bytes in Perl. */
 function ascii(code: number): number {
   if (code > 127) throw new Error('a byte beyond ASCII');
   return code;
@@ -74,7 +74,7 @@ export const operators: Readonly<Record<string, Operator>> = {
 
 export const quotemeta = (value: string): string => value.replace(/[^\w\x80-\uffff]/g, '\\$&');
 
-/** Functions of one value, which is `$_` where they get none. */
+/** Perl functions with one argument, which defaults to `$_`. */
 export const unary = new Map<string, (value: Scalar) => Scalar>([
   ['abs', (value) => Math.abs(numberOf(value))],
   ['chr', (value) => String.fromCharCode(ascii(numberOf(value)))],
@@ -95,7 +95,7 @@ function print({ scalars, write }: State, values: readonly Scalar[], end: Scalar
   return 1;
 }
 
-/** Functions of a list. */
+/** Perl functions that take a list of arguments. */
 export const listed = new Map<string, (values: readonly Scalar[], state: State) => Scalar>([
   ['print', (values, state) => print(state, values, state.scalars.get('\\'))],
   ['printf', (values, state) => print(state, [sprintf(values)], '')],
@@ -109,7 +109,7 @@ export const listed = new Map<string, (values: readonly Scalar[], state: State) 
   ],
 ]);
 
-/** Functions without arguments. */
+/** Perl functions without arguments. */
 export const plain = new Map<string, (state: State) => Scalar>([
   ['Time::HiRes::time', ({ process }) => process.sim.now / second],
   ['time', ({ process }) => Math.floor(process.sim.now / second)],

@@ -17,18 +17,18 @@ import { ProgramError } from '../runtime/interpreter';
 import { interpreterLibrary } from '../runtime/library';
 import { ProgramHost } from '../runtime/program-host';
 
-/** The server that PHP is in, by the name that `php_sapi_name()` gives. */
+/** The server that PHP runs in, as `php_sapi_name()` names it. */
 type Sapi = 'apache2handler' | 'cli' | 'cli-server' | 'fpm-fcgi';
 
-/** A request, with the path and the query of the front controller that answers it. */
+/** A request, with the path and query of the front controller that handles it. */
 type PageRequest = HttpRequest & { readonly script?: string; readonly query?: string | undefined };
 
-/** Runs pages of PHP in a container. */
+/** Runs PHP pages in a container. */
 export class Php {
   #interpreter: Interpreter | undefined;
   #asked: (Partial<HttpRequest> & { readonly file: string; readonly sapi: Sapi }) | undefined;
   #reply: HttpReply | undefined;
-  /** Whether the page needed something that isn't simulated, also where it caught the error. */
+  /** True if the page needed an unsimulated feature, even if it caught the error. */
   #lacks = false;
 
   constructor(
@@ -37,7 +37,10 @@ export class Php {
     private readonly command = { argv: [] as readonly string[], cwd: '/' },
   ) {}
 
-  /** The answer to a request, or a program's output and exit status; undefined where it needs more than is simulated. */
+  /**
+   * Runs a PHP file and returns its response, or a script's output and exit code. Returns undefined if it needs an
+   * unsimulated feature.
+   */
   page(file: string, request?: HttpRequest): HttpReply | undefined {
     this.#asked = { ...(request && { client: '127.0.0.1', ...request }), file, sapi: this.sapi };
     this.#reply = undefined;
@@ -47,14 +50,14 @@ export class Php {
       this.#interpreter.answer();
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
-      // It may have stopped anywhere, so the next page gets a new one.
+      // The interpreter may have stopped in any state, so the next page gets a new one.
       this.#interpreter = undefined;
       return undefined;
     }
     return this.#lacks ? undefined : this.#reply;
   }
 
-  /** The answer to a request. A page that needs more than is simulated says so, and which container answers. */
+  /** Returns a page's response. If the page can't be simulated, the body says so and names the container. */
   answer(file: string, request: PageRequest): HttpReply {
     const body = `Hostname: ${this.process.hostname} (the simulation can't run ${file})\n`;
     return this.page(file, request) ?? { status: 200, body };
@@ -79,7 +82,10 @@ export class Php {
     return interpreter;
   }
 
-  /** Whether the real container lacks an included file. A folder without files of PHP may stand for a download or a clone. */
+  /**
+   * Returns true if the real container would also lack an included file. A folder without PHP files may stand for a
+   * download or a clone.
+   */
   #isMissing(path: string): boolean {
     const { process } = this;
     const folder = normalizePath('..', path);
@@ -94,7 +100,7 @@ export class Php {
     }
     if (kind === 'php') {
       const source = this.process.fs.read(String(value));
-      // An empty file stands for one that Composer makes.
+      // An empty autoload.php is a placeholder for the one that Composer generates.
       if (source === '' && String(value).endsWith('vendor/autoload.php')) return undefined;
       if (source === undefined) return this.#isMissing(String(value)) ? false : undefined;
       return interpreterLibrary().translatePhp(source.replace(/^#!.*\r?\n/, ''));
@@ -109,13 +115,16 @@ export class Php {
   }
 }
 
-/** The file and the arguments of `php [-d SETTING] [-f] FILE [WORD...]`; undefined for other command lines. */
+/** Returns the file and arguments of `php [-d SETTING] [-f] FILE [ARG...]`, or undefined for other command lines. */
 export function phpCommand([name = '', ...words]: readonly string[]): readonly string[] | undefined {
   while (/^-(?:[cd].*|[fnq])$/.test(words[0] ?? '')) words.splice(0, /^-[cd]$/.test(words[0]!) ? 2 : 1);
   return toolName(name) === 'php' && /^[^-]/.test(words[0] ?? '') ? words : undefined;
 }
 
-/** Runs `php FILE` for a shell or an exec, and gives its exit status; undefined where the simulation doesn't know the result. */
+/**
+ * Runs `php FILE` for a shell or an exec and returns its exit code, or undefined if the simulation can't determine the
+ * result.
+ */
 export function* phpProgram(process: Process, words: readonly string[]): Run<number | undefined> {
   const argv = phpCommand(words);
   if (!argv) return undefined;
@@ -124,17 +133,18 @@ export function* phpProgram(process: Process, words: readonly string[]): Run<num
   const source = fs.read(file);
   if (source === undefined || looksStandIn(source)) return undefined;
   const [printed, took] = timed(() => new Php(process, 'cli', { argv, cwd }).page(file));
-  // The swarm stands still while the program waits for it, and a step that isn't simulated may have made a missing file.
+  // A failure is unreliable if the script waited, as the swarm stands still meanwhile, or if it missed a file that an
+  // unsimulated step may have created.
   if (!printed || (printed.status !== 0 && (took > 0 || printed.body.includes('Failed opening')))) return undefined;
   if (took > 0) yield sleep(sim, took);
   process.stdout(printed.body);
   return printed.status;
 }
 
-/** Headers by which nginx tells PHP-FPM what FastCGI has as parameters. */
+/** The headers in which the simulated nginx passes FastCGI parameters to PHP-FPM. */
 export const fastcgi = { file: 'fastcgi-script-filename', client: 'fastcgi-remote-addr' } as const;
 
-/** PHP-FPM, which other servers ask for pages. */
+/** PHP-FPM, which runs pages on behalf of a web server. */
 export class PhpFpm implements Server {
   readonly #php: Php;
 
@@ -144,21 +154,24 @@ export class PhpFpm implements Server {
 
   answer(_port: number, request: HttpRequest): HttpReply {
     const { [fastcgi.file]: file, [fastcgi.client]: client, ...headers } = request.headers;
-    // It speaks FastCGI alone, which no browser understands.
+    // PHP-FPM speaks only FastCGI, so a plain HTTP request gets an empty reply.
     if (file === undefined) return { status: 200, body: '', raw: '' };
     if (this.process.fs.read(file) === undefined) return { status: 404, body: 'File not found.\n' };
     return this.#php.answer(file, { ...request, headers, client });
   }
 }
 
-/** PHP-FPM's first lines, with its notices where it can't become the user of its pool. */
+/** Returns PHP-FPM's startup log. Adds its notices about the pool's user and group if it doesn't run as root. */
 export function fpmLog(usual: string, { user }: Process): string {
   if (/^(?:root|0)?(?::|$)/.test(user)) return usual;
   const notice = (name: string) => `$1[pool www] '${name}' directive is ignored when FPM is not running as root\n`;
   return usual.replace(/(\[[^\]]*\] NOTICE: )(?=fpm is running)/, `${notice('user')}${notice('group')}$1`);
 }
 
-/** `php -S ADDRESS -t FOLDER`: the files of a folder, and its pages. `isQuiet`: it has logged its start before. */
+/**
+ * PHP's built-in server, `php -S ADDRESS -t FOLDER`, which serves a folder's files and pages. `isQuiet` suppresses the
+ * startup line.
+ */
 export class PhpServer implements Server {
   readonly #php: Php;
   readonly #root: string;

@@ -3,7 +3,7 @@ import { Part, TranslationError } from '../runtime/syntax';
 
 const text = JSON.stringify;
 
-/** Functions that change what they are given, with the places of these words. */
+/** Functions that take arguments by reference, with the indexes of those arguments. */
 const changing: Readonly<Record<string, readonly number[]>> = {
   ...Object.fromEntries(
     'array_pop array_push array_shift array_splice array_unshift arsort asort end krsort ksort next reset rsort shuffle sort uasort uksort usort'
@@ -17,17 +17,17 @@ const changing: Readonly<Record<string, readonly number[]>> = {
 
 const operators: Readonly<Record<string, string>> = { and: '&&', or: '||', '<>': '!=' };
 
-/** Notes the place that an exception would name, and gives a value. */
+/** Returns code that records the current file and line for exceptions, and evaluates to `value`. */
 const noted = ({ line }: Part, value = '0'): string => `_php.on(_file, ${line}, ${value})`;
 
-/** A page of PHP as JavaScript: variables are fields of `$`, and `_php` does what the language does. */
+/** Translates a PHP page to JavaScript. Variables become properties of `$`, and `_php` provides PHP's semantics. */
 class Translator {
   page(source: string): string {
     const top = new Part(parser.parse(source).topNode, source);
     return this.#statements(top.parts);
   }
 
-  /** Functions and classes are there before the first statement. */
+  /** Translates a list of statements, hoisting functions and classes to the top. */
   #statements(parts: readonly Part[]): string {
     const isFirst = ({ name }: Part) => name === 'FunctionDefinition' || name === 'ClassDeclaration';
     return [...parts.filter(isFirst), ...parts.filter((one) => !isFirst(one))]
@@ -47,7 +47,7 @@ class Translator {
       case 'Text':
         return `_php.echo(${text(one.text)});`;
       case 'TextInterpolation': {
-        // A line's end right behind a mark belongs to it.
+        // PHP drops a newline that directly follows `?>`.
         const isAfter = one.parts[0]?.name === 'PhpClose';
         const own = one.get('Text')?.text ?? '';
         const shown = isAfter ? own.replace(/^\n/, '') : own;
@@ -166,7 +166,9 @@ class Translator {
     return `try ${this.#body(one.get('Block'))}${own}${last}`;
   }
 
-  /** Arrow functions and closures see the variables around them. */
+  /**
+   * Translates a function, method, closure or arrow function. The last two can see variables of the enclosing scope.
+   */
   #function(one: Part, isMethod = false): string {
     const parameters = one.get('ParamList')!.parts.filter(({ name }) => name.endsWith('Parameter'));
     if (parameters.some((part) => part.has('&'))) throw new TranslationError('parameters by reference');
@@ -224,7 +226,7 @@ class Translator {
     return `{ const $ = {}; const _class = _php.define(${text(name)}, ${made}); ${lines.join('\n')} }`;
   }
 
-  /** A place that holds a list, which is made where there is none. */
+  /** Translates a variable, element or property that holds an array, creating the array if it is missing. */
   #container(one: Part): string {
     if (one.name === 'VariableName') return `_php.held($, ${text(one.text.slice(1))})`;
     if (one.name === 'SubscriptExpression') {
@@ -258,7 +260,7 @@ class Translator {
         return `(${this.#expression(target)} = ${value})`;
       case 'ArrayExpression':
       case 'ListExpression': {
-        // `[$a, , $c]` leaves an item out, so the commas count.
+        // Counts the commas, because `[$a, , $c]` skips an item.
         let at = 0;
         const puts = (target.get('ValueList') ?? target).parts.flatMap((item) => {
           if (item.name === ',') at++;
@@ -282,7 +284,7 @@ class Translator {
       : `delete ${this.#expression(target)};`;
   }
 
-  /** A value that may lack, without a warning. */
+  /** Translates a read that yields null for a missing value, without a warning. */
   #quiet(one: Part): string {
     if (one.name === 'VariableName') return `_php.quiet($, ${text(one.text.slice(1))})`;
     if (one.name === 'SubscriptExpression')
@@ -291,7 +293,7 @@ class Translator {
     return this.#expression(one);
   }
 
-  /** Lists are copied where they get another name. */
+  /** Translates a value that is assigned or passed on, copying it if it is an array. */
   #copied(one: Part): string {
     const value = this.#expression(one);
     return /^(?:VariableName|SubscriptExpression|MemberExpression)$/.test(one.name) ? `_php.copy(${value})` : value;
@@ -458,7 +460,7 @@ class Translator {
     return calculated(operator, this.#expression(left!), this.#expression(right!));
   }
 
-  /** A text with variables in it. */
+  /** Translates a string with interpolated variables. */
   #filled(one: Part, quote: string): string {
     const parts = one.split().map((part, at, all) => {
       if (typeof part === 'string') {
@@ -478,7 +480,7 @@ class Translator {
     return `(${parts.filter((part) => part !== '""').join(' + ') || '""'})`;
   }
 
-  /** The last line tells how far the others stand in. */
+  /** Translates a heredoc. The closing line's indentation is removed from all lines. */
   #heredoc(one: Part): string {
     const [, quote, word = ''] = /^<<<[ \t]*(["']?)(\w+)/.exec(one.text) ?? [];
     const [, body = '', indent = ''] = new RegExp(`^[^\\n]*\\n([\\s\\S]*?)\\n?([ \\t]*)${word}$`).exec(one.text) ?? [];
@@ -505,5 +507,5 @@ function calculated(operator: string, left: string, right: string): string {
   return `_php.calculated(${text(operator)}, ${left}, ${right})`;
 }
 
-/** The text in JavaScript of a page. Throws a `TranslationError`. */
+/** Translates a PHP page to JavaScript. Throws a `TranslationError` for unsupported syntax. */
 export const translatePhp = (source: string): string => new Translator().page(source);

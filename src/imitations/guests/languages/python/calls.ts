@@ -1,38 +1,41 @@
 import { tokens } from './tokens';
 
-/** A function, a class or the program itself; its code may wait where the interpreter can leave it and come back. */
+/**
+ * A scope: a function, a class or the file's top level. Its code can wait only if the interpreter can suspend and
+ * resume it.
+ */
 interface Frame {
   readonly kind: 'program' | 'def' | 'class';
   readonly name: string;
   readonly indent: number;
   readonly isAsync?: boolean;
-  /** A function that others call by its name, and that gives no items of its own. */
+  /** True if the function is called directly by name and isn't a generator. */
   isPlain: boolean;
-  /** A coroutine that FastAPI may run at its start. It is a generator already, so its callers stay as they are. */
+  /** True for a coroutine that FastAPI may run at startup. It is already a generator, so its callers need no change. */
   mayStart?: boolean;
   readonly isContext?: boolean;
 }
 
 interface Token {
   text: string;
-  /** Part of a string: its brackets and quotes mean nothing. */
+  /** True if the token is part of a string, where brackets and quotes have no meaning. */
   readonly isText: boolean;
 }
 
 interface Call {
-  /** The first token of what is called, and its last one: `store.list`. */
+  /** The indexes of the first (`start`) and last (`at`) token of the called expression, such as `store.list`. */
   readonly start: number;
   readonly at: number;
   readonly name: string;
   readonly frame: Frame;
-  /** In a lambda or a list that a loop makes, which can't be left. */
+  /** True if the call is in a lambda or a comprehension, which can't be suspended. */
   isInner: boolean;
 }
 
-/** Functions that wait, in the folder `modules`. */
+/** The names of the blocking functions in the `modules` folder. */
 const waiting =
   'sleep blpop brpop system popen getoutput getstatusoutput check_output check_call communicate run_until_complete serve_forever urlopen';
-/** Names that mean waiting where a program uses a module of theirs. */
+/** Function names that count as blocking only in a program that uses the given module. */
 const inModules: Readonly<Record<string, string>> = {
   subprocess: 'run call wait',
   asyncio: 'run',
@@ -48,19 +51,22 @@ const inModules: Readonly<Record<string, string>> = {
     'create exec_run force_update get info init kill leave list logs ping prune pull reload remove restart run scale start stats stop tasks update version wait',
 };
 const takesCoroutine = /\b(?:asyncio\.run|create_task|ensure_future|gather|run_until_complete|wait_for)\(\s*$/;
-/** Functions that use their caller's names, as they must be where a file's own level has become a function. */
+/**
+ * Replacements for built-ins that use the caller's variables. They are needed when a file's top level has been wrapped
+ * in a function.
+ */
 const atOwnLevel = new Map([
   ['locals', 'globals'],
   ['vars', '(lambda *one: vars(*one) if one else globals())'],
   ['exec', '(lambda code, *scopes: exec(code, *(scopes or [globals()])))'],
 ]);
-/** Methods of texts that MicroPython lacks; `_text` has them. */
+/** String methods that MicroPython lacks. Calls are redirected to `_text`. */
 const ofTexts = new Set(
   'capitalize casefold isalnum isascii isdecimal isidentifier isnumeric ljust rjust removeprefix removesuffix swapcase title zfill'.split(
     ' ',
   ),
 );
-/** Methods that it has without some of their options, which `_text` has too. */
+/** Methods that lack some of their options in MicroPython. `_text` has the full versions. */
 const withOptions = new Set('decode encode rsplit sort split'.split(' '));
 const keywords = new Set(
   'False None True and as assert async await break class continue def del elif else except finally for from global if import in is lambda nonlocal not or pass raise return try while with yield'.split(
@@ -69,7 +75,7 @@ const keywords = new Set(
 );
 const isName = (text: string) => /^\.?[A-Za-z_][\w.]*$/.test(text) && !keywords.has(text);
 
-/** The tokens of a program. What stands in the braces of an f-string is code. */
+/** Splits a program into tokens. The contents of an f-string's braces count as code. */
 function tokensOf(text: string): Token[] {
   const found: Token[] = [];
   for (const [token] of text.matchAll(tokens)) {
@@ -89,7 +95,7 @@ function tokensOf(text: string): Token[] {
   return found;
 }
 
-/** The modules that the import at the start of a text may load: `a.b` and `a.b.c` for `from a.b import c`. */
+/** Returns the modules that the import at the start of `text` may load: `a.b` and `a.b.c` for `from a.b import c`. */
 function importedBy(text: string): readonly string[] {
   const [, from, names = ''] = /^(?:from\s+([\w.]+)\s+)?import\s*(\([^)]*|.*)/.exec(text.replace(/#.*/g, '')) ?? [];
   const named = names.split(',').flatMap((one) => /[\w.]+/.exec(one) ?? []);
@@ -98,21 +104,21 @@ function importedBy(text: string): readonly string[] {
 
 const isAmong = (module: string, names: ReadonlySet<string>) => module.split('.').some((part) => names.has(part));
 
-/** A file in Python, with what it calls. */
+/** A tokenised Python file and the calls in it. */
 class Source {
   readonly #tokens: readonly Token[];
   #calls: Call[] = [];
   readonly #opened = new Map<number, number>();
   readonly #closed = new Map<number, number>();
-  /** Names that the program's own level mentions: all of them are global there. */
+  /** The names used at the file's top level, which must all stay global. */
   readonly #names = new Set<string>();
-  /** The imports of the program's own level, with the modules that each may load. */
+  /** The top-level imports by token index, each with the modules that it may load. */
   readonly #imports = new Map<number, readonly string[]>();
-  /** Functions here that wait. */
+  /** The names of this file's blocking functions. */
   readonly #waiting = new Set<string>();
   readonly #frames: Frame[] = [{ kind: 'program', name: '', indent: -1, isPlain: true }];
 
-  /** `hasStart`: it is a part of an application of FastAPI that sleeps somewhere. */
+  /** `hasStart` is true if the file belongs to a FastAPI application that sleeps somewhere. */
   constructor(
     readonly text: string,
     readonly hasStart: boolean,
@@ -122,14 +128,17 @@ class Source {
   }
 
   #read(): void {
-    /** Brackets, with the first call in each. Of a list that a loop makes, only what the loop goes through (`from`, `to`) can be left. */
+    /**
+     * The open brackets, each with the index of its first call. In a comprehension, only the iterable (calls `from` to
+     * `to`) can be suspended.
+     */
     const open: { readonly at: number; readonly calls: number; isLoop?: true; from?: number; to?: number }[] = [];
     const frames = [this.#frames[0]!];
     let isStart = true;
     let indent = 0;
     let decorators = '';
     let lambda: number | undefined;
-    /** A function whose first line isn't over. */
+    /** The function or class whose header is still being read. */
     let next: Frame | undefined;
     for (const [at, { text, isText }] of this.#tokens.entries()) {
       if (text.startsWith('#') || text === '') continue;
@@ -189,7 +198,7 @@ class Source {
       const before = this.#tokens[at - 2]?.text ?? '';
       if (this.#tokens[at + 1]?.text !== '(' || /^(?:def|class|await)$/.test(before)) continue;
       const isTask = /^asyncio\.(?!run)/.test(text);
-      // The interpreter takes only plain calls as decorators.
+      // Skips asyncio calls, and decorators, which MicroPython accepts only as plain calls.
       if (isTask || this.#tokens[at - 1]?.text === '@') continue;
       const name = text.slice(text.lastIndexOf('.') + 1);
       this.#calls.push({ start: this.#startOf(at), at, name, frame, isInner: lambda !== undefined });
@@ -203,7 +212,7 @@ class Source {
       .join('');
   }
 
-  /** Place at which the value begins whose method or item a token names. */
+  /** Returns the index of the token that starts the expression whose method or item is named at `at`. */
   #startOf(at: number): number {
     let start = at;
     while (/^[.([]/.test(this.#tokens[start]!.text)) {
@@ -221,7 +230,10 @@ class Source {
     return this.#frames.filter(({ kind }) => kind === 'def');
   }
 
-  /** Forgets the calls that make a coroutine, whatever their names: an `await` or a task runs it. `functions` are those of all files. */
+  /**
+   * Drops the calls that create a coroutine, whatever their names, since an `await` or a task runs it. `functions`
+   * covers all files.
+   */
   leaveCoroutines(functions: readonly Frame[]): void {
     const namesOf = (isAsync: boolean) =>
       new Set(functions.filter((one) => one.isAsync === isAsync).map(({ name }) => name));
@@ -235,7 +247,10 @@ class Source {
     });
   }
 
-  /** Whether a call is one of a function that waits: the file's own, or one of these. A method may be another class's. */
+  /**
+   * Returns true if a call goes to a blocking function of this file or to one in `names`. A method may belong to
+   * another class.
+   */
   #waits({ at, name }: Call, names: ReadonlySet<string>): boolean {
     if (this.#waiting.has(name)) return true;
     const { text } = this.#tokens[at]!;
@@ -244,7 +259,7 @@ class Source {
     return names.has(name) && (isMethod || !this.#frames.some((frame) => frame.name === name));
   }
 
-  /** Finds the functions that call one that waits, and says whether there were more. */
+  /** Marks the functions that call a blocking function as blocking too. Returns true if it found new ones. */
   spread(names: Set<string>): boolean {
     const before = this.#waiting.size;
     for (const call of this.#calls) {
@@ -255,7 +270,7 @@ class Source {
     return this.#waiting.size > before;
   }
 
-  /** Whether its own level calls one of these functions, or imports one of these modules. */
+  /** Returns true if the file's top level calls one of these functions or imports one of these modules. */
   loadsWith(names: ReadonlySet<string>, modules: ReadonlySet<string>): boolean {
     return (
       this.#calls.some((call) => call.frame.kind === 'program' && !call.isInner && this.#waits(call, names)) ||
@@ -264,8 +279,8 @@ class Source {
   }
 
   /**
-   * The program with calls (`names`) and imports (`modules`) that wait, and with the methods of texts that the interpreter lacks.
-   * `mayMove`: its own level may become a function.
+   * Rewrites the file so that blocking calls (`names`) and imports (`modules`) can suspend, and missing string methods
+   * work. With `mayMove`, the top level may be wrapped in a function.
    */
   changed(names: ReadonlySet<string>, modules: ReadonlySet<string>, mayMove: boolean): string {
     const parts = this.#tokens.map(({ text }) => text);
@@ -287,7 +302,7 @@ class Source {
       const isLast = /^\s*$/.test(given.join(''));
       if (isPlain) {
         const hasOptions = given.includes('=') || (name.endsWith('code') && given.includes(','));
-        // The start of a chain over several lines isn't known.
+        // Skips a method chain that spans several lines, because its start is unknown.
         const isMethod = parts[at]!.includes('.') && !this.#tokens[start]!.text.startsWith('.');
         if (!isMethod || (withOptions.has(name) && !hasOptions)) continue;
         parts[at] = parts[at]!.slice(0, -name.length - 1);
@@ -303,7 +318,7 @@ class Source {
       parts[at + 1] = isLast ? '' : ', ';
       parts[end] += ')';
     }
-    // Others call these functions, and know nothing of waiting.
+    // Wraps blocking functions that are passed as callbacks, because their callers don't expect a generator.
     for (const [at, { text, isText }] of this.#tokens.entries()) {
       const after = this.#after(at + 1, 2).trimStart();
       if (
@@ -316,7 +331,7 @@ class Source {
       if (/[=(,[:]\s*$/.test(this.#after(Math.max(0, at - 2), Math.min(2, at)))) parts[at] = `_called(${parts[at]})`;
     }
     if (!waits) return parts.join('');
-    // A function has names of its own, and can't import all names of a module.
+    // The top level now becomes a function, which has its own local variables and can't use `import *`.
     for (const { at, frame } of this.#calls) {
       const global = frame.kind === 'program' && atOwnLevel.get(this.#tokens[at]!.text);
       if (global) parts[at] = parts[at]!.replace(/\w+$/, global);
@@ -333,16 +348,18 @@ class Source {
   }
 }
 
-/** A `for` can't wait for its next item, so a loop over the messages of Redis becomes a `while`. */
+/**
+ * Rewrites a `for` loop over Redis messages as a `while` loop, because `for` can't suspend while it waits for an item.
+ */
 const withoutListen = (text: string): string =>
   text.replace(/^([ \t]*)for (\w+) in ([\w.]+)\.listen\(\) *:/gm, '$1while ($2 := $3.next_message()):');
 
-/** Lines that `waitingPrograms` puts in front of a program whose own level waits. */
+/** The number of lines that `waitingPrograms` adds at the start of a file whose top level blocks. */
 export const linesBefore = 2;
 
 /**
- * Programs in Python, by their files, in which each call that waits is one that the interpreter can leave and come back to: functions
- * that wait become generators. So does the own level of `main`, the file that is run, and of each module that sleeps while it loads.
+ * Rewrites Python files so that the interpreter can suspend and resume every blocking call. Blocking functions become
+ * generators. So does the top level of the `main` file, and of each module that sleeps while it loads.
  */
 export function waitingPrograms(
   files: readonly (readonly [path: string, text: string])[],
@@ -371,7 +388,7 @@ export function waitingPrograms(
     }
   }
   for (const name of waiting.split(' ')) names.add(name);
-  // `uvicorn.run` waits for the application's start.
+  // `uvicorn.run` blocks until the application has started.
   if (hasStart) names.add('uvicorn.run');
   for (const [module, more] of Object.entries(inModules))
     if (has(new RegExp(`\\b${module}\\b`))) for (const name of more.split(' ')) names.add(name);

@@ -1,7 +1,10 @@
-// The f-strings of Python, in forms that MicroPython reads.
+// Rewrites Python's f-strings into forms that MicroPython accepts.
 import { tokens } from './tokens';
 
-/** The text in a field's braces. MicroPython ends a value at any colon outside of `[…]`, writes no date in a form, and groups no decimals. */
+/**
+ * Rewrites one f-string field. MicroPython ends the expression at any colon outside `[...]`, can't format dates, and
+ * can't group the digits of a float.
+ */
 function plainField(field: string, quote: string): string {
   let depth = 0;
   const end = [...field.matchAll(tokens)].find(({ 0: token, index }) => {
@@ -13,23 +16,26 @@ function plainField(field: string, quote: string): string {
   if (/^:%./.test(form)) return `{[(${value}).strftime(${quote}${form.slice(1)}${quote})][0]}`;
   const [, width, digits] = /^:([<>^]?\d*),\.(\d+)f$/.exec(form) ?? [];
   if (digits) return `{[_grouped(${value}, ${digits})][0]:${width!.replace(/^(?=\d)/, '>')}}`;
-  // A stand-in takes no form for numbers.
+  // A stand-in object doesn't accept a numeric format, so the value goes through `_figure`.
   if (/^:[\d.,]*[f%]$/.test(form)) return `{[_figure((${value}))][0]${form}}`;
   return `{${value.includes(':') ? `[(${value})][0]${form}` : field}}`;
 }
 
-/** Rewrites the fields of an f-string, and doubles the backslashes of a raw one. */
+/** Rewrites the fields of an f-string, and doubles the backslashes if it is a raw string. */
 const plainString = (text: string, isRaw: boolean): string =>
   text.replace(/\{\{|\{([^{}]+)\}|\\(?!["'])/g, (all, field?: string) => {
     if (field) return plainField(field, text.startsWith('"') ? "'" : '"');
     return isRaw && all === '\\' ? '\\\\' : all;
   });
 
-/** A program whose f-strings MicroPython reads. It takes the braces of a string beside an f-string as fields, so those are doubled. */
+/**
+ * Rewrites all f-strings of a program for MicroPython. Also doubles the braces in adjacent plain strings, which
+ * MicroPython would read as fields.
+ */
 export function withPlainFields(program: string): string {
   if (!/\b(?:f|fr|rf)["']/i.test(program)) return program;
   const parts = program.match(tokens) ?? [];
-  /** The places of strings that follow each other, without the f-strings among them. */
+  /** The token indexes of the plain strings in the current run of adjacent string literals. */
   let beside: number[] = [];
   let hasFields = false;
   let depth = 0;

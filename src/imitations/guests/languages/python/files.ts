@@ -1,10 +1,10 @@
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { Process } from '../../../../simulation/unix/process';
 
-/** Modules that a program may import, and their characters. */
+/** The limits on a program's own modules: the number of files, and their total size in characters. */
 const most = { files: 200, size: 2 ** 20 };
 
-/** Modules in Python below a folder, as far as they are few; without the program itself. */
+/** Yields the Python files under a folder, except `main`, until a limit on their number or size is reached. */
 export function* programFiles(
   { fs }: Process,
   folder: string,
@@ -27,7 +27,7 @@ export function* programFiles(
   }
 }
 
-/** The text of a program with those of the modules beside it that it imports. */
+/** Returns a program's source, joined with that of the local modules that it imports. */
 export function wholeProgram({ fs }: Process, file: string): string {
   const folder = file.replace(/\/[^/]*$/, '');
   const files = [file];

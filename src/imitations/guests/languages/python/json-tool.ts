@@ -4,7 +4,7 @@ import type { Program } from '../../../../simulation/unix/process';
 
 const form = /\s+|("(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*|true|false|null|[[\]{}:,])/gy;
 
-/** Python's way to write a number. */
+/** Formats a JSON number as Python does. */
 function numberText(text: string): string {
   if (!/[.eE]/.test(text)) return text;
   const value = String(Number(text));
@@ -14,7 +14,7 @@ function numberText(text: string): string {
 const inAscii = (text: string): string =>
   text.replace(/[\u0080-\uffff]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** The same JSON with a line for each value, as Python writes it; `indent` 0 writes all in one line. */
+/** Reformats JSON as Python does, with one value per line. With an `indent` of 0, writes a single line. */
 function laidOut(text: string, indent: number, isAscii: boolean): string {
   const words = [...text.matchAll(form)].flatMap(([, word]) => word ?? []);
   let depth = 0;
@@ -38,7 +38,7 @@ function laidOut(text: string, indent: number, isAscii: boolean): string {
     .join('');
 }
 
-/** Python's message for a text that isn't JSON. */
+/** Returns Python's error message for invalid JSON. */
 function mistake(text: string, error: unknown): string {
   const at = text.trim() === '' ? 0 : Number(/position (\d+)/.exec(String(error))?.[1] ?? 0);
   const lines = text.slice(0, at).split('\n');
@@ -49,7 +49,7 @@ function mistake(text: string, error: unknown): string {
   return /non-whitespace/.test(String(error)) ? `Extra data: ${place}` : `Expecting ',' delimiter: ${place}`;
 }
 
-/** `python3 -m json.tool [FILE]`: JSON for people to read. */
+/** Implements `python3 -m json.tool [FILE]`, which pretty-prints JSON. */
 export const jsonTool: Program = function* (process) {
   const words = process.argv.slice(3);
   const at = words.indexOf('--indent');

@@ -6,7 +6,7 @@ import { waitingPrograms } from './calls';
 import { fromPython2 } from './python-2';
 import { preparedPython } from './text';
 
-/** The result of MicroPython's loader. */
+/** The interpreter instance that MicroPython's loader returns. */
 interface MicroPython {
   readonly FS: {
     mkdirTree(path: string): void;
@@ -24,13 +24,13 @@ type Load = (options: {
   readonly stdout: (line: string) => void;
 }) => MicroPython;
 
-/** MicroPython as `scripts/build/interpreters.mjs` prepares it. */
+/** MicroPython, as prepared by `scripts/build/interpreters.mjs`. */
 export interface PythonLibrary {
-  /** Makes a loader with variables of its own, over what it sees of the world. */
+  /** Creates a loader with its own state, which sees only the given globals, clock and console. */
   make(globals: object, date: object, console: object): Load;
-  /** Its WebAssembly, as a text. */
+  /** The interpreter's WebAssembly, encoded as a string. */
   readonly program: string;
-  /** Modules in Python that it lacks, by their files. */
+  /** The source of the Python modules that MicroPython lacks, by file name. */
   readonly modules: Readonly<Record<string, string>>;
 }
 
@@ -38,7 +38,9 @@ const silent = { log() {}, warn() {}, error() {} };
 const home = '/usr/local/lib/python3';
 const heap = 2 ** 20;
 
-/** A program in Python; `files` are those that it may open and import, by their paths. */
+/**
+ * Runs a Python program in MicroPython. `files` are the paths and contents of the files that it may open and import.
+ */
 export class Python implements Interpreter {
   readonly #own: MicroPython;
   readonly #program: MeteredProgram;
@@ -50,7 +52,8 @@ export class Python implements Interpreter {
     files: Iterable<readonly [string, string]>,
     main?: string,
   ) {
-    // Each look at the clock takes a little, and each file that is written has a time.
+    // Freezes the clock during setup: each reading of it takes a little simulated time, and each written file gets a
+    // timestamp.
     const began = now();
     let frozen: number | undefined = began;
     const chance = entropy ?? chanceOf(frozen);
@@ -77,7 +80,7 @@ export class Python implements Interpreter {
     const { FS } = this.#own;
     const { stat } = FS;
     const unwritten = new Set(Object.keys(modules));
-    // A program needs few of the modules. An import looks for a folder or file first, and that is the moment to write it.
+    // Writes a library module only when an import looks for its file or folder, since a program needs few of them.
     FS.stat = (path, isLink) => {
       const before = frozen;
       frozen = began;
@@ -107,17 +110,17 @@ export class Python implements Interpreter {
     this.#run('_site.answer()');
   }
 
-  /** `PythonWork` knows what it waits for. */
+  /** Always returns undefined, because `PythonWork` tracks what a Python program waits for. */
   due(): undefined {}
 
-  /** Goes on after a wait, or with a signal. */
+  /** Resumes the program after a wait, or delivers a signal. */
   goOn(signal = 0): void {
     this.#run(`_site.go_on(${signal})`);
   }
 
   #write(path: string, text: string): void {
     const folder = path.slice(0, path.lastIndexOf('/')) || '/';
-    // To make a folder again costs more than to write a file.
+    // Creates each folder only once, as doing so is slower than writing a file.
     if (!this.#folders.has(folder)) this.#own.FS.mkdirTree(folder);
     this.#folders.add(folder);
     this.#own.FS.writeFile(path, text);

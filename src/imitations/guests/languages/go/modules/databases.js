@@ -1,17 +1,17 @@
-/* Clients of databases: database/sql with its drivers, and go-redis. */
+/* Database clients for Go: database/sql with its drivers, and go-redis. */
 const Redis = require('./redis');
 const { Pool } = require('./pg');
 const { createConnection } = require('./mysql');
 const { Time } = require('./_go/time');
 
-/** `user:password@tcp(host:port)/name`, as MySQL's driver wants it. */
+/** Parses the MySQL driver's connection string: `user:password@tcp(host:port)/name`. */
 function mysqlPlace(text) {
   const [, user, password = '', host, port = 3306, database] =
     /^([^:@]*):?([^@]*)@(?:tcp)?\(?([^:)]+):?(\d*)\)?\/(\w*)/.exec(text) ?? [];
   return { user, password, host, port: Number(port || 3306), database, dateStrings: !/parseTime=true/i.test(text) };
 }
 
-/** `host=db user=…`, or a URL. */
+/** Parses a PostgreSQL connection string: `host=db user=...`, or a URL. */
 const postgresPlace = (text) =>
   text.includes('://')
     ? text.replace(/\?.*/, '')
@@ -22,7 +22,7 @@ const postgresPlace = (text) =>
         ]),
       );
 
-/** Puts a value of a row into a variable. A moment comes into a text as it does into JSON. */
+/** Stores a column's value in a variable. A timestamp that is scanned into a string is formatted as in JSON. */
 function put(target, value) {
   if (target instanceof Time) target.date.setTime(value);
   else target.set(value instanceof Date ? new Time(value).toJSON() : value);
@@ -82,7 +82,7 @@ function Open(driver, place) {
 }
 const sql = { Open, ErrNoRows: new Error('sql: no rows in result set') };
 
-/** A command's result is asked for with `Result`, `Val` or `Err`. */
+/** The go-redis client. A program reads a command's result with `Result`, `Val` or `Err`. */
 const redis = {
   Options: class {
     constructor(given) {
@@ -94,7 +94,7 @@ const redis = {
     const [host, port] = Addr.split(':');
     const client = new Redis({ host: host || 'localhost', port: Number(port), password: Password });
     const call = (name, given) => {
-      // Newer versions get a context first.
+      // Drops the context that newer versions of go-redis take as the first argument.
       const words = given.filter((one) => typeof one !== 'object');
       const result = async () => {
         try {

@@ -1,4 +1,4 @@
-/* Go's package `flag`, for texts, numbers and switches. */
+/* Go's `flag` package, for string, number and boolean flags. */
 const { _pointer } = require('./_go/values');
 
 const flags = new Map();

@@ -1,4 +1,4 @@
-/* Go's way to write values. Methods `String` and `Error` of a program may wait. */
+/* Go's `fmt` package. Formatting is asynchronous, because a program's `String` and `Error` methods may block. */
 const { GoMap } = require('./_go/values');
 
 const sorted = (map) => [...map].sort(([a], [b]) => (a < b ? -1 : 1));
@@ -54,7 +54,7 @@ async function Sprintf(form, ...values) {
   return text;
 }
 
-/** Spaces stand between values that aren't texts. */
+/** Formats values like `fmt.Sprint`, with a space between two values if neither is a string. */
 async function Sprint(...values) {
   let text = '';
   for (const [at, value] of values.entries()) {
@@ -66,7 +66,7 @@ async function Sprint(...values) {
 const Sprintln = async (...values) => `${(await Promise.all(values.map((one) => shown(one)))).join(' ')}\n`;
 const out = (stream, text) => void process[stream].write(text);
 
-/** Reads numbers and words. */
+/** Scans integers, floats and words, like `fmt.Sscanf`. */
 function Sscanf(text, form, ...places) {
   const forms = { '%d': /^ *[-+]?\d+/, '%f': /^ *[-+]?\d*\.?\d+/, '%s': /^ *\S+/ };
   let [rest, count] = [text, 0];

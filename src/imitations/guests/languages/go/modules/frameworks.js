@@ -1,11 +1,14 @@
-/* Frameworks for web servers: gin, echo, chi, httprouter and gorilla/mux. */
+/* Go web frameworks: gin, echo, chi, httprouter and gorilla/mux. */
 const { GoMap, Panic, _builtins } = require('./_go/values');
 const http = require('./_go/http');
 const { Router, serving } = require('./_go/mux');
 const json = require('./_go/json');
 const { Sprintf } = require('./_go/fmt');
 
-/** Paths such as `/users/:id`, `/users/{id}` or `/files/*` as the server has them. The rest of gin and httprouter, `*name`, begins with its slash. */
+/**
+ * Converts a path such as `/users/:id`, `/users/{id}` or `/files/*` to a `ServeMux` pattern. The value of a `*name`
+ * wildcard in gin and httprouter includes its leading slash.
+ */
 const route = (method, path) =>
   `${method} ${path
     .replace(/:(\w+)/g, '{$1}')
@@ -13,13 +16,13 @@ const route = (method, path) =>
     .replace(/\/\*(\w+)$/, '/{_$1...}')
     .replace(/\*$/, '{_...}')}`;
 
-/** The part of a request's path that a name of its route stands for. */
+/** Returns the value of a named path parameter in a request. */
 const partOf = ({ values }, name) =>
   `_${name}` in values ? `/${values[`_${name}`]}` : (values[name === '*' ? '_' : name] ?? '');
 
 const joined = (prefix, path) => `/${prefix}${path && '/'}${path}`.replace(/\/+/g, '/');
 
-/** Context that a handler of gin or echo gets. */
+/** Creates the context that a gin or echo handler receives. */
 function contextOf(writer, request) {
   const send = (kind, status, text) => {
     if (!writer.isSent) writer.own['content-type'] = kind;
@@ -51,10 +54,13 @@ function contextOf(writer, request) {
 
 const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 
-/** Middleware that has no effect here. */
+/** A middleware that has no effect in the simulation. */
 const passing = (next) => next;
 
-/** Runs middleware. The answer stays where that needs what isn't simulated only after its `next` is done, as for a log. */
+/**
+ * Runs a middleware. Keeps the response if the middleware hits an unsimulated feature only after `next` has returned,
+ * as a logger might.
+ */
 async function around(work, next) {
   let isDone = false;
   let result;
@@ -70,12 +76,12 @@ async function around(work, next) {
   }
 }
 
-/** A handler behind middleware that takes the next handler and gives one, as that of echo and chi. */
+/** Wraps a handler in middleware that takes the next handler and returns a new one, as in echo and chi. */
 async function behind(middleware, handler, formOf = (work) => work) {
   let outer = handler;
   for (const wrap of [...middleware].reverse()) {
     const inner = outer;
-    // A request's copies share its `URL`.
+    // Requests are keyed by their `URL`, which all copies of a request share.
     const nexts = new WeakMap();
     const keyOf = (given) => given.at(-1).URL ?? given.at(-1);
     const made = serving(await wrap(formOf((...given) => (nexts.get(keyOf(given)) ?? inner)(...given))));
@@ -84,7 +90,7 @@ async function behind(middleware, handler, formOf = (work) => work) {
   return outer;
 }
 
-/** As `behind`, made with the first request. Middleware may keep values, such as a count, between requests. */
+/** Calls `behind` once, on the first request, so that middleware can keep state such as a counter between requests. */
 function lazily(...parts) {
   let made;
   return async (...given) => {
@@ -93,7 +99,7 @@ function lazily(...parts) {
   };
 }
 
-/** Calls the handlers of gin in turn, until one aborts. */
+/** Calls gin's handlers in order until one aborts. */
 function ginChain(works, path, writer, request) {
   const values = new Map();
   let at = 0;
@@ -162,7 +168,7 @@ const ginLogin = (accounts) => (context) => {
   return context.AbortWithStatus(401);
 };
 
-/** The line that Apache writes of a request. */
+/** Wraps a handler so that it logs each request in Apache's format. */
 const logged = (out, handler) => async (writer, request) => {
   await handler.ServeHTTP(writer, request);
   const [date, time] = new Date().toISOString().split(/[T.]/);
@@ -175,7 +181,9 @@ const logged = (out, handler) => async (writer, request) => {
 
 const asHandler = (work) => ({ ServeHTTP: work });
 
-/** The router of chi. Its middleware sees each request; that of `With` and `Group` only those of their routes. */
+/**
+ * Creates a chi router. Its middleware sees every request, while that of `With` and `Group` sees only their own routes.
+ */
 function chiRouter(prefix = '') {
   const routes = http.NewServeMux();
   const group = (middleware, inline) => {
@@ -225,7 +233,7 @@ const chiMiddleware = {
   NewWrapResponseWriter: (writer) => Object.assign(writer, { Status: () => (writer.isSent ? writer.status : 0) }),
 };
 
-/** Handlers of httprouter get the names in their paths as a third argument. */
+/** Creates an httprouter router, whose handlers get the path parameters as a third argument. */
 function httpRouter() {
   const routes = http.NewServeMux();
   const router = { ServeHTTP: (...given) => routes.ServeHTTP(...given) };
@@ -246,7 +254,7 @@ function echoServer() {
   const lacking = () => NewHTTPError(404);
   const group = (prefix, middleware) => {
     const own = {
-      // A group's middleware also sees the paths below it that have no route.
+      // A group's middleware also runs for paths under its prefix that have no route.
       Use(...more) {
         if (middleware.push(...more) > 0)
           for (const end of ['', '/{_...}']) add(route('', prefix).trim() + end, lazily(middleware, lacking));

@@ -1,4 +1,4 @@
-/* Go's package net/http, on the server that programs for Node have. */
+/* Go's net/http package, built on the simulated Node HTTP server. */
 const { Server, fetch } = require('./http');
 const { existsSync, readFileSync } = require('./fs');
 const { GoMap, Panic } = require('./_go/values');
@@ -51,7 +51,7 @@ class ResponseWriter {
   status = 200;
   text = '';
   Header = () => headers(this.own);
-  /** The first status stays. */
+  /** True once the status is set. Later calls of `WriteHeader` don't change it. */
   isSent = false;
   WriteHeader = (status) => {
     if (!this.isSent) this.status = status;
@@ -129,7 +129,9 @@ function requestOf({ method, url, headers: own, text = '', socket }) {
   };
 }
 
-/** Routes by their longest path, with a method and names in braces as newer versions have them. */
+/**
+ * Routes a request to the longest matching pattern. Supports methods and `{name}` wildcards, as newer Go versions do.
+ */
 class ServeMux {
   routes = [];
   HandleFunc = (pattern, work) => void this.routes.push({ pattern, work });
@@ -145,7 +147,7 @@ class ServeMux {
           .replace(/\{(\w+)(\\\.\\\.\\\.)?\}/g, (_, name, rest) => `(?<${name}>${rest ? '.*' : '[^/]+'})`);
         const end = path.endsWith('/') ? '' : '$';
         const match = (!method || method === request.Method) && new RegExp(`^${form}${end}`).exec(request.URL.Path);
-        // A fixed letter counts more than a name, and that more than a method.
+        // Ranks the patterns: a literal character counts more than a wildcard, and a wildcard more than a method.
         const size = path.replace(/\{.*?\}/g, '').length + (path.match(/\{[\w$]+\}/g)?.length ?? 0) / 2;
         return match && { size: size + (method ? 0.1 : 0), work, values: match.groups };
       })
@@ -167,10 +169,10 @@ function failed(writer, text, status) {
 }
 const NotFound = (writer) => failed(writer, '404 page not found', 404);
 
-/** A server never comes back from its work. */
+/** The error that `ListenAndServe` returns once the server is closed. Until then it blocks. */
 const ErrServerClosed = new Error('http: Server closed');
 
-/** Serves until the function is called that `closable` gets. */
+/** Serves requests until the server is closed. `closable` receives the function that closes it. */
 function listen(address, handler, closable) {
   const [, host, port] = /^(.*?):?(\d+)?$/.exec(address);
   const server = new Server(async (request, response) => {
@@ -180,7 +182,7 @@ function listen(address, handler, closable) {
       await serving(handler ?? own)(writer, asked);
     } catch (error) {
       if (!(error instanceof Panic) || writer.mayRecover) throw error;
-      // A panic ends the connection without an answer.
+      // A panic closes the connection without a response.
       const now = require('./_go/time').Now().Format('2006/01/02 15:04:05');
       process.stderr.write(`${now} http: panic serving ${asked.RemoteAddr}: ${error.message}\n`);
       response.headersSent = true;
@@ -192,7 +194,7 @@ function listen(address, handler, closable) {
 }
 const ListenAndServe = (address, handler) => listen(address, handler);
 
-/** Why a server gave no answer, in the words of Go. */
+/** Returns Go's error message for a failed connection. */
 const failure = ({ code, message }) => {
   const place = message.replace(/^.* /, '');
   return code === 'ENOTFOUND'
@@ -206,7 +208,7 @@ function NewRequest(method, url, Body) {
   return [request, null];
 }
 
-/** Answers come at once, so it never times out. */
+/** Go's HTTP client. It never times out, because responses arrive at once. */
 class Client {
   async Do({ Method, url, own, Body }) {
     const body = Body ? await Body.Read() : '';

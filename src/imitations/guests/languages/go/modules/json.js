@@ -1,7 +1,7 @@
-/* Go's package encoding/json. */
+/* Go's encoding/json package. */
 const { GoMap } = require('./_go/values');
 
-/** The name that a field has in JSON, and whether it may lack. */
+/** Returns a struct's exported fields with their JSON names and `omitempty` flags. */
 const namesOf = (type) =>
   (type.fields ?? []).flatMap(([field, , tag, of]) => {
     const [name = '', ...options] = (/json:"([^"]*)"/.exec(tag)?.[1] ?? '').split(',');
@@ -26,7 +26,7 @@ function plain(value) {
 const escaped = (text) => text.replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 const written = (value, ...more) => escaped(JSON.stringify(plain(value), null, ...more));
 
-/** A value of JSON as a type wants it; fields are found in any case of their letters. */
+/** Converts a JSON value to a Go type. Field names are matched case-insensitively. */
 function typed(value, type) {
   if (value === null || value === undefined) return value;
   if (typeof type === 'function' && type.fields) {

@@ -1,9 +1,9 @@
-/* The router of gorilla/mux: the first route that fits a request answers it. */
+/* The gorilla/mux router: the first route that matches a request handles it. */
 const http = require('./_go/http');
 
 const serving = (handler) => handler.ServeHTTP ?? handler;
 
-/** The expression for a path such as `/users/{id:[0-9]+}`. */
+/** Converts a path such as `/users/{id:[0-9]+}` to the source of a regular expression. */
 const formOf = (path) =>
   path.replace(/\{(\w+)(?::((?:[^{}]|\{[^}]*\})*))?\}|[.+*?^$()|[\]\\]/g, (sign, name, own = '[^/]+') =>
     name ? `(?<${name}>${own})` : `\\${sign}`,
@@ -42,7 +42,10 @@ class Router {
     return made;
   }
 
-  /** The handler for a request, behind its middleware. `seen.path` says that a route has the path with another method. */
+  /**
+   * Finds a request's handler and wraps it in the middleware. Sets `seen.path` if a route matches the path but not the
+   * method.
+   */
   async find(request, seen) {
     const { Path: asked } = request.URL;
     for (const { path, form, isStrict, methods, handler, inner } of this.#routes) {

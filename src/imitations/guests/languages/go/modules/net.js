@@ -1,4 +1,4 @@
-/* Go's package net: names, and the addresses of the container. */
+/* Go's `net` package: name lookups and the container's addresses. */
 const { networkInterfaces } = require('./os');
 
 class IP {
@@ -13,7 +13,7 @@ class IP {
   IsLinkLocalUnicast = () => false;
 }
 
-/** An address with its mask or port. */
+/** Creates a class for an IP address with a mask or port. */
 const addressType = () =>
   class {
     constructor(address, text) {
@@ -54,7 +54,7 @@ module.exports = {
   InterfaceAddrs: () => [interfaces().flatMap((one) => one.Addrs()[0]), null],
   LookupHost: (name) => lookUp(name, String),
   LookupIP: (name) => lookUp(name, (address) => new IP(address)),
-  /** Programs find their own address so. Connections that carry something aren't simulated. */
+  /** Supports only UDP, which programs dial to find their own address. Sending data isn't simulated. */
   Dial(kind, place) {
     const source = kind.startsWith('udp') && ask('source', SplitHostPort(place)[0]);
     if (!source) throw new TypeError("net.Dial isn't simulated");

@@ -1,4 +1,4 @@
-/* Packages of Go's library, and those of others that small servers use. */
+/* Packages of Go's standard library, and third-party packages that small servers use. */
 const fs = require('./fs');
 const { basename, dirname, extname, join } = require('./path');
 const machine = require('./os');
@@ -157,7 +157,7 @@ const signals = {
   },
 };
 
-/** Sorts by a function that compares places, and may wait. */
+/** Implements `sort.Slice`. `isLess` compares two indexes and is asynchronous. */
 async function Slice(list, isLess) {
   for (let next = 1; next < list.length; next++)
     for (let at = next; at > 0 && (await isLess(at, at - 1)); at--) list.splice(at - 1, 2, list[at], list[at - 1]);

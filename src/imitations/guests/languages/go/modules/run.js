@@ -1,11 +1,17 @@
-/* Runs a program in Go that was translated: `main` is the folder of its package, `packages` has the others below it. */
+/*
+ * Runs a translated Go program. `texts` has the code of each package by its path, and `main` is the main package's
+ * path.
+ */
 const { packages } = require('./_go/packages');
 const values = require('./_go/values');
 
 const AsyncFunction = (async () => {}).constructor;
 const names = Object.keys(values).filter((name) => name.startsWith('_'));
 
-/** Packages for logs and metrics get stand-ins. Any other that isn't simulated ends the program when it is used. */
+/**
+ * Returns a substitute for an unsimulated package. Logging and metrics packages get stand-ins, and any other package
+ * throws when it is used.
+ */
 function lacking(path) {
   if (require('./_stand-in').watchers.test(path)) return require('./_stand-in')(path);
   const get = (_, name) => {

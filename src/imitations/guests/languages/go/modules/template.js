@@ -1,11 +1,11 @@
-/* Go's packages text/template and html/template, for data without methods. */
+/* Go's text/template and html/template packages, for data without methods. */
 const { readFileSync } = require('./fs');
 const { Sprint } = require('./_go/fmt');
 
 const entities = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&#34;', "'": '&#39;', '+': '&#43;' };
 const escaped = (text) => text.replace(/[&<>"'+]/g, (sign) => entities[sign]);
 
-/** A value as JSON, with texts as the template writes them. */
+/** Converts a Go value to plain JSON data, passing each string through `written`, the template's escaping function. */
 async function plain(value, written) {
   if (typeof value === 'string' || value?.String) return written(await Sprint(value));
   if (typeof value !== 'object' || value === null) return value;
@@ -14,7 +14,7 @@ async function plain(value, written) {
   return Object.fromEntries(await Promise.all(entries.map(async ([name, one]) => [name, await plain(one, written)])));
 }
 
-/** A template's text as something that another one can call. */
+/** Wraps a template's text in `define`, so that other templates can call it. */
 const defined = ([name, text]) =>
   /^\s*\{\{-?\s*define/.test(text) ? text.trim() : `{{define "${name}"}}${text}{{end}}`;
 

@@ -1,10 +1,10 @@
-/* Go's package time. */
+/* Go's `time` package. */
 const { days, months, pad } = require('./_calendar');
 const { _Duration: Duration, Channel } = require('./_go/values');
 
 const second = 1e9;
 
-/** A moment; its forms are written as the one of January 2nd, 2006, 15:04:05. */
+/** Go's `time.Time`. Layouts for `Format` use the reference time of January 2, 2006, 15:04:05. */
 class Time {
   constructor(value = Date.now()) {
     Object.defineProperty(this, 'date', { value: new Date(value) });
@@ -57,7 +57,7 @@ class Time {
   Year = () => this.date.getUTCFullYear();
 }
 
-/** A channel that gets the time after a while, with `setInterval` again and again. */
+/** Creates a channel that receives the time after a delay, repeatedly if `start` is `setInterval`. */
 function timer(start, duration) {
   const C = new Channel(1);
   const own = start(() => C.values.length === 0 && C.send(new Time()), duration / 1e6);

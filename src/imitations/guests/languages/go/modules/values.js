@@ -1,6 +1,6 @@
-/* Values of Go: what the translated text of a program calls. */
+/* Go's values and built-in operations, which translated programs call at run time. */
 
-/** A map: what it hasn't is the zero value. Its keys are in order, as `fmt` and JSON show them. */
+/** A Go map, in which a missing key has the zero value. `fmt` and JSON print its keys sorted. */
 class GoMap extends Map {
   constructor(zero, entries) {
     super(entries);
@@ -8,10 +8,10 @@ class GoMap extends Map {
   }
 }
 
-/** An empty list that knows the type of its elements. */
+/** Returns a nil slice: an empty array that knows its element type. */
 const _nil = (type) => Object.defineProperty([], 'type', { get: type });
 
-/** A struct's class: `[name, zero value, tag, type, whether it is embedded]` for each field. */
+/** Creates the class of a struct. Each field is `[name, zero value, tag, type, is embedded]`. */
 function _struct(name, fields) {
   const type = class {
     constructor(given = {}) {
@@ -22,7 +22,7 @@ function _struct(name, fields) {
   type.fields = fields;
   for (const [field, , , of, isEmbedded] of fields) {
     if (!isEmbedded) continue;
-    // Fields and methods of what is embedded are its own, too.
+    // Promotes the fields and methods of an embedded struct.
     type.prototype = Object.setPrototypeOf(
       type.prototype,
       new Proxy(
@@ -45,7 +45,7 @@ const _copied = (value, type) => (type?.fields && value instanceof type ? new ty
 const _alias = (zero, type) => ({ zero, ...(typeof type === 'object' ? type : { of: type }) });
 const _new = (type) => (typeof type === 'function' ? new type() : (type?.zero ?? null));
 
-/** `T{a, b}`, `T{A: a}`, lists and maps. */
+/** Evaluates a composite literal: `T{a, b}`, `T{A: a}`, a slice or a map. */
 function _made(type, entries) {
   if (typeof type === 'function') {
     const fields = type.fields ?? [];
@@ -56,7 +56,7 @@ function _made(type, entries) {
   return Object.defineProperty(list, 'type', { value: type });
 }
 
-/** The type of an element that is written without it. */
+/** Returns the type of a nested composite literal that omits its type. */
 const _of = (type, field) =>
   typeof type === 'function' ? type.fields?.find(([name]) => name === field)?.[3]() : type?.of;
 
@@ -64,7 +64,7 @@ function _make(type, size) {
   if (type?.kind === 'MapType') return new GoMap(type.zero);
   if (type?.kind === 'ChannelType') return new Channel(size);
   const zero = { string: '', bool: false, error: null }[type?.of] ?? (typeof type?.of === 'string' ? 0 : null);
-  // Bytes are texts here.
+  // Byte slices are represented as strings.
   return type?.of === 'byte' ? '' : Array.from({ length: size }, () => zero);
 }
 
@@ -87,7 +87,7 @@ const _divided = (left, right) => {
   return Number.isInteger(a) && Number.isInteger(b) ? Math.trunc(a / b) : a / b;
 };
 
-/** Structs and lists are themselves where a pointer to them is wanted. */
+/** Returns a pointer to a variable. A struct or map serves as its own pointer. */
 const _pointer = (get, set) => {
   const value = get();
   if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
@@ -118,7 +118,7 @@ async function* _range(value) {
 
 const second = 1e9;
 
-/** A length of time, in nanoseconds. */
+/** Go's `time.Duration`, in nanoseconds. */
 class _Duration extends Number {
   Seconds = () => this / second;
   Minutes = () => this / (60 * second);
@@ -170,7 +170,7 @@ class Channel {
   }
 }
 
-/** Errors tell what they say by a method. */
+/** Gives JavaScript errors Go's `Error` method, which returns the message. */
 Object.defineProperty(Error.prototype, 'Error', {
   value() {
     return this.message;
@@ -182,7 +182,7 @@ const panic = (value) => {
   throw Object.assign(new Panic(typeof value === 'string' ? value : (value?.message ?? String(value))), { value });
 };
 
-/** The deferred calls of the function that ends at present, with its `error`. */
+/** The deferred calls of the function that is currently returning. Its `error` property holds the pending error. */
 let unwinding;
 
 async function _unwind(later) {
@@ -193,7 +193,7 @@ async function _unwind(later) {
   if (later.error) throw later.error;
 }
 
-/** Other errors than a panic may be the simulation's, so the program doesn't get them. */
+/** Recovers only from panics. Other errors may be caused by the simulation, so the program doesn't see them. */
 function recover() {
   const error = unwinding?.error;
   if (!(error instanceof Panic)) return null;
@@ -237,7 +237,7 @@ const _builtins = {
   ),
 };
 
-/** A routine of its own ends the program when it panics. */
+/** Starts a goroutine. A panic in it ends the program. */
 const _go = (work) =>
   void work().catch((error) =>
     setTimeout(() => {
@@ -245,7 +245,10 @@ const _go = (work) =>
     }),
   );
 
-/** Waits for the first of some channels, each in a list; `null` stands for `default`. Gives its place, the value, and whether there was one. */
+/**
+ * Waits for the first channel that is ready. Each case is `[channel]`, or `null` for `default`. Returns the case's
+ * index, the value, and whether a value was received.
+ */
 async function _select(...cases) {
   const channels = cases.map((one) => one?.[0]);
   const ready = channels.findIndex((one) => one && (one.values.length > 0 || one.isClosed));

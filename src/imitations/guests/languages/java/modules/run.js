@@ -1,4 +1,4 @@
-/* Functions and classes that the translated text of a program in Java calls. */
+/* The functions and classes that a translated Java program calls at run time. */
 const { existsSync, readFileSync } = require('./fs');
 const { hostname } = require('./os');
 const { join } = require('./path');
@@ -59,7 +59,7 @@ const address = {
   toString: () => `${hostname()}/${address.getHostAddress()}`,
 };
 
-/** Moments as Java writes them. */
+/** Returns the current time as an object that Java code can print and format. */
 const moment = (form) => {
   const at = new Date();
   const text = form(at);
@@ -118,7 +118,7 @@ const java = {
     }
     return own;
   },
-  /** Classes begin when something first names them. */
+  /** Registers a class, which is initialised on its first use. */
   define: (name, make) => void waiting.set(name, make),
   begin(own, name, notes, interfaces, place) {
     Object.defineProperty(own, 'name', { value: name });
@@ -166,7 +166,7 @@ const java = {
     ask('lacks', `${name}()`);
     throw new Error(`${name}() isn't simulated`);
   },
-  /** Lists and maps are made by functions. */
+  /** Creates an instance. List and map types are factory functions, not classes. */
   make: (type, given) => (type.prototype ? new type(...given) : type(...given)),
   reference: (target, name) =>
     name === 'new'
@@ -191,7 +191,7 @@ const java = {
     const own = types.get(name);
     return kinds[name] ? typeof value === kinds[name] : typeof own === 'function' && value instanceof own;
   },
-  /** A program can't catch errors of the interpreter. */
+  /** Rethrows errors of the interpreter, which a Java program must not catch. */
   check(error) {
     if (!(error instanceof Throwable)) throw error;
   },
@@ -245,7 +245,7 @@ add({
   Map: { of: mapOf, ofEntries: (...all) => new Map(all), entry: (...pair) => pair },
   Optional: { of: optional, empty: optional, ofNullable: optional },
   Collectors: collectors,
-  // Bytes are texts here.
+  // Byte arrays are represented as strings.
   String: Object.assign((text = '') => (isList(text) ? text.join('') : text), {
     format,
     valueOf: shown,

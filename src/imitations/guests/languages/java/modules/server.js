@@ -1,4 +1,4 @@
-/* Web servers in Java: controllers of Spring, and the server that the language brings. */
+/* Java web servers: Spring controllers, Spark, and the JDK's built-in HTTP server. */
 const { STATUS_CODES, Server } = require('./http');
 const { JavaObject, Throwable, shown, isList } = require('./_java/values');
 
@@ -11,10 +11,10 @@ const mappings = {
   RequestMapping: '',
 };
 
-/** Begins the text of a whole number that is written with a fraction. */
+/** The prefix of a string that stands for a whole number which JSON must show with a fraction, such as `1.0`. */
 const fraction = '\0';
 
-/** A value as Jackson writes it: fields with their getters, in their order. */
+/** Converts a value to JSON data as Jackson does: the fields that have getters, in declaration order. */
 function plain(value) {
   if (isList(value) || value instanceof Set) return [...value].map(plain);
   if (value instanceof Map) return Object.fromEntries([...value].map(([key, one]) => [shown(key), plain(one)]));
@@ -48,13 +48,15 @@ module.exports = (java, types) => {
       Object.keys(notesOf(type)).join(),
     );
 
-  /** A setting of the command line, of the environment (also in capital letters) or of the files. */
+  /**
+   * Looks up a setting in the command line, then the environment (also in upper case), then the application's files.
+   */
   const property = (name, usual) =>
     java.options[name] ??
     process.env[name] ??
     process.env[name.toUpperCase().replace(/[.-]/g, '_')] ??
     (name in java.settings ? setting(java.settings[name]) : usual);
-  /** A text with the values of its `${name:usual}`. */
+  /** Replaces each `${name:default}` in a string with the setting's value. */
   const setting = (text) => text.replace(/\$\{([^:}]+):?([^}]*)\}/g, (_, name, usual) => property(name, usual));
   const contextPath = () => property('server.servlet.context-path', '').replace(/\/$/, '');
   const typed = (value, type) => {
@@ -66,7 +68,7 @@ module.exports = (java, types) => {
     return /^[bB]oolean$/.test(type) ? value === 'true' || value === true : value;
   };
 
-  /** An object of the program with what it needs, made once. */
+  /** Returns the single instance of a bean, creating it and injecting its dependencies on first use. */
   function bean(name) {
     const own = java.type(name.replace(/<.*/, ''));
     const type = own.isInterface ? [...types.values()].find((one) => one.interfaces?.includes(own.name)) : own;
@@ -146,7 +148,10 @@ module.exports = (java, types) => {
     return result;
   }
 
-  /** Whether the application's database surely doesn't answer. Profiles aren't read, and hosts outside aren't known. */
+  /**
+   * Returns true if the application's database is certainly unreachable. Spring profiles aren't read, and external
+   * hosts are unknown.
+   */
   function lacksDatabase() {
     if (!java.settings.jdbc) return false;
     const isOff = ['db', 'defaults'].some((name) => property(`management.health.${name}.enabled`) === 'false');
@@ -241,7 +246,7 @@ module.exports = (java, types) => {
 
   let sparkPort = 4567;
   const sparkRoutes = [];
-  /** Spark listens when it has its first route. */
+  /** Adds a Spark route. The server starts listening with the first route. */
   function spark(verb, path, work) {
     const pattern = new RegExp(`^${path.replace(/:(\w+)/g, '(?<$1>[^/]+)').replace(/\*/g, '.*')}$`);
     if (sparkRoutes.push({ verb, pattern, work }) > 1) return;

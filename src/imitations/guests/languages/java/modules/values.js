@@ -1,4 +1,4 @@
-/* Values of Java: methods of texts, lists and maps. */
+/* Java's values: the methods of strings, lists and maps. */
 const { randomUUID } = require('./crypto');
 
 class JavaObject {
@@ -46,7 +46,7 @@ const equal = (a, b) =>
       ? a.length === b.length && a.every((one, at) => equal(one, b[at]))
       : a === b;
 
-/** `%s`, `%d`, `%.2f` and the like. */
+/** Implements `String.format` for `%s`, `%d`, `%.2f` and similar specifiers. */
 function format(form, ...values) {
   let at = 0;
   return form.replace(/%(-?)(0?)(\d*)(?:\.(\d+))?([sdfnxb%])/g, (_, left, zero, width, digits, kind) => {
@@ -76,7 +76,7 @@ const ofTexts = {
 };
 
 const listed = (value) => (isList(value) ? value : [...value]);
-/** Lists and their streams alike. */
+/** The methods of lists and streams, which are both arrays here. */
 const ofLists = {
   add: (list, ...given) => void (given.length === 2 ? list.splice(given[0], 0, given[1]) : list.push(given[0])) ?? true,
   addAll: (list, more) => list.push(...more) > 0,
@@ -107,7 +107,7 @@ const ofLists = {
   limit: (list, count) => list.slice(0, count),
 };
 
-/** Methods that sets have otherwise than lists. */
+/** The methods of sets that differ from those of lists. */
 const ofSets = {
   add: (set, value) => !set.has(value) && Boolean(set.add(value)),
   addAll: (set, more) => [...more].filter((value) => ofSets.add(set, value)).length > 0,

@@ -1,9 +1,9 @@
-/* Classes that PHP has by itself, and those of its usual extensions. */
+/* PHP's built-in classes, and those of its common extensions. */
 const { array, list, text } = require('./_php/values');
 const sql = require('./_sql');
 const servers = require('./_servers');
 
-/** Names that PDO has for the kinds of errors. */
+/** PDO's descriptions of SQLSTATE codes. */
 const states = {
   23000: 'Integrity constraint violation',
   42000: 'Syntax error or access violation',
@@ -12,7 +12,7 @@ const states = {
   '42S22': 'Column not found',
 };
 
-/** `mysql:host=db;port=3306;dbname=x` */
+/** Parses a PDO data source name, such as `mysql:host=db;port=3306;dbname=x`. */
 function placeOf(source, user, password) {
   const [kind, words] = source.split(/:(.*)/s);
   const parts = Object.fromEntries(
@@ -51,7 +51,7 @@ module.exports = (php) => {
   const PDOException = derived('PDOException', Exception);
   const mysqli_sql_exception = derived('mysqli_sql_exception', Exception);
 
-  /** Asks a database; what it refuses is thrown as an error of this kind. */
+  /** Runs an SQL statement, and throws a database error as a PHP exception of class `type`. */
   const asked = (place, type, statement, values = []) => {
     try {
       const found = sql(place, statement, values);
@@ -157,9 +157,9 @@ module.exports = (php) => {
   });
 
   class mysqli {
-    /** Whether errors are thrown: since PHP 8.1, unless `mysqli_report` says otherwise. */
+    /** True if errors are thrown. That is the default since PHP 8.1, and `mysqli_report` changes it. */
     static throws = !/^(?:[57]\.|8\.0\b)/.test(process.env.PHP_VERSION ?? '');
-    /** The latest connection. */
+    /** The most recently opened connection. */
     static latest;
     errno = 0;
     connect_error = null;

@@ -1,9 +1,9 @@
-/* PHP's functions for curl. Answers come at once, so requests never time out. */
+/* PHP's curl functions. Responses arrive at once, so requests never time out. */
 const { PhpArray, text, bool } = require('./_php/values');
 
 const options =
   'CONNECTTIMEOUT CUSTOMREQUEST HTTPHEADER POST POSTFIELDS RETURNTRANSFER SSL_VERIFYHOST SSL_VERIFYPEER TIMEOUT URL';
-/** Each option stands for its own name. */
+/** The value of each `CURLOPT_` constant is the option's name. */
 const constants = {
   ...Object.fromEntries(options.split(' ').map((name) => [`CURLOPT_${name}`, name])),
   CURLINFO_HTTP_CODE: 'status',

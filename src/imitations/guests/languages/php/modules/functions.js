@@ -1,4 +1,4 @@
-/* Functions of PHP that small pages use. `this.php` is the page that calls one. */
+/* The PHP functions that small pages use. `this.php` is the state of the calling page. */
 const { createHash, randomBytes } = require('./crypto');
 const fs = require('./fs');
 const { hostname } = require('./os');
@@ -80,7 +80,7 @@ function sprintf(form, ...values) {
   );
 }
 
-/** Text that `print_r` shows. */
+/** Formats a value as `print_r` does. */
 function printed(value, indent = '') {
   if (typeof value !== 'object' || value === null) return text(value);
   const isArray = value instanceof PhpArray;
@@ -107,7 +107,7 @@ const sorts = (order, keeps) =>
     place.set(keeps ? array(pairs) : list(pairs.map(([, value]) => value)));
     return true;
   };
-/** Removes signs at the places of a pattern, in which `&` stands for them. */
+/** Creates a trim function from a regular expression, in which `&` stands for the characters to remove. */
 const trimmed =
   (places) =>
   (value, signs = ' \n\r\t\v\0') =>

@@ -1,4 +1,4 @@
-/* Functions that the translated text of a page calls. Each request has values of its own. */
+/* The runtime functions that a translated PHP page calls. Each request gets its own state. */
 const {
   PhpArray,
   array,
@@ -58,7 +58,7 @@ function start(server, given) {
       php.shows = false;
     },
     level: 32767,
-    /** Whether the page has turned off the errors of a level. */
+    /** Returns true if the page has turned off the display of errors of this level. */
     hides: (level) => php.displays === false || (php.level & level) === 0,
     warn(what, line) {
       if (php.isSilent || php.hides(2)) return;
@@ -163,7 +163,7 @@ function start(server, given) {
         DIRECTORY_SEPARATOR: '/',
       };
       const value = php.constants[name] ?? known[name] ?? library.constants[name];
-      // PHP and its extensions have more constants with such names.
+      // A name of this form may be a constant of PHP or an extension that isn't simulated.
       if (value === undefined && /^(?:[A-Z]+_[A-Z\d_]+|STD\w+)$/.test(name)) {
         ask('lacks', name);
         throw new Error(`${name} isn't simulated`);
@@ -174,7 +174,7 @@ function start(server, given) {
     call(name, values, $) {
       const work = php.functions[name];
       if (typeof work !== 'function') {
-        // Packages bring functions that aren't simulated.
+        // An unknown function may come from a package that isn't simulated.
         ask('lacks', `${name}()`);
         throw new Error(`${name}() isn't simulated`);
       }
@@ -222,7 +222,7 @@ function start(server, given) {
       const type = php.classes.get(name.replace(/^.*\\/, '').toLowerCase());
       return type !== undefined && value instanceof type;
     },
-    /** A page can't catch errors of the interpreter. */
+    /** Rethrows errors of the interpreter, which a PHP page must not catch. */
     caught(error) {
       if (!(error instanceof php.classes.get('throwable'))) throw error;
       return error;
@@ -234,7 +234,8 @@ function start(server, given) {
       php.included.add(path);
       const code = ask('php', path);
       if (code === false) {
-        // Other names are also looked for along `include_path`, and the answer to a hidden fatal error depends on more settings.
+        // The result is unknown for a bare name, which PHP also looks up in `include_path`, and for a hidden fatal
+        // error, whose response depends on further settings.
         if (!/^\.{0,2}\//.test(text(name)) || (kind.startsWith('require') && php.hides(1))) ask('lacks', path);
         php.warn(`${kind}(${text(name)}): Failed to open stream: No such file or directory`, php.place.line);
         if (kind.startsWith('require'))
@@ -271,7 +272,7 @@ const software = {
 };
 const decoded = (words) => Object.fromEntries(new URLSearchParams(words));
 
-/** The answer of a page; without a request, what a program prints. */
+/** Runs a PHP file. Returns the page's response or, without a request, the script's output and exit code. */
 module.exports = (file, sapi, request) => {
   const [asked, given = ''] = (request?.path ?? '').split(/\?(.*)/s);
   const [path, query] = [request?.script ?? asked, request?.query ?? given];

@@ -1,4 +1,4 @@
-/* Values of PHP: lists keep their order and are copied where they get another name. */
+/* PHP's values. Arrays keep their insertion order and are copied on assignment. */
 class PhpArray extends Map {
   next = 0;
 
@@ -56,7 +56,7 @@ function identical(a, b) {
   return a.size === b.size && [...a].every(([key, value]) => b.has(key) && identical(value, b.get(key)));
 }
 
-/** Compares two values: texts that are numbers count as numbers. */
+/** Compares two values as PHP does, treating numeric strings as numbers. */
 function compared(a, b) {
   if (isNumeric(a) && isNumeric(b)) return Math.sign(number(a) - number(b));
   if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : Number(a > b);
@@ -88,7 +88,7 @@ const calculate = {
   '>>': (a, b) => a >> b,
 };
 
-/** A value as JSON has it, and back. */
+/** Converts a PHP value to JSON data. `taken` converts it back. */
 function plain(value) {
   if (value instanceof PhpArray)
     return [...value.keys()].every((key, at) => key === at)

@@ -1,4 +1,4 @@
-/* Names of months and days, and numbers with zeros in front, as dates have them. */
+/* Month names, day names and zero padding, for formatting dates. */
 module.exports = {
   months: 'January February March April May June July August September October November December'.split(' '),
   days: 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' '),

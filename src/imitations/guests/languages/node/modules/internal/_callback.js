@@ -1,4 +1,6 @@
-/* Makes a function that calls its last argument with an error, or with `told` of the result of `work`. */
+/*
+ * Wraps `work` in a function that takes a Node-style callback. `told` turns the result into the callback's arguments.
+ */
 module.exports =
   (work, told = (value) => [value]) =>
   (...values) => {

@@ -1,10 +1,10 @@
-/* Runs a command that takes no time, such as `hostname`: a line for the shell, or a program with its words. */
+/* Runs a command that finishes at once, such as `hostname`. `command` is a shell line or an array of arguments. */
 module.exports = (command, more = {}) => {
   const told = ask('at once', {
     ...(Array.isArray(command) ? { argv: command } : { shell: command, argv: [] }),
     ...more,
   });
-  // The image may have programs that the simulation doesn't list.
+  // "Not found" doesn't count as a result, because the image may have programs that the simulation doesn't know.
   if (told && !told.missing && told.status !== 127) return told;
   ask('lacks', 'commands that take time');
   throw new TypeError(`the simulation can't run ${command} for a program`);

@@ -1,8 +1,14 @@
-/* Tells the errors that a program has elsewhere, too, from those that it may have in the simulation alone. */
+/* Distinguishes errors that a program would also have in reality from those that the simulation may have caused. */
 const placesOf = (error) => String(error?.stack).split('\n');
-/** The simulation knows a container's secrets, and who may write where. Other files may be missing here alone. */
+/**
+ * Matches file errors that are certain: permissions and missing secrets. Other files may be missing only in the
+ * simulation.
+ */
 const isOfFiles = /^(?:EACCES|EROFS|ENOENT.* '\/run\/secrets\/)/;
-/** A variable that isn't defined. Node's own names that are missing here begin with a capital, or are among these. */
+/**
+ * Matches the error for an undefined variable. Excludes Node globals that the simulation lacks: capitalised names and
+ * those listed.
+ */
 const isOfName = /^'(?!(?:gc|localStorage|navigator|sessionStorage|structuredClone)')([a-z]\w*)' (is not defined)$/;
 const isOwn = (error) =>
   error?.isSure ||
@@ -10,13 +16,16 @@ const isOwn = (error) =>
   (/[ (]\//.test(placesOf(error)[0]) &&
     (isOfName.test(error.message) || !/^(?:Type|Reference|Range|Syntax|Internal)Error$/.test(error.name)));
 
-/** A server of the swarm doesn't answer. One outside may answer in the real world, and real clients of Redis keep their commands. */
+/**
+ * Returns true if a server in the swarm is unreachable. External servers don't count, as they may answer in reality.
+ * `isReal` also excludes Redis, whose real clients queue their commands.
+ */
 const isAway = (error) =>
   /\b(?:ECONNREFUSED (?:10|127|172|192)\.|(?:ENOTFOUND|EAI_AGAIN) [\w-]+$)/.test(error?.message);
 const isReal = (error) =>
   !placesOf(error).some((line) => line.includes('node:redis')) && (isOwn(error) || isAway(error));
 
-/** An error with its places in the program's own files. */
+/** Formats an error with only the stack frames from the program's own files. */
 const stackOf = (error) =>
   [
     `${error.name}: ${String(error.message).replace(isOfName, '$1 $2')}`,

@@ -1,4 +1,4 @@
-/* Programs that use `import` and `export`, as programs that use `require`. */
+/* Converts ES modules (`import` and `export`) to CommonJS. */
 const names = (list, before) =>
   list
     .split(',')
@@ -7,7 +7,7 @@ const names = (list, before) =>
     .map(([name, other = name]) => before(name, other));
 
 const forms = [
-  // import 'a'; import a, { b as c } from 'd'; import * as a from 'b'
+  // Matches `import 'a'`, `import a, { b as c } from 'd'` and `import * as a from 'b'`.
   [
     /^[ \t]*import\s*(?:([\w$]+)\s*,?\s*)?(?:\{([^}]*)\}|\*\s*as\s+([\w$]+))?\s*(?:from\s*)?(['"][^'"\n]+['"])(?:\s*(?:with|assert)\s*\{[^}]*\})?/gm,
     (_, usual, list = '', whole, from) => {
@@ -23,7 +23,7 @@ const forms = [
   ],
 ];
 
-/** Undefined for a program that uses neither. */
+/** Returns the CommonJS version of a module, or undefined if it uses neither `import` nor `export`. */
 module.exports = (text) => {
   if (!/^[ \t]*(?:import\b(?!\s*[(.])|export\b)/m.test(text)) return undefined;
   const last = [];

@@ -1,4 +1,4 @@
-/* The programs `serve` and `http-server`. Their own pages, for folders and missing files, are unknown. */
+/* Imitates `serve` and `http-server`. Their own pages for folders and missing files aren't simulated. */
 const express = require('./express');
 const { existsSync } = require('./fs');
 

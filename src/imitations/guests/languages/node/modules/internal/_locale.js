@@ -1,4 +1,4 @@
-/* Dates and numbers as Node prints them in American English and UTC. */
+/* Formats dates and numbers as Node does in American English and UTC. */
 const withZone = (text) => text.replace(/GMT\+0000$/, '$& (Coordinated Universal Time)');
 const withoutZeros = (text) => text.replace(/(^|[ /])0/g, '$1');
 

@@ -1,7 +1,10 @@
-/* The interpreter doesn't report broken promises. Most come from a call that begins a line, as `main();`, so these calls hand theirs over. */
+/*
+ * QuickJS doesn't report unhandled rejections. Most come from a call at the start of a line, such as `main();`, so such
+ * calls are rewritten to pass on their promises.
+ */
 const call = /^(?:(?!(?:for|if|while)\b)[\w$.]+\(|\(async\b)/;
 
-/** A program whose outermost calls give their results to the global `_outermost`. */
+/** Rewrites a program so that its top-level calls assign their results to the global `_outermost`. */
 module.exports = (text) => {
   let [isInText, mayBegin] = [false, true];
   return text.replace(/^.+/gm, (line) => {

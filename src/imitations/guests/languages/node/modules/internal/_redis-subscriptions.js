@@ -1,9 +1,9 @@
-/* The subscriptions of one client of Redis. They come back when their server does. */
+/* The subscriptions of one Redis client. They are restored when the server comes back. */
 let count = 0;
 
 module.exports = class Subscriptions {
   #id = ++count;
-  /** The listeners of each channel and of each pattern. */
+  /** The listeners for each channel and each pattern. */
   #all = { subscribe: new Map(), psubscribe: new Map() };
   #timer;
 
@@ -11,14 +11,14 @@ module.exports = class Subscriptions {
     this.client = client;
   }
 
-  /** `subscribe`, `unsubscribe` and their forms for patterns. */
+  /** Runs `subscribe`, `unsubscribe`, `psubscribe` or `punsubscribe`. */
   async change(command, given) {
     const { client } = this;
     const work = given.find((one) => typeof one === 'function');
     const [listener, done] = client.hasListeners ? [work] : [undefined, work];
     const known = this.#all[command.replace('un', '')];
     const names = given.flat().filter((one) => typeof one === 'string');
-    // Handlers that the program adds behind this call hear of it.
+    // Yields first, so that handlers which the program adds after this call get its events.
     await null;
     let told;
     if (command.includes('un')) {
@@ -49,7 +49,7 @@ module.exports = class Subscriptions {
     return client.hasListeners ? undefined : total;
   }
 
-  /** The server's confirmations; undefined while it is away. */
+  /** Sends a subscription and returns the server's confirmations, or undefined if the server is unreachable. */
   #sent(command, names) {
     try {
       return this.client.request([command, ...names], { subscriber: this.#id });

@@ -1,4 +1,4 @@
-/* Asks servers that aren't web servers. */
+/* Sends a request to a server that isn't a web server, such as a database. */
 module.exports = (kind, { host, port }, headers, body) => {
   const told = ask('server', { host, port, kind, path: '/', headers, body });
   if (told.failure) {

@@ -1,4 +1,4 @@
-/* Clients of the databases in the simulation, in the ways of Node's packages. */
+/* The shared code of Node's SQL clients for the simulated databases. */
 const server = require('./_servers');
 
 const literal = (value) => {
@@ -8,7 +8,10 @@ const literal = (value) => {
   return `'${text.replaceAll("'", "''")}'`;
 };
 
-/** MySQL's packages write lists with commas, and objects as columns with their values. */
+/**
+ * Formats a parameter as the MySQL packages do: an array as a comma-separated list, and an object as `column = value`
+ * pairs.
+ */
 function spread(value) {
   if (Array.isArray(value))
     return value.map((one) => (Array.isArray(one) ? `(${spread(one)})` : literal(one))).join(', ');
@@ -18,12 +21,15 @@ function spread(value) {
     .join(', ');
 }
 
-/** Settings that have a value: variables of the environment may be missing. */
+/** Drops empty settings, such as those read from unset environment variables. */
 const known = (given) => Object.fromEntries(Object.entries(given).filter(([, value]) => (value ?? '') !== ''));
 
 const dateOf = (text) => new Date(`${text.slice(0, 10)}T${text.slice(11, 23).split('+')[0] || '00:00:00'}Z`);
 
-/** Rows as objects, with the answer's words. Throws what the server refuses. `withDates`: timestamps don't stay texts. */
+/**
+ * Runs a query and returns its rows as objects, plus metadata. Throws the server's errors. With `withDates`, timestamps
+ * become `Date` objects.
+ */
 function rowsOf(place, text, values = [], withDates = false) {
   let at = 0;
   const whole = text.replace(/'[^']*'|\?\??|\$(\d+)/g, (mark, number) => {
@@ -47,12 +53,15 @@ function rowsOf(place, text, values = [], withDates = false) {
     columns,
     tag,
     id,
-    // Rows that it found or changed.
+    // The number of rows that the statement found or changed.
     count: Number(/\d+$/.exec(tag)?.[0] ?? rows.length),
   };
 }
 
-/** A function that calls its last argument with an error or with `told` of its result. Without a function there, it gives a promise. */
+/**
+ * Wraps `work` so that it takes a Node-style callback, or returns a promise if none is given. `told` turns the result
+ * into the callback's arguments.
+ */
 const eitherWay =
   (work, told = (found) => [found]) =>
   (...words) => {

@@ -1,10 +1,10 @@
-/* A stand-in for a package that isn't simulated. It lets a server start, and says when an answer depends on it. */
+/* A stand-in for an unsimulated package. It lets a server start, and reports when a response depends on it. */
 
-/** Calls that only tell of the program's work. */
+/** Matches logging and metrics calls, which don't affect a response. */
 const tells = /\.(?:child|debug|dec|error|fatal|http|inc|info|labels|log|observe|trace|verbose|warn|write)(?:\(\))?$/;
-/** Packages of Go that have no other calls, but those that end the program or answer a request. */
+/** Matches Go's logging and metrics packages, except for their calls that exit the program or handle a request. */
 const watchers = /\/(?:client_golang|logrus)\b(?!.*\.(?:Fatal|Handler|Instrument|Panic))/;
-/** Middleware that answers some requests itself. */
+/** Matches middleware that may answer a request itself, such as authentication or a proxy. */
 const guards = /auth|jwt|login|passport|proxy/i;
 
 function standIn(name, isSettled = false) {
@@ -42,7 +42,7 @@ module.exports = (name) => ask('lacks', name) && standIn(name);
 
 module.exports.watchers = watchers;
 
-/** A module of the simulation, with stand-ins for the parts that it lacks. */
+/** Wraps a simulated module so that its missing members are stand-ins. */
 module.exports.completed = (own, name) =>
   new Proxy(own, {
     get: (_, key) =>

@@ -1,12 +1,13 @@
-// Node's globals for programs that the simulation runs. `host` is its only way out; the other files here are modules of Node and npm.
+// Sets up Node's globals and runs a program. `host` is its only access to the simulation, and `source` reads the
+// built-in modules.
 (host, source, compile) => {
   let response;
-  /** So far the program may go ahead. */
+  /** The time up to which timers may run ahead of the simulation's clock. */
   let until = Date.now() + 1000;
   const ask = (kind, value = null) => {
     const before = [response, until];
     const told = JSON.parse(host(kind, JSON.stringify(value)));
-    // A server that asked itself has answered that meanwhile.
+    // Restores the outer request's state, because the server may just have answered a request to itself.
     if (kind === 'http') [response, until] = before;
     return told;
   };
@@ -33,7 +34,7 @@
     return Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
   };
 
-  /** The file that a name means, and its text. */
+  /** Resolves a relative or absolute module name, and returns the file's path and source. */
   function found(folder, name) {
     const path = joined(folder, name);
     const { main = 'index.js' } = JSON.parse(ask('read', `${path}/package.json`) ?? '{}');
@@ -50,7 +51,7 @@
     throw fault(name);
   }
 
-  /** Whether a text is right where it may have `await` at its outermost level. */
+  /** Returns true if a source text uses `await` and is valid when top-level `await` is allowed. */
   function mayWait(file, text) {
     try {
       return /\bawait\b/.test(text) && Boolean(compile(file, `async () => {${text}\n}`));
@@ -59,19 +60,19 @@
     }
   }
 
-  /** A module's text as a function. A program with `import` may wait at its outermost level. */
+  /** Compiles a module's source to a function. An ES module may use top-level `await`. */
   function compiled(file, text) {
     const plain = requireIn('node')('./_esm')(text);
     try {
       if (/\b(?:async|then|connect)\b/.test(text))
         return compile(file, requireIn('node')('./_outermost')(plain ?? text));
     } catch {
-      // A line only looked like a call.
+      // A rewritten line only looked like a call, so the original source is compiled instead.
     }
     try {
       return compile(file, plain ?? text);
     } catch (error) {
-      // Node may read other files as modules or as TypeScript.
+      // The syntax error is certain only in plain CommonJS. Real Node may read other files as ES modules or TypeScript.
       const isSure =
         plain === undefined &&
         /\.c?js$/.test(file) &&
@@ -133,7 +134,7 @@
     (...values) =>
       write(stream)(`${format(...values)}\n`);
 
-  /** Does what was left for the end of the present step, before what promises bring. */
+  /** Runs the `process.nextTick` callbacks, which come before promise callbacks. */
   const tick = () => {
     while (ticks.length > 0) ticks.shift()();
   };
@@ -171,7 +172,7 @@
       require('node:http')
         .fetch(url, options)
         .catch((cause) => Promise.reject(cause.code ? new TypeError('fetch failed', { cause }) : cause)),
-    // Answers come at once, so nothing is left to abort.
+    // Responses arrive at once, so there is never a request to abort.
     AbortSignal: { timeout: () => ({ aborted: false }) },
     AbortController: class {
       signal = { aborted: false };
@@ -226,7 +227,10 @@
 
   const errors = () => require('./_errors');
 
-  /** Ends a server with an error that it made itself and nobody catches. Other errors may be those of the simulation alone. */
+  /**
+   * Runs `work`, and ends the server on an uncaught error of its own. Rethrows other errors, which the simulation may
+   * have caused.
+   */
   function guarded(work) {
     try {
       return work();
@@ -243,7 +247,7 @@
     throw error;
   }
 
-  /** Since Node 15 a broken promise ends the program. */
+  /** Handles an unhandled rejection, which ends the program in Node 15 and later. */
   function broken(error) {
     if (!errors().isReal(error) || process.emit('unhandledRejection', error)) return;
     if (Number.parseInt(program.version.slice(1), 10) >= 15) uncaught(error);
@@ -277,12 +281,13 @@
         tick();
         return;
       }
-      // Programs of a line have Node's own modules without asking for them.
+      // Inline code can use Node's built-in modules without requiring them.
       for (const name of ['events', 'fs', 'http', 'os', 'path', 'util'])
         Object.defineProperty(globalThis, name, { configurable: true, get: () => require(name) });
       // biome-ignore lint/security/noGlobalEval: the interpreter reaches nothing but the simulation.
       const value = globalThis.eval(program.code);
-      // The interpreter doesn't report broken promises. A line mostly ends in its own, as health checks with `fetch` do.
+      // QuickJS doesn't report unhandled rejections. Inline code usually ends with its promise, as a health check with
+      // `fetch` does.
       if (value instanceof Promise) value.catch(failed);
       if (program.shows) write(1)(`${typeof value === 'string' ? value : inspect(value)}\n`);
     },
@@ -296,22 +301,22 @@
       response = guarded(() => require('node:http').answer());
       tick();
     },
-    /** Does what is due at this moment, or what the program does with a signal. */
+    /** Resumes the program, so that due timers can run, and delivers a signal if one is given. */
     goOn(signal) {
       until = Date.now();
-      // A message of Redis may have come.
+      // Timers that poll for Redis messages run at once, as a message may have arrived.
       for (const timer of timers) if (timer.isEager) timer.at = until;
       if (signal) guarded(() => process.emit(signalName(signal), signalName(signal), signal));
     },
-    /** The program has nothing left to do. */
+    /** Ends a program that has nothing left to do. */
     end: () => process.exit(),
     hears: (signal) => process.listenerCount(signalName(signal)) > 0,
-    /** Milliseconds until the program does something by itself; null when it never does. */
+    /** Returns the milliseconds until the next timer, or null if no timer keeps the program running. */
     due: () =>
       timers.some(({ isWeak }) => !isWeak || require('node:http').isServing())
         ? Math.max(1, soonest().at - Date.now())
         : null,
-    /** Does what is due next; false where the answer is there, or nothing follows soon. */
+    /** Runs the next timer. Returns false if the response is complete, or if no timer is due soon. */
     next() {
       const timer = soonest();
       if (response?.headersSent) {

@@ -1,4 +1,4 @@
-/* Asks other servers. */
+/* The `axios` package, an HTTP client. */
 const { fetch } = require('node:http');
 
 const make = (usual = {}) => {

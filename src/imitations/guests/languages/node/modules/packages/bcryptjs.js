@@ -1,4 +1,4 @@
-/* Hashes of passwords. The simulation works them out, as that takes too long here. */
+/* The `bcryptjs` package. The host computes the password hashes, which would be too slow in the interpreter. */
 const { randomBytes } = require('node:crypto');
 
 const genSaltSync = (rounds = 10) =>
@@ -14,7 +14,7 @@ function hashSync(password, salt = 10) {
 
 const compareSync = (password, hash) => hash.length === 60 && hashSync(password, hash) === hash;
 
-/** The same function with a callback, or else with a promise. */
+/** Makes an asynchronous version of a function, which takes a callback or returns a promise. */
 const later =
   (work) =>
   (...given) => {

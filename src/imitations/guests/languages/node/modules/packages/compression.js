@@ -1,4 +1,4 @@
-/* Answers stay as they are: clients of the simulation ask for no compression. */
+/* The `compression` package. It compresses nothing, because simulated clients never ask for compression. */
 module.exports = () => (_request, response, next) => {
   response.setHeader('Vary', 'Accept-Encoding');
   next();

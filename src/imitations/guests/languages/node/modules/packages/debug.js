@@ -1,4 +1,4 @@
-/* Tells of a program's work where `DEBUG` names that part of it. */
+/* The `debug` package: logs a message if the `DEBUG` variable matches its namespace. */
 module.exports = (name) => {
   const wanted = (process.env.DEBUG ?? '').split(/[ ,]+/).filter(Boolean);
   const enabled = wanted.some((one) => new RegExp(`^${one.replaceAll('*', '.*')}$`).test(name));

@@ -1,4 +1,4 @@
-/* Variables from a file. */
+/* The `dotenv` package: loads environment variables from a file. */
 const { existsSync, readFileSync } = require('node:fs');
 
 const parse = (text) =>

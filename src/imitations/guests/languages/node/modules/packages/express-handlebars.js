@@ -1,11 +1,11 @@
-/* The package `express-handlebars`: views of Handlebars with their layouts and partials. */
+/* The `express-handlebars` package: Handlebars views with layouts and partials. */
 const fs = require('./fs');
 const { extname, join } = require('./path');
 const Handlebars = require('./handlebars');
 
 const read = (path) => fs.readFileSync(path, 'utf8');
 
-/** The templates below a folder, by their paths without the ending. */
+/** Returns the templates under a folder, each with its path minus the extension. */
 const partialsIn = (folder, ending, start = '') =>
   (fs.existsSync(folder) ? fs.readdirSync(folder) : []).flatMap((name) => {
     const path = join(folder, name);
@@ -33,6 +33,6 @@ function create(config = {}) {
   return { engine, handlebars };
 }
 
-// Before version 6 the package itself made the engine.
+// Before version 6, programs created the engine by calling the package itself.
 const engine = (config) => create(config).engine;
 module.exports = Object.assign(engine, { create, engine });

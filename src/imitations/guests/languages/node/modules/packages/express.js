@@ -1,4 +1,4 @@
-/* As much of Express as small applications use. */
+/* The parts of Express that small applications use. */
 const { Buffer } = require('node:buffer');
 const { createHash } = require('node:crypto');
 const { STATUS_CODES, Server, ServerResponse } = require('node:http');
@@ -15,7 +15,7 @@ const types = {
 };
 const decoded = (text) => decodeURIComponent(text.replaceAll('+', ' '));
 
-/** The fields of a query or form. A name that comes again gives a list. */
+/** Parses a query string or form body. A repeated name yields an array. */
 function fields(text) {
   const all = new Map();
   for (const [name, value] of new URLSearchParams(text))
@@ -68,7 +68,7 @@ const answers = {
     const text = `${STATUS_CODES[this.statusCode]}. Redirecting to ${url}`;
     return this.set('Content-Length', Buffer.byteLength(text)).end(text);
   },
-  /** Fills in a view with the engine that its name or the application tells. */
+  /** Renders a view with the engine that its file extension or the `view engine` setting selects. */
   render(name, values, done) {
     const { settings } = this.app;
     const kind = extname(name).slice(1) || settings['view engine'];
@@ -98,7 +98,10 @@ const answers = {
 answers.header = answers.set;
 answers.contentType = answers.type;
 
-/** The values of the names in a path such as `/users/:id`; undefined where the path doesn't match. */
+/**
+ * Returns a matcher for a route such as `/users/:id`. The matcher returns the parameter values, or null if a URL
+ * doesn't match.
+ */
 function matcher(path, isWhole) {
   if (path instanceof RegExp) return (url) => path.exec(url) && { values: {}, start: '', rest: url };
   const names = [];
@@ -217,7 +220,7 @@ function express() {
         let text = error ? error.message : `Cannot ${request.method} ${path}`;
         if (error && !error.status) {
           const { isReal, stackOf } = require('./_errors');
-          // Nobody knows the page where the simulation may be the cause.
+          // Sends no error page if the simulation may have caused the error, so the response counts as unknown.
           if (!isReal(error)) return;
           const env = process.env.NODE_ENV;
           if (env !== 'test') ask('page fails', `${stackOf(error)}\n`);

@@ -1,4 +1,4 @@
-/* Errors that have a status, for what answers them. */
+/* The `http-errors` package: creates errors that carry an HTTP status. */
 const { STATUS_CODES } = require('node:http');
 
 module.exports = (status = 500, message = STATUS_CODES[status] ?? 'Error') =>

@@ -1,4 +1,4 @@
-/* The package `knex`, for statements that are written out. */
+/* The `knex` package, for raw SQL only. */
 const { Pool } = require('./pg');
 const { createConnection } = require('./mysql');
 

@@ -1,4 +1,4 @@
-/* The package `mariadb`: a query gives its rows alone, or a summary whose ID is a BigInt. */
+/* The `mariadb` package. A query returns only its rows, or a summary whose `insertId` is a BigInt. */
 const { createPool } = require('mysql');
 
 function make(given) {

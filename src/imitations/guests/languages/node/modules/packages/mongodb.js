@@ -1,10 +1,10 @@
-/* A client of MongoDB in the simulation. */
+/* The `mongodb` package, a client for the simulated MongoDB. */
 const { randomBytes } = require('node:crypto');
 const EventEmitter = require('node:events');
 const callbackify = require('./_callback');
 const server = require('./_servers');
 
-/** Older programs hand in a function in place of waiting for a promise. */
+/** Lets a function take a callback instead of returning a promise, as older programs expect. */
 const eitherWay =
   (work) =>
   (...words) =>
@@ -33,7 +33,7 @@ const deep = (value, leaf) => {
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, deep(one, leaf)]));
 };
-/** Values as the server writes them, and as programs have them. */
+/** `written` converts values to the server's Extended JSON, and `read` converts them back. */
 const written = (value) =>
   deep(value, (one) => {
     if (one instanceof ObjectId) return { $oid: one.id };
@@ -128,7 +128,7 @@ class Collection {
   }
 }
 
-/** How long a client looks for its server. */
+/** The time in milliseconds for which a client tries to reach its server. */
 const patience = 30000;
 
 class MongoClient extends EventEmitter {
@@ -136,7 +136,7 @@ class MongoClient extends EventEmitter {
     super();
     const [, user = '', password = '', host, port = '27017', name = ''] =
       /^mongodb:\/\/(?:([^:@/]*):?([^@/]*)@)?([^:/?,]+)(?::(\d+))?(?:\/([\w-]*))?(?=\?|$)/.exec(url) ?? [];
-    // Several hosts are a replica set.
+    // A URL with several hosts names a replica set, which isn't simulated.
     if (!host) ask('lacks', 'mongodb');
     this.place = {
       host: host ?? '?',
@@ -175,13 +175,15 @@ class MongoClient extends EventEmitter {
     }
   }
 
-  /** The releases that take a function try once, unless they are told to use their newer way. */
+  /**
+   * Connects to a server. With a callback it tries only once, as old releases do, unless `useUnifiedTopology` is set.
+   */
   static connect(url, ...words) {
     const isOld = typeof words.at(-1) === 'function' && !words[0].useUnifiedTopology;
     return eitherWay(() => new MongoClient(url).#reach(isOld ? 0 : patience))(...words);
   }
 
-  /** Before release 3, `connect` gave the database. */
+  /** Lets the client act as a database, which `connect` returned before version 3. */
   collection = (name) => this.db().collection(name);
   async close() {}
 }

@@ -1,14 +1,14 @@
-/* Models of documents in MongoDB: schemas with types, defaults and required fields. */
+/* The `mongoose` package: schemas with types, defaults and required fields. */
 const EventEmitter = require('node:events');
 const { MongoClient, ObjectId } = require('./mongodb');
 
-/** Refuses what would change data or answers in the real package. */
+/** Throws for an unsimulated feature that would affect data or responses in the real package. */
 const lacking = (name) => {
   ask('lacks', `mongoose: ${name}`);
   throw new Error(`${name} isn't simulated`);
 };
 
-/** Older programs hand in a function in place of waiting for a promise. */
+/** Lets a method take a callback instead of returning a promise, as older programs expect. */
 const called = (work) =>
   function (...given) {
     const done = typeof given.at(-1) === 'function' ? given.pop() : undefined;
@@ -31,7 +31,7 @@ class Schema {
     return this;
   }
 }
-// These change data or answers, so the schema's model is a stand-in.
+// Hooks, virtuals and plugins affect data or responses, so a schema that uses them gets a stand-in model.
 for (const name of ['pre', 'post', 'virtual', 'plugin'])
   Schema.prototype[name] = function () {
     this.standIn = require('./_stand-in')(`mongoose: ${name}`);
@@ -124,7 +124,7 @@ async function connect(url, options) {
   return module.exports;
 }
 
-/** Queries wait for the connection. */
+/** Waits up to 10 seconds for the connection, as Mongoose's queries do. */
 async function connected() {
   for (const begun = Date.now(); !database; ) {
     if (Date.now() - begun > 10000) throw new Error('Operation buffering timed out after 10000ms');
@@ -142,10 +142,10 @@ const plural = (name) => {
 
 const models = {};
 
-/** A value as its field wants it. */
+/** Converts a value to its field's type. */
 const cast = ({ type }, value) => (value === null ? value : (kinds.get(type) ?? ((one) => one))(value));
 
-/** Refuses a document that lacks something, or has what its schema doesn't allow. */
+/** Throws if a document lacks a required field or has a value that its schema doesn't allow. */
 function check(name, { fields }, document) {
   for (const [path, { required, validate, match, enum: allowed }] of fields) {
     const value = document[path];
@@ -211,7 +211,7 @@ function model(name, given, collection) {
   }
   Object.defineProperty(Model, 'name', { value: name });
 
-  /** A document that was stored, with its fields in the order that they have there. */
+  /** Wraps a stored document in the model, keeping the stored order of its fields. */
   const stored = (document) => document && Object.assign(Object.create(Model.prototype), document);
   const meant = (query = {}) =>
     Object.fromEntries(
@@ -280,7 +280,7 @@ module.exports = {
   connection,
   model,
   models,
-  // Older programs leave `new` out.
+  // Older programs call `Schema` without `new`.
   Schema: new Proxy(Schema, { apply: (own, _, given) => new own(...given) }),
   Types: { ObjectId },
   set() {},

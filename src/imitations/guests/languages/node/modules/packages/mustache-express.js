@@ -1,14 +1,14 @@
-/* The package `mustache-express`: views of Mustache with the usual delimiters. */
+/* The `mustache-express` package: Mustache views with the default delimiters. */
 const fs = require('./fs');
 const { join } = require('./path');
 
 const entities = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
 const escaped = (text) =>
   text.replace(/[&<>"'`=/]/g, (sign) => entities[sign] ?? `&#x${sign.charCodeAt(0).toString(16).toUpperCase()};`);
-/** A section with its text, or a single tag. */
+/** Matches a Mustache section with its body, or a single tag. */
 const tags = /\{\{([#^])\s*(\S+?)\s*\}\}(.*?)\{\{\/\s*\2\s*\}\}|\{\{([{&>!=#^/]?)\s*(.*?)\s*\}?\}\}/gs;
 
-/** `scopes` are the values of the sections around, innermost first. */
+/** Renders a Mustache template. `scopes` holds the values of the enclosing sections, innermost first. */
 function filled(text, scopes, partial) {
   const valueAt = (name) => {
     const parts = name === '.' ? [] : name.split('.');
@@ -31,7 +31,7 @@ function filled(text, scopes, partial) {
   });
 }
 
-/** A tag that only controls the text, and has a line to itself, takes that line away. */
+/** Reads a template. A section, comment or partial tag on a line of its own leaves no blank line. */
 const read = (path) =>
   fs
     .readFileSync(path, 'utf8')

@@ -1,4 +1,4 @@
-/* The packages `mysql` and `mysql2`. */
+/* The `mysql` and `mysql2` packages. */
 const sql = require('./_sql');
 
 function placeOf(given) {

@@ -1,4 +1,4 @@
-/* Asks other servers, as browsers do. */
+/* The `node-fetch` package: the browser's `fetch` function. */
 const { fetch } = require('node:http');
 
 module.exports = Object.assign((...given) => fetch(...given), { default: fetch });

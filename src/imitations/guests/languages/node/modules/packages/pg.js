@@ -1,4 +1,4 @@
-/* The package `pg`. */
+/* The `pg` package, a PostgreSQL client. */
 const sql = require('./_sql');
 
 function placeOf(given = {}) {

@@ -1,11 +1,11 @@
-/* The package `pug`: views without mixins, filters and `case`. */
+/* The `pug` package: views without mixins, filters or `case`. */
 const fs = require('./fs');
 const { dirname, extname, resolve } = require('./path');
 
 const entities = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 const escaped = (value) => String(value ?? '').replace(/[&<>"]/g, (sign) => entities[sign]);
 const empty = /^(?:area|base|br|col|embed|hr|img|input|link|meta|param|source|track|wbr)$/;
-/** Quoted texts and brackets, which may have spaces and commas within. */
+/** Patterns for quoted strings and bracketed groups, which may contain spaces and commas. */
 const quoted = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`[^`]*`/.source;
 const group = (inner) => `${quoted}|[([{](?:${inner}|[^()[\\]{}"'\`])*[)\\]}]`;
 const piece = group(group(group(quoted)));
@@ -17,11 +17,11 @@ const attributeForm = new RegExp(
 
 function lacking(text) {
   ask('lacks', 'pug');
-  // Express takes other errors for the program's own.
+  // Throws a SyntaxError, because Express would treat a plain Error as the program's own.
   throw new SyntaxError(`this line of Pug isn't simulated: ${text}`);
 }
 
-/** The lines of a view, each with those that are indented below it. Other files are in the place of their names. */
+/** Parses a view into a tree, in which each line holds the lines indented under it. */
 function linesOf(path) {
   const open = [{ depth: -1, inner: [], raw: [] }];
   const source = fs.readFileSync(path, 'utf8').trimEnd();
@@ -63,7 +63,7 @@ function attributes(all, isTerse) {
     .join('');
 }
 
-/** A view as statements that add to `_out`. */
+/** Compiles a view to JavaScript statements that append to `_out`. */
 function compiled(path) {
   const blocks = new Map();
   let isTerse = false;
@@ -153,7 +153,7 @@ const entries = (list) => (Array.isArray(list) ? [...list.entries()] : Object.en
 
 function renderFile(path, values = {}, done = (_, text) => text) {
   if (values.pretty) lacking('pretty');
-  // A name without a value is undefined.
+  // In a view, an unknown variable evaluates to undefined instead of throwing.
   const scope = new Proxy(
     { locals: values, ...values },
     {

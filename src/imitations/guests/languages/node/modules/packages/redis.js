@@ -1,4 +1,4 @@
-/* Clients of the Redis servers in the simulation, as the packages `redis` and `ioredis` have them. */
+/* The `redis` and `ioredis` packages, clients for the simulated Redis. */
 const EventEmitter = require('node:events');
 const server = require('./_servers');
 const Subscriptions = require('./_redis-subscriptions');
@@ -20,9 +20,12 @@ class Client extends EventEmitter {
     this.givesUp = options?.socket?.reconnectStrategy !== undefined;
   }
 
-  /** A client that listens for errors tries until the server answers, unless it has a strategy of its own. */
+  /**
+   * Connects to the server. Retries until it answers if the client has an error listener and no reconnect strategy of
+   * its own.
+   */
   async connect() {
-    // From version 4 on, `redis` needs this call, and its subscriptions have listeners of their own.
+    // From version 4 on, the `redis` package requires `connect`, and each subscription has its own listener.
     this.hasListeners = this.isOfRedis;
     for (;;) {
       try {
@@ -67,7 +70,7 @@ class Client extends EventEmitter {
   }
 }
 
-/** Each name that a client doesn't have by itself is a command, in small letters, large ones or both. */
+/** Treats every unknown method of a client as a Redis command, in any letter case. */
 const withCommands = (client) =>
   new Proxy(client, {
     get(own, name, self) {
@@ -78,7 +81,7 @@ const withCommands = (client) =>
     },
   });
 
-/** The server's address, from the options of any version. */
+/** Returns the server's address and password from the options of any client version. */
 function place(given) {
   const [first = {}, second] = given;
   if (/^\d+$/.test(first)) return { port: Number(first), host: second ?? '127.0.0.1', password: '' };
@@ -95,7 +98,7 @@ function place(given) {
 function Redis(...given) {
   const client = withCommands(new Client(place(given), given[0]));
   client.subscriptions = new Subscriptions(client);
-  // A connection takes a moment: the program's own server listens by then.
+  // Connects after a short delay, by which time the program's own server is listening.
   setTimeout(
     () => client.listenerCount('connect') + client.listenerCount('ready') && client.send(['PING', () => {}]),
     20,

@@ -1,4 +1,4 @@
-/* Asks other servers, and tells the answer to a function. */
+/* The `request` package, an HTTP client with callbacks. */
 const { fetch } = require('node:http');
 
 const send = (given, more, done = more) => {

@@ -1,9 +1,9 @@
-/* The package `restify`, on the router of Express. */
+/* The `restify` package, built on Express's router. */
 const express = require('./express');
 const { Server } = require('./http');
 const { completed } = require('./_stand-in');
 
-/** `send(STATUS, BODY)`; either may be left out. */
+/** Implements `response.send(STATUS, BODY)`. Both arguments are optional. */
 function send(...given) {
   if (typeof given[0] === 'number') this.statusCode = given.shift();
   const [body] = given;
@@ -21,7 +21,7 @@ function createServer({ name = 'restify' } = {}) {
     Object.assign(response.setHeader('Server', name), { send, json: send });
     next();
   });
-  // A handler that has answered calls `next`, too.
+  // In restify, a handler calls `next` even after responding, so a matched route must end the chain.
   app.use(routes, (request, _response, next) => request.route || next(), rest);
   app.use(({ path }, response) => response.send(404, { code: 'ResourceNotFound', message: `${path} does not exist` }));
   const own = {

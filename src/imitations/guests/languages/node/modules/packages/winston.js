@@ -1,4 +1,6 @@
-/* The package `winston`, version 3: loggers for the console and for files. Other formats and transports write nothing. */
+/*
+ * The `winston` package, version 3, with console and file transports. Unsupported formats and transports write nothing.
+ */
 const fs = require('./fs');
 const { dirname, join } = require('./path');
 const util = require('./util');
@@ -10,7 +12,7 @@ const npm = { error: 0, warn: 1, info: 2, http: 3, verbose: 4, debug: 5, silly: 
 const colors = { error: 31, warn: 33, info: 32, http: 32, verbose: 36, debug: 34, silly: 35 };
 const marks = /%[scdjifoO]/g;
 
-/** JSON with its keys in order. */
+/** Serialises a value to JSON with sorted keys. */
 function sorted(value, space) {
   const around = [];
   function ordered(_, one) {
@@ -117,12 +119,12 @@ class File extends Console {
     try {
       fs.appendFileSync(this.path, line);
     } catch {
-      // The program goes on without its log.
+      // The program keeps running if its log file can't be written.
     }
   }
 }
 
-/** The entry that the arguments of a call make. */
+/** Builds a log entry from the arguments of a logging call. */
 function entry(level, usual, ...given) {
   const [message = '', ...values] = given;
   const [more] = values;

@@ -1,2 +1,2 @@
-/* For debuggers alone. */
+/* Node's `async_hooks` module. It is empty, as only debugging tools use it. */
 module.exports = {};

@@ -1,9 +1,9 @@
-/* Bytes, and the ways to write them. */
+/* Node's `buffer` module: byte arrays and their encodings. */
 const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const latin = (text) => Array.from(text, (sign) => sign.charCodeAt(0));
 
 class Buffer extends Uint8Array {
-  /** Old programs give a text here. */
+  /** Old programs pass a string to the constructor. */
   constructor(given, ...more) {
     super(...(typeof given === 'string' ? [Buffer.from(given, ...more)] : [given, ...more]));
   }

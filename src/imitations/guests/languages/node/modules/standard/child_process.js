@@ -1,4 +1,4 @@
-/* Commands that take no time. */
+/* Node's `child_process` module, for commands that finish at once. */
 const { Buffer } = require('node:buffer');
 const ran = require('./_command');
 

@@ -1,4 +1,4 @@
-/* Checksums and random texts. */
+/* Node's `crypto` module: hashes and random values. */
 const { Buffer } = require('node:buffer');
 
 const randomBytes = (size) => Buffer.from(Array.from({ length: size }, () => Math.floor(Math.random() * 256)));

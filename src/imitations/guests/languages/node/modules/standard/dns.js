@@ -1,4 +1,4 @@
-/* Addresses of names, as the container's resolver tells them. */
+/* Node's `dns` module, which uses the container's resolver. */
 const { isIP } = require('node:net');
 const callbackify = require('./_callback');
 

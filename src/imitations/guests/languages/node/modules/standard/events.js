@@ -1,4 +1,4 @@
-/* Listeners by the name of what happens. Older programs call it without `new`. */
+/* Node's `EventEmitter`. It is a plain function, because older programs call it without `new`. */
 function EventEmitter() {}
 
 const own = new WeakMap();

@@ -1,4 +1,4 @@
-/* Files of the container. */
+/* Node's `fs` module, on the container's file system. */
 const EventEmitter = require('node:events');
 const callbackify = require('./_callback');
 const path = require('node:path');
@@ -41,7 +41,7 @@ function statSync(name, syscall = 'stat') {
   };
 }
 
-/** Each is there in three forms: at once, with a function that is called, and as a promise. */
+/** The file operations. Each is exported in three forms: synchronous, with a callback, and with a promise. */
 const works = {
   readFile: readFileSync,
   writeFile: writeFileSync,
@@ -53,7 +53,7 @@ const works = {
   unlink: (name) => check(statSync(name, 'unlink') && ask('remove', at(name)), 'unlink', name),
 };
 
-/** The file comes in one piece. */
+/** Returns a stream that emits the whole file as one chunk. */
 function createReadStream(name) {
   const stream = new EventEmitter();
   stream.pipe = (target) => {

@@ -1,4 +1,4 @@
-/* Web servers and clients of the simulation. */
+/* Node's `http` module: web servers and clients in the simulation. */
 const EventEmitter = require('node:events');
 
 const STATUS_CODES = {
@@ -23,14 +23,14 @@ const STATUS_CODES = {
   504: 'Gateway Timeout',
 };
 
-/** Programs in Go and Java use this server too, but have other headers. */
+/** Go and Java programs use this server too, but send different headers. */
 const isGo = ask('program').go;
 const isNode = !isGo && !ask('program').java;
 
-/** The servers that listen, by their ports. */
+/** The listening servers, by port. */
 const listeners = new Map();
 
-/** A request, or the answer of another server. Listeners get its text. */
+/** An incoming request, or a response from another server. `data` listeners receive its whole body. */
 class IncomingMessage extends EventEmitter {
   constructor(given) {
     super();
@@ -114,13 +114,16 @@ class ServerResponse extends EventEmitter {
     this.headersSent = this.finished = true;
     const headers = isNode ? this.#sent(isWhole) : this.#headers;
     ask('answer', { status: this.statusCode, headers, spellings: this.#spellings, body: this.#text });
-    // A log names the status that the client got, which may be a stand-in's.
+    // Access logs must show the status that the client received, which may be that of a stand-in page.
     this.statusCode = ask('status', this.statusCode);
     this.emit('finish');
     return this;
   }
 
-  /** Before version 13, `prom-client` gave its metrics at once. The one that is here gives a promise. */
+  /**
+   * Handles a promise that is passed as the body. `prom-client` returned its metrics directly before version 13, but
+   * the bundled version returns a promise.
+   */
   endLater(promise, end) {
     const isOld = /"prom-client":\s*"\D*(?:\d|1[0-2])\./.test(ask('read', `${process.cwd()}/package.json`));
     if (!isOld && end === this.end) throw new TypeError('The "chunk" argument must be of type string');
@@ -129,7 +132,10 @@ class ServerResponse extends EventEmitter {
     return this;
   }
 
-  /** The program's headers, and Node's behind them. Node knows the length of a body only if that comes before the head is written. */
+  /**
+   * Returns the program's headers, followed by Node's own. Node sends Content-Length only if it gets the whole body
+   * before the head is written.
+   */
   #sent(isWhole) {
     const all = { ...this.#headers };
     all.date ??= '';
@@ -155,7 +161,7 @@ class Server extends EventEmitter {
   listen(...given) {
     const [first] = given;
     this.port = Number((typeof first === 'object' ? first?.port : first) ?? 0);
-    // A stand-in gave the port, so the simulation doesn't know it.
+    // The port came from a stand-in for an unsimulated package, so its number is unknown.
     if (typeof first === 'function' && Number.isNaN(this.port) && first.port)
       throw new TypeError('the port is unknown');
     listeners.set(this.port, this);
@@ -184,7 +190,7 @@ class Server extends EventEmitter {
       ask('closes', this.port);
     }
     if (done) this.once('close', done);
-    // Open requests get their answers first.
+    // The `close` event waits until open requests have been answered.
     setTimeout(() => this.emit('close'), ask('busy') ?? 0);
     return this;
   }
@@ -194,13 +200,13 @@ class Server extends EventEmitter {
   closeIdleConnections() {}
 }
 
-/** The container's address in the network of a client: the one that begins most alike. */
+/** Returns the container's address in a client's network: the one with the longest common prefix. */
 function addressFor(client) {
   const alike = (address) => `${address}.x`.split('.').findIndex((part, at) => part !== client.split('.')[at]);
   return [...ask('machine').addresses, '127.0.0.1'].reduce((one, other) => (alike(other) > alike(one) ? other : one));
 }
 
-/** Asks another server. Throws where none answers. */
+/** Sends an HTTP request. Throws Node's connection error if no server answers. */
 function asked(method, url, headers = {}, body = '') {
   const told = ask('http', { method, url: String(url), headers, body });
   if (!told.failure) return told;
@@ -228,7 +234,7 @@ class ClientRequest extends EventEmitter {
     this.headers[name] = value;
   }
 
-  /** Answers come at once. */
+  /** Does nothing, because responses arrive at once. */
   setTimeout() {
     return this;
   }
@@ -241,14 +247,15 @@ class ClientRequest extends EventEmitter {
       try {
         told = asked(this.method, this.url, this.headers, this.#text + text);
       } catch (error) {
-        // A server goes on without a listener for the error: the other one may be missing here alone.
+        // A server survives an unhandled connection error, because the other host may be missing only in the
+        // simulation.
         if (this.emit('error', error) || listeners.size > 0) return;
         throw Object.assign(error, { isSure: require('./_errors').isReal(error) });
       }
       try {
         this.emit('response', new IncomingMessage({ statusCode: told.status, headers: told.headers, text: told.body }));
       } catch (error) {
-        // The answer may lack a method here.
+        // The handler may have failed only because the simulated response lacks a method.
         if (ask('program').isCareful) throw error;
         this.emit('error', error);
       }
@@ -273,12 +280,12 @@ module.exports = {
   STATUS_CODES,
   IncomingMessage,
   ServerResponse,
-  // Older programs call it without `new`.
+  // Older programs call `Server` without `new`.
   Server: new Proxy(Server, { apply: (_, __, given) => new Server(...given) }),
   createServer: (...given) => new Server(given.find((one) => typeof one === 'function')),
   request,
   get: (...given) => request(...given).end(),
-  /** The browser's way to ask. */
+  /** Implements the browser's `fetch` function. */
   async fetch(url, { method = 'GET', headers = {}, body = '' } = {}) {
     const told = asked(method, url, headers, body);
     return {
@@ -290,7 +297,7 @@ module.exports = {
     };
   },
   isServing: () => listeners.size > 0,
-  /** Hands the request that came to the server. */
+  /** Passes the incoming request to the server on its port, and returns the response object. */
   answer() {
     const { path, method, headers, body, client, port } = ask('request');
     const server = listeners.get(port);

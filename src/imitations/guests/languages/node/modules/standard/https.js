@@ -1,4 +1,4 @@
-/* Servers with certificates answer as those without. */
+/* Node's `https` module. It ignores certificates and behaves like `http`. */
 const http = require('node:http');
 
 module.exports = { ...http, createServer: (_options, work) => http.createServer(work) };

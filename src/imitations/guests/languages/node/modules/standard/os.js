@@ -1,4 +1,4 @@
-/* The simulated machine. */
+/* Node's `os` module, which describes the simulated machine. */
 const { hostname, cpus, memory } = ask('machine');
 const loopback = {
   name: 'lo',
@@ -31,7 +31,7 @@ module.exports = {
     ),
 };
 
-// In a text, `os.hostname` stands for what it gives.
+// As in Node, a function such as `os.hostname` converts to its result when it is used in a string.
 for (const name of [
   'hostname',
   'platform',

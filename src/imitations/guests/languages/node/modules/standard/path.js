@@ -1,4 +1,4 @@
-/* Paths of Linux. */
+/* Node's `path` module, for Linux paths. */
 function normalize(path) {
   const parts = [];
   for (const part of path.split('/')) {

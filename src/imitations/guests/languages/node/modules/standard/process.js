@@ -1,2 +1,2 @@
-/* The program's own process, as it is everywhere. */
+/* Node's `process` module, which is the same object as the global `process`. */
 module.exports = process;

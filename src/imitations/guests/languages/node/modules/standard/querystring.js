@@ -1,4 +1,4 @@
-/* The part of an address after its question mark. */
+/* Node's `querystring` module: parses and formats the query of a URL. */
 const { URLSearchParams } = require('node:url');
 
 module.exports = {

@@ -1,2 +1,2 @@
-/* Programs of containers write to no terminal. */
+/* Node's `tty` module. A program's output is never a terminal. */
 module.exports = { isatty: () => false };

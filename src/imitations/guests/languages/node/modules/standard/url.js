@@ -1,4 +1,4 @@
-/* Addresses of the web. */
+/* Node's `url` module. */
 const decoded = (text) => decodeURIComponent(text.replaceAll('+', ' '));
 
 class URLSearchParams {
@@ -47,7 +47,7 @@ class URL {
   toJSON = () => this.href;
 }
 
-/** The older way: what an address lacks is null. */
+/** Implements the legacy `url.parse`, in which missing parts are null. */
 function parse(text, isTaken) {
   const [, start = '', pathname = '', search = null] = /^(\w+:\/\/[^/?#]*)?([^?#]*)(\?[^#]*)?/.exec(text);
   const { protocol = null, host = null, hostname = null, port = null } = start ? new URL(start) : {};

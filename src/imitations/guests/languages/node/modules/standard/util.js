@@ -1,4 +1,4 @@
-/* Node's way to show values: three levels of what is inside stand in a line where they fit. */
+/* The limits of Node's `util.inspect`. Up to three levels of nested values are printed on one line if they fit. */
 const most = { width: 80, depth: 2, items: 100, together: 3 };
 
 const named = (key) => (/^[A-Za-z_$][\w$]*$/.test(key) ? key : quoted(key));
@@ -10,7 +10,7 @@ function quoted(text) {
   return quote + (text.includes(quote) ? inside.replaceAll(quote, `\\${quote}`) : inside) + quote;
 }
 
-/** Long lists stand in columns, about as wide as they are high. */
+/** Arranges the items of a long array in columns, in a roughly square block. */
 function inColumns(parts, hidden, indent, isNumeric) {
   const sizes = parts.slice(0, parts.length - hidden).map((part) => part.length);
   const longest = Math.max(...sizes) + 2;
@@ -45,7 +45,7 @@ function inColumns(parts, hidden, indent, isNumeric) {
   return [...rows, ...parts.slice(sizes.length)];
 }
 
-/** Values of a list, with the places that nothing was put into. */
+/** Formats an array's items, showing holes as `<N empty items>`. */
 function itemsOf(list, show) {
   const parts = [];
   for (let at = 0; at < list.length && parts.length < most.items; at++) {
@@ -60,7 +60,7 @@ function itemsOf(list, show) {
   return parts;
 }
 
-/** The text of a simple value; undefined for lists and objects. */
+/** Formats a simple value. Returns undefined for arrays and ordinary objects. */
 function simple(value) {
   if (typeof value === 'string') return quoted(value);
   if (typeof value === 'bigint') return `${value}n`;
@@ -120,7 +120,10 @@ function inspect(given) {
   return show(given, 0);
 }
 
-/** Texts as they are, and what else is shown with marks such as `%s` filled in. */
+/**
+ * Implements `util.format`: fills in placeholders such as `%s`, and appends the other values, inspecting those that
+ * aren't strings.
+ */
 function format(...values) {
   const shown = (value) => (typeof value === 'string' ? value : inspect(value));
   if (typeof values[0] !== 'string') return values.map(shown).join(' ');
@@ -144,7 +147,7 @@ const promisify = (work) =>
       work(...values, (error, value) => (error ? fail(error) : done(value)));
     }));
 
-/** The older way to make a class from another. */
+/** Implements `util.inherits`, the legacy way to derive a class. */
 function inherits(own, other) {
   Object.setPrototypeOf(own.prototype, other.prototype);
   own.super_ = other;

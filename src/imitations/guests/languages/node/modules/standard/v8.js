@@ -1,2 +1,2 @@
-/* The engine's memory isn't measured. */
+/* Node's `v8` module. Heap memory isn't measured. */
 module.exports = { getHeapSpaceStatistics: () => [] };

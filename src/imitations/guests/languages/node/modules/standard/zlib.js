@@ -1,2 +1,2 @@
-/* Nothing is compressed here. */
+/* Node's `zlib` module. It is empty, as the simulation compresses nothing. */
 module.exports = {};
