@@ -1,4 +1,4 @@
-// Reads the statements that are typed at Python's prompt.
+// Reads the statements that a user types at Python's interactive prompt.
 import { readAtPrompt } from '../../../../simulation/unix/line-editor/prompt';
 import type { Process, Wait } from '../../../../simulation/unix/process';
 import { either } from '../../../../simulation/unix/process';
@@ -6,14 +6,14 @@ import type { Run } from '../../../../simulation/unix/run-command';
 import { fromPython2 } from './python-2';
 import { preparedPython } from './text';
 
-/** Whether a statement needs another line. An empty one ends a block. */
+/** Returns true if a statement needs another line. An empty line ends a block. */
 function goesOn(text: string): boolean {
   const code = text.replace(/("""|''')[\s\S]*?\1|(["'])(?!\2\2)(?:\\.|[^\\\n])*?\2|#.*/g, '');
   if (/"""|'''|\\\n$/.test(code) || code.split(/[([{]/).length > code.split(/[)\]}]/).length) return true;
   return /^(?:@|(?:async|class|def|for|if|try|while|with)\b)/.test(code) && !/\n[ \t]*\n$/.test(text);
 }
 
-/** Reads until a signal comes; undefined then. */
+/** Runs `read`, and returns undefined if a signal interrupts it. */
 function* unlessSignalled(read: Run<string>, signal: Wait, isSignalled: () => boolean): Run<string | undefined> {
   try {
     for (;;) {
@@ -27,7 +27,10 @@ function* unlessSignalled(read: Run<string>, signal: Wait, isSignalled: () => bo
   }
 }
 
-/** Gives the next statement each time: `{}` at the end of the input, and null when a signal has come first. */
+/**
+ * Returns a generator function that reads the next statement. It returns `{}` at the end of input, and null if a signal
+ * interrupts it.
+ */
 export function statementsOf(process: Process) {
   const { env } = process;
   let typed = '';

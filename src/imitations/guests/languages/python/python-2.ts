@@ -1,20 +1,22 @@
 import { tokens } from './tokens';
 
-/** Built-in names and methods that Python 3 has under another name. */
+/**
+ * Matches the prefixes that Python 3 dropped from built-ins and methods, as in `xrange`, `raw_input` and `iteritems`.
+ */
 const renamed = /(?<![\w.])(?:x(?=range\()|raw_(?=input\())|(?<=\.)iter(?=(?:items|keys|values)\(\))/g;
 
-/** The call for the rest of a `print` statement. */
+/** Converts the arguments of a Python 2 `print` statement to a `print()` call. */
 function printCall(rest: string): string {
   const [, file, given = ''] = /^(?:>> *([\w.]+) *,?)?(.*)/s.exec(rest.trim())!;
   const values = given.trim().replace(/,$/, '');
   return `print(${[values, given.endsWith(',') && 'end=" "', file && `file=${file}`].filter(Boolean).join(', ')})`;
 }
 
-/** A program for Python 2 in the syntax of Python 3. It computes as Python 3 does. */
+/** Converts Python 2 syntax to Python 3. The program then computes by Python 3's rules. */
 export function fromPython2(text: string): string {
   const hasFunction = /^from __future__ import .*\bprint_function\b/m.test(text);
   let [done, depth] = ['', 0];
-  /** The rest of the `print` statement that is being read. */
+  /** The arguments read so far, while inside a `print` statement. */
   let rest: string | undefined;
   for (const [token] of text.matchAll(tokens)) {
     if (/^[([{]$/.test(token)) depth++;

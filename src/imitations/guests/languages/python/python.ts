@@ -19,19 +19,19 @@ import { jsonTool } from './json-tool';
 import { Python } from './micropython';
 import { PythonWork } from './work';
 
-/** The words of a command line for Python. */
+/** A parsed `python` command line. */
 export interface PythonCommand {
-  /** The program itself, after `-c`. */
+  /** The inline code given with `-c`. */
   readonly code?: string;
   readonly module?: string;
-  /** A file, or `-` for the input. */
+  /** The script's path, or `-` for standard input. */
   readonly file?: string;
   readonly words: readonly string[];
-  /** It writes at once what it prints. */
+  /** True if output is unbuffered (`-u`). */
   readonly isUnbuffered: boolean;
 }
 
-/** Reads `python [-u] [-c CODE | -m MODULE | FILE | -] [WORD...]`; undefined for other programs. */
+/** Parses `python [-u] [-c CODE | -m MODULE | FILE | -] [ARG...]`. Returns undefined for other programs. */
 export function pythonCommand([name = '', ...words]: readonly string[]): PythonCommand | undefined {
   if (!/(?:^|\/)python(?:[23](?:\.\d+)?)?$/.test(name)) return undefined;
   let isUnbuffered = false;
@@ -48,7 +48,10 @@ export function pythonCommand([name = '', ...words]: readonly string[]): PythonC
   return { words: [], isUnbuffered };
 }
 
-/** The machine as `_system.py` wants to know it. Python keeps back what a program prints, unless a person looks on or wants it at once. */
+/**
+ * Describes the process for `_system.py`. Python buffers its output unless it goes to a terminal or unbuffered mode is
+ * on.
+ */
 export const surroundings = (process: Process, isUnbuffered: boolean) => ({
   env: Object.fromEntries(process.env),
   hostname: hostnameOf(process),
@@ -59,7 +62,7 @@ export const surroundings = (process: Process, isUnbuffered: boolean) => ({
   keeps: !isUnbuffered && !process.env.get('PYTHONUNBUFFERED') && !onTerminal(process, 1),
 });
 
-/** The path of the program; undefined where that is a line of code or the input. */
+/** Returns the path of the file to run, or undefined for inline code and standard input. */
 export function programPath({ fs }: Process, { code, file, module }: PythonCommand, cwd: string): string | undefined {
   if (module === undefined)
     return code === undefined && file !== '-' && file !== undefined ? normalizePath(file, cwd) : undefined;
@@ -74,10 +77,12 @@ const reasonOf = (why: string): string =>
     .at(-1)!
     .replace(/^Unknown(?:: )?/, '');
 
-/** A program that can't be run says why, and fails. One that computes without an end goes on as it would elsewhere. */
+/**
+ * Prints why a program can't be run, and fails. A program in an endless loop keeps running instead, as it really would.
+ */
 export function* failing(process: Process, why: string): Run {
   const reason = reasonOf(why);
-  // Python's own words say enough.
+  // An ordinary Python traceback needs no further explanation.
   const isTold = why.startsWith('Traceback') && !why.includes('Unknown');
   if (!isTold) standsIn(process);
   process.stderr(isTold ? why : `python: the simulation can't run this program: ${reason}\n`);
@@ -85,10 +90,10 @@ export function* failing(process: Process, why: string): Run {
   return 1;
 }
 
-/** A server closes the connection without a word. */
+/** The result when a server closes the connection without responding. */
 export const noAnswer: HttpAnswer = { status: 502, headers: {}, body: '', raw: '' };
 
-/** The answer that a program gives. */
+/** Converts the response that a program reports to an `HttpAnswer`. */
 export function givenAnswer({ status, headers, spellings, body }: Readonly<Record<string, unknown>>): HttpAnswer {
   const texts = Object.entries(Object(headers)).map(([name, text]) => [name, String(text)]);
   if (body === null) return noAnswer;
@@ -191,7 +196,10 @@ function* run(process: Process, command: PythonCommand): Run {
   }
 }
 
-/** The program for a command line of Python; undefined for other programs, and for files that only the image's makers know. */
+/**
+ * Returns the program for a `python` command line. Returns undefined for other commands, and for an image's script that
+ * the simulation doesn't have.
+ */
 export function pythonProgram(process: Process): Program | undefined {
   if (isPythonServer(process.argv)) return pythonServer;
   const command = pythonCommand(process.argv);

@@ -2,7 +2,7 @@ import { messageOf } from '../../../../api/errors';
 import { shellLibrary } from '../../../../simulation/unix/library/library';
 import { ProgramError } from '../runtime/interpreter';
 
-/** An expression, made ready. Throws a `ProgramError` for one that the engine refuses, as those that look ahead. */
+/** Compiles a regular expression. Throws a `ProgramError` if the engine rejects it, as it does lookaheads. */
 function compiled(expression: string, marks: number) {
   try {
     return shellLibrary().RE2JS.compile(expression, marks);
@@ -11,7 +11,10 @@ function compiled(expression: string, marks: number) {
   }
 }
 
-/** All matches of a regular expression: the text before each, its groups, and where it begins. The last one is the text behind them. */
+/**
+ * Returns each match of a regular expression as `[preceding text, groups, start]`. A final entry holds the remaining
+ * text.
+ */
 export function matchesOf(expression: string, flags: string, text: string): readonly (readonly unknown[])[] {
   const { RE2JS } = shellLibrary();
   const marks = (flags.includes('i') ? RE2JS.CASE_INSENSITIVE : 0) | (flags.includes('s') ? RE2JS.DOTALL : 0);

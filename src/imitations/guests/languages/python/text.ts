@@ -1,7 +1,7 @@
 import { withPlainFields } from './f-strings';
 import { tokens } from './tokens';
 
-/** The parts of a text between its outer commas, up to the bracket that closes it. */
+/** Splits code at its top-level commas, stopping at the first unmatched closing bracket. */
 function partsOf(text: string): readonly string[] {
   const parts = [''];
   let depth = 0;
@@ -14,7 +14,7 @@ function partsOf(text: string): readonly string[] {
   return parts.map((part) => part.trim()).filter((part) => part !== '');
 }
 
-/** The statements of a text, each in one line and without comments. */
+/** Splits code into statements, each on one line and without comments. */
 function linesOf(text: string): readonly string[] {
   let depth = 0;
   const plain = text.replace(tokens, (token) => {
@@ -25,7 +25,7 @@ function linesOf(text: string): readonly string[] {
   return plain.split('\n');
 }
 
-/** Dictionaries that take in others, which MicroPython doesn't read: `{**a, 'b': 1}`. The lines keep their numbers. */
+/** Rewrites dictionary unpacking such as `{**a, 'b': 1}`, which MicroPython can't parse. Line numbers don't change. */
 function withoutSpreading(text: string): string {
   if (!/[{,]\s*\*\*/.test(text)) return text;
   const parts = text.match(tokens) ?? [];
@@ -47,11 +47,14 @@ function withoutSpreading(text: string): string {
   return parts.join('');
 }
 
-/** Words behind which a bracket begins a value, and no call or index. */
+/** Matches the tokens after which a bracket starts a value, rather than a call or an index. */
 const beforeValue = /^(?:[^\w)\]}"']|and|or|not|in|is|if|elif|else|return|yield|from|assert|while|)$/;
 const collections: Readonly<Record<string, string>> = { '[': 'list', '(': 'tuple', '{': 'set' };
 
-/** Lists, tuples and sets that take in others, which MicroPython doesn't read: `[a, *b]`. Targets of assignments stay. */
+/**
+ * Rewrites unpacking in lists, tuples and sets, such as `[a, *b]`, which MicroPython can't parse. Leaves assignment
+ * targets alone.
+ */
 function withoutStars(text: string): string {
   if (!/[[({,]\s*\*[^*]/.test(text)) return text;
   const parts = text.match(tokens) ?? [];
@@ -78,7 +81,7 @@ function withoutStars(text: string): string {
   return parts.join('');
 }
 
-/** `name: type = value` for our modules: the value is made when it is asked for. */
+/** Converts `name: type = value` to the tuple that `_typed` records. The default value is evaluated lazily. */
 function field(text: string): string {
   const marked = /^(\w+)\s*:\s*(?:\w+\.)?Annotated\[(.*?)\](?:\s*=\s*([^\]]*|\[\]))?$/s.exec(text);
   if (marked) {
@@ -93,7 +96,7 @@ function field(text: string): string {
 const typed = (indent: string, fields: readonly string[]): string =>
   `${indent}@_typed([${fields.map((one) => `${field(one).replace(/\s*\n\s*/g, ' ')}, `).join('')}])\n`;
 
-/** A program in Python that tells the types of its functions and classes: MicroPython forgets them. */
+/** Adds `@_typed` decorators that record the annotations of functions and classes, which MicroPython discards. */
 function telling(given: string): string {
   const functions = /^([ \t]*)(?:async[ \t]+)?def[ \t]+\w+[ \t]*\(/gm;
   const classes = /^([ \t]*)class[ \t]+\w+.*:[ \t]*(?:#.*)?\n((?:\1[ \t]+.*\n|[ \t]*\n)*)/gm;
@@ -115,7 +118,7 @@ function telling(given: string): string {
       const fields = linesOf(body).filter(
         (line) => line.startsWith(inner) && /^\w+\s*:/.test(line.slice(inner.length)),
       );
-      // A model may have all its fields from its base.
+      // Also decorates an empty subclass, as a model may inherit all its fields.
       return fields.length === 0 && !/^[^\n]*\(.*\n\s*pass\b/.test(whole)
         ? whole
         : `${typed(
@@ -125,13 +128,13 @@ function telling(given: string): string {
     });
 }
 
-/** The number that a line of the prepared program has in the given one. */
+/** Maps a line number in the rewritten program to the line in the original. */
 export function givenLine(given: string, line: number): number {
   const before = preparedPython(given).split('\n', line);
   return line - before.filter((one) => /^\s*@_typed\(/.test(one)).length;
 }
 
-/** `match` with plain values, as `if`: MicroPython doesn't have it. */
+/** Rewrites a `match` on literal values as `if`, because MicroPython has no `match`. */
 function withoutMatch(text: string): string {
   let isFirst = false;
   const line = /^([ \t]+)case (.+?)(?: if (.+))?:([ \t]*(?:#.*)?)$|^([ \t]*)match (.+):([ \t]*(?:#.*)?)$/gm;
@@ -150,42 +153,42 @@ function withoutMatch(text: string): string {
   });
 }
 
-/** Loops that count their turns, so that one that never ends can be ended. */
+/** Makes loops count their iterations, so that an endless loop can be stopped. */
 const counting = (text: string): string =>
   text
-    // A page's template has such loops, too.
+    // Skips `{% for %}` loops, which belong to a template in a string.
     .replace(/((?<!\{%-? *)\bfor\b[^\n:%]*?\bin )(range\((?:[^()\n]|\([^()\n]*\))*\))/g, '$1_turns_of($2)')
     .replace(/^([ \t]*while\b)(.*):([ \t]*(?:#.*)?)$/gm, '$1 _turn() and ($2):$3')
     .replace(/^([ \t]*while )(?!_turn)([^:'"\n]*): ([^#\n].*)$/gm, '$1_turn() and ($2): $3');
 
-/** A program as MicroPython is to run it. */
+/** Rewrites a Python program so that MicroPython can run it. */
 export function preparedPython(given: string): string {
   const plain = given
     .replace(/^from __future__ import .*$/gm, 'pass')
-    // The keys of a dictionary aren't a set there.
+    // In MicroPython, `dict.keys()` doesn't support set operations.
     .replace(
       /(?<=[\w)\]}] ?(?:[<>]=|[-&|]) ?)[\w.]+\.keys\(\)|(?<![\w.)\]])\w[\w.]*\.keys\(\)(?= ?(?:[<>]=|[-&|]))/g,
       'set($&)',
     )
-    // SQLAlchemy reads the types of a model's columns.
+    // Records `Mapped[...]` annotations, from which SQLAlchemy reads a model's column types.
     .replace(
       /^([ \t]+)(\w+) *: *(?:\w+\.)*Mapped\[([^=#\n]*)\]/gm,
       (line, indent, name, type) => `${indent}_mapped_${name} = ${JSON.stringify(type)}; ${line.trim()}`,
     )
-    // A stand-in learns how many values it is to give.
+    // Passes the number of targets in `a, b = f()` to a stand-in, so that it yields that many values.
     .replace(
       /^[ \t]*(\w+(?:, *\w+)+) = (?=(?!(?:await|lambda|not|yield)\b)[\w.]+\()/gm,
       (start, names: string) => `${start}_Unpacked(${names.split(',').length}) | `,
     )
-    // A whole number can't be compared with a `Decimal` at its right there.
+    // MicroPython can't compare an integer on the left with a `Decimal` on the right.
     .replace(
       /(?<=\b(?:and|assert|if|not|or|return) \(?)\d{1,9}(?= [<>]=? )/g,
       given.includes('Decimal') ? '$&.0' : '$&',
     )
     .replace(/(?<=\bmap\()dict(?=,)/g, '_dict_of')
-    // Functions keep their names there.
+    // MicroPython doesn't allow assigning to a function's `__name__`.
     .replace(/^([ \t]+)\w+\.__name__ = .*$/gm, '$1pass')
-    // The interpreter takes no type with its items as a value, and looks for a method in the first base of a class.
+    // MicroPython rejects `list[...]` as a value, and finds an enum's methods only if `Enum` is the first base class.
     .replace(/(?<=\bresponse_model ?= ?)list\[/g, '__import__("typing").List[')
     .replace(/(?<=^[ \t]*class \w+\()(str|int), *((?:enum\.)?Enum)(?=\))/gm, '$2, $1');
   const text = withPlainFields(withoutSpreading(withoutStars(plain)));

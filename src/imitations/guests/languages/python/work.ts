@@ -13,7 +13,7 @@ import { linesBefore } from './calls';
 import { statementsOf } from './prompt';
 import { givenLine } from './text';
 
-/** Errors that a program may have because the simulation's Python is smaller than the real one. */
+/** Matches errors that may occur only because the simulated Python lacks features of the real one. */
 const doubtful =
   /^(?:ImportError|SyntaxError|NotImplementedError|MemoryError)\b|^AttributeError: (?:module |'(?:str|match|type|module)')|^TypeError: (?:extra keyword|function)|^OSError: \d+$/;
 
@@ -33,36 +33,36 @@ const words: readonly (readonly [RegExp, string])[] = [
 
 const [notPermitted, noSuchProcess] = [1, 3];
 
-/** Whether a parser of the whole language finds a mistake, too. */
+/** Returns true if a parser for the full Python language also finds a syntax error. */
 function hasMistake(source: string): boolean {
   const cursor = interpreterLibrary().pythonParser.parse(source).cursor();
   while (cursor.next()) if (cursor.type.isError) return true;
   return false;
 }
 
-/** Follows a program in Python through its waits to its end. */
+/** Drives a Python program through its waits until it exits. */
 export class PythonWork {
-  /** Its exit code, once it ended. */
+  /** The program's exit code, once it has ended. */
   status: number | undefined;
-  /** Words for the error that ended it; undefined where it ended otherwise. */
+  /** The traceback of the error that ended the program, or undefined if it didn't fail. */
   failure: string | undefined;
-  /** The error may be one of the simulation alone. */
+  /** True if the simulation may have caused the error. */
   isDoubtful = false;
   #wait: readonly [kind: string, value: unknown] | undefined;
   #came: unknown = null;
   #isTooLarge = false;
-  /** Signals that the program does something with. */
+  /** The signals for which the program has handlers. */
   #heard: readonly unknown[] = [];
   readonly #signals: number[] = [];
   #wake: (() => void) | undefined;
-  /** It waits for nothing but time or requests. */
+  /** True if the program waits only for a timer or for requests. */
   #isIdle = false;
   #isAsked = false;
-  /** Files whose own level has become a function, so their lines have other numbers. */
+  /** The files whose top level was wrapped in a function, which shifts their line numbers. */
   readonly #moved = new Set<unknown>();
   readonly #commands: Commands;
 
-  /** `serves`: the program waits for requests, and goes on without an end. */
+  /** `serves` returns true once the program waits for requests, and so runs indefinitely. */
   constructor(
     readonly host: ProgramHost,
     readonly serves: () => boolean,
@@ -75,7 +75,7 @@ export class PythonWork {
     return this.#isIdle;
   }
 
-  /** Answers what `_program.py` asks; undefined for other questions. */
+  /** Handles the host calls of `_program.py`. Returns undefined for other calls. */
   answerTo(kind: string, value: unknown): unknown {
     switch (kind) {
       case 'clock':
@@ -133,13 +133,15 @@ export class PythonWork {
     }
   }
 
-  /** Lets the program go on behind the present request, which has given it something to do. */
+  /** Wakes the program after the current request, which has given it something to do. */
   #rouse(): true {
     if (this.#isAsked) this.host.process.sim.after(0, () => this.#isIdle && this.#wake?.());
     return true;
   }
 
-  /** Lets the program answer a request. Where it sleeps meanwhile, its client waits and its threads don't. */
+  /**
+   * Lets the program handle a request. If the handler sleeps, the client is delayed but the program's threads aren't.
+   */
   answer(python: Interpreter): void {
     const before = [this.host.slept, this.#isAsked] as const;
     this.#isAsked = true;
@@ -151,8 +153,8 @@ export class PythonWork {
   }
 
   /**
-   * Waits and goes on as the program wants it, and gives its exit code. With `staysToHear` a server that only waits for requests
-   * still hears the signals that it handles. `rests` is called before each wait.
+   * Performs the program's waits, resumes it after each, and returns its exit code. With `staysToHear`, an idle server
+   * still receives the signals that it handles. `rests` is called before each wait.
    */
   *follow(python: Interpreter, staysToHear = false, rests?: () => void): Run<number | undefined> {
     const { host } = this;
@@ -177,7 +179,7 @@ export class PythonWork {
       if (host.slept > 0) yield sleep(process.sim, host.slept * millisecond);
       host.slept = 0;
       host.waited = 0;
-      // The kernel ends a program that needs more than its container may have.
+      // The kernel kills a program that exceeds its container's memory limit.
       if (this.#isTooLarge) process.exhaust?.();
       if (this.status !== undefined) return this.status;
       rests?.();
@@ -200,15 +202,18 @@ export class PythonWork {
     }
   }
 
-  /** A traceback of MicroPython as Python writes it: without our own modules, and with the lines of the program. `isRaised`: the program made the error itself. */
+  /**
+   * Converts a MicroPython traceback to Python's format, without the simulated modules and with the program's source
+   * lines. `isRaised` is true if the program raised the error itself.
+   */
   #words(text: string) {
     const lines = text.trimEnd().split('\n');
-    // A message may have several lines.
+    // The error message may span several lines.
     let last = lines.splice(lines.findIndex((line, at) => at > 0 && !line.startsWith('  '))).join('\n');
     let isDoubtful = doubtful.test(last);
     const { file, title = file, plain } = this.host.program as { readonly [name: string]: string | undefined };
     const source = plain ?? this.host.process.fs.read(file ?? '') ?? '';
-    // Python has the lines of files alone, and from 3.13 on those of `-c`.
+    // Python shows source lines only for files and, from 3.13 on, for `-c` code.
     const isNew = /^3\.(?:1[3-9]|[2-9]\d)/.test(this.host.process.env.get('PYTHON_VERSION') ?? '');
     let lastLine = '';
     const places = lines.slice(1).flatMap((line) => {

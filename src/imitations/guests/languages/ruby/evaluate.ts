@@ -1,4 +1,5 @@
-// Runs the Ruby of settings files: variables, loops, blocks and methods, but no classes of its own. Prism, Ruby's own parser, reads it.
+// Interprets the Ruby used in configuration files: variables, loops, blocks and methods, but no new classes. Prism,
+// Ruby's own parser, parses it.
 import * as ruby from '@ruby/prism/src/nodes.js';
 import { parsePrism } from '@ruby/prism/src/parsePrism.js';
 import { formatted, sent } from './methods';
@@ -7,12 +8,12 @@ import { isObject, isSame, isTrue, limited, listOf, numbers, objectOf, textOf } 
 
 type Node = ruby.Node;
 
-/** One run of a file. */
+/** The state of one execution of a Ruby file. */
 interface Run extends RubyWorld {
   readonly file: string;
-  /** The receiver of the method that runs. */
+  /** The receiver of the current method. */
   readonly self?: Value;
-  /** The statements that may still run. */
+  /** The number of syntax nodes that may still be evaluated. */
   readonly budget: { left: number };
 }
 
@@ -22,7 +23,7 @@ interface Scope {
   readonly outer?: Scope;
 }
 
-/** `next`, `break` and `return` throw it. */
+/** Thrown to implement `next`, `break` and `return`. */
 class Jump {
   constructor(
     readonly kind: 'next' | 'break' | 'return',
@@ -41,7 +42,9 @@ function until(kind: Jump['kind'], work: () => Value): Value {
 
 type Named = { readonly name: string | null; readonly depth?: number };
 
-/** The table of a variable. Names of constants and global variables differ by their first character, so they share one. */
+/**
+ * Returns the table that holds a variable. Constants and globals share one, as their first characters keep them apart.
+ */
 function tableOf({ depth }: Named, scope: Scope): Map<string, Value> {
   return depth === undefined
     ? scope.run.names
@@ -57,7 +60,7 @@ function write(node: Named, scope: Scope, value: Value): Value {
   return value;
 }
 
-/** Gives a value to a variable or parameter, or its members to several. */
+/** Assigns a value to a variable or parameter, or destructures it into several. */
 function assign(target: Node, scope: Scope, value: Value = null): Value {
   if (target instanceof ruby.RequiredParameterNode) return write({ name: target.name, depth: 0 }, scope, value);
   if (target instanceof ruby.LocalVariableTargetNode) return write(target, scope, value);
@@ -114,7 +117,7 @@ function called(node: ruby.CallNode, scope: Scope): Value {
   const method = name === '/' && (isFloat(receiver) || isFloat(given?.[0])) ? 'fdiv' : name;
   const result = until('break', () => sent(self, method, values, block));
   if (name !== '<<' || typeof self !== 'string') return result;
-  // Texts don't change here: the variable gets the longer one.
+  // Strings are immutable here, so `<<` assigns the longer string to the variable.
   let first = receiver;
   while (first instanceof ruby.CallNode && first.name === '<<') first = first.receiver;
   if (!first || !('name' in first) || first instanceof ruby.CallNode) throw unknown(node);
@@ -155,7 +158,7 @@ const pathOf = (node: Node | null): string[] =>
 
 const rules = new Map<unknown, (node: never, scope: Scope) => Value>();
 
-/** Says how to work out nodes of some kinds. */
+/** Registers the rule that evaluates the given kinds of syntax node. */
 function on<Kinds extends (new (...given: never[]) => object)[]>(
   kinds: [...Kinds],
   rule: (node: InstanceType<Kinds[number]>, scope: Scope) => Value,
@@ -235,7 +238,7 @@ function invoked({ parameters, body }: ruby.DefNode, run: Run, values: readonly 
   return until('return', () => valueAt(body, scope));
 }
 
-/** The methods of a class or module that has nothing else. */
+/** Returns the method definitions of a class or module. Throws if it contains anything else. */
 function methodsIn(node: ruby.ClassNode | ruby.ModuleNode): ruby.DefNode[] {
   const all = node.body instanceof ruby.StatementsNode ? node.body.body : [];
   if (!all.every((one) => one instanceof ruby.DefNode)) throw unknown(node);
@@ -297,7 +300,7 @@ on([ruby.UntilNode], (node, scope) => loop(node, scope, false));
 on([ruby.NextNode], jump('next'));
 on([ruby.BreakNode], jump('break'));
 on([ruby.ReturnNode], jump('return'));
-// An error may come from something that isn't simulated, so `rescue` doesn't hide it.
+// `rescue` is ignored, because it could hide an error caused by an unsimulated feature.
 on([ruby.BeginNode], (node, scope) => {
   const result = valueAt(node.statements, scope);
   valueAt(node.ensureClause?.statements ?? null, scope);
@@ -307,7 +310,7 @@ on([ruby.RescueModifierNode], ({ expression }, scope) => valueAt(expression, sco
 
 const unknown = ({ location }: Node): Error => new Error(`\`${location.slice().split('\n', 1)[0]}' isn't simulated`);
 
-/** An error that knows its line. */
+/** An error whose message already names the file and line. */
 class Placed extends Error {}
 
 const placed = (file: string, line: number, message: string) =>
@@ -326,10 +329,13 @@ function valueAt(node: Node | null, scope: Scope): Value {
   }
 }
 
-/** Nodes of syntax that one file may work out. */
+/** The maximum number of syntax nodes that one file may evaluate. */
 const mostSteps = 200_000;
 
-/** Runs a file with the functions of Prism's WebAssembly. Throws an error with the line, as do the file's blocks later. */
+/**
+ * Runs a Ruby file, parsing it with Prism's WebAssembly exports. Errors name their line, including those from blocks
+ * that are called later.
+ */
 export function runRuby(prism: Parameters<typeof parsePrism>[0], file: string, text: string, world: RubyWorld): void {
   const { value, errors } = parsePrism(prism, new TextEncoder().encode(text));
   const [error] = errors;

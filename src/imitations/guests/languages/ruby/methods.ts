@@ -1,8 +1,8 @@
-// The methods of Ruby's own values that settings files use.
+// The methods of Ruby's built-in types that configuration files use.
 import type { Block, Hash, Methods, Value } from './values';
 import { inspected, isObject, isSame, isTrue, listOf, methodOf, numbers, textOf } from './values';
 
-/** An argument, which must be of the receiver's kind: Ruby doesn't add a number to a text. */
+/** Returns an argument if it has the receiver's type, and otherwise throws: Ruby doesn't add a number to a string. */
 function like<Kind extends Value>(self: Kind, value: Value = null): Kind {
   if (typeof value === typeof self && value !== null) return value as Kind;
   throw new Error(`${inspected(value)} isn't a ${Array.isArray(self) ? 'list' : typeof self}`);
@@ -18,7 +18,7 @@ const comparisons: Methods<number | string> = {
   '>=': (self, [other = null]) => compared(self, other) >= 0,
 };
 
-/** `format` with `%s` and `%d`, and their widths. */
+/** Implements Ruby's `format` for `%s`, `%d` and `%x`, with widths. */
 export function formatted(form: string, values: readonly Value[]): string {
   const left = [...values];
   return form.replace(/%(0?)(\d{0,3})(.)/g, (whole, zero: string, width: string, kind: string) => {
@@ -30,7 +30,7 @@ export function formatted(form: string, values: readonly Value[]): string {
   });
 }
 
-/** Calls a block for each member; without one, gives the members for a later method. */
+/** Calls the block, if any, for each element, and returns the elements for a chained call. */
 function each(list: Value[], block?: Block): Value[] {
   if (block) for (const one of list) block(one);
   return list;
@@ -61,7 +61,7 @@ const ofNumber: Methods<number> = {
   downto: (self, [to], block) => each(numbers(like(self, to), self).reverse(), block),
 };
 
-/** The first place from `from` on that fits a text or a regular expression. */
+/** Finds the first match of a string or regular expression at or after `from`. */
 function found(text: string, wanted: Value = null, from = 0) {
   if (isObject(wanted) && wanted.find) return from > text.length ? undefined : wanted.find(text, from);
   const start = from > text.length ? -1 : text.indexOf(like(text, wanted), from);
@@ -74,7 +74,7 @@ function allFound(text: string, wanted: Value | undefined) {
   return all;
 }
 
-/** The parts of a text around the places that fit. */
+/** Returns the parts of a string before, between and after the matches. */
 const around = (text: string, places: readonly { start: number; end: number }[]): string[] =>
   [{ end: 0 }, ...places].map(({ end }, at) => text.slice(end, places[at]?.start));
 
@@ -89,7 +89,7 @@ const replacing =
       .join('');
   };
 
-/** `[INDEX]`, `[FROM, LENGTH]` and `[FROM..TO]`, of which a range that counts from the end is refused earlier. */
+/** Implements `[INDEX]`, `[FROM, LENGTH]` and `[FROM..TO]`. Ranges with negative bounds have already been refused. */
 function part<Whole extends string | Value[]>(self: Whole, [at, length]: Value[]): Value {
   if (Array.isArray(at)) return self.slice(Number(at[0]), Number(at[0]) + at.length);
   const from = like(0, at);
@@ -225,7 +225,7 @@ const ofAll: Methods<Value> = {
 
 const ofNil: Methods<null> = { to_i: () => 0, to_a: () => [], '=~': () => null };
 
-/** Calls a method of a value. Throws where it isn't simulated. */
+/** Calls a method on a Ruby value. Throws if the method isn't simulated. */
 export function sent(self: Value, name: string, values: Value[], block?: Block): Value {
   const by = <Self>(methods: Methods<Self>, receiver: Self) => methodOf(methods, name)?.(receiver, values, block);
   let result: Value | undefined;

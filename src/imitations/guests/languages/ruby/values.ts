@@ -1,29 +1,32 @@
-// Values of Ruby. A symbol is the same as its text, and a range is the list of its numbers.
+// A Ruby value. A symbol is represented as its string, and a range as an array of its numbers.
 
 export type Value = null | boolean | number | string | Value[] | Hash | Block | RubyObject;
 export type Hash = Map<Value, Value>;
 export type Block = (...values: Value[]) => Value;
 
-/** Methods by their names. Each gets the arguments of its call, and the block behind them. */
+/** Ruby methods by name. Each receives the receiver, the call's arguments and its block. */
 export type Methods<Self> = Readonly<Record<string, (self: Self, values: Value[], block?: Block) => Value | undefined>>;
 
 export interface RubyObject {
-  /** Calls a method. Gives undefined where the object lacks it. */
+  /** Calls a method. Returns undefined if the object doesn't have it. */
   send(name: string, values: Value[], block?: Block): Value | undefined;
-  /** Its `to_s`, where it has one of its own. */
+  /** The result of `to_s`, if the object defines its own. */
   readonly asText?: string;
-  /** Regular expressions have it. Gives the first match from a place on, with the whole as its first group. */
+  /**
+   * Returns the first match at or after `from`, with the whole match as group 0. Only regular expressions have this
+   * method.
+   */
   find?(
     text: string,
     from: number,
   ): { start: number; end: number; groups: readonly (string | undefined)[] } | undefined;
 }
 
-/** Everything that a program reaches. */
+/** Everything that a Ruby program can access. */
 export interface RubyWorld {
-  /** Constants such as `File` and `ENV`. Programs add their own, and their global variables. */
+  /** Constants such as `File` and `ENV`. Programs add their own constants and global variables. */
   readonly names: Map<string, Value>;
-  /** Has the methods that need no receiver, such as `puts`. */
+  /** The object with the methods that need no receiver, such as `puts`. */
   readonly kernel: RubyObject;
   regexp(source: string, ignoresCase: boolean): RubyObject;
 }
@@ -36,12 +39,12 @@ export const isObject = (value: Value | undefined): value is RubyObject =>
 export const methodOf = <Self>(methods: Methods<Self>, name: string): Methods<Self>[string] | undefined =>
   Object.hasOwn(methods, name) ? methods[name] : undefined;
 
-/** An object with a table of methods. */
+/** Creates a Ruby object from a table of methods. */
 export const objectOf = (methods: Readonly<Record<string, (values: Value[], block?: Block) => Value>>): RubyObject => ({
   send: (name, values, block) => (Object.hasOwn(methods, name) ? methods[name]!(values, block) : undefined),
 });
 
-/** `inspect` */
+/** Formats a value like Ruby's `inspect`. */
 export function inspected(value: Value): string {
   if (Array.isArray(value)) return `[${value.map(inspected).join(', ')}]`;
   if (value instanceof Map) return `{${[...value].map((pair) => pair.map(inspected).join('=>')).join(', ')}}`;
@@ -52,28 +55,28 @@ export function inspected(value: Value): string {
       : JSON.stringify(value);
 }
 
-/** `to_s` */
+/** Converts a value to a string like Ruby's `to_s`. */
 export const textOf = (value: Value = null): string =>
   typeof value === 'string' ? value : value === null ? '' : (isObject(value) && value.asText) || inspected(value);
 
 export const isSame = (one: Value = null, other: Value = null): boolean =>
   one === other || ((Array.isArray(one) || one instanceof Map) && inspected(one) === inspected(other));
 
-/** `Array(value)` */
+/** Converts a value to an array like Ruby's `Array(value)`. */
 export const listOf = (value: Value = null): Value[] =>
   Array.isArray(value) ? value : value instanceof Map ? [...value] : value === null ? [] : [value];
 
-/** A value that was read from YAML or JSON. */
+/** Converts parsed YAML or JSON to a Ruby value. */
 export function fromPlain(data: unknown): Value {
   if (Array.isArray(data)) return data.map(fromPlain);
   if (typeof data !== 'object' || data === null) return (data ?? null) as Value;
   return new Map(Object.entries(data).map(([key, one]) => [key.replace(/^:/, ''), fromPlain(one)]));
 }
 
-/** Members that a list may have, and characters of a text. */
+/** The maximum length of an array or string. */
 const largest = 100_000;
 
-/** The same value, unless it is too large. */
+/** Returns the value, or throws if it is an array or string that is too long. */
 export function limited<Kind extends Value>(value: Kind): Kind {
   if ((typeof value === 'string' || Array.isArray(value)) && value.length > largest) throw tooLarge();
   return value;
@@ -81,7 +84,7 @@ export function limited<Kind extends Value>(value: Kind): Kind {
 
 const tooLarge = () => new Error(`a list or text has more than ${largest} members`);
 
-/** The numbers from one to another, with both. */
+/** Returns the integers from `from` to `to`, inclusive. */
 export function numbers(from: number, to: number): number[] {
   if (to - from >= largest) throw tooLarge();
   return Array.from({ length: to - from + 1 }, (_, index) => from + index);

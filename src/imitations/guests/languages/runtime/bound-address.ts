@@ -2,7 +2,10 @@ import type { Process } from '../../../../simulation/unix';
 import { hostnameOf } from '../../../../simulation/unix/machine';
 import { hostAddresses } from '../../../../simulation/unix/programs/dns/dns-client';
 
-/** Whether a server that listens on an address or a name takes a client. The address of the host name isn't loopback. */
+/**
+ * Returns true if a server bound to an address or name accepts a client. A server bound to its host name refuses
+ * loopback clients.
+ */
 export function isOpenTo(client: string, address: string, process: Process): boolean {
   const isLoopback = client.startsWith('127.');
   if (/^(?:127\.|localhost$)/.test(address)) return isLoopback;

@@ -1,4 +1,4 @@
-/** WebAssembly of the machine, whose types come with browsers alone. */
+/** The runtime's WebAssembly API, typed here because its declarations come only with the browser types. */
 const { WebAssembly } = globalThis as unknown as {
   readonly WebAssembly: {
     readonly Module: new (bytes: Uint8Array) => object;
@@ -11,7 +11,10 @@ const { WebAssembly } = globalThis as unknown as {
 
 const compiled = new Map<string, object>();
 
-/** An interpreter's WebAssembly from the text that `scripts/build/interpreters.mjs` makes of it. Throws a `ProgramError` where a browser doesn't allow it. */
+/**
+ * Compiles and caches an interpreter's WebAssembly from the string that `scripts/build/interpreters.mjs` produces.
+ * Throws a `ProgramError` if the browser forbids that.
+ */
 export function compiledOnce(program: string): object {
   let module = compiled.get(program);
   try {
@@ -23,17 +26,17 @@ export function compiledOnce(program: string): object {
   return module;
 }
 
-/** Millions of steps that an interpreter may take before its program waits or ends: a few seconds. */
+/** The millions of steps that an interpreter may take before its program waits or exits. They take a few seconds. */
 const mostSteps = 1_200;
 
-/** An interpreter's WebAssembly with a budget: see `scripts/build/metered.mjs`. */
+/** An interpreter's WebAssembly with a budget of steps, which `scripts/build/metered.mjs` builds in. */
 export class MeteredProgram {
   #fuel = { value: 1 };
   #depth = 0;
 
   constructor(private readonly program: string) {}
 
-  /** The interpreter's loader calls this. */
+  /** Instantiates the WebAssembly module. The interpreter's loader calls this. */
   instantiate(imports: object): object {
     const instance = new WebAssembly.Instance(compiledOnce(this.program), imports);
     this.#fuel = instance.exports.fuel;
@@ -44,7 +47,10 @@ export class MeteredProgram {
     return this.#fuel.value < 0;
   }
 
-  /** Runs a call into the interpreter. Throws `OverBudget`, and from then on always: the interpreter stopped in the middle of its work. */
+  /**
+   * Makes a call into the interpreter. Throws `OverBudget` if the budget runs out, and on every later call, as the
+   * interpreter was stopped midway.
+   */
   run<Result>(call: () => Result): Result {
     if (this.isSpent) throw new OverBudget();
     if (this.#depth++ === 0) this.#fuel.value = mostSteps * 1e6;
@@ -58,30 +64,33 @@ export class MeteredProgram {
   }
 }
 
-/** Values that a program in another language gets from the simulation. */
+/** The values and functions that the simulation provides to an interpreted program. */
 export interface ProgramWorld {
-  /** Milliseconds. */
+  /** Returns the simulated time in milliseconds. */
   now(): number;
-  /** See `Process`. */
+  /** The process's source of random numbers, if it has one. See `Process`. */
   readonly entropy: (() => number) | undefined;
-  /** The interpreter's memory grows no further. */
+  /** The maximum size of the interpreter's memory, in bytes. */
   readonly mostBytes: number;
-  /** Answers a question of a language's `modules`, both as JSON. */
+  /** Handles a host call from a language's `modules`. The argument and the result are JSON. */
   ask(kind: string, value: string): string;
 }
 
-/** A program that was loaded into memory of its own. It reaches nothing but its `ProgramWorld`. What runs it throws a `ProgramError`. */
+/**
+ * A program that is loaded into its own memory and can access only its `ProgramWorld`. The methods that run it may
+ * throw a `ProgramError`.
+ */
 export interface Interpreter {
   start(): void;
-  /** Hands the request that came to the program's server. */
+  /** Passes the incoming request to the program's server. */
   answer(): void;
-  /** Milliseconds until the program does something by itself; undefined when it never does. */
+  /** Returns the milliseconds until the program's next timer, or undefined if it has none. */
   due(): number | undefined;
-  /** Does what is due, or what it does with a signal. */
+  /** Runs the program's due timers, or its handler for a signal. */
   goOn(signal?: number): void;
 }
 
-/** A program ended with an error, or needs something that isn't simulated. */
+/** Thrown if a program fails with an error or needs an unsimulated feature. */
 export class ProgramError extends Error {}
 
 export class OverBudget extends ProgramError {
@@ -90,7 +99,7 @@ export class OverBudget extends ProgramError {
   }
 }
 
-/** Numbers of chance that follow from the time, so that a replay gets them again. */
+/** Returns a random number generator seeded with the time, so that a replay gets the same numbers. */
 export function chanceOf(now: number): () => number {
   let chance = (Math.floor(now) % 0x7fffffff) + 1;
   return () => {
@@ -99,7 +108,7 @@ export function chanceOf(now: number): () => number {
   };
 }
 
-/** The date of a program: its clock is the simulation's. */
+/** Returns a `Date` class whose `now` reads the simulation's clock. */
 export function dateOf(now: () => number): DateConstructor {
   return class extends Date {
     static override now = now;

@@ -5,19 +5,22 @@ import type { PythonLibrary } from '../python/micropython';
 import type { RubyWorld } from '../ruby/values';
 import { ProgramError } from './interpreter';
 
-/** Interpreters of other languages, which come in the same file. */
+/** The interpreters and translators for other languages, which are bundled in one file. */
 interface Interpreters {
-  /** The text in JavaScript of a package in Go, from the texts of its files. */
+  /** Translates the source files of a Go package to JavaScript. */
   translateGo(sources: readonly string[], values?: Readonly<Record<string, string>>): string;
-  /** The text in JavaScript of a file in Java. */
+  /** Translates a Java file to JavaScript. */
   translateJava(source: string): string;
-  /** The text in JavaScript of a page in PHP. */
+  /** Translates a PHP page to JavaScript. */
   translatePhp(source: string): string;
-  /** Takes the types out of TypeScript. */
+  /** Sucrase, which strips the types from TypeScript. */
   readonly sucrase: { transform(source: string, options: object): { readonly code: string } };
-  /** Reads all of today's Python, and runs none. */
+  /** A parser for the full syntax of current Python. It doesn't run code. */
   readonly pythonParser: Parser;
-  /** `program`: the WebAssembly of Ruby's parser, in base64, which `run` takes compiled. */
+  /**
+   * The Ruby interpreter. `program` is its parser's WebAssembly as a string, which must be compiled before it is passed
+   * to `run`.
+   */
   readonly ruby: { readonly program: string; run(program: object, file: string, text: string, world: RubyWorld): void };
   readonly python: PythonLibrary;
   readonly javaScript: JavaScriptLibrary;
@@ -25,7 +28,10 @@ interface Interpreters {
 
 let interpreters: Interpreters | undefined;
 
-/** Throws a `ProgramError` when nobody provided them, or a browser doesn't allow them. */
+/**
+ * Loads the interpreters on first use. Throws a `ProgramError` if they weren't provided, or if the browser forbids
+ * them.
+ */
 export function interpreterLibrary(): Interpreters {
   const read = interpreters ? undefined : interpretersSource();
   if (!interpreters && !read) throw new ProgramError('there is no interpreter');

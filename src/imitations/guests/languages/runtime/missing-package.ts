@@ -1,7 +1,10 @@
 import { standsIn } from '../../../../simulation/unix/built-program';
 import type { Process } from '../../../../simulation/unix/process';
 
-/** The status of a program that wants a package: one that its image may have installed doesn't make it fail. */
+/**
+ * Returns the exit code of a program that needs an unsimulated package: 0 if its image may have installed the package,
+ * otherwise 1.
+ */
 export function forgiven(process: Process): number {
   standsIn(process);
   if (!process.hasUnlistedFiles) return 1;

@@ -7,18 +7,21 @@ import type { Job } from '../../../../simulation/unix/shell/jobs';
 import { startJob } from '../../../../simulation/unix/shell/jobs';
 import { findProgram } from '../../../../simulation/unix/table';
 
-/** A command that a program starts. */
+/** A command that an interpreted program starts. */
 export interface Command {
   readonly shell?: string | null;
   readonly argv: readonly string[];
   readonly input?: string | null;
   readonly env?: Readonly<Record<string, string>> | null;
   readonly cwd?: string | null;
-  /** Open files of the program where its output goes. */
+  /** The file descriptors (1, 2) that the command inherits from the program. Its other output is captured. */
   readonly shown?: readonly number[];
 }
 
-/** The process of a command, and the output that it has written for the program. Undefined where there is no such program. */
+/**
+ * Creates a command's process and the buffers that capture its output. Returns undefined if the executable doesn't
+ * exist.
+ */
 function prepared(process: Process, { shell, argv, input, env, cwd, shown }: Command) {
   const written = { out: '', err: '' };
   const inner = derive(process, {
@@ -40,20 +43,23 @@ function prepared(process: Process, { shell, argv, input, env, cwd, shown }: Com
   return !shell && findProgram(inner, inner.argv[0] ?? '') === 'missing' ? undefined : { inner, written };
 }
 
-/** Runs a command for a program, and gives what it wrote. */
+/** Runs a command for a program, and returns its exit code and output. */
 export function* ran(process: Process, command: Command): Run<object> {
   const found = prepared(process, command);
   return found ? { status: yield* call(found.inner), ...found.written } : { missing: true };
 }
 
-/** Turns of loops and pipelines that take no time there. */
+/** The number of loop and pipeline iterations that `ranAtOnce` allows without any simulated time passing. */
 const freeTurns = 1_000;
 const atOnce: Wait = (resume) => {
   resume();
   return () => {};
 };
 
-/** The same for a program that can't be left, as a server within its answer. Undefined for a command that takes time. */
+/**
+ * Runs a command for a program that can't be suspended, such as a server in a request handler. Returns undefined if the
+ * command takes time.
+ */
 export function ranAtOnce(process: Process, command: Command): object | undefined {
   const found = prepared(process, command);
   if (!found) return { missing: true };
@@ -65,14 +71,17 @@ export function ranAtOnce(process: Process, command: Command): object | undefine
   return code === undefined ? undefined : { status: code, ...written };
 }
 
-/** Commands that run beside a program. They begin and get signals when the interpreter rests, for they may need one themselves. */
+/**
+ * The commands that run in the background of a program. They start and get signals only while the interpreter is idle,
+ * since they may need one themselves.
+ */
 export class Commands {
   readonly #all: { readonly written: object; job?: Job; signal?: number }[] = [];
   readonly #due: (() => void)[] = [];
 
   constructor(private readonly process: Process) {}
 
-  /** Gives the command's number. */
+  /** Queues a command to start, and returns its index. */
   start(command: Command): number | 'missing' {
     const found = prepared(this.process, command);
     if (!found) return 'missing';
@@ -97,14 +106,16 @@ export class Commands {
     for (const work of this.#due.splice(0)) work();
   }
 
-  /** Undefined while the command runs. The status of one that a signal ended is negative. */
+  /**
+   * Returns a command's exit code and output, or undefined while it runs. The code is negative if a signal killed it.
+   */
   result(at: number): object | undefined {
     const { job, written, signal } = this.#all[at] ?? {};
     if (job?.code === undefined) return undefined;
     return { status: signal && job.code === 128 + signal ? -signal : job.code, ...written };
   }
 
-  /** Waits for a command's end, or for these seconds. */
+  /** Waits until a command exits, or until `seconds` have passed. */
   end(at: number, seconds: unknown): Wait {
     const { job } = this.#all[at] ?? {};
     const end: Wait = (resume) => {

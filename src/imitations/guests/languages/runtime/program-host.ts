@@ -30,15 +30,15 @@ import type { Command } from './program-commands';
 import { ranAtOnce } from './program-commands';
 import { ProgramSubscribers } from './program-subscribers';
 
-/** Milliseconds that a program may wait at a time. */
+/** The maximum number of milliseconds that a program may wait within one call into the interpreter. */
 const patience = 130_000;
 
-/** Bytes of data that a program may surely keep. Filling more would hold the simulation up. */
+/** The number of bytes that a program's data may always reach. Filling more memory would stall the simulation. */
 const largestHeap = 2 ** 29;
 
 const hashes: Readonly<Record<string, (data: Uint8Array) => Uint8Array>> = { md5, sha1, sha256, sha512 };
 
-/** PyYAML reads YAML 1.1, in which it takes `y` and `n` for texts, and lets a later key win. */
+/** Options that imitate PyYAML: YAML 1.1, but `y` and `n` are strings, and the last duplicate key wins. */
 const likePyYaml: ParseOptions & DocumentOptions & SchemaOptions & ToStringOptions = {
   version: '1.1',
   uniqueKeys: false,
@@ -59,7 +59,7 @@ const refusals = [
 
 type Given = Readonly<Record<string, unknown>>;
 
-/** The text that a template of Go makes of some data; undefined where it needs more than fields. */
+/** Renders a Go template with the given data. Returns undefined if the template needs more than plain fields. */
 function filled(text: string, data: unknown): string | undefined {
   try {
     return new Template(text, { withoutDocker: true, missing: 'error' }).execute(data);
@@ -70,26 +70,29 @@ function filled(text: string, data: unknown): string | undefined {
 }
 
 /**
- * Answers what the `modules` of the languages ask, from a process of the simulation. A program may ask by
- * itself, so nothing is taken for granted.
+ * Handles the host calls of the languages' `modules` on behalf of a simulated process. User code can make these calls
+ * too, so no argument is trusted.
  */
 export class ProgramHost implements ProgramWorld {
-  /** Milliseconds that the program has waited, with its looks at the clock. */
+  /** The milliseconds that the program has waited, including the time that its clock reads took. */
   waited = 0;
-  /** Milliseconds that it slept. */
+  /** The milliseconds that the program has slept. */
   slept = 0;
-  /** The last database that it asked wasn't there. */
+  /** True if the last database that the program contacted was unreachable. */
   isRefused = false;
   readonly subscribers: ProgramSubscribers;
-  /** Milliseconds of its looks at the clock since it last slept. */
+  /** The milliseconds spent on clock reads since the program last slept. */
   #looks = 0;
-  /** The connections of each session of `requests`. */
+  /** The open connections of each `requests` session. */
   readonly #sessions = new Map<unknown, KeptConnections>();
-  /** Databases that it has a connection to. */
+  /** The addresses of the databases that the program is connected to. */
   readonly #connected = new Set<string>();
   #sqlite: ((question: Given) => object) | undefined;
 
-  /** `program` is what the interpreters' own start wants to know; `more` answers other questions: undefined for unknown ones. */
+  /**
+   * `program` holds the settings that the interpreter's startup code reads. `more` handles additional host calls, and
+   * returns undefined for unknown ones.
+   */
   constructor(
     readonly process: Process,
     readonly program: Given,
@@ -98,7 +101,10 @@ export class ProgramHost implements ProgramWorld {
     this.subscribers = new ProgramSubscribers(process);
   }
 
-  /** Each look at the clock takes a little, so that a program that waits for it goes on. After many looks it takes more. */
+  /**
+   * Returns the program's time. Each read advances the clock a little, so that a busy-wait ends. After many reads, the
+   * steps grow.
+   */
   readonly now = (): number => {
     const step = this.waited < 10_000 || this.#looks < 10_000 ? 1 : 10;
     this.#looks += step;
@@ -109,7 +115,10 @@ export class ProgramHost implements ProgramWorld {
     return this.process.entropy;
   }
 
-  /** Twice the container's limit, as heaps double when they grow, and the interpreter's own 16 MiB. */
+  /**
+   * The interpreter's memory limit: twice the container's, as heaps grow by doubling, plus 16 MiB for the interpreter
+   * itself.
+   */
   get mostBytes(): number {
     return 2 * Math.min(limitOf(this.process), largestHeap) + 2 ** 24;
   }
@@ -138,7 +147,7 @@ export class ProgramHost implements ProgramWorld {
         return this.process[given[0] === 2 ? 'stderr' : 'stdout'](String(given[1]));
       case 'sleep':
         this.slept += Math.max(0, Number(value) * 1_000);
-        // A timer comes sooner by the looks at the clock before it.
+        // Adds the time of earlier clock reads, by which they have shortened the timer's delay.
         delayAnswer(Number(value) * 1_000 + Math.min(this.#looks, this.waited));
         this.#looks = 0;
         return this.#wait(Number(value) * 1_000);
@@ -206,7 +215,7 @@ export class ProgramHost implements ProgramWorld {
         } catch (error) {
           throw new ProgramError(messageOf(error));
         }
-      // With the costs that Werkzeug chooses.
+      // Uses Werkzeug's default cost parameters.
       case 'scrypt':
         return bytesToHex(scrypt(String(given[0]), String(given[1]), { N: 32_768, r: 8, p: 1, dkLen: 64 }));
       case 'bcrypt':
@@ -238,7 +247,7 @@ export class ProgramHost implements ProgramWorld {
         return this.subscribers.leave(Number(given[0]), String(given[1]), [given[2]].flat().map(String));
       case 'hang up':
         return this.subscribers.close(Number(value));
-      // The status that a server's client gets, for its log.
+      // Returns the status that the client receives, for the server's access log.
       case 'status':
         return value;
       case 'is old':
@@ -255,7 +264,7 @@ export class ProgramHost implements ProgramWorld {
     }
   }
 
-  /** Changes a file. Gives the system's code, number and words where it refuses that. */
+  /** Applies a change to a file. If the system refuses it, returns the error's code, number and message. */
   #refusal(path: string, change: () => unknown): object | undefined {
     const { fs, hasUnlistedFiles } = this.process;
     try {
@@ -264,14 +273,14 @@ export class ProgramHost implements ProgramWorld {
     } catch (error) {
       const refusal = refusals.find(([, , words]) => messageOf(error).toLowerCase().includes(words.toLowerCase()));
       if (!refusal) throw error;
-      // The real image may have the folder, and give it to the user.
+      // In the real image, the folder may exist and belong to this user.
       if (hasUnlistedFiles && refusal[0] === 'EACCES' && !fs.isFolder(normalizePath('..', path)))
         this.ask('doubts', 'null');
       return refusal;
     }
   }
 
-  /** Sends a query to a database. Without its `kind`, the program only tries the port. */
+  /** Sends a query to a database. Without a `kind`, only checks that the port answers. */
   #server({ host, port, kind, path, headers, body, idle }: Given): object {
     const [address] = host === 'localhost' ? ['127.0.0.1'] : hostAddresses(this.process, String(host));
     if (address === undefined) return { failure: 'unknown' };
@@ -279,7 +288,7 @@ export class ProgramHost implements ProgramWorld {
     const protocol = databaseProtocols.find((one) => one === kind);
     const given = { path: String(path), headers: texts, body: String(body) };
     const request = protocol ? databaseQuery(protocol, given) : httpRequest('/');
-    // A client keeps its connection, and so its task.
+    // A client keeps its connection, so it stays with the same task.
     const place = `${address}:${port}`;
     const kept = { idle: Number(idle) || 0 };
     const outcome = this.process.http(address, Number(port), {
@@ -292,7 +301,10 @@ export class ProgramHost implements ProgramWorld {
     return { type: outcome.headers['content-type'] ?? '', body: outcome.body };
   }
 
-  /** The answer of a web server, or why there is none. Only a program that may wait reaches servers outside of the swarm. */
+  /**
+   * Sends an HTTP request, and returns the response or the reason for failure. Only a program that can wait reaches
+   * servers outside the swarm.
+   */
   *http({ method, url, headers, body, session }: Given, mayWait = true): Run<object> {
     const { process } = this;
     const target = parseUrl(String(url));

@@ -1,15 +1,15 @@
 import type { Process } from '../../../../simulation/unix/process';
 import { Subscriber, subscribing } from '../../servers/redis/subscriber';
 
-/** The connections on which a program waits for messages of Redis. The program gives each a number. */
+/** The connections on which a program waits for Redis messages. The program assigns each an ID. */
 export class ProgramSubscribers {
-  /** Lets the program go on when a message has come. */
+  /** The callback that resumes the program when a message arrives. */
   onMessage: (() => void) | undefined;
   readonly #all = new Map<number, Subscriber>();
 
   constructor(private readonly process: Process) {}
 
-  /** Sends a request on one of them. */
+  /** Sends a request on the connection with this ID. */
   send<Answer>(id: number, request: () => Answer): Answer {
     const { sim, outside } = this.process;
     const client = this.#all.get(id) ?? new Subscriber();
@@ -24,7 +24,7 @@ export class ProgramSubscribers {
     }
   }
 
-  /** The new messages; false once the server has ended. */
+  /** Returns a connection's new messages, or false once its server has stopped. */
   messages(id: number): readonly unknown[] | false {
     const client = this.#all.get(id);
     if (client && (client.server?.alive || client.messages.length > 0)) return client.messages.splice(0);
@@ -32,7 +32,7 @@ export class ProgramSubscribers {
     return false;
   }
 
-  /** Ends subscriptions, and gives the server's confirmations. */
+  /** Cancels subscriptions, and returns the server's confirmations. */
   leave(id: number, command: string, names: readonly string[]): readonly unknown[] {
     const client = this.#all.get(id) ?? new Subscriber();
     return names.map((name) => {
@@ -41,7 +41,7 @@ export class ProgramSubscribers {
     });
   }
 
-  /** Closes one connection, or all. */
+  /** Closes the connection with this ID, or all connections. */
   close(id?: number): void {
     for (const [key, client] of this.#all) {
       if (id !== undefined && key !== id) continue;

@@ -1,9 +1,9 @@
 import type { SyntaxNode } from '@lezer/common';
 
-/** A program that has something which isn't translated. */
+/** Thrown if a program uses syntax that the translator doesn't support. */
 export class TranslationError extends Error {}
 
-/** A part of a program's text, with its parts. */
+/** A node of a program's syntax tree, with access to its source text and its children. */
 export class Part {
   constructor(
     private readonly node: SyntaxNode,
@@ -18,22 +18,22 @@ export class Part {
     return this.source.slice(this.node.from, this.node.to);
   }
 
-  /** Its place in the program's text. */
+  /** The node's offset in the source. */
   get start(): number {
     return this.node.from;
   }
 
-  /** Its line in the program, from 1. */
+  /** The node's line number, starting at 1. */
   get line(): number {
     return this.source.slice(0, this.node.from).split('\n').length;
   }
 
-  /** Whether it does nothing in a list of statements: a bracket, a semicolon or a comment. */
+  /** True if the node has no effect in a list of statements: a brace, a semicolon, a colon or a comment. */
   get isSilent(): boolean {
     return /^(?:[{};:]|LineComment|BlockComment)$/.test(this.name);
   }
 
-  /** Its text with each part given out by itself, and what stands between them. */
+  /** Splits the node into its children and the strings between them. */
   split(): readonly (string | Part)[] {
     const all: (string | Part)[] = [];
     let at = this.node.from;
@@ -50,12 +50,12 @@ export class Part {
     return parts;
   }
 
-  /** The parts that mean something by themselves, without comments, brackets and commas. */
+  /** The node's children, without comments and punctuation. */
   get values(): readonly Part[] {
     return this.parts.filter(({ name }) => !/^(?:[^\w\u26a0]+|LineComment|BlockComment)$/.test(name));
   }
 
-  /** The three lists of `(a; b; c)`. Declarations have their semicolon in them. */
+  /** The three clauses of a `for (a; b; c)` header. A declaration includes its own semicolon. */
   get clauses(): readonly (readonly Part[])[] {
     const clauses: Part[][] = [[], [], []];
     let at = 0;
@@ -74,7 +74,7 @@ export class Part {
     return this.parts.filter(({ name }) => names.includes(name));
   }
 
-  /** Whether a sign or word is among its parts. */
+  /** Returns true if the node has a child with this name, or a token with this text. */
   has(text: string): boolean {
     return this.parts.some((one) => one.name === text || (one.text === text && !one.node.firstChild));
   }

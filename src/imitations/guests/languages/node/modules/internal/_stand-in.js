@@ -22,11 +22,11 @@ function standIn(name, isSettled = false) {
     [Symbol.toPrimitive]: doubted,
     [Symbol.iterator]: () => doubted() && [][Symbol.iterator](),
     toJSON: doubted,
-    // biome-ignore lint/suspicious/noThenProperty: the result of a call may be a promise, whose value is none.
+    // biome-ignore lint/suspicious/noThenProperty: a call may return a promise, but its resolved value is not one.
     then:
       name.endsWith(')') && !isSettled ? (...works) => Promise.resolve(standIn(name, true)).then(...works) : undefined,
   };
-  // biome-ignore lint/complexity/useArrowFunction: classes extend it.
+  // biome-ignore lint/complexity/useArrowFunction: classes must be able to extend the stand-in.
   return new Proxy(function () {}, {
     get(target, key) {
       if (Object.hasOwn(own, key)) return own[key];

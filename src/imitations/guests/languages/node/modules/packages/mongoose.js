@@ -66,7 +66,7 @@ class Query {
     return Promise.resolve().then(() => this.work(this.options));
   }
 
-  // biome-ignore lint/suspicious/noThenProperty: programs wait for queries as for promises.
+  // biome-ignore lint/suspicious/noThenProperty: programs await queries like promises.
   then(done, fail) {
     return this.exec().then(done, fail);
   }

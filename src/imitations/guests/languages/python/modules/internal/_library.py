@@ -1,4 +1,4 @@
-"""Parts of the standard library that the interpreter lacks."""
+"""Adds the parts of the standard library that MicroPython lacks."""
 import builtins
 import operator
 import os
@@ -14,7 +14,7 @@ def _names_of(module):
 
 
 def frozen_names(name):
-    """The names of the interpreter's own module, for the module of ours that takes its place."""
+    """Returns the public names of MicroPython's built-in module, for the simulated module that replaces it."""
     path, ours = sys.path[:], sys.modules.pop(name)
     sys.path.insert(0, ".frozen")
     try:
@@ -30,7 +30,7 @@ class _Namespace:
 
 
 class _Methods:
-    """Programs call `_text.title(x)` in place of `x.title()`. Values of other types keep their own methods."""
+    """Handles `x.title()` after it is rewritten to `_text.title(x)`. Values of other types keep their own methods."""
 
     def __getattr__(self, name):
         def method(value, *values, **named):
@@ -42,13 +42,13 @@ class _Methods:
 
 
 def _dict_of(*given, **named):
-    """Programs call it in place of `dict`, which takes the objects of its subclasses for lists of pairs."""
+    """Replaces `dict()` in programs, because MicroPython's treats instances of dict subclasses as lists of pairs."""
     pairs = lambda one: zip(one.keys(), one) if type(one) is getattr(sys.modules.get("sqlite3"), "Row", None) else one
     return dict(*[one.items() if isinstance(one, dict) else pairs(one) for one in given], **named)
 
 
 def _sorted(items, key=None, reverse=False, usual=sorted):
-    """The interpreter's `sorted` doesn't keep the order of items with equal keys."""
+    """Sorts stably, which MicroPython's `sorted` doesn't."""
     if key is None:
         return usual(items, reverse=reverse)
     items, way = list(items), -1 if reverse else 1

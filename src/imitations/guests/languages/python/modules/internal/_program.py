@@ -1,4 +1,4 @@
-"""Runs a program that may wait: the simulation goes on meanwhile, and comes back to it."""
+"""Runs a program that may block. The program is suspended while the simulation runs, and resumed later."""
 import builtins
 import io
 import sys
@@ -14,7 +14,9 @@ _at_work = None
 
 
 def waits(work):
-    """A function that waits, made of a generator that yields what it waits for: `("sleep", seconds)`, `("message", seconds)`, a command or a request."""
+    """Makes a blocking function from a generator that yields what it waits for: `("sleep", seconds)`, `("message",
+    seconds)`, a command or a request.
+    """
 
     def _call_that_waits(*values, **named):
         global _may_wait
@@ -27,7 +29,7 @@ def waits(work):
 
 
 def driven(value):
-    """The result of a function that can't be left while it waits."""
+    """Runs a blocking call to its end where the program can't be suspended, and returns the result."""
     if type(value) is not _generator:
         return value
     try:
@@ -53,7 +55,7 @@ def sleep(seconds):
 
 
 def serving(port, answer, host="", logs=False):
-    """Waits for requests."""
+    """Opens a port and waits for requests."""
     try:
         serve(port, answer, host, logs)
     except Serving:
@@ -72,7 +74,7 @@ def _waiting(work, *values, **named):
 
 
 def steps_of(work, *values, **named):
-    """Calls a function that a program has handed in, and waits where it does."""
+    """Calls a callback of the program, and suspends wherever the callback blocks."""
     work = work.work if isinstance(work, Called) else work
     if getattr(work, "__name__", "") == "_call_that_waits":
         return (yield from _waiting(work, *values, **named))
@@ -85,7 +87,7 @@ def _at_once(work, *values, **named):
 
 
 class Called:
-    """A function that waits, for those who know nothing of that."""
+    """Wraps a blocking function for callers that don't expect a generator."""
 
     def __init__(self, work):
         self.work = work
@@ -99,16 +101,18 @@ def _called(value):
 
 
 def at_start(steps):
-    """Does a part of a program's start. A server that has run before has to be back at once."""
+    """Runs a part of the program's startup. A server that was already running must come back without waiting."""
     return driven(steps) if _site.loads_at_once else (yield from steps)
 
 
-# The own levels of the modules that `importing` is loading, by their names.
+# The top-level functions of the modules that `importing` is loading, by module name.
 _levels = {}
 
 
 def _load(scope):
-    """Ends each file whose own level has become a function. That runs now, unless the importer can wait for it."""
+    """Runs a file's top level that was wrapped in a function, unless the importer can wait for it. Each such file ends
+    with this call.
+    """
     ask("moved", scope["__file__"])
     if scope["__name__"] in _levels:
         _levels[scope["__name__"]] = scope["_program"]
@@ -121,7 +125,7 @@ def _import(name):
     try:
         __import__(name)
     except ImportError:
-        # The program's own import reports that.
+        # The program's own import statement reports the error.
         return
     finally:
         level = _levels.pop(name, None)
@@ -134,7 +138,7 @@ def _import(name):
 
 
 def importing(names, scope=None):
-    """Loads modules and their packages ahead of an import, and waits where they do."""
+    """Loads modules and their parent packages before an import statement, and suspends wherever they block."""
     for name in names:
         parts = name.lstrip(".").split(".")
         dots = len(name) - len(name.lstrip("."))
@@ -158,7 +162,7 @@ builtins._called = _called
 
 
 class Task:
-    """A part of the program that runs beside others."""
+    """A part of the program that runs concurrently, such as a thread."""
 
     def __init__(self, work, name="", is_daemon=False):
         self.work = work
@@ -167,7 +171,7 @@ class Task:
         self.is_daemon = is_daemon
         self.is_late = _site.requests > 0
         self.is_done = False
-        # It waits for a message, which may have come whenever the program goes on.
+        # True if the task waits for a message, so it must check for one whenever the program resumes.
         self.listens = False
         self.result = None
         self.error = None
@@ -195,7 +199,7 @@ def is_in_main():
 
 
 def report(error):
-    """Python's words for an error that ended the program. The simulation adds the lines of the program."""
+    """Returns the traceback of an error. The simulation adds the program's source lines later."""
     text = io.StringIO()
     sys.own.print_exception(error, text)
     if isinstance(error, KeyError) and error.args:
@@ -204,7 +208,7 @@ def report(error):
 
 
 def end(status):
-    """Ends the program with what `sys.exit` was given."""
+    """Exits the program. `status` is the argument of `sys.exit`."""
     if status is not None and not isinstance(status, (int, bool)):
         sys.stderr.write(str(status) + "\n")
         status = 1
@@ -217,7 +221,7 @@ def end(status):
 
 
 def _fail(error):
-    """Ends the program with an error. Where only a part of a package is simulated, the fault may be the simulation's."""
+    """Exits the program with an error. If it uses a partly simulated package, the simulation may be the cause."""
     text = report(error)
     if _stand_in.is_partial and not is_of_application(error):
         ask("lacks", "a part of a package")
@@ -229,7 +233,7 @@ def _fail(error):
 
 
 def run(work):
-    """Begins with the program's own level: a generator where that waits."""
+    """Starts the program's top level, which is a generator if it blocks."""
     Task(work, "main")
     go_on()
 
@@ -241,7 +245,9 @@ def _after_others():
 
 
 def with_threads(main):
-    """Runs a program's own level. That may end in a stand-in where it would wait for work, and a thread of it may be the server."""
+    """Runs a program's top level, then lets its threads run. The top level may end in a stand-in that would really
+    block, while a thread is the server.
+    """
     try:
         yield from main
     except Unknown as error:
@@ -254,7 +260,7 @@ def with_threads(main):
 
 
 def _step(task, answer):
-    """Lets a task work until it waits; gives what it waits for."""
+    """Runs a task until it blocks, and returns what it waits for."""
     global _at_work
     _at_work = task
     try:
@@ -276,14 +282,15 @@ def _step(task, answer):
     except Unknown as error:
         if task.name == "main" and _stand_in.is_partial and not ask("serves"):
             return _fail(error)
-        # A server goes on without a thread that needs a package, or that a request has started.
+        # A server survives the loss of a thread that needs an unsimulated package, or that a request started.
         if task.name == "main" or not (_stand_in.is_used or task.is_late):
             raise
         _site._turns = 0
     except Exception as error:
         task.error = error
         if ask("serves"):
-            # A program that catches everything goes on behind its server, which it doesn't before it is stopped.
+            # A program that catches every exception runs on past its server call, which really happens only at
+            # shutdown.
             pass
         elif task.name == "main":
             _fail(error)
@@ -295,7 +302,9 @@ def _step(task, answer):
 
 
 def _interrupted(handler, rest, pause):
-    """Does what a signal brings, and then the rest of the program. An error ends the program's wait."""
+    """Runs a signal handler, then the rest of the program. An exception from the handler is raised at the point where
+    the program waits.
+    """
     wanted = ("sleep", pause)
     try:
         try:
@@ -310,7 +319,7 @@ def _interrupted(handler, rest, pause):
 
 
 def hear(number):
-    """Does what the program does with a signal."""
+    """Runs the program's handler for a signal."""
     import signal
 
     for task in _tasks:
@@ -319,13 +328,13 @@ def hear(number):
             task.due = 0
             break
     else:
-        # The program only serves by now.
+        # The main task has ended, and the program only serves requests.
         Task(signal.heard(number), "main")
     go_on()
 
 
 def hurry():
-    """Does the rest of a server's start at once, because a client waits for it."""
+    """Finishes a server's startup at once, because a client is waiting."""
     for task in [one for one in _tasks if one.name == "main"]:
         ask("sleep", max(0, task.due - ask("clock")))
         rest = task.work
@@ -334,7 +343,7 @@ def hurry():
 
 
 def go_on():
-    """Goes on with the tasks that are due, and says how long nothing is."""
+    """Runs the tasks that are due, and reports to the simulation what the program waits for next."""
     answer = ask("came")
     task = _at_work if answer != "nothing" else None
     answer = answer if task else None

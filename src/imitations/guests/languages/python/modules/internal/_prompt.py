@@ -1,4 +1,4 @@
-"""Python's prompt, which runs each statement and shows the value of each expression."""
+"""Python's interactive prompt, which runs each statement and prints the value of each expression."""
 import sys
 
 from _program import report

@@ -1,4 +1,4 @@
-"""Starts the web application of a container, and hands it the requests that come."""
+"""Starts a container's web application, and passes incoming requests to it."""
 import builtins
 import io
 import json
@@ -7,27 +7,27 @@ import sys
 import _host
 
 
-# The interpreter's own.
+# MicroPython's own `open`, saved before it is replaced.
 _file = open
 
 
 class Serving(BaseException):
-    """Ends the program where a real server would wait for requests."""
+    """Unwinds the program at the point where a real server would wait for requests."""
 
 
 class Unknown(BaseException):
-    """Something that isn't simulated: nobody knows the application's answer."""
+    """Raised for an unsimulated feature. The application's real response is then unknown."""
 
 
 class Failure(Exception):
-    """What a program meets in the simulation as it would elsewhere."""
+    """An error that the program would also get outside the simulation."""
 
 
 def is_of_application(error):
-    """Other errors are more likely something that is missing here than a fault of the application."""
+    """Returns True if an error is the application's own. Other errors are more likely gaps in the simulation."""
     if type(error) is RuntimeError:
         return "recursion" not in str(error)
-    # The simulation knows a container's secrets, and who may use which file.
+    # Errors about permissions and missing secrets are certain, as the simulation knows both.
     if isinstance(error, OSError) and str(error).startswith("[Errno "):
         if error.errno in (13, 30) or (error.errno == 2 and "'/run/secrets/" in str(error)):
             return True
@@ -35,7 +35,7 @@ def is_of_application(error):
 
 
 def traceback_of(error):
-    """Python's words for the error of a page. The page is unknown where the simulation may be the cause."""
+    """Returns the traceback of an error in a request handler. Raises `Unknown` if the simulation may be the cause."""
     from _program import report
 
     told = ask("traceback", report(error))
@@ -49,7 +49,7 @@ def _titled(name):
 
 
 class Headers(dict):
-    """Headers of a request, whose names are written as `User-Agent` and found in any case."""
+    """Request headers. Names are stored in the form `User-Agent`, and looked up case-insensitively."""
 
     def __init__(self, given):
         super().__init__((_titled(name), value) for name, value in given.items())
@@ -71,20 +71,20 @@ def add_cookie(headers, cookie):
     headers["Set-Cookie"] = headers["set-cookie"] + ", " + cookie if "set-cookie" in headers else cookie
 
 
-# The program has slept at its start where it can't wait, so the swarm is still at an earlier time.
+# True if the program slept during startup where it can't be suspended, so its clock is ahead of the swarm's.
 is_ahead = False
 loads_at_once = False
 
 
 def ask(kind, value=None):
-    """Asks the simulation, which answers with JSON."""
+    """Makes a host call to the simulation, and returns its decoded JSON result."""
     global is_ahead
     is_ahead = is_ahead or (kind == "sleep" and not requests)
     return json.loads(_host.ask(kind, json._own.dumps(value)))
 
 
 def ask_server(kind, host, port, headers, body, path="/", idle=0):
-    """Asks a server that isn't a web server. Gives why it can't be asked, or its answer."""
+    """Sends a request to a server that isn't a web server, such as a database. Returns `(failure, response)`."""
     told = ask("server", {"host": host, "port": port, "kind": kind, "path": path, "headers": headers, "body": body, "idle": idle})
     if told.get("failure"):
         return told["failure"], None
@@ -94,21 +94,22 @@ def ask_server(kind, host, port, headers, body, path="/", idle=0):
 
 
 _answer = None
-# What answers on the ports that a program has open while it does other work.
+# The handlers of ports that the program serves while it does other work, by port.
 beside = {}
 requests = 0
-# The answer of a server that closes the connection without a word.
+# The result when a server closes the connection without responding.
 nothing = (500, {}, None)
-# Gives what the client of the present request has got so far; None between requests.
+# A function that returns what the current request's client has received so far. None between requests.
 sent = None
-# The present request may be meant to change a database, and whether such a request has ended in the middle.
+# `is_changing` is True if the current request may write to a database, and `has_missed` if such a request was cut
+# short.
 is_changing = has_missed = False
 is_doubtful = False
 _turns = 0
 
 
 def _turn(weight=1):
-    """Each turn of a `while` asks it: a program that never ends would hold the simulation."""
+    """Counts one iteration of a `while` loop, and raises at the limit. An endless loop would stall the simulation."""
     global _turns
     _turns += weight
     if _turns > 200000:
@@ -117,7 +118,7 @@ def _turn(weight=1):
 
 
 def _turns_of(items):
-    """Counts the turns of a `for`, which cost little."""
+    """Counts the iterations of a `for` loop over a range, at a lower weight because they are cheap."""
     if isinstance(items, range):
         _turn(len(items) / 50)
     return items
@@ -161,7 +162,7 @@ for _error in (FileExistsError, FileNotFoundError, ConnectionError, ConnectionRe
 
 
 def check(refusal, path):
-    """Raises the error of a file that the system refuses."""
+    """Raises the matching OSError if the system refused a file operation."""
     if refusal:
         _, number, words = refusal
         kind = {2: FileNotFoundError, 13: PermissionError}.get(number) or type("OSError", (OSError,), {"errno": number})
@@ -171,7 +172,7 @@ def check(refusal, path):
 
 
 def miss(path):
-    """Raises the error of a file that can't be read."""
+    """Raises the error for a file that is missing or unreadable."""
     is_denied = ask("denies", [str(path), 4])
     check(("EACCES", 13, "Permission denied") if is_denied else ("ENOENT", 2, "No such file or directory"), path)
 
@@ -180,7 +181,9 @@ _types = {}
 
 
 def _typed(fields):
-    """Notes the names, types and defaults of a function or class, which the interpreter forgets."""
+    """Returns a decorator that records the names, types and defaults of a function or class, which MicroPython
+    discards.
+    """
 
     def note(one):
         _types[one] = fields
@@ -190,7 +193,7 @@ def _typed(fields):
 
 
 def marked(marks, default):
-    """The default of a parameter or field whose type is `Annotated` with these marks."""
+    """Returns the default of a parameter or field whose `Annotated` type has the metadata `marks`."""
     for mark in marks:
         if hasattr(type(mark), "with_default"):
             return mark if default is ... else mark.with_default(default)
@@ -199,7 +202,7 @@ def marked(marks, default):
 
 builtins._typed = _typed
 builtins._marked = marked
-# The types that a program has made with `Annotated`, by their names.
+# The type aliases that the program has defined with `Annotated`, by name.
 builtins._aliases = aliases = {}
 
 
@@ -211,10 +214,10 @@ _wrapped = {}
 
 
 def wraps(inner, *rest):
-    """Notes which function another one stands for: the interpreter's functions keep their names."""
+    """Records which function a wrapper stands for, because MicroPython can't rename functions."""
 
     def note(outer):
-        # It keeps the outer one, so that no other value gets its `id`.
+        # Keeps a reference to the wrapper, so that its `id` isn't reused.
         _wrapped[id(outer)] = unwrapped(inner), outer
         return outer
 
@@ -232,7 +235,7 @@ def class_named(name, base):
 
 
 def serve(port, answer, host="", logs=False):
-    """Waits for requests. `logs`: the server writes lines about them itself, or none."""
+    """Opens a port and waits for requests. `logs` is True if the server handles its own access log, or writes none."""
     global _answer, is_doubtful
     _answer, is_doubtful = answer, False
     ask("port", [int(port), host, logs])
@@ -240,7 +243,7 @@ def serve(port, answer, host="", logs=False):
 
 
 class Writer:
-    """A file of the container that is written when it is closed, or the program waits or ends."""
+    """A file that is open for writing. It is saved when it is closed, or when the program waits or exits."""
 
     open = []
 
@@ -279,7 +282,7 @@ class Writer:
 
 
 class Reader:
-    """Text of a file that is read."""
+    """A text file that is open for reading."""
 
     def __init__(self, text, name="<stdin>"):
         self.own, self.name = io.StringIO(text), name
@@ -313,7 +316,7 @@ def write_files():
 
 
 def open_file(file, mode="r", *_, **options):
-    """Opens files of the container: the interpreter itself has only the program's own."""
+    """Opens a file in the container. MicroPython's own file system holds only the program's source."""
     path = str(file)
     write_files()
     text = None if "w" in mode else ask("read", path)
@@ -334,7 +337,7 @@ def module_named(name):
 
 
 def application_of(path, name=None):
-    """Loads a module. Gives the application that was named, or the one that Flask would find."""
+    """Imports a module, and returns the named application or the one that Flask would find."""
     from _program import at_start, importing, steps_of
 
     yield from importing([path])
@@ -349,7 +352,7 @@ def application_of(path, name=None):
 
 
 def _main(given):
-    """The program itself, which may wait at its own level."""
+    """Runs the main file, which may block at its top level."""
     file = given["file"]
     title = given.get("title") or file
     scope = {"__name__": "__main__", "__file__": file}
@@ -365,7 +368,7 @@ def _main(given):
 
 
 def _application(given):
-    """An application of a module, which a server of its own runs."""
+    """Serves an application object from a module, with the server that the command names."""
     loading = application_of(given["module"], given.get("name"))
     server = given.get("server")
     if server:
@@ -405,7 +408,7 @@ def _send(status, headers, body):
 
 
 def leave(status):
-    """Ends the process. A client keeps what it has got."""
+    """Exits the process. A waiting client gets whatever was already sent to it."""
     if sent and sent() is not nothing:
         _send(*sent())
     ask("exit", status)

@@ -1,4 +1,4 @@
-"""Clients of the databases in the simulation, as Python's packages have them."""
+"""The shared DB-API client for the simulated SQL databases."""
 import datetime
 import time
 
@@ -32,7 +32,7 @@ def _literal(value):
 
 
 def _time(text):
-    """A date or a timestamp, from the text that the server has."""
+    """Parses a date or timestamp in the server's text format."""
     moment, plus, _ = text.partition("+")
     numbers = [int(moment[at : at + 2] or 0) for at in (5, 8, 11, 14, 17)] + [int((moment[20:] + "000000")[:6])]
     if len(moment) == 10:
@@ -101,7 +101,7 @@ class Cursor:
 class Connection:
     cursor_factory = None
     closed = 0
-    # The time of its last statement, and the seconds of silence after which it sends a probe.
+    # The time of the connection's last statement, and the idle seconds after which it sends a keep-alive probe.
     used = None
     keep_alive = 7200
 
@@ -162,11 +162,13 @@ class Connection:
 
 
 def connect_to(port, user, unreached):
-    """The `connect` of a package whose server is at this port and has this user. `unreached` gives its words for a server that doesn't answer."""
+    """Returns a driver's `connect` function, with its default port and user. `unreached` builds its message for an
+    unreachable server.
+    """
     usual = user
 
     def connect(host="localhost", port=port, user=user, password="", database=None, db=None, dbname=None, **options):
-        # PostgreSQL takes the user's own.
+        # PostgreSQL defaults to the database that is named after the user.
         database = database or db or dbname or (user if usual == "postgres" else "")
         connection = Connection(port, user, password or options.get("passwd"), database, host, unreached)
         connection.cursor_factory = options.get("cursorclass")

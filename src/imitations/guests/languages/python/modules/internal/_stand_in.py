@@ -1,25 +1,27 @@
-"""Stand-ins for packages that aren't simulated. They let a server start, and say when an answer depends on them."""
+"""Stand-ins for unsimulated packages. They let a server start, and report when a response depends on them."""
 import builtins
 import sys
 
 import _site
 from _site import Unknown, _turn, ask
 
-# Words in the names of decorators that answer some requests themselves.
+# Words in the names of decorators that may answer a request themselves, as for authentication.
 _guards = ("auth", "jwt", "login", "permission", "required")
-# Calls that only tell of the program's work or tidy up after it, and packages that have no others.
+# Logging, metrics and cleanup calls, which don't affect a response, and packages that have only such calls.
 _tells = "bind close critical debug dec error exception inc info labels log observe remove warn warning".split()
 _watchers = "ddtrace loguru opentelemetry prometheus_client sentry_sdk statsd structlog".split()
 is_used = False
 is_installed = False
-# The program uses a package of which only a part is simulated.
+# True if the program uses a package that is only partly simulated.
 is_partial = False
-# Names of the stand-ins that were made.
+# The names of the stand-ins created so far.
 lacked = set()
 
 
 def doubted(value):
-    """A value that the program gets in place of an unknown one. Until it serves or gets a request, it prints nothing more."""
+    """Returns a made-up value in place of an unknown one. The program's output is then dropped until it serves or gets
+    a request.
+    """
     _site.is_doubtful = True
     ask("doubts")
     return value
@@ -33,7 +35,8 @@ class StandIn:
     _size = 0
 
     def __init__(self, name, *parts):
-        """A class that is made from a stand-in becomes one, and gives its `parts`."""
+        """Subclassing a stand-in calls this too, with the bases and members in `parts`, so the subclass is a stand-in.
+        """
         global is_used
         is_used = is_used or ask("lacks", name)
         self._name = name
@@ -44,13 +47,13 @@ class StandIn:
     def __getattr__(self, name):
         if name.endswith("Error") or name.endswith("Exception"):
             return type(name, (Exception,), {})
-        # The simulation's own modules ask for these to tell what a value is.
+        # The simulation's own modules test for these attributes to recognise a value's kind.
         if name in ("answer", "send"):
             raise AttributeError(name)
         return StandIn(self._name + "." + name)
 
     def __call__(self, *values, **named):
-        # A loop that would wait in a package ends soon.
+        # Counts as many iterations, so that a loop that would really block in the package ends soon.
         _turn(50)
         parts = self._name.split(".")
         if parts[-1] not in _tells and parts[0] not in _watchers:
@@ -61,7 +64,7 @@ class StandIn:
         return _unknown if any(word in self._name.lower() for word in _guards) else values[0]
 
     def __iter__(self):
-        """`await` gets the stand-in, and a loop no item."""
+        """Makes `await` return the stand-in. A loop over it gets no items."""
         yield from doubted([StandIn(self._name) for _ in range(self._size)])
         return self
 
@@ -72,7 +75,7 @@ class StandIn:
         return doubted(0)
 
     def __repr__(self):
-        """It is JSON as well."""
+        """Returns a placeholder that is also valid JSON."""
         return doubted('"?"')
 
     def __exit__(self, *rest):
@@ -96,7 +99,7 @@ class StandIn:
 
 
 class _Unpacked:
-    """Programs have `a, b = _Unpacked(2) | work()` in place of `a, b = work()`."""
+    """Passes the number of targets to a stand-in: `a, b = work()` is rewritten to `a, b = _Unpacked(2) | work()`."""
 
     def __init__(self, size):
         self.size = size
@@ -113,7 +116,7 @@ builtins._figure = lambda value: doubted(0.0) if type(value) is StandIn else flo
 
 
 def lacking(name):
-    """A stand-in for a part of a package. Only servers go on with one."""
+    """Returns a stand-in for a missing part of a package. Raises `Unknown` if the program isn't a server."""
     if not is_installed:
         raise Unknown("it needs a part of %s that isn't simulated" % name.split(".")[0])
     return StandIn(name)
@@ -129,19 +132,19 @@ def _member(owner, name):
 
 
 def stand_ins_for(module):
-    """The `__getattr__` of a module that has only some of the real one's names."""
+    """Returns the `__getattr__` of a partly simulated module, which supplies stand-ins for its missing names."""
     return lambda name: _member(module, name)
 
 
 def lacking_in(module):
-    """As `stand_ins_for`, for a module that may also be the cause of a program's errors."""
+    """Works like `stand_ins_for`, and also records that the module's gaps may cause errors in the program."""
     global is_partial
     is_partial = True
     return stand_ins_for(module)
 
 
 class Partial:
-    """An object that has only some of the real one's names."""
+    """A partly simulated object, whose missing attributes are stand-ins."""
 
     _title = "object"
 
@@ -150,7 +153,7 @@ class Partial:
 
 
 def install():
-    """Gives the program stand-ins for the modules, and the names in modules, that the simulation lacks."""
+    """Hooks `import` so that the program gets stand-ins for unsimulated modules and their missing names."""
     global is_installed
     is_installed = True
     usual = builtins.__import__

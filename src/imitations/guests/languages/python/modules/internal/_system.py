@@ -1,4 +1,4 @@
-"""The machine as a program sees it: its output, files, variables and clock."""
+"""Gives a program its view of the simulated machine: output streams, files, environment variables and clock."""
 from ucollections import namedtuple
 import builtins
 import datetime
@@ -26,7 +26,7 @@ class Environ(dict):
 
 
 class Stream:
-    """Output of the program. Python keeps it back when it doesn't go to a terminal."""
+    """An output stream of the program. Python buffers it unless it goes to a terminal."""
 
     encoding = "utf-8"
 
@@ -85,7 +85,7 @@ class Version(tuple):
 
 
 class System:
-    """The module `sys`, whose own streams can't be replaced."""
+    """Replaces the `sys` module, because MicroPython's doesn't allow replacing its streams."""
 
     def __init__(self, own, given):
         self.own = own
@@ -111,7 +111,7 @@ class System:
 
 
 def _ids(user):
-    """The numbers of a user and its group."""
+    """Returns the numeric user ID and group ID for `user[:group]`."""
     name, _, group = user.partition(":")
     for line in (ask("read", "/etc/passwd") or "").split("\n"):
         fields = line.split(":")
@@ -137,7 +137,7 @@ def _stat(path="."):
 
 
 def _access(path, mode):
-    """Whether a file is there, and its mode allows that use. Root may read and write each one."""
+    """Returns True if a file exists and permits the access in `mode`. Root may read and write every file."""
     found = ask("stat", str(path))
     if ask("denies", [str(path), mode]):
         return False
@@ -169,7 +169,7 @@ def _remove(path):
 
 
 def _strptime(text, form):
-    """A date from its text, by the numbers that most forms have."""
+    """Parses a date like `strptime`, supporting only the common numeric directives."""
     import re
 
     parts = {"Y": "(\\d{4})", "f": "(\\d{1,6})", "z": "(Z|[+-]\\d\\d:?\\d\\d)"}
@@ -188,7 +188,9 @@ _forms = {"c": "%a %b %e %T %Y", "x": "%m/%d/%y", "D": "%m/%d/%y", "F": "%Y-%m-%
 
 
 def _strftime(form, moment=None, microseconds=0, offset=datetime.timedelta(0)):
-    """A date in a form, also with the letters that the interpreter lacks. A date without a zone has no `offset`."""
+    """Formats a date like `strftime`, including the directives that MicroPython lacks. `offset` is None for a date
+    without a time zone.
+    """
     import re
 
     moment = moment or time.localtime()
@@ -246,7 +248,7 @@ def _grouped(number, digits):
 
 def _exit(status):
     _site.leave(status)
-    # The clauses of `finally` that still run print nothing.
+    # Suppresses the output of `finally` clauses, which a real `os._exit` would skip.
     _site.is_doubtful = True
     raise SystemExit(status)
 
@@ -255,7 +257,7 @@ def _kill(pid, number):
     import _program
     import signal
 
-    # The workers of these servers are processes that the simulation lacks.
+    # These servers have worker processes, which the simulation lacks.
     if pid < 1 or ask("program").get("server") in ("gunicorn", "uwsgi"):
         raise _site.Unknown("os.kill")
     if pid != os.getpid():
@@ -269,7 +271,7 @@ def _kill(pid, number):
 
 
 def prepare(given):
-    """Gives the program the simulation's machine in place of the interpreter's own."""
+    """Patches the built-in modules, so that the program sees the simulated machine instead of the interpreter's."""
     global sys
     sys.path.insert(0, given["folder"])
     sys.argv[:] = given["argv"]
@@ -282,7 +284,7 @@ def prepare(given):
     builtins._grouped = _grouped
     os._exit = _exit
     os.kill = _kill
-    # The first process doesn't get its own SIGABRT, so the C library crashes it.
+    # PID 1 doesn't receive its own SIGABRT, so the C library crashes it with a segmentation fault.
     os.abort = lambda: _exit(139 if os.getpid() == 1 else 134)
     os.environ = Environ(given["env"])
     os.getenv = os.environ.get

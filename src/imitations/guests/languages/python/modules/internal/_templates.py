@@ -1,16 +1,16 @@
-"""Templates of pages, in the language of Jinja. Whatever isn't written here is `Unknown`."""
+"""Renders Jinja templates. Unsupported features raise `Unknown`."""
 from _site import Unknown
 
 
 class Markup(str):
-    """A text that a page takes as it is."""
+    """A string that templates insert without escaping."""
 
     def __add__(self, other):
         return Markup("%s%s" % (self, escape(other)))
 
 
 class Undefined:
-    """The value of a name or key that isn't there."""
+    """The value of a missing variable or key in a template."""
 
     __str__ = lambda self: ""
     __bool__ = lambda self: False
@@ -36,7 +36,7 @@ def _item(owner, key):
             return owner[key]
         except (LookupError, TypeError):
             return _missing
-    # A simulated object may lack what the real one has.
+    # A simulated object may lack an attribute that the real one has.
     if owner is not None and not hasattr(owner, str(key)):
         raise Unknown()
     return getattr(owner, key, _missing)
@@ -85,7 +85,7 @@ _tests = {
     "mapping": lambda value: isinstance(value, dict),
 }
 _constants = {"true": "True", "false": "False", "none": "None"}
-# Words that mean the same in Python, between operands and before them.
+# Operators and punctuation that mean the same in Jinja and Python.
 _signs = "+ - * / // % ** == != < > <= >= and or not in : ,".split()
 _closing = {"(": ")", "[": "]", "{": "}"}
 
@@ -114,7 +114,7 @@ def _tokens(text):
 
 
 def _within(tokens):
-    """The words in brackets, as Python."""
+    """Translates a bracketed group of tokens to Python."""
     first = tokens.pop(0)
     text = first + _expression(tokens)
     if tokens.pop(0) != _closing[first]:
@@ -123,7 +123,7 @@ def _within(tokens):
 
 
 def _operand(tokens):
-    """A value with its fields, calls, filters and tests, as Python."""
+    """Translates a value with its attributes, calls, filters and tests to Python."""
     word = tokens[0]
     text = _within(tokens) if word in _closing else tokens.pop(0)
     if word[0].isalpha() or word[0] == "_":
@@ -144,7 +144,7 @@ def _operand(tokens):
 
 
 def _expression(tokens):
-    """An expression or a list of them, as Python."""
+    """Translates an expression, or a list of expressions, to Python."""
     parts, lacks_else = [], False
     while tokens[0] not in ("", ")", "]", "}"):
         if tokens[0] in ("if", "else"):
@@ -155,7 +155,7 @@ def _expression(tokens):
         elif tokens[0] == "~":
             tokens.pop(0)
             parts.append("(str(%s) + str(%s))" % (parts.pop(), _operand(tokens)))
-            # These would have come first.
+            # Gives up if `~` is next to an arithmetic operator, whose precedence this translation would get wrong.
             if any(word in ("*", "/", "//", "%", "**", "-") for word in parts[-2:-1] + tokens[:1]):
                 raise Unknown()
         else:
@@ -164,7 +164,7 @@ def _expression(tokens):
 
 
 def _pieces(source):
-    """Texts and tags in their order, as a kind and its content."""
+    """Splits a template into text and tags, each as `(kind, content)`."""
     found = []
     while True:
         at = min([source.find(mark) for mark in ("{{", "{%", "{#") if mark in source] or [-1])
@@ -184,7 +184,9 @@ def _pieces(source):
 
 
 def _tree(pieces, blocks):
-    """Reads up to the tag that ends a part. A node is a kind and its branches, each of which has the tag's content and nodes."""
+    """Parses up to the tag that ends the current block. A node is `(kind, branches)`, and a branch is `(tag content,
+    nodes)`.
+    """
     nodes = []
     while pieces and pieces[0][0] not in ("elif", "else") and not pieces[0][0].startswith("end"):
         kind, content = pieces.pop(0)
@@ -202,7 +204,9 @@ def _tree(pieces, blocks):
 
 
 class Page:
-    """`load` gives a template by its name. `may_lack`: whether a name that isn't given is missing for a real server, too."""
+    """Renders a template. `load` returns a template by name, and `may_lack` returns True if a variable would also be
+    missing on a real server.
+    """
 
     def __init__(self, load, may_lack, escape=escape):
         self.load, self.may_lack, self.escape = load, may_lack, escape
@@ -232,7 +236,7 @@ class Page:
         return eval(_expression(_tokens(text)), helpers)
 
     def _loop(self, head, nodes, names, blocks):
-        """Gives whether it had a turn."""
+        """Renders a `for` loop, and returns True if it ran at least once."""
         targets, source = head.split(" in ", 1)
         targets = [one.strip(" ()") for one in targets.split(",")]
         if " if " in source:

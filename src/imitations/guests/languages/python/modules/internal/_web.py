@@ -1,4 +1,4 @@
-"""Requests as Flask has them, and the errors that it answers with."""
+"""Flask's request object and HTTP errors."""
 import json
 
 from _site import Headers, Unknown, ask, module_named
@@ -180,7 +180,8 @@ class Request:
         self._json = None
 
     def get_json(self, force=False, silent=False, cache=True):
-        # Flask before 2.1 gives None where the type is another one, and programs of that time count on it for GET, also without a pin.
+        # Flask before 2.1 returns None for other content types. Programs of that time rely on it for GET, even without
+        # pinning Flask.
         is_quiet = silent or self.method in ("GET", "HEAD")
         if not (force or self.is_json):
             why = "Did not attempt to load JSON data because the request Content-Type was not 'application/json'."

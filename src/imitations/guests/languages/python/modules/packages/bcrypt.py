@@ -1,4 +1,4 @@
-"""Hashes of passwords. More than 12 rounds take too long to compute, and get a stand-in."""
+"""The `bcrypt` package. Hashes with more than 12 rounds are too slow to compute, and get a stand-in."""
 import base64
 import os
 
@@ -11,7 +11,7 @@ def gensalt(rounds=12, prefix=b"2b"):
 
 
 def hashpw(password, salt):
-    # Releases differ for longer passwords.
+    # bcrypt's releases differ in how they treat passwords over 72 bytes.
     is_usual = type(password) is bytes and type(salt) is bytes and len(password) <= 72
     made = is_usual and ask("bcrypt", [password.decode(), salt.decode()])
     return made.encode() if made else lacking("bcrypt")()

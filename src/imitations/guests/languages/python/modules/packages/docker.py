@@ -1,4 +1,4 @@
-"""Docker's package for Python, as far as `docker` itself tells the same."""
+"""The Docker SDK for Python, implemented by running `docker` commands."""
 import json
 import sys
 from collections import namedtuple
@@ -38,7 +38,7 @@ sys.modules["docker.errors"] = errors
 
 
 class Engine:
-    """The engine of a client, which `docker` asks."""
+    """The Docker engine that a client talks to, through the `docker` command."""
 
     def __init__(self, url):
         scheme, _, self.host = (url or "").rstrip("/").partition("://")
@@ -81,7 +81,7 @@ ExecResult = namedtuple("ExecResult", ("exit_code", "output"))
 
 
 class Thing:
-    """An object of the engine, with what `inspect` tells of it."""
+    """A Docker object, such as a container or service, with its `inspect` data."""
 
     def __init__(self, engine, kind, attrs):
         self.engine = engine
@@ -174,7 +174,7 @@ class Thing:
 
 
 class Things:
-    """All objects of a kind."""
+    """The collection of all Docker objects of one kind, such as `client.containers`."""
 
     def __init__(self, engine, kind):
         self.engine = engine
@@ -192,7 +192,7 @@ class Things:
         return Thing(self.engine, self.kind, (yield from self.engine.told(self.kind, "inspect", name))[0])
 
     def _words(self, image, command, options):
-        """Options of a new container or service as the command line has them."""
+        """Converts the options of a new container or service to command-line arguments."""
         words = []
         for name, value in options.items():
             if name in ("detach", "remove", "tty", "privileged"):

@@ -1,4 +1,4 @@
-"""Variables from a file."""
+"""The `dotenv` package: loads environment variables from a file."""
 import os
 
 

@@ -1,4 +1,4 @@
-"""As much of Flask as small applications use."""
+"""The parts of Flask that small applications use."""
 import hashlib
 import html
 import json
@@ -139,7 +139,9 @@ def _template(name):
 
 
 def _may_lack(name):
-    """Flask gives templates names of its own, and so may the application."""
+    """Returns True if a template variable would also be missing in real Flask, where Flask and the application can add
+    their own.
+    """
     return not Flask.gives_names and name not in ("config", "current_user")
 
 
@@ -189,7 +191,7 @@ def _page(error):
 
 
 def _sealed(data, key):
-    """The cookie of a session: its data, and a checksum that needs the application's key. It isn't in Flask's own form."""
+    """Returns a session cookie: the data, signed with the application's key. The format differs from Flask's."""
     return data + "." + hashlib.sha1(repr((key, data)).encode()).hexdigest()
 
 
@@ -209,7 +211,9 @@ class Rule:
         return self.path
 
     def note(self):
-        """Says that it answers a request. One that takes any path may stand in the way of a package's pages."""
+        """Reports that this rule handles the request. Catch-all rules don't count, as they may hide an unsimulated
+        package's routes.
+        """
         if "<" not in "".join(self.parts[:2]) and "<path:" not in self.path and not _site.has_missed:
             ask("routed")
 
@@ -270,7 +274,7 @@ class Config(dict):
 
 
 class _Context:
-    """An application is at hand everywhere, so its context does nothing."""
+    """Flask's application context. It does nothing, because the application is always available here."""
 
     def push(self, *error):
         pass
@@ -288,7 +292,7 @@ class Flask:
         self.name = import_name
         file = getattr(sys.modules.get(import_name), "__file__", "")
         self.root_path = os.path.dirname(file) if file.startswith("/") else ask("program")["folder"]
-        # It stands beside the program's outermost package or module.
+        # The instance folder is next to the program's top-level package or module.
         outer = os.path.normpath(self.root_path + "/.." * (import_name.count(".") + file.endswith("/__init__.py")))
         self.instance_path = options.get("instance_path") or os.path.join(outer, "instance")
         self.template_folder = template_folder
@@ -382,7 +386,9 @@ class Flask:
         return work
 
     def before_first_request(self, work):
-        """Flask before 2.3 has it. The work is done again until it succeeds."""
+        """Registers a function to run before the first request, retrying until it succeeds. Only Flask before 2.3 has
+        this.
+        """
         left = [work]
 
         def once():
@@ -422,7 +428,7 @@ class Flask:
         yield from serving(port, self.answer, host)
 
     def greet(self, host, port, debug, name):
-        """Says what Flask says when it starts."""
+        """Prints Flask's startup messages."""
         _site.is_doubtful = False
         self.debug = bool(debug)
         print(" * Serving Flask app '%s'\n * Debug mode: %s" % (name, "on" if debug else "off"), flush=True)
@@ -439,7 +445,7 @@ class Flask:
         ask("print", [2, "\n".join(lines) + "\n"])
 
     def _routed(self):
-        """Notes the rule of the request, and gives the function that answers it."""
+        """Records the rule that matches the request, and returns the function that handles it."""
         request.endpoint = request.url_rule = request.view_args = None
         files = [Rule(self.static_url_path + "/<path:filename>", ["GET"], self.send_static_file)] * bool(self.static_folder)
         found = [(rule, rule.match(request.path)) for rule in files * (not request.path.endswith("/")) + self.rules]
@@ -451,7 +457,7 @@ class Flask:
             elif rule.match(other) is not None and other.endswith("/"):
                 return lambda: redirect(request.base_url + "/" + request.url[len(request.base_url) :], 308)
         method = "GET" if request.method == "HEAD" else request.method
-        # Fixed parts win over numbers, these over names, and these over paths.
+        # Literal segments take precedence over integers, integers over strings, and strings over paths.
         weight = lambda part: 0 if "<" not in part else 1 if "<int:" in part else 3 if "<path:" in part else 2
         for rule, values in sorted(found, key=lambda one: [weight(part) for part in one[0].parts]):
             if method in rule.methods:
@@ -459,7 +465,7 @@ class Flask:
                 rule.note()
                 return lambda: rule.view(**dict(rule.defaults, **values))
         for rule, values in found:
-            # Its view refuses other methods in its own way.
+            # A view that accepts `*` rejects unsupported methods itself.
             if "*" in rule.methods and method != "OPTIONS":
                 return lambda: rule.view(**values)
         return lambda: "" if found and method == "OPTIONS" else abort(405 if found else 404)
@@ -480,7 +486,7 @@ class Flask:
             try:
                 work(None)
             except (Exception, Unknown):
-                # The answer doesn't depend on it.
+                # The response doesn't depend on teardown functions, so their errors are only recorded.
                 lacked.add("flask.teardown")
 
     def answer(self, given):

@@ -1,4 +1,4 @@
-"""Hashes of passwords with the settings of a Flask application."""
+"""The `flask_bcrypt` package: password hashes that use a Flask application's settings."""
 import bcrypt
 
 _bytes = lambda text: text.encode() if type(text) is str else text

@@ -1,4 +1,4 @@
-"""Lets pages of other sites ask a Flask application. It names the site that may ask, and no methods or headers."""
+"""The `flask_cors` package. It sends the allowed origin, but not the allowed methods or headers."""
 import re
 
 from flask import request

@@ -1,4 +1,6 @@
-"""Serves the pages of a Flask application. No client can connect to a socket, so events reach none."""
+"""The `flask_socketio` package. It serves the Flask application's pages, but no client can open a socket or receive
+events.
+"""
 import time
 
 from _program import serving, waits
@@ -7,7 +9,7 @@ from _stand_in import StandIn, stand_ins_for
 
 class SocketIO:
     def __init__(self, app=None, **options):
-        # Its own pages are unknown.
+        # The package's own routes aren't simulated.
         self._rest = StandIn("flask_socketio")
         self.run, self.sleep = waits(self._run), time.sleep
 
@@ -18,7 +20,7 @@ class SocketIO:
         pass
 
     def _run(self, app, host=None, port=None, debug=None, **options):
-        """The first lines of its log depend on the server that is installed, so they are left out."""
+        """Serves the application. Prints no startup lines, because they depend on which server is installed."""
         app.debug = bool(debug or app.debug)
         yield from serving(port or 5000, app.answer, host or "127.0.0.1")
 

@@ -1,4 +1,4 @@
-"""SQLAlchemy with the settings and the error pages of a Flask application."""
+"""The `flask_sqlalchemy` package: SQLAlchemy with a Flask application's settings and error pages."""
 import os
 
 import sqlalchemy

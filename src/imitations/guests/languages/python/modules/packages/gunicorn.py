@@ -1,4 +1,4 @@
-"""A server that says what Gunicorn says."""
+"""Imitates the Gunicorn server and its startup log."""
 import time
 
 from _site import ask, serve

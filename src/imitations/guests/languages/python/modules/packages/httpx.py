@@ -1,4 +1,4 @@
-"""The usual calls of httpx, on top of `requests`."""
+"""The common functions of `httpx`, built on `requests`."""
 from _program import driven, waits
 from _site import Failure, Unknown, ask
 import requests
@@ -30,7 +30,7 @@ ConnectTimeout = ReadTimeout = TimeoutException
 
 
 def Timeout(timeout=None, **parts):
-    """The seconds that a client waits for an answer."""
+    """Returns the read timeout in seconds, which stands in for httpx's `Timeout` object."""
     return parts.get("read", timeout)
 
 

@@ -1,2 +1,2 @@
-"""Texts that are safe in HTML."""
+"""The `markupsafe` package: strings that are safe in HTML."""
 from _templates import Markup, escape

@@ -1,4 +1,4 @@
-"""Metrics in the text format of Prometheus. Those of the process and of Python's memory are left out."""
+"""The `prometheus_client` package. It omits the metrics of the process and of Python's memory."""
 import sys
 import time
 
@@ -12,7 +12,7 @@ _INFINITE = float("inf")
 
 
 def _number(value):
-    """A number as Go writes it."""
+    """Formats a number as Go does."""
     text = repr(float(value))
     point = text.find(".")
     if value > 0 and point > 6:
@@ -30,7 +30,7 @@ def _line(name, labels, value):
 
 
 def _taken(value):
-    """A stand-in among the values leaves the page of metrics unknown."""
+    """Returns a metric's value. If it is a stand-in, returns 0 and marks the metrics page as unknown."""
     if isinstance(value, StandIn):
         lacked.add("prometheus_client.value")
         return 0
@@ -54,7 +54,7 @@ REGISTRY = CollectorRegistry()
 
 
 class _Around:
-    """Calls `begin` before a block or a function, and `end` after it with what `begin` gave."""
+    """Calls `begin` before a `with` block or function, and `end` after it with the result of `begin`."""
 
     def __init__(self, begin, end):
         self.begin, self.end = begin, end
@@ -71,7 +71,7 @@ class _Around:
 
 
 class _Wrapped:
-    """The interpreter can't give a function the name and the types of another."""
+    """A wrapper that has a function's name and types, which MicroPython can't copy to another function."""
 
     def __init__(self, around, work):
         self.around, self.work, self.__name__ = around, work, getattr(work, "__name__", "")
@@ -178,7 +178,7 @@ class Histogram(Summary):
 
 def generate_latest(registry=REGISTRY):
     text = str(registry._text())
-    # These parts would have counted, too.
+    # Unsimulated middleware, teardown functions or metrics might have changed the counts.
     if any(word in name for name in lacked for word in ("prometheus", "middleware", "teardown")):
         lacking("prometheus_client")
         ask("doubts")

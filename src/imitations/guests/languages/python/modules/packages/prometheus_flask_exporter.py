@@ -1,4 +1,4 @@
-"""The page of metrics of a Flask application, with those of its requests."""
+"""The `prometheus_flask_exporter` package: a Flask application's metrics page, with request metrics."""
 import os
 import time
 
@@ -8,7 +8,7 @@ from prometheus_client import _PLAIN, REGISTRY, Counter, Gauge, Histogram, _Arou
 
 
 class PrometheusMetrics(Partial):
-    # The calls of its stand-ins only count, as those of the client do.
+    # This title makes calls to its stand-ins count as harmless metrics calls, like those of `prometheus_client`.
     _title = "prometheus_client.flask"
 
     def __init__(self, app=None, path="/metrics", registry=None, buckets=None, group_by="path", **options):
@@ -48,7 +48,7 @@ class PrometheusMetrics(Partial):
             return response
 
         def prometheus_metrics():
-            # The real one has no such page under Flask's reloader.
+            # The real package has no metrics page under Flask's reloader.
             if app.debug and not os.environ.get("DEBUG_METRICS"):
                 lacking(self._title)
             return Response(generate_latest(self.registry), content_type=_PLAIN)

@@ -1,4 +1,4 @@
-"""The machine's figures for the pages of a server, as `free`, `df` and `uptime` have them."""
+"""The `psutil` package for a server's pages, with the same figures as `free`, `df` and `uptime`."""
 import os
 import subprocess
 import time
@@ -6,7 +6,7 @@ from collections import namedtuple
 
 import _stand_in
 
-# Other programs act on the load, and the simulation's machines are always idle.
+# Only servers get this module. Other programs would act on the load, and simulated machines are always idle.
 if not _stand_in.is_installed:
     raise ImportError("no module named 'psutil'")
 

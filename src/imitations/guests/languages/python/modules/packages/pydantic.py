@@ -1,4 +1,4 @@
-"""Models whose fields have types, as FastAPI and programs use them."""
+"""The parts of `pydantic` that FastAPI and small programs use: models with typed fields."""
 import json
 import re
 import sys
@@ -15,7 +15,7 @@ _truths = {"true": True, "1": True, "yes": True, "on": True, "false": False, "0"
 
 
 class ValidationError(ValueError):
-    """What doesn't fit: a list of faults as pydantic tells them."""
+    """A failed validation, with a list of errors in pydantic's format."""
 
     def __init__(self, *faults):
         super().__init__("%d validation errors" % len(faults))
@@ -30,7 +30,7 @@ def fault(kind, message, value, *place):
 
 
 def below(place, error):
-    """Its faults, with the place that they are in before their own."""
+    """Returns the entries of a validation error, with `place` prepended to each location."""
     return [dict(one, **{"loc": [place] + one["loc"]}) for one in error.faults]
 
 
@@ -52,7 +52,9 @@ def _not_among(kind, choices, value):
 
 
 def _evaluated(text, otherwise):
-    """The value of a part of a type. The program's own names aren't known here."""
+    """Evaluates a part of a type annotation. Returns `otherwise` if it uses the program's own names, which aren't
+    available here.
+    """
     try:
         return eval(text, {})
     except (NameError, SyntaxError):
@@ -61,7 +63,7 @@ def _evaluated(text, otherwise):
 
 
 def converted(value, type):
-    """A value as its type wants it. Types that aren't known take all."""
+    """Validates a value and converts it to a type. Unknown types accept any value."""
     type = type.strip("\"' ").replace("typing.", "")
     parts = [one.strip() for one in type.split("|")]
     if "None" in parts or type.startswith("Optional["):
@@ -77,7 +79,7 @@ def converted(value, type):
         choices = _evaluated(type[7:], [value])
         if value not in choices:
             raise _not_among("literal_error", choices, value)
-    # Only a plain address surely passes as it is.
+    # Only a simple email address is certain to pass real validation unchanged.
     if type == "EmailStr" and not re.fullmatch("[\\w+-]+(\\.[\\w+-]+)*@([a-z0-9]+[.-])*[a-z0-9]+\\.(com|org|net|edu|[a-z][a-z])", str(value)):
         ask("doubts")
     if type in ("Decimal", "decimal.Decimal"):
@@ -113,12 +115,12 @@ def model_named(type):
 
 
 def _is_row(value):
-    """Whether it is an object of a model of SQLAlchemy."""
+    """Returns True if a value is an instance of an SQLAlchemy model."""
     return hasattr(type(value), "__table__")
 
 
 def plain(value, for_json=False, is_inside=False):
-    """A value with its models as dictionaries. In JSON the decimal numbers of a model are texts."""
+    """Converts the models in a value to dictionaries. With `for_json`, a model's decimals become strings."""
     is_inside = is_inside or isinstance(value, BaseModel)
     if for_json and is_inside and type(value).__name__ == "Decimal":
         return str(value)
@@ -168,7 +170,7 @@ class Field:
         return other
 
     def checked(self, given, type):
-        """A value as the type and the rules want it."""
+        """Converts a value to the field's type and checks its constraints."""
         value = converted(given, type)
         for name, limit in () if value is None else self.rules.items():
             if name in _limits:
@@ -178,7 +180,7 @@ class Field:
                 kind, side, is_good = ("string_too_short", "least", len(value) >= limit) if name[1] == "i" else ("string_too_long", "most", len(value) <= limit)
                 words = "String should have at %s %d character%s" % (side, limit, "s" * (limit != 1))
             else:
-                # Another rule may refuse the value.
+                # An unsimulated constraint might reject the value.
                 is_good = ask("doubts")
             if not is_good:
                 raise ValidationError(dict(fault(kind, words, given), ctx={name: limit}))
@@ -190,14 +192,15 @@ _validators = {}
 
 
 class _Validator:
-    """A decorator. `style` is the name that the program calls it by; a validator of a whole model has no fields."""
+    """A validator decorator. `style` is the decorator's name. A validator for a whole model has no `fields`."""
 
     def __init__(self, style, *fields, mode="after", pre=False, always=False, each_item=False, **options):
         self.style, self.fields, self.always = style, fields, always
         self.mode = "each" if each_item else "before" if pre else mode
 
     def __call__(self, method):
-        # The interpreter doesn't show the function of a `classmethod`, which has just noted its types.
+        # MicroPython hides the function inside a `classmethod`, so this takes the last function that recorded its
+        # types.
         self.method, self.work = method, list(_types)[-1] if type(method) in (classmethod, staticmethod) else method
         _validators[id(method)] = self
         return method
@@ -235,7 +238,7 @@ def root_validator(method=None, **options):
 
 
 def _members(model):
-    """All that a class holds, behind that of its bases."""
+    """Returns all members of a class, after those of its bases."""
     members = {}
     for part in [_members(base) for base in model.__bases__ if base is not object] + [model.__dict__]:
         members.update(part)
@@ -248,7 +251,7 @@ class BaseModel:
     def __init__(self, **values):
         model, faults, earlier = self.__class__, [], {}
         own = [_validators[id(one)] for one in _members(model).values() if id(one) in _validators]
-        # A type or decorator that isn't simulated may refuse or change values.
+        # An unsimulated type or decorator may reject or change values.
         if any(one.mode not in ("before", "after") for one in own) or any(name.startswith("pydantic.") for name in lacked):
             ask("doubts")
         of = lambda name, mode: [one for one in own if one.mode == mode and (name in one.fields or "*" in one.fields if name else not one.fields)]
@@ -313,13 +316,13 @@ class BaseModel:
 
 
 def _fields(model):
-    """Those of the models that it is made from come first."""
+    """Returns a model's fields, starting with the inherited ones."""
     every = [one for base in model.__bases__ if base is not object for one in _fields(base)] + types_of(model)
     return list({one[0]: one for one in every}.values())
 
 
 def __getattr__(name):
-    """Version 1 has the settings itself."""
+    """Provides `BaseSettings`, which was part of pydantic itself in version 1."""
     if name != "BaseSettings":
         raise (ImportError if name == "__path__" else AttributeError)(name)
     return __import__("pydantic_settings").BaseSettings
@@ -327,5 +330,5 @@ def __getattr__(name):
 
 ConfigDict = dict
 ValidationInfo = _Info
-# `converted` knows these types by their names.
+# Placeholders: `converted` recognises these types by name.
 EmailStr = PositiveInt = NonNegativeInt = PositiveFloat = conint = confloat = constr = dict

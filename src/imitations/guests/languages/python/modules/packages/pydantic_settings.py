@@ -1,4 +1,4 @@
-"""Models whose values come from variables."""
+"""The `pydantic_settings` package: models that read their values from environment variables."""
 import json
 import os
 

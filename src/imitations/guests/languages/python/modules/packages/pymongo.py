@@ -1,4 +1,4 @@
-"""Clients of MongoDB in the simulation."""
+"""The `pymongo` package, a client for the simulated MongoDB."""
 import json
 import sys
 
@@ -61,7 +61,9 @@ class Cursor:
 
 
 class _Unknown:
-    """pymongo takes each other name for that of a part, so a call means a method that isn't simulated."""
+    """Treats an unknown attribute as a database or collection, as pymongo does. Calling one therefore means an
+    unsimulated method.
+    """
 
     def __call__(self, *values, **named):
         raise Unknown("pymongo's %s isn't simulated" % self.name.split(".")[-1])

@@ -1,4 +1,4 @@
-"""Requests to the web servers of the simulation."""
+"""The `requests` package, an HTTP client for the simulated web servers."""
 import sys
 from datetime import timedelta
 from json import JSONDecodeError, dumps, loads
@@ -90,7 +90,7 @@ def _request(method, url, data="", json=None, headers=None, params=None, auth=No
 
 
 def _reason(url, failure):
-    """Says why a connection failed, as urllib3 does."""
+    """Returns urllib3's message for a failed connection."""
     from urllib.parse import urlparse
 
     place = urlparse(url)
@@ -140,7 +140,7 @@ class Session:
         return _request(method, url, *values, headers=headers, params=asked, auth=auth or self.auth, session=self._number, **options)
 
     def close(self):
-        """Later requests open other connections."""
+        """Closes the session's connections, so that later requests open new ones."""
         Session._count += 1
         self._number = Session._count
 

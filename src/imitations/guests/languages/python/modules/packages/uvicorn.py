@@ -1,4 +1,4 @@
-"""A server that says what Uvicorn says, for applications that it runs or that start it themselves."""
+"""Imitates the Uvicorn server and its log, both as a command and as `uvicorn.run`."""
 import signal
 import sys
 from http import phrases

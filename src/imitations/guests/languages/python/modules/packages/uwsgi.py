@@ -1,4 +1,4 @@
-"""A server that says what uWSGI says."""
+"""Imitates the uWSGI server and its startup log."""
 import time
 
 from _site import ask, serve

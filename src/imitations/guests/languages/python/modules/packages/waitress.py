@@ -1,4 +1,4 @@
-"""A server that says nothing."""
+"""Imitates the Waitress server, which logs nothing."""
 from _site import serve as _serve
 
 

@@ -1,4 +1,4 @@
-"""PyYAML for plain data. The simulation reads and writes the texts."""
+"""PyYAML, for plain data. The host parses and writes the YAML."""
 from _site import ask
 
 Loader = SafeLoader = FullLoader = Dumper = SafeDumper = None

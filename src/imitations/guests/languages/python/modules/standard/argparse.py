@@ -1,4 +1,4 @@
-"""Options and arguments of a program."""
+"""Python's `argparse` module, which parses a program's options and arguments."""
 import sys
 
 SUPPRESS = "==SUPPRESS=="

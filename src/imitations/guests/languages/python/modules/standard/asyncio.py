@@ -1,4 +1,4 @@
-"""Tasks that take turns when they wait."""
+"""Python's `asyncio` module. Tasks take turns whenever one waits."""
 import queue
 import threading
 
@@ -58,7 +58,7 @@ ensure_future = create_task
 
 
 def _beside(work):
-    """No task runs while a server answers, so there each piece of work runs when the program waits for it."""
+    """Starts a coroutine as a task. During a request no tasks run, so the coroutine instead runs when it is awaited."""
     return work if _site.sent else create_task(work)
 
 

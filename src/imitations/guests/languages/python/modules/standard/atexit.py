@@ -1,4 +1,4 @@
-"""Functions that run at a program's end."""
+"""Python's `atexit` module: functions that run when the program exits."""
 import sys
 
 from _program import driven, report, steps_of

@@ -1,4 +1,4 @@
-"""The interpreter's own module, with the form for addresses."""
+"""MicroPython's `base64` module, plus the URL-safe functions."""
 from _library import frozen_names
 
 globals().update(frozen_names(__name__))

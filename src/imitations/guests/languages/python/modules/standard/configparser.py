@@ -1,4 +1,4 @@
-"""Files with sections and settings."""
+"""Python's `configparser` module, which reads INI files."""
 
 
 class Section(dict):

@@ -1,4 +1,4 @@
-"""Generators as the contexts of `with`."""
+"""Python's `contextlib` module, which turns generators into context managers."""
 
 
 class _Context:
@@ -20,7 +20,9 @@ def contextmanager(work):
 
 
 class _AsyncContext:
-    """The interpreter's generators yield their waits and their items alike. FastAPI takes that of a `lifespan` by `send`."""
+    """An async context manager. MicroPython's generators yield waits and items alike. FastAPI gets a `lifespan`'s item
+    through `send`.
+    """
 
     def __init__(self, steps):
         self.steps, self.send = steps, steps.send

@@ -1,4 +1,4 @@
-"""Tables in text."""
+"""Python's `csv` module."""
 
 
 def reader(lines, delimiter=",", quotechar='"', **options):

@@ -1,4 +1,4 @@
-"""Classes that are made of their fields."""
+"""Python's `dataclasses` module."""
 from _site import types_of
 
 

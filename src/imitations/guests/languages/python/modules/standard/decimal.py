@@ -1,4 +1,4 @@
-"""Finite decimal numbers. Programs that need NaN, infinity or a fraction as a power aren't simulated."""
+"""Python's `decimal` module, for finite numbers. NaN, infinity and fractional powers aren't simulated."""
 import builtins
 import re
 
@@ -29,7 +29,7 @@ def _made(units, exponent):
 
 
 def _scaled(number, exponent, rounding=None):
-    """The number with another exponent."""
+    """Rescales a number to another exponent, rounding if necessary."""
     units, shift = number._units, exponent - number._exponent
     if shift <= 0:
         return _made(units * 10**-shift, exponent)
@@ -43,7 +43,7 @@ def _scaled(number, exponent, rounding=None):
 
 
 def _result(units, exponent):
-    """A number with no more digits than the context allows."""
+    """Creates a number, rounded to the context's precision."""
     number = _made(units, exponent)
     while _size(number._units) > _context.prec:
         number = _scaled(number, number._exponent + _size(number._units) - _context.prec)
@@ -51,7 +51,7 @@ def _result(units, exponent):
 
 
 def _aligned(a, b):
-    """The units of two numbers, and the exponent that they share."""
+    """Returns the coefficients of two numbers at a common exponent, and that exponent."""
     exponent = min(a._exponent, b._exponent)
     return _scaled(a, exponent)._units, _scaled(b, exponent)._units, exponent
 
@@ -70,7 +70,7 @@ def _sum(a, b, sign=1):
 def _quotient(a, b):
     shift, ideal = _context.prec + _size(b._units) + 1, a._exponent - b._exponent
     whole, rest = divmod(abs(a._units) * 10**shift, abs(b._units))
-    # A last digit stands for the rest, so that it rounds as the whole quotient does.
+    # Appends a digit for the remainder, so that the result rounds like the exact quotient.
     return _shortened((whole * 10 + (rest > 0)) * (-1 if a._units * b._units < 0 else 1), ideal - shift - 1, ideal)
 
 
@@ -88,7 +88,7 @@ def _power(a, b):
 
 
 def _operator(work):
-    """An operator's method, and that for its right side."""
+    """Returns an operator's method and its reflected version, such as `__add__` and `__radd__`."""
     fits = lambda other: isinstance(other, (int, Decimal))
     return (
         lambda self, other: work(self, Decimal(other)) if fits(other) else NotImplemented,
@@ -153,7 +153,7 @@ class Decimal:
 
 
 def _round(number, ndigits=None, usual=round):
-    """The interpreter's own knows no `__round__`."""
+    """Replaces the built-in `round`, because MicroPython's doesn't support `__round__`."""
     if type(number) is not Decimal:
         return usual(number) if ndigits is None else usual(number, ndigits)
     return _scaled(number, 0, ROUND_HALF_EVEN)._units if ndigits is None else _scaled(number, -ndigits)

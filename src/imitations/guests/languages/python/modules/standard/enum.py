@@ -1,4 +1,6 @@
-"""Enumerations. The interpreter has no metaclasses, so an object with the members takes the place of each class."""
+"""Python's `enum` module. MicroPython has no metaclasses, so each enum class is replaced by an object that holds its
+members.
+"""
 import builtins
 
 auto = type("auto", (), {})

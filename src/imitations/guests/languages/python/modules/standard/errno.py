@@ -1,3 +1,3 @@
-"""Numbers of Linux for errors: the interpreter has others."""
+"""Linux's error numbers, which differ from MicroPython's."""
 EPERM, ENOENT, EACCES, EEXIST, ENOTDIR, EISDIR, EINVAL = 1, 2, 13, 17, 20, 21, 22
 EROFS, EADDRINUSE, ETIMEDOUT, ECONNREFUSED, EHOSTUNREACH = 30, 98, 110, 111, 113

@@ -1,4 +1,4 @@
-"""The interpreter's own module, with functions that keep their results."""
+"""MicroPython's `functools` module, plus the caching decorators."""
 from _library import frozen_names
 
 globals().update(frozen_names(__name__))

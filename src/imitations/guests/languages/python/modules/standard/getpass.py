@@ -1,4 +1,4 @@
-"""The name of the program's user."""
+"""Python's `getpass` module, with only `getuser`."""
 import os
 import pwd
 

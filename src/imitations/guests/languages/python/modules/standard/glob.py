@@ -1,4 +1,4 @@
-"""Files by a pattern."""
+"""Python's `glob` module, which finds files by pattern."""
 import fnmatch
 import os
 

@@ -1,4 +1,4 @@
-"""Checksums."""
+"""Python's `hashlib` module: MD5, SHA-1, SHA-256 and SHA-512."""
 from _site import ask
 
 

@@ -1,4 +1,4 @@
-"""Checksums with a key."""
+"""Python's `hmac` module: keyed hashes."""
 import hashlib
 from secrets import compare_digest
 

@@ -1,4 +1,4 @@
-"""The interpreter's own module, with what it lacks."""
+"""MicroPython's `itertools` module, plus the functions that it lacks."""
 from _library import frozen_names
 
 globals().update(frozen_names(__name__))

@@ -1,4 +1,4 @@
-"""The interpreter's own module, with the forms that it lacks."""
+"""MicroPython's `json` module, plus the options that it lacks."""
 import sys
 
 _path = sys.path[:]
@@ -14,7 +14,7 @@ class JSONDecodeError(ValueError):
 
 
 def _joined(text):
-    """The interpreter takes the two escapes of a letter such as an emoji for two letters."""
+    """Decodes escaped surrogate pairs, as for emoji, which MicroPython would read as two characters."""
     parts = text.replace("\\\\", "\\u005c").split("\\ud")
     joined = [parts[0]]
     for part in parts[1:]:

@@ -1,4 +1,4 @@
-"""The number of processors. Other processes aren't simulated."""
+"""Python's `multiprocessing` module, with only the CPU count. Child processes aren't simulated."""
 from os import cpu_count
 
 from _stand_in import stand_ins_for

@@ -1,4 +1,4 @@
-"""Paths as objects."""
+"""Python's `pathlib` module."""
 import os
 
 

@@ -1,4 +1,4 @@
-"""The system of the simulation's machine."""
+"""Python's `platform` module, which describes the simulated machine."""
 import os
 import sys
 

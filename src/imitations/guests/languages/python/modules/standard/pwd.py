@@ -1,4 +1,4 @@
-"""The users of the system."""
+"""Python's `pwd` module, which reads the users from /etc/passwd."""
 from collections import namedtuple
 
 from _site import ask

@@ -1,4 +1,4 @@
-"""Queues between threads."""
+"""Python's `queue` module: queues between threads."""
 from _program import waits
 
 
@@ -19,7 +19,7 @@ class Queue:
         self.join = waits(self._join)
 
     def put(self, item, block=True, timeout=None):
-        """A full queue doesn't make a thread wait."""
+        """Adds an item. Unlike the real method, it never blocks on a full queue."""
         if not block and self.full():
             raise Full()
         self.items.append(item)

@@ -1,4 +1,4 @@
-"""The interpreter's own module, with what it lacks."""
+"""MicroPython's `random` module, plus the functions that it lacks."""
 import math
 import sys
 
@@ -70,7 +70,7 @@ def triangular(low=0.0, high=1.0, mode=None):
 
 
 class Random:
-    """All generators share the module's numbers."""
+    """A random number generator. All instances share the module's state."""
 
     def __init__(self, x=None):
         seed(x)

@@ -1,4 +1,4 @@
-"""Regular expressions, which the simulation searches for."""
+"""Python's `re` module. The host does the matching."""
 from _site import ask
 
 I = IGNORECASE = 1  # noqa: E741

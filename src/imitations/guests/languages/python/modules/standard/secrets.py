@@ -1,9 +1,9 @@
-"""Random texts."""
+"""Python's `secrets` module: random tokens."""
 from os import urandom
 
 
 def randbelow(limit):
-    # Eight more bytes than the limit has make all numbers about equally likely.
+    # Draws at least eight more bytes than the limit needs, so that all results are about equally likely.
     return int.from_bytes(urandom(len(str(limit)) + 8), "big") % limit
 
 

@@ -1,4 +1,4 @@
-"""Words as a shell reads them."""
+"""Python's `shlex` module, which splits and quotes shell arguments."""
 
 
 def split(text):

@@ -1,4 +1,4 @@
-"""Copies of files and folders."""
+"""Python's `shutil` module, which copies, moves and removes files by running commands."""
 import os
 import subprocess
 from _program import waits

@@ -1,4 +1,4 @@
-"""Signals that the program hears."""
+"""Python's `signal` module."""
 from _site import ask
 
 SIGHUP, SIGINT, SIGQUIT, SIGKILL, SIGUSR1, SIGUSR2, SIGALRM, SIGTERM = 1, 2, 3, 9, 10, 12, 14, 15
@@ -18,7 +18,7 @@ def getsignal(number):
 
 
 def heard(number):
-    """Does what the program wants to do with a signal."""
+    """Runs the program's handler for a signal. By default, SIGINT raises `KeyboardInterrupt`."""
     handler = _handlers.get(number)
     if handler in (None, SIG_DFL) and number == SIGINT:
         raise KeyboardInterrupt()

@@ -1,4 +1,4 @@
-"""Names and addresses of the simulation."""
+"""Python's `socket` module: name lookups, addresses and port checks."""
 from _program import waits
 from _site import Unknown, ask
 
@@ -45,7 +45,7 @@ def getaddrinfo(host, port, family=0, type=0, proto=0, flags=0):
 
 
 def _connected(address):
-    """Whether a port answers: 0, or the number of the error."""
+    """Tries to connect to a port. Returns 0 on success, or the error number."""
     host, port = address
     told = yield ("port", {"host": str(host), "port": int(port)})
     if told == "unknown":
@@ -54,7 +54,7 @@ def _connected(address):
 
 
 class socket:
-    """A connection, of which programs learn whether it is there: what it carries isn't simulated."""
+    """A socket that can only test whether a connection succeeds. Sending and receiving aren't simulated."""
 
     def __init__(self, family=AF_INET, type=SOCK_STREAM, proto=0):
         self.type = type
@@ -70,7 +70,7 @@ class socket:
 
     def _connect(self, address):
         self._peer = address[0]
-        # A socket for datagrams only chooses its route.
+        # Connecting a UDP socket only selects its route.
         number = 0 if self.type == SOCK_DGRAM else (yield from _connected(address))
         if number == 111:
             raise ConnectionRefusedError("[Errno 111] Connection refused")

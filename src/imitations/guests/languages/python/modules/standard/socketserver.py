@@ -1,2 +1,2 @@
-"""Servers for the handlers of http.server. Other protocols aren't simulated."""
+"""Python's `socketserver` module, for `http.server` handlers only. Other protocols aren't simulated."""
 from http.server import HTTPServer as TCPServer, ThreadingHTTPServer as ThreadingTCPServer, ThreadingMixIn

@@ -1,4 +1,6 @@
-"""SQLite, on the engine of the simulated database servers. A statement that it lacks gets a stand-in."""
+"""Python's `sqlite3` module, built on the SQL engine of the simulated database servers. An unsupported statement yields
+a stand-in.
+"""
 import datetime
 
 import _site
@@ -10,7 +12,7 @@ from _stand_in import Partial, lacking, stand_ins_for
 DatabaseError = Error
 PARSE_DECLTYPES, PARSE_COLNAMES = 1, 2
 Binary = bytes
-# Begins the text that stands for bytes.
+# The prefix of a string that encodes a BLOB.
 _blob = "\x01blob "
 
 
@@ -73,7 +75,7 @@ class Cursor(_sql.Cursor):
 
     def execute(self, sql, parameters=()):
         def run():
-            # A request that ended in the middle may have left a change out.
+            # An earlier request that was cut short may have skipped a write, so query results can't be trusted.
             if _site.has_missed and " from " in " ".join(sql.lower().split()):
                 raise Unknown()
             self._run(sql, parameters)

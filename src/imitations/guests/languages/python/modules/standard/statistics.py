@@ -1,4 +1,4 @@
-"""Averages and spreads, as scripts work them out of measured times."""
+"""Python's `statistics` module: the averages and deviations that scripts compute from measured times."""
 
 
 class StatisticsError(ValueError):

@@ -1,11 +1,11 @@
-"""The interpreter's own module, with what it lacks."""
+"""MicroPython's `string` module, plus `Template`."""
 from _library import frozen_names
 
 globals().update(frozen_names(__name__))
 
 
 class Template:
-    """A text with names to fill in: `$name`, `${name}`."""
+    """A string with `$name` and `${name}` placeholders."""
 
     def __init__(self, template):
         self.template = template

@@ -1,4 +1,4 @@
-"""Commands, which the simulation runs."""
+"""Python's `subprocess` module. The simulation runs the commands."""
 from _program import waits
 from _site import ask
 
@@ -108,7 +108,9 @@ getoutput = waits(_shell_output)
 
 
 class Popen:
-    """A command that runs beside the program. One whose input is a pipe begins when `communicate` gives that input."""
+    """A command that runs in the background. If its input is a pipe, it starts only when `communicate` supplies that
+    input.
+    """
 
     def __init__(self, args, **options):
         self.args = args

@@ -1,4 +1,4 @@
-"""Names for files that are needed for a while."""
+"""Python's `tempfile` module: temporary files and folders."""
 import os
 import shutil
 from random import getrandbits

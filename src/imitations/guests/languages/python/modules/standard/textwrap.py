@@ -1,4 +1,4 @@
-"""Lines of texts."""
+"""Python's `textwrap` module, with only `dedent` and `indent`."""
 
 
 def dedent(text):

@@ -1,4 +1,4 @@
-"""Threads: parts of a program that take turns when they wait."""
+"""Python's `threading` module. Threads take turns whenever one waits."""
 import _program
 from _program import Called, Task, steps_of, waits
 from _site import ask
@@ -63,7 +63,7 @@ class Timer(Thread):
 
 
 class Semaphore:
-    """It never makes a thread wait, and refuses only those that wouldn't."""
+    """A semaphore that never blocks. Only a non-blocking `acquire` can fail."""
 
     def __init__(self, value=1):
         self._free = value
@@ -119,7 +119,7 @@ class Event:
 
 
 class local:
-    """Its threads share the values."""
+    """Imitates `threading.local`, but all threads share the values."""
 
 
 def main_thread():

@@ -1,4 +1,4 @@
-"""Errors as Python shows them. The interpreter doesn't tell which one is at hand."""
+"""Python's `traceback` module. It prints a placeholder, because MicroPython doesn't expose the current exception."""
 import sys
 
 

@@ -1,4 +1,4 @@
-"""Names for types, also those of `collections.abc`. FastAPI alone reads the item of `List[Item]`."""
+"""The names of `typing` and `collections.abc`. Only FastAPI reads the `Item` of `List[Item]`."""
 import builtins
 
 from _site import types_of

@@ -1,4 +1,4 @@
-"""Random names, and names that follow from others."""
+"""Python's `uuid` module: random and name-based UUIDs."""
 from os import urandom
 
 

@@ -1,4 +1,4 @@
-"""Warnings, without their place in the program. Filters choose by category alone."""
+"""Python's `warnings` module. Warnings have no source location, and filters match only by category."""
 import builtins
 import sys
 

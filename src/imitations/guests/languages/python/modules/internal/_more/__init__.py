@@ -1,1 +1,1 @@
-"""Parts that the interpreter's own modules and types lack."""
+"""Additions to MicroPython's built-in modules and types."""

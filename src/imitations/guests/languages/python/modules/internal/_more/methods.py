@@ -1,4 +1,4 @@
-"""Methods of texts, bytes and lists that the interpreter lacks, or that take no keywords there."""
+"""Methods of strings, bytes and lists that MicroPython lacks, or that take no keyword arguments in it."""
 
 
 def title(text):

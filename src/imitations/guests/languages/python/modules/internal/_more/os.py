@@ -1,4 +1,4 @@
-"""Rarer calls of the system."""
+"""The less common functions of `os`."""
 import os
 from _site import ask, check, write_files
 

@@ -1,4 +1,4 @@
-"""Forms and kinds of paths."""
+"""Additional functions of `os.path`, which transform paths and test file types."""
 import os
 
 from _site import ask

@@ -1,4 +1,4 @@
-"""The names of MongoDB's documents."""
+"""The `bson` package: `ObjectId`, the ID of a MongoDB document."""
 import os
 import sys
 import time

@@ -1,4 +1,4 @@
-"""Documents as JSON, in which the simulated server also has them."""
+"""Converts documents to and from Extended JSON, which the simulated MongoDB also uses."""
 import json
 from datetime import datetime, timezone
 

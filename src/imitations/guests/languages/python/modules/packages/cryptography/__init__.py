@@ -1,1 +1,1 @@
-"""Of this package, only `fernet` is there."""
+"""The `cryptography` package. Only `fernet` is simulated."""

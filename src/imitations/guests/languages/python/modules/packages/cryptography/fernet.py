@@ -1,4 +1,4 @@
-"""Tokens of Fernet: AES in CBC mode, signed with HMAC."""
+"""Fernet tokens: AES in CBC mode, signed with HMAC."""
 import base64
 import hashlib
 import hmac

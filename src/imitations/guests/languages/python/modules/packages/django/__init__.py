@@ -1,4 +1,4 @@
-"""As much of Django as small applications use: their addresses, views and templates. Its models aren't simulated."""
+"""The parts of Django that small applications use: URLs, views and templates. Models aren't simulated."""
 import html
 import os
 import re
@@ -21,7 +21,7 @@ def setup():
 
 
 class Settings:
-    """The application's settings, which are read when they are asked for."""
+    """The application's settings, which are loaded on first access."""
 
     def __getattr__(self, name):
         usual = {"DEBUG": False, "ALLOWED_HOSTS": [], "INSTALLED_APPS": [], "STATIC_URL": "/static/", "DATABASES": {}}
@@ -36,7 +36,7 @@ settings = Settings()
 
 
 class Lacking:
-    """Stands for a part that applications name in passing. Nobody knows what it would do."""
+    """A placeholder for an unsimulated part of Django. Referring to it works, but calling it raises `Unknown`."""
 
     def __getattr__(self, name):
         return self
@@ -46,7 +46,7 @@ class Lacking:
 
 
 class Field:
-    """A field of a model, or another note on it."""
+    """A model field or similar declaration. Its arguments are ignored."""
 
     def __init__(self, *values, **named):
         pass
@@ -86,7 +86,7 @@ class HttpResponse(Response):
 
 
 def _parts(patterns, prefix=""):
-    """Rules and views of addresses, those of included modules behind their prefix."""
+    """Yields the route and view of each URL pattern, adding the prefix to those of included modules."""
     for route, view in patterns:
         if isinstance(view, list):
             for part in _parts(view, prefix + route):
@@ -109,7 +109,7 @@ def _allows(host):
 
 
 class Application:
-    """Answers the requests that a server hands to the application."""
+    """A Django application, which handles the requests that a server passes to it."""
 
     def __init__(self):
         module = settings.ROOT_URLCONF
@@ -157,7 +157,7 @@ class Application:
         return result.status_code, result.headers, result.data
 
     def answer_and_tell(self, given):
-        """As `answer`, for Django's own server, which writes a line about each request."""
+        """Handles a request and logs it, as Django's development server does."""
         status, headers, body = self.answer(given)
         headers["Server"] = "WSGIServer/0.2 C" + given["python"]
         at = time.strftime("%d/%b/%Y %H:%M:%S")
@@ -166,14 +166,14 @@ class Application:
 
 
 def _source(name):
-    """A template of the project or of one of its applications."""
+    """Returns the source of a template from the project or one of its apps."""
     folder = ask("program")["folder"]
     places = [one for given in settings.TEMPLATES for one in given.get("DIRS", [])]
     places += [folder + "/" + one.split(".")[0] + "/templates" for one in settings.INSTALLED_APPS]
     for place in places:
         try:
             with open(str(place) + "/" + name) as file:
-                # Django keeps the last line's end.
+                # Adds a newline for the Jinja renderer to strip, because Django keeps a template's final newline.
                 return re.sub(r"{% *(load [^%]*|csrf_token) *%}", "", file.read()) + "\n"
         except OSError:
             pass

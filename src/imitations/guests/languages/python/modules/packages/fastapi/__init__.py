@@ -1,4 +1,4 @@
-"""As much of FastAPI as small applications use."""
+"""The parts of FastAPI that small applications use."""
 import builtins
 import json
 import re
@@ -22,12 +22,14 @@ class HTTPException(Exception):
 
     @staticmethod
     def of(status_code, detail=None, headers=None):
-        """Programs are made to call it: the interpreter's exceptions take no names."""
+        """Creates the exception. Programs are rewritten to call this, because MicroPython's exceptions take no keyword
+        arguments.
+        """
         return HTTPException(status_code, detail, headers)
 
 
 class _Refused(ValidationError):
-    """The request doesn't fit. Other errors of validation are the server's own."""
+    """Raised if a request fails validation. Any other `ValidationError` is a server error."""
 
 
 class _Status:
@@ -39,7 +41,7 @@ status = _Status()
 
 
 class _Given(Field):
-    """A parameter whose value comes from a place that its default names."""
+    """A default value that says where in the request a parameter comes from, such as `Query` or `Header`."""
 
 
 class Query(_Given):
@@ -78,7 +80,7 @@ Security = Depends
 
 
 class BackgroundTasks:
-    """Their effects come at once."""
+    """FastAPI's background tasks, which run immediately here."""
 
     def add_task(self, work, *values, **named):
         _first(work(*values, **named))
@@ -185,7 +187,7 @@ class APIRouter:
 
 
 def _value(name, type, default, given):
-    """The value of a parameter, and where it comes from. Raises what FastAPI says of one that lacks or doesn't fit."""
+    """Returns a parameter's value from the request. Raises FastAPI's validation error if it is missing or invalid."""
     request = given["request"]
     if type in aliases:
         type, default = aliases[type].item[0], marked(aliases[type].item[1:], default)
@@ -218,7 +220,7 @@ def _value(name, type, default, given):
 
 
 def _dependency(depends, given, type=""):
-    """A dependency runs once for a request."""
+    """Returns the value of a dependency, which runs once per request."""
     work = depends.work
     if work is None and type != "OAuth2PasswordRequestForm":
         raise Unknown()
@@ -231,7 +233,7 @@ def _dependency(depends, given, type=""):
 
 
 def _parameters(work):
-    """Those of a function, of a class, or of an object that can be called."""
+    """Returns the parameters of a function, a class or a callable object."""
     if isinstance(work, Called):
         return types_of(work.work)
     if isinstance(work, type):
@@ -249,7 +251,7 @@ def _converted(field, value, type, *places):
 
 
 def _called(work, given, dependencies=()):
-    """What a function gives for a request, with the parameters that it wants."""
+    """Calls a function with the parameters that it takes from the request, and returns its result."""
     values = {}
     faults = []
     for one in dependencies:
@@ -273,7 +275,8 @@ def _called(work, given, dependencies=()):
 
 
 def _finish(steps):
-    """Runs the rest of a dependency, which may commit. What it needs to tidy up may lack here."""
+    """Runs the code after a dependency's `yield`, which may commit. Ignores errors that unsimulated cleanup may cause.
+    """
     try:
         _first(steps)
     except Exception as error:
@@ -286,7 +289,7 @@ def _first(value):
 
 
 def _until_first(value):
-    """Waits for the result of a function, or for the first value that it yields, as dependencies and a `lifespan` do."""
+    """Waits for a function's result, or for the first value that it yields, as dependencies and a `lifespan` do."""
     if not hasattr(value, "send"):
         return value
     try:
@@ -323,12 +326,12 @@ class FastAPI(APIRouter):
         return lambda work: self.handlers.update({kind: work}) or work if isinstance(kind, (type, int)) else work
 
     def begin(self):
-        """Does what the application wants to have done before the first request."""
+        """Runs the application's startup handlers."""
         for work in self.starts:
             yield from at_start(_until_first((work.work if isinstance(work, Called) else work)()))
 
     def _found(self, method, path):
-        """The view of a request with the parameters of its path. Raises as FastAPI answers where there is none."""
+        """Returns a request's route and path parameters. Raises 404 or 405 if no route matches."""
         found = [(rule, rule.match(path)) for rule in self.views]
         found = [(rule, values) for rule, values in found if values is not None]
         for rule, values in found:
@@ -364,7 +367,7 @@ class FastAPI(APIRouter):
         if isinstance(model, type) and issubclass(model, BaseModel):
             value = [model.model_validate(one) for one in value] if isinstance(value, list) else model.model_validate(value)
         elif "sqlalchemy" in sys.modules:
-            # The type of the result chooses among the columns of a row.
+            # The return annotation selects which columns of an SQLAlchemy row are sent.
             for name, kind, _ in types_of(rule.view):
                 value = converted(value, kind) if name == "return" else value
         return rule.options.get("response_class", JSONResponse)(plain(value, True), more.status_code, headers=more.headers)
@@ -380,13 +383,15 @@ class FastAPI(APIRouter):
                 return JSONResponse({"detail": error.detail}, error.status_code, error.headers)
             if not handler or type(error) is Exception:
                 raise
-            # An error of Python's own kinds may come from the simulation.
+            # A built-in exception may have been caused by the simulation, in which case this raises `Unknown`.
             if hasattr(builtins, type(error).__name__):
                 traceback_of(error)
             return _first(handler(request, error))
 
     def _through(self, middlewares, given, request):
-        """The answer behind these middlewares. One that needs something that isn't simulated is left out."""
+        """Passes a request through the middlewares and returns the response. Skips a middleware that needs an
+        unsimulated feature.
+        """
         if not middlewares:
             return self._handled(given, request)
         inner = []

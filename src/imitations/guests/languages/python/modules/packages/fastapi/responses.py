@@ -1,4 +1,4 @@
-"""The answers of FastAPI's applications."""
+"""FastAPI's response classes."""
 from _site import add_cookie
 from _web import ResponseHeaders
 from flask import _kinds

@@ -1,4 +1,4 @@
-"""Dependencies that read the key, token or password of a request."""
+"""FastAPI's security dependencies, which read a request's API key, token or password."""
 from types import SimpleNamespace
 
 from _site import _typed, ask
@@ -11,7 +11,7 @@ HTTPAuthorizationCredentials = HTTPBasicCredentials = SimpleNamespace
 
 class _Scheme:
     challenge = "Bearer"
-    # FastAPI before 0.122 refuses with 403.
+    # FastAPI before 0.122 refuses missing credentials with 403 instead of 401.
     was_forbidden = True
 
     def __init__(self, tokenUrl=None, name=None, auto_error=True, **options):

@@ -1,4 +1,4 @@
-"""A folder that an application of FastAPI shows."""
+"""FastAPI's `StaticFiles`, which serves a folder."""
 import os
 
 from _site import Unknown, _typed
@@ -19,7 +19,7 @@ class StaticFiles:
             path += "index.html"
         if os.path.isfile(path):
             return FileResponse(path)
-        # A build may have made the folder, and a folder of pages has redirects and a page for errors.
+        # The result is unknown: a build may have created the folder, and HTML mode adds redirects and an error page.
         if self.has_pages or not os.path.isdir(self.folder):
             raise Unknown()
         raise HTTPException(404, "Not Found")

@@ -1,4 +1,4 @@
-"""Templates for FastAPI's applications."""
+"""Jinja templates for FastAPI applications."""
 import os
 
 from _site import Unknown
@@ -25,7 +25,7 @@ class Jinja2Templates:
             raise Unknown()
 
     def TemplateResponse(self, *given, **named):
-        """Older programs begin with the name, and have the request in the context."""
+        """Renders a template. Older programs pass the name first, and the request inside the context."""
         order = ["request", "name", "context", "status_code", "headers"]
         named.update(zip(order[1:] if given and isinstance(given[0], str) else order, given))
         names = dict({"request": named.get("request")}, **(named.get("context") or {}))

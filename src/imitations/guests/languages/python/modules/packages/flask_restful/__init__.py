@@ -1,4 +1,4 @@
-"""Classes whose methods are the views of a Flask application, and answer in JSON."""
+"""The `flask_restful` package: classes whose methods are Flask views that return JSON."""
 import json
 
 import flask
@@ -18,7 +18,7 @@ def abort(http_status_code, **data):
 
 
 def marshal_with(*fields, **options):
-    """A plain stand-in would pass the method's result on without its form."""
+    """Makes the method raise `Unknown`. An ordinary stand-in would return its result unmarshalled."""
     return lambda method: _unknown
 
 
@@ -36,7 +36,7 @@ def _answer(value, *rest):
 class Api:
     def __init__(self, app=None, prefix="", **options):
         self.app, self.prefix, self.left = app, prefix, []
-        # Options such as `errors` change the answers.
+        # Options such as `errors` change the responses, and aren't simulated.
         self.is_plain = not any(options.values())
 
     def __getattr__(self, name):

@@ -1,4 +1,4 @@
-"""The third version of PostgreSQL's client, whose connections run statements themselves."""
+"""Psycopg 3, a PostgreSQL client whose connections can execute statements directly."""
 import psycopg2
 from _sql import Error, IntegrityError, OperationalError, ProgrammingError
 

@@ -1,2 +1,2 @@
-"""The kind of row that is a dictionary."""
+"""The row factory that returns dictionaries."""
 dict_row = dict

@@ -1,4 +1,4 @@
-"""The client of PostgreSQL."""
+"""The `psycopg2` package, a PostgreSQL client."""
 import re
 
 from _site import ask
@@ -28,7 +28,7 @@ _connect = connect_to(5432, "postgres", _unreached)
 
 
 def connect(dsn=None, **options):
-    """`dsn` is a URL, or a text such as `host=db user=app`."""
+    """Connects to a database. `dsn` is a URL, or a string such as `host=db user=app`."""
     url = re.match("postgres(?:ql)?://(?:([^:@]*):?(.*)@)?([^:/]+):?(\\d*)/?([^?]*)", dsn or "")
     given = zip(("user", "password", "host", "port", "dbname"), url.groups()) if url else re.findall("(\\w+)='?([^ ']*)", dsn or "")
     settings = dict([one for one in given if one[1]], **options)

@@ -1,2 +1,2 @@
-"""The kind of cursor whose rows are dictionaries."""
+"""The cursor class that returns rows as dictionaries."""
 RealDictCursor = dict

@@ -1,4 +1,4 @@
-"""Connections that a program takes and gives back."""
+"""Psycopg's connection pools."""
 import psycopg2
 
 

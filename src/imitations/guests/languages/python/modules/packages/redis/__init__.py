@@ -1,4 +1,4 @@
-"""Clients of the Redis servers in the simulation."""
+"""The `redis` package, a client for the simulated Redis."""
 import json
 import os
 import sys
@@ -46,7 +46,7 @@ class exceptions:
 
 
 sys.modules["redis.exceptions"] = exceptions
-# The types of answers that aren't texts or numbers.
+# The result types of commands whose replies need converting.
 _types = {"expire": bool, "hexists": bool, "setnx": bool, "smembers": set, "zincrby": float, "zscore": float}
 
 
@@ -71,7 +71,7 @@ class Redis:
         if connection_pool:
             return Redis.__init__(self, **connection_pool.connection_kwargs)
         self.place = {"host": host, "port": int(port), "password": password or ""}
-        # Python 2 makes no difference between bytes and text.
+        # Python 2 doesn't distinguish bytes from strings.
         self.decodes = decode_responses or os.environ.get("PYTHON_VERSION", "").startswith("2.")
         self.blpop = waits(lambda keys, timeout=0: self._popped("LPOP", keys, timeout))
         self.brpop = waits(lambda keys, timeout=0: self._popped("RPOP", keys, timeout))
@@ -111,7 +111,7 @@ class Redis:
         return value.decode() if isinstance(value, bytes) else str(value)
 
     def _popped(self, command, keys, timeout):
-        """Looks into the lists until there is something, as the server does for its clients."""
+        """Implements a blocking pop by polling the lists until one has an item."""
         waited = 0
         while True:
             for name in [keys] if isinstance(keys, (str, bytes)) else keys:
@@ -204,7 +204,7 @@ class Redis:
 
 
 class Pipeline:
-    """Keeps commands until `execute`. No other client comes between them."""
+    """Queues commands until `execute`, then runs them without interruption by other clients."""
 
     def __init__(self, client):
         self.client = client

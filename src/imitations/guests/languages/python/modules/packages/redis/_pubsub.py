@@ -1,4 +1,4 @@
-"""Subscriptions to the channels of Redis."""
+"""Subscriptions to Redis channels."""
 from threading import Thread
 
 from _program import Called, driven, waits
@@ -20,7 +20,7 @@ class PubSub:
 
     def close(self):
         ask("hang up", self._id)
-        # Both have the handler of each name, or None.
+        # Each maps a channel or pattern to its handler, or to None.
         self.channels, self.patterns = {}, {}
         self._came = []
         self._misses = self._missed = 0
@@ -47,7 +47,7 @@ class PubSub:
             raise NotImplementedError(str(error)) if "simulated" in str(error) else error
 
     def _fetch(self):
-        """Takes the new messages. After the end of its server it subscribes again, which fails while that is away."""
+        """Fetches new messages. If the server has stopped, subscribes again, which fails until it is back."""
         came = ask("messages", self._id)
         if came is not False:
             self._came += self._client._shown(came)
@@ -91,7 +91,8 @@ class PubSub:
                 break
             left = 1 if last is None else last - ask("clock")
             if left <= 0:
-                # A loop that asks with hardly a rest would hold the simulation up, so it soon waits for the next message.
+                # A tight polling loop would slow the simulation down, so after many misses it waits for the next
+                # message.
                 self._misses = self._misses + 1 if last - self._missed < 0.05 else 0
                 if self._misses > 500:
                     yield ("message", 0.5)
@@ -113,7 +114,7 @@ class PubSub:
             yield from value
 
     def _next(self):
-        """A turn of `for message in pubsub.listen()`, which `python-calls.ts` rewrites."""
+        """Returns the next message. `calls.ts` rewrites `for message in pubsub.listen()` to call this."""
         while self.subscribed:
             message = yield from self._get(timeout=None)
             if message:

@@ -1,4 +1,4 @@
-"""Clients that ask Redis Sentinel for their server, before each command."""
+"""Redis clients that ask Sentinel for their server's address before each command."""
 from redis import ConnectionError, Redis, ResponseError
 
 
@@ -23,7 +23,7 @@ class Sentinel:
         self.options = options
 
     def _well(self, kind, name):
-        """The places of the servers that are up, as the first sentinel that knows one has them."""
+        """Returns the addresses of the servers that are up, according to the first sentinel that knows any."""
         for sentinel in self.sentinels:
             try:
                 found = sentinel.execute_command("SENTINEL", kind, name)

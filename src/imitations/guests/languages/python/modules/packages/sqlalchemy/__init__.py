@@ -1,4 +1,4 @@
-"""As much of SQLAlchemy 2.0 as small applications use, for PostgreSQL, MySQL and SQLite."""
+"""The parts of SQLAlchemy 2.0 that small applications use, for PostgreSQL, MySQL and SQLite."""
 import sys
 
 from sqlalchemy import exc, sql, engine, models, orm

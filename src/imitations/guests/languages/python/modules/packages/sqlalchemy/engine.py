@@ -1,4 +1,4 @@
-"""Engines, connections with their transactions, and results."""
+"""SQLAlchemy's engines, connections, transactions and results."""
 import re
 from contextlib import contextmanager
 from urllib.parse import unquote
@@ -14,16 +14,16 @@ from _stand_in import Partial, StandIn, lacked, lacking, lacking_in
 from sqlalchemy import exc
 from sqlalchemy.sql import GAP, ZONED, Date, DateTime, Select, TextClause, sql_of
 
-# After one of these, the tables may hold other rows than the real ones would.
+# Unsimulated features after whose use the tables may hold different rows than the real ones would.
 _changes = "bulk_ declared_attr event exec hybrid lost merge nested raw_connection validates".split()
-# Names of the tables that this program made.
+# The names of the tables that this program created.
 created = set()
-# Work that waits for the first connection.
+# Functions that run when the first connection succeeds.
 postponed = []
 
 
 def lose():
-    """Notes that a change didn't reach the database."""
+    """Records that a write didn't reach the database."""
     lacked.add("sqlalchemy.lost")
 
 
@@ -32,7 +32,7 @@ def _is_unsure():
 
 
 def guarded(work, writes=False):
-    """Gives a stand-in where the work needs what isn't simulated, so the program goes on."""
+    """Wraps a function so that it returns a stand-in if it needs an unsimulated feature, and the program continues."""
 
     def call(*values, **named):
         try:
@@ -52,7 +52,9 @@ def writing(work):
 
 
 def _failure(error, driver):
-    """SQLAlchemy's error for that of a client. Other errors may come from the simulation, or from a migration that didn't run."""
+    """Converts a driver's error to SQLAlchemy's. Returns `Unknown` for errors that the simulation or a missing
+    migration may have caused.
+    """
     message = str(error)
     table = re.search("^relation \"(\\w+)\" does not exist|^Table '.*\\.(\\w+)' doesn't exist", message)
     if message.startswith("no such table: ") and message[15:] not in created:
@@ -72,7 +74,7 @@ def _failure(error, driver):
     return failure
 
 
-# Functions that may give a time. SQLite has times as texts.
+# SQL functions that may return a timestamp. SQLite stores timestamps as strings.
 _of_times = ("current_timestamp", "max", "min", "now")
 _moment = lambda value: _sql._time(value) if re.match("\\d{4}-\\d\\d-\\d\\d", str(value)) else value
 
@@ -138,7 +140,7 @@ def committing(owner, closes=False):
 
 
 class Connection(Partial):
-    """Its transaction begins with its first change, so it reads what others have committed until then."""
+    """A connection whose transaction starts with its first write, so until then it sees what others commit."""
 
     _title = "sqlalchemy.connection"
 
@@ -149,7 +151,7 @@ class Connection(Partial):
         try:
             self.own = engine.open()
         except _sql.Error as error:
-            # A server outside of the swarm would answer, and so may one that is still starting.
+            # A server outside the swarm would really answer, and so might one that is still starting.
             is_outside = "." in engine.place.get("host", "") and not re.match("127\\.|tasks\\.", engine.place["host"])
             raise Unknown() if is_outside or _site.is_ahead else _failure(error, engine.driver)
         while postponed:
@@ -165,7 +167,9 @@ class Connection(Partial):
         return Result(names, [_row(names, one) for one in cursor.rows], cursor.rowcount, cursor.lastrowid)
 
     def _run(self, sql, is_own=True):
-        """`is_own`: the statement is in PostgreSQL's form."""
+        """Runs a statement. `is_own` is True for generated SQL, which is in PostgreSQL's dialect and may need
+        converting.
+        """
         writes = not re.match("(?i)\\s*(?:select|show)\\b", sql)
         if GAP in sql or (writes and _site.is_doubtful) or (_is_unsure() and re.search("(?i)\\b(?:from|into|update)\\b", sql)):
             raise Unknown()
@@ -177,7 +181,8 @@ class Connection(Partial):
             sql = "'".join([part if at % 2 else plain(part) for at, part in enumerate(sql.split("'"))])
         _site.is_changing |= writes
         if writes and not self.is_open and not self.engine.commits:
-            # The users of a database in memory share one connection, and an earlier one may have left its change open.
+            # All users of an in-memory database share one connection, and an earlier user may have left a transaction
+            # open.
             self.own.rollback()
             self._ask("BEGIN")
             self.is_open = True
@@ -205,7 +210,7 @@ class Connection(Partial):
             return self._select(statement)
 
         def run():
-            # Only releases before 2.0 take a plain text.
+            # Only SQLAlchemy before 2.0 accepts a plain string.
             sql = statement.sql if type(statement) is TextClause else GAP
             results = [self._text(sql, values) for values in (parameters if isinstance(parameters, list) else [parameters])]
             results[-1].rowcount = sum(one.rowcount for one in results)
@@ -226,7 +231,8 @@ class Connection(Partial):
     __enter__ = lambda self: self
 
     def close(self, *error):
-        # Releases before 2.0 have committed such a change, and later ones drop it.
+        # The result of an uncommitted write is unknown: SQLAlchemy before 2.0 committed it, and later releases discard
+        # it.
         if self.is_open and not any(error):
             lose()
         self.rollback()
@@ -252,7 +258,7 @@ class Engine(Partial):
         self.driver = "pymysql.err" if self.is_mysql else "psycopg2"
 
     def open(self):
-        """A connection of its client."""
+        """Opens a connection with the engine's database driver."""
         if self.is_sqlite:
             own = self.shared or sqlite3.Connection(self.path, isolation_level=None)
             self.shared = own if self.path == ":memory:" else None

@@ -1,4 +1,4 @@
-"""The errors of SQLAlchemy."""
+"""SQLAlchemy's exceptions."""
 from _site import Failure
 from _stand_in import lacking_in
 

@@ -1,4 +1,4 @@
-"""Declarative models and their tables."""
+"""SQLAlchemy's declarative models and their tables."""
 import builtins
 
 import _site
@@ -9,7 +9,7 @@ from sqlalchemy.engine import Connection, created, guarded, postponed
 from sqlalchemy.sql import GAP, Column
 
 _annotated = {"int": sql.Integer, "str": sql.String, "bool": sql.Boolean, "float": sql.Float, "datetime": sql.DateTime, "date": sql.Date}
-# Names of relationships, which aren't simulated.
+# The names of relationships, which aren't simulated.
 related = set()
 
 
@@ -22,13 +22,13 @@ class relationship(Partial):
         relationship.has_tables |= secondary is not None
 
     def __get__(self, row, model):
-        # The program may change the list that it gets.
+        # The program may modify the list that it gets, and that change would be lost.
         row._sa_is_related = True
         return lacking(self._title)()
 
 
 def _members(model):
-    """What a class holds, and then what its bases do."""
+    """Returns the members of a class, followed by those of its bases."""
     return list(model.__dict__.items()) + [one for base in model.__bases__ if base is not object for one in _members(base)]
 
 
@@ -57,7 +57,7 @@ class Table(Partial):
         self.sql = '"%s"' % name if self.keys and type(name) is str and not is_derived and not self.has_rules else GAP
 
     def _add(self, key, given, note):
-        """Each model has its own copy of a column, as several may share a base."""
+        """Adds a copy of a column to the table, since several models may inherit the same column."""
         column = Column()
         for name, value in given.__dict__.items():
             setattr(column, name, value)
@@ -92,7 +92,7 @@ class MetaData(Partial):
         self.tables = {}
 
     def _depth(self, table, seen=()):
-        """Tables come after those that they refer to."""
+        """Returns a table's depth in the foreign keys, so that it sorts after the tables that it references."""
         parents = [one.parent.table for one in table.columns if one.parent and one.parent.table not in seen]
         return max([0] + [1 + self._depth(self.tables[name], seen + (name,)) for name in parents if name in self.tables])
 
@@ -102,7 +102,7 @@ class MetaData(Partial):
             try:
                 work(table, connection)
             except _site.Unknown:
-                # A table that can't be made concerns only the pages that use it.
+                # A table that can't be created affects only the pages that use it.
                 if reverse:
                     raise
                 lacking(Table._title)
@@ -137,7 +137,7 @@ def declarative_base(cls=object, **options):
 
 
 def _class(body, name, *bases, build=builtins.__build_class__):
-    """The interpreter has no metaclasses, so each new class passes here."""
+    """Intercepts each class definition to set up models, because MicroPython has no metaclasses."""
     if not any(isinstance(one, type) and issubclass(one, DeclarativeBase) for one in bases):
         return build(body, name, *bases)
     if any(isinstance(one, StandIn) for one in bases):

@@ -1,4 +1,4 @@
-"""Sessions, which keep objects and rows alike, and their queries."""
+"""SQLAlchemy's sessions, which keep objects and rows in sync, and their queries."""
 import _site
 from _site import Unknown
 from _stand_in import Partial, StandIn, lacking, lacking_in
@@ -14,7 +14,7 @@ _made = lambda default: default() if callable(default) and not isinstance(defaul
 
 
 class _State:
-    """What a session knows of an object: the key of its row, and the values that it read or wrote there."""
+    """A session's record of an object: its row's primary key, and the values last read from or written to that row."""
 
     def __init__(self, session, key):
         self.session, self.key, self.values = session, key, {}
@@ -92,7 +92,7 @@ class Session(Partial):
         return self._own
 
     def _value(self, value):
-        """MySQL keeps whole seconds."""
+        """Converts a value to SQL. For MySQL, timestamps are cut to whole seconds."""
         return sql_of(value.replace(microsecond=0) if self.bind.is_mysql and hasattr(type(value), "microsecond") else value)
 
     def _object(self, model, values):
@@ -150,12 +150,12 @@ class Session(Partial):
                 kept = {name: held[name] for name in names if getattr(type(row), name).onupdate is None}
                 state.expire(row)
                 state.take(row, kept)
-        # Only relationships put a parent's row before those of its children.
+        # SQLAlchemy inserts parent rows before their children only if there are relationships.
         place = lambda row: (row.metadata._depth(row.__table__) if related else 0, row.__module__, type(row).__name__, new.index(row))
         for row in sorted(new, key=place):
             self._insert(row)
         for row in gone:
-            # A relationship changes the rows that refer to this one.
+            # With a relationship, a delete also changes the rows that reference this one, which isn't simulated.
             parents = [one.parent.table for table in row.metadata.tables.values() for one in table.columns if one.parent]
             if related and (relationship.has_tables or row.__tablename__ in parents):
                 raise Unknown()
@@ -251,7 +251,7 @@ class sessionmaker(Partial):
 
 
 class scoped_session:
-    """One session for each request."""
+    """Provides one session per request."""
 
     def __init__(self, make, **options):
         self._make, self._request = make, None

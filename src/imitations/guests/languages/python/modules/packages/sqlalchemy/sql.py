@@ -1,4 +1,6 @@
-"""Types, columns and expressions. Each holds its SQL in PostgreSQL's form; `GAP` stands for a part that isn't simulated."""
+"""SQLAlchemy's types, columns and expressions. Each holds its SQL in PostgreSQL's dialect, where `GAP` marks an
+unsimulated part.
+"""
 import datetime
 
 from _sql import _literal
@@ -57,7 +59,9 @@ class Expression(Partial):
         self.sql, self.table, self.key = sql, table, key
 
     def _beside(self, value):
-        """The servers differ where a value isn't of its column's type."""
+        """Returns the SQL for an operand, or `GAP` if its type differs from the column's, which each server handles
+        differently.
+        """
         kind = self.type and self.type.read
         is_odd = (kind is int and type(value) is str and not value.isdigit()) or (kind is str and type(value) in (int, float))
         return GAP if is_odd else sql_of(value)
@@ -68,7 +72,7 @@ class Expression(Partial):
 
     def __eq__(self, other):
         condition = self._null() if other is None else self._equal(other)
-        # Lists and dictionaries compare their columns, too.
+        # Python's lists and dictionaries also compare columns with `==`, so the result needs a truth value.
         condition.holds = self is other
         return condition
 
@@ -116,7 +120,7 @@ class Column(Expression):
         super().__init__(GAP)
 
     def __get__(self, row, model):
-        """The interpreter asks only for a value that the object doesn't hold."""
+        """Loads a column's value. MicroPython calls this only if the instance doesn't already hold one."""
         state = getattr(row, "_sa_instance_state", None)
         return state.load(row, self.key) if state else None
 
@@ -150,7 +154,7 @@ desc = lambda column: Expression(listed([column]) + " DESC")
 
 
 class Select(Partial):
-    """A query of one table. `wanted` is a model, or expressions."""
+    """A query on one table. `wanted` is a model, or a list of expressions."""
 
     _title = "sqlalchemy.select"
 

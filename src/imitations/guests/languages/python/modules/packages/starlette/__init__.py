@@ -1,1 +1,1 @@
-"""The parts of Starlette that FastAPI passes on."""
+"""The parts of Starlette that FastAPI re-exports."""

@@ -1,4 +1,4 @@
-"""The errors that Flask answers with."""
+"""Werkzeug's HTTP exceptions, which Flask turns into error responses."""
 from _web import HTTPException, errors_by_code as default_exceptions
 
 for _kind in default_exceptions.values():

@@ -1,4 +1,4 @@
-"""Hashes of passwords, as Werkzeug 3 makes them. Other methods take too long to compute, and get a stand-in."""
+"""Password hashes with Werkzeug 3's default method. Other methods are too slow to compute, and get a stand-in."""
 import secrets
 
 from _site import ask

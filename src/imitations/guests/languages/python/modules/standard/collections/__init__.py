@@ -1,11 +1,11 @@
-"""Queues and kinds of dictionaries."""
+"""Python's `collections` module: `deque` and the dictionary types."""
 from ucollections import OrderedDict, namedtuple
 
 from collections import abc
 
 
 class MutableMapping:
-    """Python had this name here before 3.10."""
+    """An empty placeholder for a name that `collections` had before Python 3.10."""
 
 
 class deque:

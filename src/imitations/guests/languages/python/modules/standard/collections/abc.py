@@ -1,4 +1,6 @@
-"""Kinds of collections. `typing` makes `isinstance` slower, so it comes only when a program asks."""
+"""Python's `collections.abc`. Its names come from `typing`, which is imported lazily because it slows down
+`isinstance`.
+"""
 
 
 def __getattr__(name):

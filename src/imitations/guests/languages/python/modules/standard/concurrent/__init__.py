@@ -1,1 +1,1 @@
-"""The package of `futures`."""
+"""The parent package of `concurrent.futures`."""

@@ -1,4 +1,4 @@
-"""Pools of threads. They do one piece of work after the other."""
+"""Python's `concurrent.futures` module. A thread pool runs its jobs one after another."""
 import sys
 
 from _program import steps_of, waits
@@ -48,7 +48,9 @@ class ThreadPoolExecutor:
         self.map = waits(lambda work, *lists, **options: _finished([Future(work, one, {}) for one in zip(*lists)], _results))
 
     def submit(self, work, *values, **named):
-        """Within `with`, work is left until the program asks for it: a list that a loop makes can't wait for a command."""
+        """Submits a job. Inside `with`, it runs only when its result is needed, because a comprehension can't wait for
+        a command.
+        """
         future = Future(work, values, named)
         if self._later is None:
             wait([future])

@@ -1,4 +1,4 @@
-"""Names of the answers that web servers give."""
+"""Python's `http` module: the names of HTTP status codes."""
 
 phrases = {
     200: "OK", 201: "Created", 202: "Accepted", 204: "No Content",
@@ -10,7 +10,7 @@ phrases = {
 
 
 class HTTPStatus:
-    """Its members are plain numbers."""
+    """The HTTP status codes, as plain integers instead of enum members."""
 
 
 for _code, _phrase in phrases.items():

@@ -1,4 +1,4 @@
-"""Python's own web server for programs that answer by themselves."""
+"""Python's `http.server` module, for programs with their own request handlers."""
 import socket
 import time
 
@@ -134,7 +134,8 @@ class BaseHTTPRequestHandler:
 
 
 class SimpleHTTPRequestHandler(BaseHTTPRequestHandler):
-    """Serves the pages and texts of the current folder. Lists of folders and other files aren't simulated."""
+    """Serves HTML and text files from the working directory. Directory listings and other file types aren't simulated.
+    """
 
     def do_GET(self):
         path = self.path.split("?")[0]
@@ -181,7 +182,7 @@ class HTTPServer:
         pass
 
     def answer(self, given):
-        # A client that only looks whether the port is open sends no request.
+        # A client that only checks whether the port is open sends no request.
         if given.get("isSurvey") or (given.get("isProbe") and not given["headers"]):
             return 200, {}, ""
         given["own server"] = self
@@ -198,7 +199,7 @@ class HTTPServer:
 
 
 class ThreadingMixIn:
-    """Each request has a thread, and `sys.exit` ends only that."""
+    """Marks a server that has a thread per request, so `sys.exit` in a handler ends only that thread."""
 
 
 class ThreadingHTTPServer(ThreadingMixIn, HTTPServer):

@@ -1,4 +1,4 @@
-"""Lines that programs write about their work."""
+"""Python's `logging` module."""
 import os
 import sys
 import time
@@ -15,7 +15,7 @@ _file = _program.get("file") or "%s/%s.py" % (_program["folder"], _program["modu
 
 
 class LogRecord:
-    """It doesn't know its place in the program, nor the error at hand."""
+    """A log record. Unlike the real one, it has no true source location and no exception info."""
 
     def __init__(self, name, level, message, values, extra):
         self.name, self.levelno, self.levelname, self.msg = name, level, getLevelName(level), message
@@ -128,7 +128,7 @@ class Logger(_Filtering):
         self.propagate = True
 
     def _line(self):
-        """This logger and those above it."""
+        """Returns this logger and its ancestors."""
         parts = self.name.split(".")
         names = [".".join(parts[:size]) for size in range(len(parts) - 1, 0, -1)]
         return [self] + [_loggers[one] for one in names if one in _loggers] + [root] * (self is not root)
@@ -165,7 +165,7 @@ class Logger(_Filtering):
             return
         record = LogRecord(self.name, level, msg, values, extra)
         for handler in (self._handlers() or [StreamHandler()] * (level >= WARNING)) if self.filter(record) else ():
-            # Handlers and formatters of other packages are stand-ins.
+            # Skips handlers and formatters from unsimulated packages, which are stand-ins.
             is_known = isinstance(handler, Handler) and (handler.formatter is None or isinstance(handler.formatter, Formatter))
             if is_known and level >= handler.level and handler.filter(record):
                 try:
@@ -217,7 +217,7 @@ def getLogger(name=None):
         return root
     if name not in _loggers:
         _loggers[name] = Logger(name)
-        # Applications borrow the handler of their server.
+        # Sets up the server's own logger, such as `gunicorn.error`, whose handlers applications often reuse.
         if name == "%s.error" % _program.get("server"):
             form = "%(levelname)s:     %(message)s" if name[0] == "u" else "[%(asctime)s] [%(process)d] [%(levelname)s] %(message)s"
             _loggers[name].level, _loggers[name].propagate = INFO, False

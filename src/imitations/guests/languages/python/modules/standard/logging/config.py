@@ -1,4 +1,4 @@
-"""Loggers by a dictionary of settings."""
+"""Python's `logging.config` module, with only `dictConfig`."""
 import logging
 import sys
 

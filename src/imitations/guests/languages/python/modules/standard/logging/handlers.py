@@ -1,4 +1,4 @@
-"""Handlers that rotate their files. Here the file grows instead."""
+"""Python's `logging.handlers` module. Rotating handlers never rotate, so the file just grows."""
 from logging import FileHandler, Handler
 
 
@@ -11,7 +11,7 @@ TimedRotatingFileHandler = WatchedFileHandler = RotatingFileHandler
 
 
 class SocketHandler(Handler):
-    """Its records reach no server."""
+    """A network log handler that discards its records."""
 
     def __init__(self, *values, **options):
         pass

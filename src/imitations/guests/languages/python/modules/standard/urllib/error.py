@@ -1,4 +1,4 @@
-"""Errors of requests."""
+"""The exceptions of `urllib`."""
 
 
 class URLError(OSError):

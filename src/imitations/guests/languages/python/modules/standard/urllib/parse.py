@@ -1,4 +1,4 @@
-"""Parts of addresses."""
+"""Python's `urllib.parse` module, which splits, joins and quotes URLs."""
 from _web import _unquoted as unquote_plus
 
 

@@ -1,4 +1,4 @@
-"""Requests to the web servers of the simulation, as Python itself makes them."""
+"""Python's `urllib.request` module, an HTTP client for the simulated web servers."""
 import io
 
 from _program import waits

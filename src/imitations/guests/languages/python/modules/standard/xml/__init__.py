@@ -1,1 +1,1 @@
-"""Of this package, only `etree.ElementTree` is there."""
+"""Python's `xml` package. Only `etree.ElementTree` is simulated."""

@@ -6,7 +6,7 @@ import os
 
 
 def execute_from_command_line(argv):
-    """`manage.py runserver ADDRESS:PORT` serves the application. Other commands aren't simulated."""
+    """Serves the application for `manage.py runserver ADDRESS:PORT`. Other commands aren't simulated."""
     if argv[1:2] != ["runserver"]:
         raise Unknown()
     words = [word for word in argv[2:] if not word.startswith("-")]

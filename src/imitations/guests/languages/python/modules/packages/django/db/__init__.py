@@ -6,7 +6,7 @@ class Model:
 
 
 class Models:
-    """Fields of models are named, and not kept."""
+    """Imitates `django.db.models`. Models can declare fields, but nothing is stored."""
 
     Model = Model
 

@@ -1,4 +1,4 @@
-"""Its headers are for browsers alone."""
+"""FastAPI's CORS middleware. It does nothing, as its headers matter only to browsers."""
 
 
 class CORSMiddleware:

@@ -1,4 +1,4 @@
-"""Reads and searches XML. Writing it isn't simulated."""
+"""Parses and searches XML. Writing XML isn't simulated."""
 import re
 
 from _stand_in import Partial, stand_ins_for

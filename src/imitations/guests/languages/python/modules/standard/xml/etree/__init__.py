@@ -1,1 +1,1 @@
-"""Trees of XML."""
+"""The parent package of `xml.etree.ElementTree`."""
