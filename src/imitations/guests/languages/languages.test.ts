@@ -26,13 +26,13 @@ const lines = async (script: string) => (await run(`${helpers}\n${script}`)).out
 const begin = `docker network create n >/dev/null; d() { docker run -dq --network n --name "$@" >/dev/null; }
   q() { docker exec -e PGPASSWORD=x $1 psql -U postgres -Atq -c "$2" 2>&1; }`;
 
-it('a handler of http.server ends its server or its connection', async () => {
+it('an http.server handler can exit the process, while an exception only closes the connection', async () => {
   const { out } = await run(`${server}
     for path in '' raise exit abort; do t "$path" -c "$(cat app)"; done; for path in raise kill timer; do t $path /app; done`);
   expect(out).toBe('52 9\n52 1 ValueError: boom\n52 5\n80 0 139\n52 1 ValueError: boom\n80 0 3\n80 0 7\n');
 });
 
-it('an exec and a shell run a file of PHP with its arguments', async () => {
+it('docker exec and a shell run a PHP file with its arguments', async () => {
   const said =
     await lines(`echo '<?php echo $argc, $argv[1], $_SERVER["argv"][0], file_get_contents("b"); exit(3);' > a.php
     echo '<?php sleep(1); exit(1);' > waits.php; echo ' b' > b
@@ -48,7 +48,7 @@ it('an exec and a shell run a file of PHP with its arguments', async () => {
   ]);
 });
 
-it('Express fills in views of Handlebars, with their layout and partials', async () => {
+it('Express renders Handlebars views with their layout and partials', async () => {
   expect(
     await printed(`mkdir -p views/{layouts,partials}; echo '<main>{{{body}}}</main>' > views/layouts/main.handlebars
     printf '[{{this}}]' > views/partials/one.handlebars; printf '{{#each all}}{{> one}}{{/each}}' > views/home.handlebars
@@ -59,12 +59,12 @@ it('Express fills in views of Handlebars, with their layout and partials', async
   ).toBe('<main>[a][&lt;]</main>\n');
 });
 
-it("PHP's server starts without the file that -f names", async () => {
+it("PHP's built-in server starts even if the file named by -f is missing", async () => {
   const script = `start -p 80:80 php:alpine php -f index.php -S 0.0.0.0:80; curl -s -o /dev/null -w '%{http_code}' localhost`;
   expect(await printed(script)).toBe('404');
 });
 
-it('Python checks the kinds of values, and has the usual helpers for sequences and functions', async () => {
+it('Python supports isinstance with abstract types, and helpers from itertools and functools', async () => {
   const { out } = await run(`python3 - <<'E'
 from collections.abc import Mapping, Iterable
 from functools import lru_cache
@@ -80,7 +80,7 @@ E`);
   expect(out).toBe("True False True False 2\n[('a', 2), ('b', 1)] [('a', 1), ('b', 1)]\n3\n");
 });
 
-it('nodemon, node --watch and pm2 outlive their application', async () => {
+it('nodemon, node --watch and pm2 keep running or give up like the real tools when their app exits', async () => {
   const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; code() { curl -so /dev/null -w '%{http_code} %{redirect_url}\\n' "$@"; }`;
   write({
     'w/fail.js': 'process.exit(1)',
@@ -103,7 +103,7 @@ it('nodemon, node --watch and pm2 outlive their application', async () => {
   ]);
 });
 
-it("Spring's health is down while its database doesn't answer", async () => {
+it("Spring's health endpoint answers 503 until its database is reachable", async () => {
   const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; code() { curl -so /dev/null -w '%{http_code} %{redirect_url}\\n' "$@"; }`;
   write({
     'j/build.gradle': "implementation 'spring-boot-starter-data-jpa', 'spring-boot-starter-actuator'",
@@ -118,7 +118,7 @@ it("Spring's health is down while its database doesn't answer", async () => {
   expect(out).toBe('503 \n200 \n');
 });
 
-it('an application asks others with httpx, and a package without pages leaves its 404 alone', async () => {
+it('FastAPI sends requests with httpx, and keeps its 404 page although it imports unsimulated numpy', async () => {
   fs.writeFileSync(
     `${cwd}/main.py`,
     `import httpx, numpy
@@ -147,12 +147,12 @@ def b():
   expect(out).toBe('[404,true]"[Errno 111] Connection refused"{"detail":"Not Found"}');
 });
 
-it("Python names a file's facts", async () => {
+it("Python's os.stat and Path.stat report a file's size", async () => {
   const program = 'import os, pathlib; print(os.stat("a").st_size, pathlib.Path("a").stat().st_size, os.stat("a")[6])';
   expect((await run(`echo abc > a; python3 -c '${program}'`)).out).toBe('4 4 4\n');
 });
 
-it('programs for Node hash passwords, and name a database of MongoDB with a hyphen', async () => {
+it('a Node program hashes passwords, and connects to a MongoDB database with a hyphen in its name', async () => {
   const program = `const b = require("bcryptjs"), h = b.hashSync("x", 4); console.log(h.length, b.compareSync("x", h), b.compareSync("y", h));
     require("mongoose").connect("mongodb://db/a-b").then(() => { console.log("in"); process.exit() })`;
   const { out, err } = await run(
@@ -162,7 +162,7 @@ it('programs for Node hash passwords, and name a database of MongoDB with a hyph
   expect(out).toBe('60 true false\nin\n');
 });
 
-it('perl runs in containers and builds', async () => {
+it('Perl one-liners run in containers and in builds', async () => {
   const { out } =
     await run(String.raw`printf 'FROM debian\nRUN echo a > f; perl -pi -e s/a/b/ f' | docker build -qt own - >/dev/null
     docker run own perl -pe 's/b/c/' f; docker run own sh -c "cat f | perl -ne 'print uc'"`);
@@ -170,7 +170,7 @@ it('perl runs in containers and builds', async () => {
 });
 
 it.each(['print for 1..3', 'print /(a)/', '($x) = /(a)/', 's/a/@b/', 's/a/b/x', 's/(?=a)(a|a)+b//', '$_ = "a" x 1e9'])(
-  'perl refuses %s, and leaves the file as it is',
+  'perl -pi refuses the unsupported code %s, and leaves the file unchanged',
   async (code) => {
     const { out, err } = await run(`echo a > f; perl -pi -e '${code}' f; echo $?; cat f`);
     expect(out).toBe('255\na\n');
@@ -178,7 +178,7 @@ it.each(['print for 1..3', 'print /(a)/', '($x) = /(a)/', 's/a/@b/', 's/a/b/x', 
   },
 );
 
-it('a program in PHP gives its exit status, and finds the file that Composer leaves', async () => {
+it("a PHP script sets the container's exit code, and finds Composer's autoload.php", async () => {
   const { out } =
     await run(String.raw`mkdir php; cd php; echo {} > composer.json; echo '<?php throw new Exception("x");' > a.php
     printf '#!/usr/bin/env php\n<?php exit(is_file("/vendor/autoload.php") ? 3 : 4);' > b.php
@@ -187,7 +187,7 @@ it('a program in PHP gives its exit status, and finds the file that Composer lea
   expect(out).toBe('255\n3\n');
 });
 
-it("Python's docker heeds filters, the tail of logs and the address of an engine", async () => {
+it("Python's docker package honours task filters, the tail of logs and a remote base_url", async () => {
   const { out } = await run(`docker service create -q --name web --replicas 3 nginx > /dev/null
     docker run -q alpine true; python3 -c "
 import docker
@@ -199,7 +199,7 @@ print(far.info()['Name'], far.containers.list()[0].stats(stream=False)['name'][:
   expect(out).toBe('1 1\n3 1\nswarm-2 /web\n');
 });
 
-it('programs in containers listen: python -m http.server and nc -l', async () => {
+it('python -m http.server and nc -l accept connections in containers', async () => {
   const { out } = await run(`
     docker run -d --name py -p 8000:8000 -w /srv python:3-alpine python -m http.server > /dev/null 2>&1
     docker exec py sh -c 'echo hello > a'; sleep 1

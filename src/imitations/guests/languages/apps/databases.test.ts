@@ -1,4 +1,4 @@
-// Applications learn from their databases what a statement did.
+// Tests that database clients report a statement's effects, such as new IDs and affected rows.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -6,7 +6,7 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { cwd, run } = scriptFolder();
 
-/** The log of a program, beside a database with a table of two pets. */
+/** Runs a program against a database with a table of two pets, and returns the program's log. */
 async function logOf(server: 'mysql' | 'postgres', file: string, program: string, from: string, command: string) {
   const id = server === 'mysql' ? 'int auto_increment' : 'serial';
   const table = `create table pets (id ${id} primary key, name text); insert into pets (name) values ('a'), ('b');`;
@@ -20,7 +20,7 @@ async function logOf(server: 'mysql' | 'postgres', file: string, program: string
   return out;
 }
 
-it('mysql2 tells new numbers and changed rows, and writes out objects and lists', async () => {
+it('mysql2 reports insert IDs and affected rows, and expands object and array parameters', async () => {
   const program = `const pool = require('mysql2/promise').createPool({ host: 'db', password: 'pw', database: 'zoo' });
 (async () => {
   const [made] = await pool.query('insert into pets set ?', { name: 'c' });
@@ -33,7 +33,7 @@ it('mysql2 tells new numbers and changed rows, and writes out objects and lists'
   expect(await logOf('mysql', 'app.js', program, 'node', steps)).toBe('3 4 2 2 1\n');
 });
 
-it('mariadb gives rows alone, and new numbers as BigInt', async () => {
+it('the mariadb package returns plain rows, and insert IDs as BigInt', async () => {
   const program = `require('mariadb').createPool({ host: 'db', password: 'pw', database: 'zoo' }).getConnection().then(async (db) => {
   const { insertId } = await db.query('insert into pets (name) values (?)', ['c']);
   console.log(typeof insertId, (await db.query('select name from pets where id = ?', [Number(insertId)]))[0].name);
@@ -41,7 +41,7 @@ it('mariadb gives rows alone, and new numbers as BigInt', async () => {
   expect(await logOf('mysql', 'app.js', program, 'node', 'CMD ["node", "app.js"]')).toBe('bigint c\n');
 });
 
-it('pg counts changed rows, and calls functions', async () => {
+it('the pg package reports affected rows and errors to callbacks', async () => {
   const program = `new (require('pg').Pool)({ host: 'db', password: 'pw' }).connect((_, client, release) =>
   client.query('delete from pets where id > $1', [0], (error, { rowCount }) => {
     release();
@@ -52,7 +52,7 @@ it('pg counts changed rows, and calls functions', async () => {
   );
 });
 
-it('cursors of Python do so, and take values by name', async () => {
+it('a PyMySQL cursor reports the insert ID and row count, and accepts named parameters', async () => {
   const program = `import pymysql
 cursor = pymysql.connect(host='db', password='pw', database='zoo').cursor()
 cursor.execute('insert into pets (name) values (%(name)s)', {'name': 'c'})
@@ -64,7 +64,7 @@ print(cursor.rowcount)`;
   );
 });
 
-it('so do both clients of PHP', async () => {
+it("PHP's PDO and mysqli report insert IDs and affected rows", async () => {
   const program = `<?php
 $one = new PDO('mysql:host=db;dbname=zoo', 'root', 'pw');
 echo $one->exec("insert into pets (name) values ('c'), ('d')"), ' ', $one->lastInsertId(), ' ';
@@ -74,7 +74,7 @@ echo $other->insert_id, ' ', mysqli_affected_rows($other), "\\n";`;
   expect(await logOf('mysql', 'app.php', program, 'php', 'CMD ["php", "app.php"]')).toBe('2 3 5 1\n');
 });
 
-it('so does Go, which scans into the fields of a struct', async () => {
+it("Go's database/sql reports insert IDs and affected rows, and scans rows into struct fields", async () => {
   const program = `package main
 import (
 	"database/sql"
@@ -96,7 +96,7 @@ func main() {
   );
 });
 
-it("MongoDB's client calls functions, as its older releases do", async () => {
+it("Node's MongoDB client accepts callbacks, as its older releases do", async () => {
   const program = `const { MongoClient } = require('mongodb');
 MongoClient.connect('mongodb://localhost:1/t', ({ code }) => console.log(code));
 MongoClient.connect('mongodb://localhost/t', (_, client) => {

@@ -5,7 +5,7 @@ const { run } = scriptFolder();
 const start = `d() { docker run -dq -v $PWD:/app -w /app --name "$@" > /dev/null; }
   status() { for page; do curl -so /dev/null -w '%{http_code} ' localhost/$page; done; }`;
 
-it('Flask tells the errors of its pages, and loads changed code', async () => {
+it('Flask answers 500 and logs the error when a view fails, and reloads changed code', async () => {
   const { out } = await run(`${start}; cat > app.py <<'END'
 from flask import Flask
 app = Flask(__name__)
@@ -25,7 +25,7 @@ END
   expect(out).toBe('500 500 200 v2 13\nException on /secret [GET]\nException on /write [GET]\n');
 });
 
-it("a health check's own file notices the error of a page of Express", async () => {
+it('a health check script turns a container unhealthy when its Express page starts to throw', async () => {
   const { out } = await run(`${start}
     echo "require('express')().get('/', (_, answer) => answer.end()).listen(80)" > s.js
     echo "require('http').get('http://localhost', (answer) => { process.exitCode = +(answer.statusCode > 200) })" > h.js
@@ -36,7 +36,7 @@ it("a health check's own file notices the error of a page of Express", async () 
   expect(out).toBe('healthy\n500 unhealthy\n1\n');
 });
 
-it('sudo and wait-for-it run their commands, and mistakes in users and scripts fail', async () => {
+it('sudo and wait-for-it run their commands, while a duplicate UID and a missing npm script fail', async () => {
   const { out } = await run(`echo '{"scripts": {}}' > package.json
     printf 'FROM node:22\\nWORKDIR /app\\nCOPY package.json .\\nRUN apt-get update && apt-get install -y sudo wait-for-it' > Dockerfile
     docker build -qt own . > /dev/null; r() { docker run --rm "$@" 2> /dev/null; echo $?; }

@@ -3,7 +3,7 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('a mount hides the packages of a build, unless something brings them back', async () => {
+it('a bind mount hides the npm packages of a build, unless they are installed again or elsewhere', async () => {
   const { out } = await run(`mkdir app; cd app
     echo '{"scripts":{"dev":"nodemon a.js"},"dependencies":{"express":"4","nodemon":"3"}}' > package.json
     echo 'require("express")().listen(80)' > a.js
@@ -29,14 +29,14 @@ it('a mount hides the packages of a build, unless something brings them back', a
   ]);
 });
 
-it('npm install saves only the packages that it is sure of', async () => {
+it('npm install saves nothing with --no-save or an unknown option, and keeps existing versions', async () => {
   const { out } = await run(`mkdir saved; cd saved; echo '{"dependencies":{"express":"4"}}' > package.json
     for words in '--registry http://r --omit dev cors' '--no-save pg' '--before 2020 pg' 'express ./lib'; do npm install $words > /dev/null; done
     jq -c .dependencies package.json`);
   expect(out).toBe('{"express":"4","cors":"latest"}\n');
 });
 
-it('PHP names the place of an error and misses a file where that is sure, and its neighbours log their troubles', async () => {
+it('PHP reports exceptions and missing includes with their line, and PHP-FPM and nginx log warnings', async () => {
   const { out } = await run(`mkdir web; cd web
     printf 'a\\n<?php\\nrequire_once "./none.php";' > a.php
     echo '<?php require "PEAR.php";' > c.php; echo '<?php require "./vendor/autoload.php";' > d.php

@@ -1,4 +1,4 @@
-// Packages and parts of their languages that public applications use.
+// Tests the packages and language features that public applications use.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -13,7 +13,7 @@ function write(files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(cwd, name), text);
 }
 
-it('a server for Node shows views of Pug and Mustache, logs with winston and gives metrics of an old prom-client', async () => {
+it("a Node server renders Pug and Mustache, logs with winston and serves an old prom-client's metrics", async () => {
   write({
     'package.json': '{ "main": "app.js", "dependencies": { "prom-client": "^11.5.3" } }',
     'layout.pug': 'doctype html\nbody\n  block content\n',
@@ -55,7 +55,7 @@ block content
   ]);
 });
 
-it('a server of restify answers in JSON', async () => {
+it('a restify server answers in JSON, also for unknown paths and methods', async () => {
   write({
     'rest.js': `const server = require('restify').createServer();
       server.get('/a/:id', (req, res, next) => { res.send(201, req.params.id); next(); });
@@ -70,7 +70,7 @@ it('a server of restify answers in JSON', async () => {
   ]);
 });
 
-it('a server in Go asks others with a client, and closes the connection at a panic', async () => {
+it('a Go server sends requests with http.Client, and closes the connection on a panic', async () => {
   write({
     'main.go': `package main
 import ("bytes"; "fmt"; "io"; "net/http"; "time"; "github.com/julienschmidt/httprouter")
@@ -100,7 +100,7 @@ func main() {
   expect(out).toBe('a5\n52\nPut "http://none/echo": dial tcp: lookup none on 127.0.0.11:53: no such host\n');
 });
 
-it('a page of PHP asks other servers with curl', async () => {
+it('a PHP script sends requests with curl, and gets an error for an unknown host', async () => {
   write({
     'sum.php': '<?php printf($_POST["a"] + 1);',
     'ask.php': `<?php foreach (['other', 'none'] as $host) {
@@ -115,7 +115,7 @@ it('a page of PHP asks other servers with curl', async () => {
   expect(out).toBe('2 200 \n 0 Could not resolve host: none\n');
 });
 
-it('a program in Java has nested types, names that are words of modules, and files', async () => {
+it('a Java program can use nested generics, name a variable "to", and read files', async () => {
   write({
     'to.txt': 'a>>b',
     'Main.java': `public class Main {
@@ -133,7 +133,7 @@ it('a program in Java has nested types, names that are words of modules, and fil
   expect(out).toBe('{List<List<A>> to=[a>>b]} 4\na , b1\n');
 });
 
-it('a build copies an unknown folder onto one that is there', async () => {
+it('COPY --from succeeds when a folder made by an unsimulated tool is copied onto an existing one', async () => {
   write({
     Dockerfile: `FROM node:22 AS ui\nRUN npm install -g gulp && gulp build
       FROM alpine\nRUN mkdir -p /site/assets\nCOPY --from=ui /ui/assets /site/`,

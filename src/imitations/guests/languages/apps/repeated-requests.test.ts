@@ -1,4 +1,4 @@
-// Requests that come again and again cost little, and still notice changes.
+// Tests that repeated requests are cheap to simulate, and still detect changes.
 import { expect, it, vi } from 'vitest';
 import { LabClient } from '../../../../client/lab-client';
 import { scriptFolder } from '../../../../program/sh/testing/run';
@@ -6,7 +6,7 @@ import { Python } from '../python/micropython';
 
 const { run } = scriptFolder();
 
-it('starts Python for a health check of a status only when that status changes', async () => {
+it('a health check that only sends a request starts Python again only when the HTTP status changes', async () => {
   const start = vi.spyOn(Python.prototype, 'start');
   const health = `docker inspect -f '{{.State.Health.Status}}' web`;
   const { out } = await run(`check="import urllib.request as u; u.urlopen('http://127.0.0.1:8000/ok')"
@@ -17,7 +17,7 @@ it('starts Python for a health check of a status only when that status changes',
   expect(start.mock.calls.length).toBeLessThan(4);
 });
 
-it('counts a single bad answer to such a health check', async () => {
+it('a cached health check still records a single failed response', async () => {
   const { out } =
     await run(`check="require('http').get('http://localhost', (r) => process.exit(r.statusCode == 200 ? 0 : 1))"
     docker run -qd --name web --health-interval 2s --health-cmd "node -e \\"$check\\"" node:20 \\
@@ -26,7 +26,7 @@ it('counts a single bad answer to such a health check', async () => {
   expect(out).toBe('0010\n');
 });
 
-it("doesn't look for the machines again with each request of ab", async () => {
+it("ab doesn't list the swarm's machines again for each request", async () => {
   const nodes = vi.spyOn(LabClient.prototype, 'nodes');
   const { out } = await run(`docker service create -q -p 80:80 --name web nginx; ab -n 200 -c 10 http://localhost/
     docker service logs web 2>&1 | grep -c ApacheBench`);

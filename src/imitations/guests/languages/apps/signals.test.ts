@@ -1,4 +1,4 @@
-// How applications hear signals, close their ports and end.
+// Tests how applications handle signals, close their ports and exit.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -9,7 +9,7 @@ const write = (name: string, text: string) => fs.writeFileSync(path.join(cwd, na
 
 const stop = 'SECONDS=0; docker stop app > /dev/null; echo "$(docker wait app) after $SECONDS"; docker logs app 2>&1';
 
-/** Builds the folder, starts its container, and gives what a script prints then. */
+/** Builds the folder's image, starts a container, and returns the output of a script that runs next. */
 async function started(dockerfile: string, script: string, options = ''): Promise<string> {
   write('Dockerfile', dockerfile);
   const start = `docker run -d --name app -p 80:80 -p 81:81 ${options} app > /dev/null`;
@@ -23,7 +23,7 @@ function inNode(program: string, script: string, { command = '"node", "app.js"',
 
 const server = "const server = http.createServer((_, response) => response.end('up\\n')).listen(80);";
 
-it('a server of Node does what it wants at a signal, and ends when nothing is left to do', async () => {
+it('a Node server runs its signal handlers, and exits when it has nothing left to do', async () => {
   const program = `${server}
 process.on('SIGHUP', (name) => console.log(name));
 process.once('SIGTERM', () => {
@@ -36,12 +36,12 @@ process.once('SIGTERM', () => {
   );
 });
 
-it('its exit code counts after a signal, also beside a package that is not simulated', async () => {
+it("a Node server exits with its SIGTERM handler's code, even if it uses an unsimulated package", async () => {
   const program = `require('pino'); ${server} process.on('exit', console.log).on('SIGTERM', () => process.exit(4));`;
   expect(await inNode(program, stop)).toBe('4 after 0\n4\n');
 });
 
-it('without a handler it is killed, unless an init or npm stands in front of it', async () => {
+it('docker stop has to kill a Node server without a SIGTERM handler, unless it runs under --init or npm', async () => {
   expect(await inNode(server, stop)).toBe('137 after 10\n');
   expect(await inNode(server, stop, { options: '--init' })).toBe('143 after 0\n');
   write('package.json', '{"name": "shop", "version": "1.2.0", "scripts": {"start": "node app.js"}}');
@@ -50,7 +50,7 @@ it('without a handler it is killed, unless an init or npm stands in front of it'
   );
 });
 
-it('each port has its own server until that closes', async () => {
+it('a Node program serves two ports with separate servers, and can close one of them', async () => {
   const program = `${server}
 http.createServer((_, response) => {
   server.close();
@@ -62,7 +62,7 @@ http.createServer((_, response) => {
   expect(await inNode(program, script)).toMatch(/^up\nup: 5\npage\ngone\n$/i);
 });
 
-it('an error that the program throws and does not catch ends it; one of the simulation does not', async () => {
+it('an uncaught error ends a Node server, unless the simulation may have caused it', async () => {
   const failing = (code: string) =>
     `http.createServer((_, response) => { response.end(); setTimeout(() => { ${code} }, 100); }).listen(80);`;
   const script =
@@ -83,7 +83,7 @@ function inGo(imports: string, main: string, flags = '') {
   );
 }
 
-it('a program in Go gets values from the linker, and ends with 2 at a signal that it does not want', async () => {
+it('a Go program gets its -ldflags -X values, and exits with 2 on an unhandled SIGTERM', async () => {
   const main = 'fmt.Println(version, note, day)\nhttp.ListenAndServe(":80", nil)';
   const flags = `-ldflags="-s -X main.version=1.4 -X 'main.note=a b' -X=main.day=today"`;
   expect(await inGo('"fmt"\n"net/http"', main, flags)).toBe('2 after 0\n1.4 a b today\n');
@@ -95,7 +95,7 @@ it.each([
     'terminated\n',
   ],
   ['ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)\n<-ctx.Done()', ''],
-])('a server in Go shuts down at a signal: %s', async (wait, said) => {
+])('a Go server shuts down gracefully on SIGTERM: %s', async (wait, said) => {
   const imports = 'context fmt net/http os os/signal syscall time'.replace(/\S+ ?/g, (name) => `"${name.trim()}"\n`);
   const main = `server := &http.Server{Addr: ":80"}
 go func() { fmt.Println(server.ListenAndServe() == http.ErrServerClosed) }()
@@ -105,7 +105,7 @@ time.Sleep(3 * time.Second)`;
   expect(await inGo(imports, main)).toBe(`0 after 3\n${said}true\n`);
 });
 
-it('a server in Python does what its handler says, and ends', async () => {
+it("a Python server runs its SIGTERM handler, and exits with that handler's code", async () => {
   write(
     'bye.py',
     `import flask, signal, sys, time
@@ -120,7 +120,7 @@ flask.Flask(__name__).run(host="0.0.0.0", port=80)`,
   expect(out).toMatch(/^3 after 2\n.*^bye$/ms);
 });
 
-it('uvicorn ends at once, also where a program starts it', async () => {
+it('Uvicorn exits at once on SIGTERM, also when a program starts it with uvicorn.run', async () => {
   write('api.py', 'import fastapi, uvicorn\nuvicorn.run(fastapi.FastAPI(), port=80)');
   const out = await started(
     'FROM python:3\nRUN pip install fastapi uvicorn\nCOPY api.py .\nCMD ["python", "api.py"]',
@@ -129,14 +129,14 @@ it('uvicorn ends at once, also where a program starts it', async () => {
   expect(out).toMatch(/^0 after 0\n.*Finished server process/s);
 });
 
-it('gunicorn ends at once', async () => {
+it('Gunicorn exits at once on SIGTERM', async () => {
   write('web.py', 'from flask import Flask\napp = Flask(__name__)\n');
   const dockerfile =
     'FROM python:3\nRUN pip install flask gunicorn\nCOPY web.py .\nCMD ["gunicorn", "-b", ":80", "web:app"]';
   expect(await started(dockerfile, stop)).toMatch(/^0 after 0\n/);
 });
 
-it.each([0, 3_600])('a health check notices that an application begins to fail after %i seconds', async (pause) => {
+it.each([0, 3_600])('a health check detects an application that starts failing after %i seconds', async (pause) => {
   const program = `let status = 200;
 http.createServer(({ url }, response) => response.writeHead(url === '/break' ? (status = 500) : status).end()).listen(80);`;
   const health = "docker inspect -f '{{.State.Health.Status}}' app";
@@ -146,7 +146,7 @@ http.createServer(({ url }, response) => response.writeHead(url === '/break' ? (
   ).toBe('healthy\nunhealthy\n');
 });
 
-it('a promise that an outermost call breaks ends Node, and a client of Redis waits for its server', async () => {
+it('an unhandled top-level rejection ends Node, and a Redis client retries until its server is up', async () => {
   const ended = 'docker wait app; docker logs app 2>&1 | head -3';
   const page = 'console.log(`a;\nb();`);';
   expect(
@@ -160,7 +160,7 @@ it('a promise that an outermost call breaks ends Node, and a client of Redis wai
   expect(await inNode(`${server}\n${waits}`, late)).toBe('there\n');
 });
 
-it('a server of Node ends at a mistake of syntax and at a variable that is not defined, but not where Node has that name', async () => {
+it('a Node server exits on a syntax error or undefined variable, but not on a missing Node global', async () => {
   const asked = 'curl -s localhost; docker ps -a --format {{.State}}; docker logs app 2>&1 | head -1';
   expect(await inNode(`${server} (`, asked)).toMatch(/^exited\nSyntaxError: /);
   const serving = (text: string) => inNode(`http.createServer((_, to) => to.end(${text})).listen(80);`, asked);
@@ -168,7 +168,7 @@ it('a server of Node ends at a mistake of syntax and at a variable that is not d
   expect(await serving('navigator.platform')).toMatch(/doesn't know the pages.*\nrunning\n$/);
 });
 
-it('a server of Node gets its arguments, preloaded modules and files of variables', async () => {
+it('a Node server gets its arguments, preloaded modules and --env-file variables', async () => {
   write('.env', 'A=1');
   write('other.env', 'B=2');
   const program = `const told = [process.env.A, process.env.B, process.argv[3], new Date(0).toLocaleString(), (1234.5).toLocaleString()];
@@ -179,7 +179,7 @@ http.createServer((_, to) => to.end(told.join(' | '))).listen(process.argv[2]);`
   );
 });
 
-it('a loaded image runs its application, which stays with one task of a database and ends at Ctrl-C', async () => {
+it('an app from docker load runs, keeps its connection to one Redis task, and exits on SIGINT', async () => {
   write(
     'app.py',
     `import flask, redis
@@ -195,7 +195,7 @@ sleep 3; curl -s swarm-2; ssh swarm-2 'docker kill -s INT app; docker wait app'`
   expect(out).toBe('[1, 2, 3, 4]app\n0\n');
 });
 
-it('a server in Python ends at a mistake of syntax, and answers with its handler for an error', async () => {
+it('a Flask server exits on a syntax error, and answers an exception with its error handler', async () => {
   const { out } = await run(`cat > good.py <<'END'
 import json
 from flask import Flask

@@ -3,7 +3,7 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('clients wait for an application that sleeps, also through a proxy, and give up in time', async () => {
+it('curl, wget and ab wait for a slow application behind a proxy, and honour their timeouts', async () => {
   const { out, err } = await run(`mkdir app
     echo "require('http').createServer((_, answer) => setTimeout(() => answer.end('late '), 2000)).listen(80)" > app/a.js
     echo 'server { location / { proxy_pass http://app; } }' > proxy.conf

@@ -1,11 +1,11 @@
-// The forms in which people write the small applications of tutorials.
+// Tests the coding styles that small tutorial applications use.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
 let folders = 0;
-/** Builds an image with one file, which listens on 8000 beside a database `db`. Gives what the commands print. */
+/** Builds and runs a one-file application on port 8000, next to a database `db`. Returns the output of the commands. */
 async function served(file: string, text: string, steps: string, commands: string, db = 'redis'): Promise<string> {
   const script = `mkdir ${++folders}; cd ${folders}; cat > ${file} <<'END'\n${text}\nEND
     { docker network create n; docker run -d --network n --name db -e POSTGRES_PASSWORD=p -e MYSQL_ROOT_PASSWORD=p ${db}; sleep 30
@@ -26,7 +26,7 @@ const flask = (text: string, commands: string, db?: string) =>
     db,
   );
 
-it('Flask keeps a session for each client, and takes none with another key', async () => {
+it('Flask keeps a session per client, and rejects a session that was signed with another key', async () => {
   const text = `app.secret_key = "a"
 @app.get("/")
 def count():
@@ -42,7 +42,7 @@ def key():
   );
 });
 
-it('Flask follows defaults, slashes and the names of views', async () => {
+it('Flask supports route defaults, trailing-slash redirects, url_for and CORS', async () => {
   const text = `import flask_cors, os
 flask_cors.CORS(app)
 @app.route("/a/", defaults={"n": 1})
@@ -55,7 +55,7 @@ def b(name): abort(404, os.path.join("a", "/b", name))`;
   );
 });
 
-it("Python's clients give dates, keep their database, and read while they watch", async () => {
+it('PyMySQL returns dates and remembers USE, and a Redis pipeline runs commands at once after watch', async () => {
   const ofSql = `import pymysql
 @app.get("/")
 def page():
@@ -73,7 +73,7 @@ def page():
   expect(await flask(ofRedis, 'get /')).toBe('[1, [2]]\n');
 });
 
-it('FastAPI writes dates and lists of models, and does the work behind a request', async () => {
+it('FastAPI serialises dates and lists of models, and runs background tasks', async () => {
   const text = `from fastapi import BackgroundTasks, FastAPI
 from pydantic import BaseModel
 from datetime import datetime
@@ -95,7 +95,7 @@ def secrets(): return done`;
   );
 });
 
-it("Node gets dates from PostgreSQL, and hears of no connection to a Redis that isn't there", async () => {
+it("Node gets Date objects from PostgreSQL, and no connect event from a Redis that isn't there", async () => {
   const text = `const app = require('express')(), db = new (require('pg').Pool)({ host: 'db', password: 'p' });
     require('prom-client').collectDefaultMetrics();
     let said = 'no'; require('redis').createClient(6379, 'db').on('error', () => {}).on('connect', () => (said = 'yes'));
@@ -107,7 +107,7 @@ it("Node gets dates from PostgreSQL, and hears of no connection to a Redis that 
   );
 });
 
-it('Go runs with true at the end of a line, a range without a variable, and metrics', async () => {
+it('a Go program can end a line with true, use range without a variable, and count metrics', async () => {
   const text = `package main
 import ("fmt"; "net/http"; "example.org/unused-go"; "github.com/prometheus/client_golang/prometheus")
 var visits = prometheus.NewCounter(prometheus.CounterOpts{Name: "visits"})
@@ -124,7 +124,7 @@ func main() {
   expect(await served('main.go', text, steps, 'get /')).toBe('true 10 true\n\n');
 });
 
-it('PHP knows ?:, gaps in lists, and its own class in a static method', async () => {
+it('PHP supports ?:, skipped items in destructuring, and self in a static method', async () => {
   const text = `<?php echo getenv('NONE') ?: 'a', 'b' ?: 'c', 0 ? 'd' : 'e';
     [$a, , $c] = [1, 2, 3]; class A { const B = 4; static function b() { return self::B; } }
     echo $a, $c, A::b(), implode(scandir('/app'));`;
@@ -133,7 +133,7 @@ it('PHP knows ?:, gaps in lists, and its own class in a static method', async ()
   );
 });
 
-it('Go reads a timestamp as a moment or as a text', async () => {
+it('Go scans an SQL timestamp into a time.Time or a string', async () => {
   const text = `package main
 import ("database/sql"; "fmt"; "time"; _ "github.com/lib/pq")
 func main() {
@@ -148,7 +148,7 @@ func main() {
   expect(await served('main.go', text, steps, 'docker logs app', 'postgres:16')).toBe('2026 2026-01-02T03:04:05Z\n');
 });
 
-it("Flask shows a request's headers and address, and a handler of errors chooses the status", async () => {
+it("Flask exposes a request's headers and query, and an error handler chooses the status", async () => {
   const text = `@app.get("/")
 def page():
     shown = [sorted(dict(request.headers)), request.environ["HTTP_X_REAL_IP"], request.args.getlist("a"), request.args.to_dict()]
@@ -160,7 +160,7 @@ def lost(error): return str(error)[:13]`;
   );
 });
 
-it('Express follows routers, optional parts and whole paths, and refuses wrong JSON', async () => {
+it('Express supports routers, optional parameters and wildcards, and rejects invalid JSON', async () => {
   const text = `const express = require('express'), app = express().use(express.json());
     app.all('/', (_, page) => page.redirect(301, '/r'));
     app.use('/r', express.Router().get(['/a/:n?', '/b/*'], (q, page) => page.json([q.baseUrl, q.path, q.params, q.query, q.header('host')])));
@@ -176,7 +176,7 @@ it('Express follows routers, optional parts and whole paths, and refuses wrong J
   ]);
 });
 
-it('images of courses answer by their tags', async () => {
+it('images from Docker courses serve the page, or fail, as their tag says', async () => {
   const { out } =
     await run(`ask() { id=$(docker run -d -p $1 $2); sleep 15; curl -s $3 $(docker port $id $1 | head -1); }
     ask 80 dockerinaction/ch11_service_hw:v2 | head -1; docker ps | grep -o healthy

@@ -16,7 +16,10 @@ const flask = `from flask import Flask\napp = Flask(__name__)\napp.get('/')(lamb
 const fastapi = (more: string) =>
   `import contextlib, uvicorn\nfrom fastapi import FastAPI\n${more}\napp.get('/')(lambda: 'up')\n`;
 
-/** Starts a server whose file `/ready` comes after 5 seconds. Gives its answers before and after that, and its log. `isProbe`: a health check asks first. */
+/**
+ * Starts a server whose `/ready` file appears after 5 seconds. Returns its responses before and after that, and its
+ * log. With `isProbe`, the first request is a health check.
+ */
 function started(command: string, files: Readonly<Record<string, string>>, isProbe = true) {
   const { daemon, sim } = testNode({ preload: ['python:3'] });
   for (const [name, text] of Object.entries(files)) daemon.disk.give(`/src/${name}`, text);
@@ -58,12 +61,12 @@ it.each([
       'app.py': `${wait}${fastapi('@contextlib.asynccontextmanager\nasync def life(app):\n    wait()\n    yield\napp = FastAPI(lifespan=life)')}if __name__ == '__main__':\n    uvicorn.run('app:app')`,
     },
   ],
-])('a server in Python waits in %s before it serves', (_, command, files) => {
+])('a Python server can wait in %s before it starts serving', (_, command, files) => {
   const { answers } = started(command.replace(/^(?=\w+corn)/, 'python -m '), files);
   expect(answers).toEqual([command.startsWith('gunicorn') ? standIn : 'refused', expect.stringMatching(/^"?up"?$/)]);
 });
 
-it('a module that has waited fails with its own lines, or becomes a stand-in where the simulation may be the cause', () => {
+it('a Python module that fails after waiting shows a traceback, or a stand-in for a missing feature', () => {
   const failed = started('python -m gunicorn app:app', { 'app.py': `${wait}wait()\nraise RuntimeError('no')` });
   expect(failed.log.slice(-3)).toEqual([
     '  File "/app/app.py", line 9, in <module>',
@@ -74,7 +77,7 @@ it('a module that has waited fails with its own lines, or becomes a stand-in whe
   expect(lost.answers).toEqual([standIn, standIn]);
 });
 
-it('Gunicorn ends its load for an early request, unless that would use up the tries for a database', () => {
+it('an early request makes Gunicorn finish loading, unless that would use up its database retries', () => {
   const early = (start: string) =>
     started('python -m gunicorn app:app', { 'app.py': `import os, redis, time\n${start}\n${flask}` }, false).answers;
   expect(early('time.sleep(20)')).toEqual(['up', 'up']);
@@ -84,7 +87,7 @@ it('Gunicorn ends its load for an early request, unless that would use up the tr
   expect(early(retry)).toEqual(['', 'up']);
 });
 
-it('a module that sleeps keeps its names and texts, and its coroutines may be named as functions that wait', () => {
+it('a Python module that sleeps on import keeps its variables, strings and a coroutine named run', () => {
   const program = `import asyncio, time
 from fastapi import FastAPI
 from os.path import *

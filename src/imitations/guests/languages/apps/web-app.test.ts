@@ -3,7 +3,7 @@ import { run, testNode } from '../../../../simulation/daemon/testing/node';
 import { second } from '../../../../simulation/runtime';
 import { httpRequest } from '../../../../simulation/unix';
 
-/** Runs a program in a container, and gives what asks it. */
+/** Runs a program in a container, and returns the container and a function that sends requests to it. */
 function start(program: string, command = ['python', 'app.py'], files: Readonly<Record<string, string>> = {}) {
   const { daemon, sim } = testNode({ preload: ['python:3', 'node:22', 'mongo', 'postgres', 'redis'] });
   const usual = { subnets: [], internal: false, attachable: false, ipv6: false, options: {}, labels: {} };
@@ -33,7 +33,7 @@ function start(program: string, command = ['python', 'app.py'], files: Readonly<
 const unknown = expect.stringMatching(/^200 .*doesn't know the pages/);
 const flask = 'from flask import Flask, jsonify, render_template, request\napp = Flask(__name__)\n';
 
-it('runs an application of Flask that counts in Redis', () => {
+it('a Flask application counts visits in Redis and logs its requests', () => {
   const { app, ask } = start(`${flask}
 import socket, redis
 store = redis.Redis(host='store')
@@ -51,7 +51,7 @@ app.run(host='0.0.0.0', port=80)
   expect(lines.at(-1)).toMatch(/^172\.\S+ - - \[01\/Jan\/2026 [\d:]+\] "GET \/lost HTTP\/1.1" 500 -$/);
 });
 
-it('fills in templates, forms and paths, and finds the application that a server of its own names', () => {
+it('an application started by flask run renders templates, and reads forms and path parameters', () => {
   const page =
     '{% for one in items %}{% if one != "a" %}<b>{{ one }}</b>{% else %}A{% endif %}{% endfor %}{{ "<i>"|safe }}\n';
   const { ask } = start(
@@ -84,7 +84,7 @@ it.each([
   ['{{ task|tojson }}', undefined],
   ['{{ config.DEBUG }}', undefined],
   ['{{ request.blueprint_of_tomorrow }}', undefined],
-])('fills in the template %s as Jinja does, or knows no answer', (template, page) => {
+])('Flask renders the template %s as Jinja does, or serves the stand-in page', (template, page) => {
   const program = `${flask}from flask import render_template_string
 @app.route('/')
 def page():
@@ -98,7 +98,7 @@ app.run('0.0.0.0', 80)`;
   expect(ask('/')).toEqual(page === undefined ? unknown : `200 ${page}`);
 });
 
-it('takes no name of a template for missing where the application gives names of its own', () => {
+it('Flask serves the stand-in page for an unknown template variable if the app sets Jinja globals', () => {
   const program = `${flask}app.jinja_env.globals['version'] = 2
 @app.route('/')
 def page():
@@ -107,7 +107,7 @@ app.run('0.0.0.0', 80)`;
   expect(start(program, undefined, { 'templates/page.html': '{{ version }}' }).ask('/')).toEqual(unknown);
 });
 
-it('knows no answers of programs that need what is not simulated, and ends those that take too long', () => {
+it('Flask serves the stand-in page if a request needs an unsimulated package or takes too long', () => {
   expect(
     start('import numpy, flask_admin\nfrom flask import Flask\nFlask(__name__).run("0.0.0.0", 80)').ask('/'),
   ).toEqual(unknown);
@@ -128,7 +128,7 @@ app.run('0.0.0.0', 80)
   expect([ask('/sleep'), ask('/turn'), ask('/')]).toEqual([unknown, unknown, '200 there']);
 });
 
-it('runs servers of Node, which wait for what they ask', () => {
+it('an Express server awaits Redis and timers, and survives an endless loop in a route', () => {
   const { app, ask } = start(
     `const express = require('express');
 const { createClient } = require('redis');
@@ -160,7 +160,7 @@ app.listen(process.env.PORT || 80, () => console.log('ready on %d', 80));`,
   ]);
 });
 
-it('has small packages of npm that programs begin with, and that ask other servers', () => {
+it('a Node server can use debug, http-errors, node-fetch and request', () => {
   const { ask } = start(
     `const express = require('express'), fail = require('http-errors'), fetch = require('node-fetch'), request = require('request');
 require('debug')('app:start')('on');
@@ -179,7 +179,7 @@ app.listen(80);`,
   expect([ask('/'), ask('/none')]).toEqual(['200 [1,200,1,404]', '404 Not Found']);
 });
 
-it('runs programs with import, packages of npm as they are, views, and models of MongoDB', () => {
+it('a Node server can use ES modules, morgan, EJS views and Mongoose models', () => {
   const { app, ask } = start(
     `import express from 'express';
 import morgan from 'morgan';
@@ -217,7 +217,7 @@ export const User = mongoose.model('User', mongoose.Schema({ name: { type: Strin
   expect(lines[1]).toMatch(/^::ffff:172\S+ - - \[01\/Jan\/2026:\S+ \+0000\] "GET \/ HTTP\/1\.1" 200 19$/);
 });
 
-it('lets programs of Node do things by themselves, and ends those that are done', () => {
+it('a Node program runs its timers, and exits when none are left', () => {
   const { app, pass } = start("let n = 0; setInterval(() => console.log('turn', ++n), 1000)", ['node', 'app.js']);
   const lines = () => app.logs.read({ stdout: true, stderr: true }).map(({ text }) => text);
   const before = lines().length;
@@ -231,7 +231,7 @@ it('lets programs of Node do things by themselves, and ends those that are done'
   ]);
 });
 
-it('asks databases as the packages of both languages do', () => {
+it('Python and Node clients query PostgreSQL, and report a missing password', () => {
   const inPython = start(`${flask}
 import psycopg2
 @app.route('/')
@@ -266,7 +266,7 @@ require('http').createServer(async (request, response) => {
   expect(inNode.ask('/')).toContain('fe_sendauth: no password supplied');
 });
 
-it('runs routes of FastAPI with the types of their parameters, whose answers keep their order', () => {
+it('FastAPI validates parameters by their types, and keeps the key order of JSON responses', () => {
   const { app, ask } = start(
     `
 from typing import Optional
@@ -304,7 +304,7 @@ def write(item: Item):
   );
 });
 
-it('has the modules of both languages', () => {
+it('Python and Node programs can import the common simulated modules', () => {
   const inPython = start(`
 import mysql.connector, pymongo, pymysql, random, requests, typing, uuid
 from fastapi import FastAPI
@@ -326,7 +326,7 @@ require('http').createServer((_, to) => to.end(all.length + all.filter((one) => 
   expect(start(program, ['node', 'app.js']).ask('/')).toBe('200 15object');
 });
 
-it('ends a container whose program ends itself, but not one that misses what is not simulated', () => {
+it('process.exit ends a container, unless the program exits because of an unsimulated package', () => {
   const server = "require('http').createServer(() => process.exit(3)).listen(80);";
   const { app, ask, pass } = start(server, ['node', 'app.js']);
   expect(ask('/')).toBe('502 ');
@@ -337,7 +337,7 @@ it('ends a container whose program ends itself, but not one that misses what is 
   expect(lacking.app.status).toBe('running');
 });
 
-it('serves though the program catches everything', () => {
+it('a Python server keeps serving even if a bare except surrounds serve_forever', () => {
   const server = `from http.server import BaseHTTPRequestHandler, HTTPServer
 class Hello(BaseHTTPRequestHandler):
     def do_GET(self):
@@ -353,7 +353,7 @@ except:
   expect(start(server).ask('/')).toBe('200 hello');
 });
 
-it('lets a server that listens to its own machine answer nobody else', () => {
+it('a server that listens on 127.0.0.1 refuses other containers', () => {
   expect(start(`${flask}app.run(port=80)`).ask('/')).toBe('refused');
   const { ask } = start("require('http').createServer((_, to) => to.end('x')).listen(80, '127.0.0.1')", [
     'node',
@@ -362,7 +362,7 @@ it('lets a server that listens to its own machine answer nobody else', () => {
   expect(ask('/')).toBe('refused');
 });
 
-it('shows programs nothing of the machine', () => {
+it("a Python program can't reach the host's JavaScript objects or files", () => {
   const { ask } = start(`${flask}
 import js, _host
 ways = {
@@ -398,7 +398,7 @@ if __name__ == '__main__':
     main()
 `;
 
-it('serves the addresses, views and templates of a project in Django', () => {
+it('a Django project serves its URLs, views and templates', () => {
   const files = {
     'manage.py': manage,
     'site1/settings.py': `from pathlib import Path
@@ -438,14 +438,14 @@ def all(request):
     '301 ',
     '404',
   ]);
-  // Models aren't simulated.
+  // Django's models aren't simulated.
   expect(ask('/all')).toEqual(unknown);
   const lines = app.logs.read({ stdout: true, stderr: true }).map(({ text }) => text);
   expect(lines).toContainEqual(expect.stringMatching(/^\[01\/Jan\/2026 [\d:]+\] "GET \/p\/3\/ HTTP\/1.1" 200 9$/));
   expect(lines.join('\n')).not.toContain(' - - [');
 });
 
-it('gives Flask stand-ins for packages, and answers where the answer depends on none', () => {
+it("Flask starts with stand-ins for unsimulated packages, and serves the pages that don't need them", () => {
   const { ask } = start(
     `import hashlib, os, threading, pika, psycopg2, requests, structlog
 from dotenv import load_dotenv
@@ -499,7 +499,7 @@ serve(app, port=80)
   expect(['/api/users', '/api/own', '/metrics'].map((path) => ask(path))).toEqual([unknown, unknown, unknown]);
 });
 
-it('runs the lifespan, dependencies and settings of FastAPI, behind a tool that chooses its packages', () => {
+it('FastAPI runs its lifespan, dependencies and settings when it is started by uv run', () => {
   const { ask } = start(
     `from contextlib import asynccontextmanager
 from fastapi import Depends, FastAPI, status
@@ -526,7 +526,7 @@ def root(one=Depends(number)):
   expect(ask('/')).toBe('201 ["here",7]');
 });
 
-it('gives Express stand-ins for packages, and answers where the answer depends on none', () => {
+it("Express starts with stand-ins for unsimulated packages, and serves the pages that don't need them", () => {
   const { ask } = start(
     `const app = require('express')();
 const logger = require('winston').createLogger();
@@ -543,13 +543,13 @@ require('amqplib').connect('amqp://queue').then(() => app.listen(80));`,
   expect(['/cached', '/own', '/docs'].map((path) => ask(path))).toEqual([unknown, unknown, unknown]);
 });
 
-it('lets a program with stand-ins fail only for want of its database', () => {
+it('a program that uses unsimulated packages exits only if its database is unreachable', () => {
   const program = `${flask}import flask_login, redis\n`;
   expect(start(`${program}raise SystemExit(1)`).app.status).toBe('running');
   expect(start(`${program}redis.Redis(host='nowhere').ping()`).app.status).toBe('exited');
 });
 
-it('leaves out what a program prints after it used the value of a stand-in', () => {
+it('the log omits what a program prints after it uses a value from an unsimulated package', () => {
   const { app } = start(`${flask}import duckdb
 print('before')
 if duckdb.connect('a').execute('SELECT 1').fetchone(): print('after')

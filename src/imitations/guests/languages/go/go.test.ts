@@ -1,4 +1,4 @@
-// Programs in Go that a Dockerfile builds.
+// Tests Go programs that a Dockerfile builds.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -9,7 +9,7 @@ fs.mkdirSync(path.join(cwd, 'store'));
 
 const write = (name: string, text: string) => fs.writeFileSync(path.join(cwd, name), text);
 
-it('a web server answers with its packages, structs and methods, and works beside', async () => {
+it('a Go web server uses its own packages, structs and methods, and runs goroutines in the background', async () => {
   write('go.mod', 'module example.com/shop\n');
   write(
     'store/store.go',
@@ -100,7 +100,7 @@ ENTRYPOINT ["/shop"]`,
   );
 });
 
-it('servers made with gin count in Redis; what is not simulated leaves the answers unknown', async () => {
+it('a gin server counts in Redis, and serves the stand-in page if it calls an unsimulated package', async () => {
   write(
     'main.go',
     `package main
@@ -132,7 +132,7 @@ func main() {
   expect(out).toBe('{"hits":1}{"hits":2}pages of other\n');
 });
 
-/** Gives a program that answers each request with a word. */
+/** Returns the source of a server that answers every request with `word`. */
 const server = (word: string) => `package main
 import ("fmt"; "net/http")
 func main() {
@@ -140,7 +140,7 @@ func main() {
 	http.ListenAndServe(":8080", nil)
 }`;
 
-it('golang:onbuild builds the program of its context, and runs it', async () => {
+it('golang:onbuild builds the program in its build context and runs it', async () => {
   fs.mkdirSync(path.join(cwd, 'onbuild'));
   write('onbuild/main.go', server('mine'));
   write('onbuild/Dockerfile', 'FROM golang:onbuild\n');
@@ -150,7 +150,7 @@ it('golang:onbuild builds the program of its context, and runs it', async () => 
   expect(out).toBe('mine\nmine\n');
 });
 
-it('a container’s own command runs another program of the build than the image does', async () => {
+it("a container's command can run a different Go binary than the image's default", async () => {
   for (const folder of ['two', 'two/web']) fs.mkdirSync(path.join(cwd, folder));
   write('two/go.mod', 'module two\n');
   write('two/main.go', 'package main\nimport "fmt"\nfunc main() { fmt.Println("first") }');
@@ -170,7 +170,7 @@ CMD ["/first"]`,
   expect(out).toBe('first\nsecond\n');
 });
 
-it('a program reads its flags', async () => {
+it('a Go program parses its flags, and exits with 2 on an invalid value', async () => {
   write(
     'main.go',
     `package main
@@ -190,7 +190,7 @@ func main() {
   expect(err).toContain('invalid value "x" for flag -n: parse error');
 });
 
-it('operators bind as in Go, and a program finds its addresses, runs commands and fills templates', async () => {
+it('a Go program applies operator precedence, finds its addresses, runs commands and renders templates', async () => {
   write(
     'main.go',
     `package main
@@ -218,7 +218,7 @@ func main() {
   expect(out).toBe('7 3 true 17 -3 9 0.5 3\n172.17.0.2/16\n172.17.0.2 1m30s Jan  1 26 12AM\n<b>&lt;</b><b>ME\n</b>');
 });
 
-it('select takes the first channel that has something, and durations show their units', async () => {
+it("Go's select takes the first ready channel, and durations print with their units", async () => {
   write(
     'main.go',
     `package main
@@ -244,7 +244,7 @@ func main() {
   expect((await run('docker build -q -t app . > /dev/null; docker run app')).out).toBe('a true\na true\n1m30s\n3\n');
 });
 
-it('structs are copied, floats divide as floats, and deferred calls keep their arguments and recover', async () => {
+it('Go copies structs, divides floats as floats, and supports defer and recover', async () => {
   const { out } = await run(`mkdir values; cd values; cat > main.go <<'END'
 package main
 import "fmt"
@@ -273,7 +273,7 @@ docker run -d --name values values > /dev/null; sleep 2; docker logs values`);
   expect(out).toBe('{2} {1} {11} 2.5 1.5 2 recovered it\n1\n0\n');
 });
 
-it('a program that only waits for a signal stays', async () => {
+it('a Go program that only waits for a signal keeps running until it gets one', async () => {
   const { out } = await run(`mkdir waits; cd waits; cat > main.go <<'END'
 package main
 import ("fmt"; "os"; "os/signal"; "syscall")
@@ -288,7 +288,7 @@ printf 'FROM golang\\nCOPY main.go .\\nRUN go build -o /app main.go\\nCMD ["/app
   expect(out).toBe('terminated\n');
 });
 
-it('middleware of gin, echo and chi guards routes', async () => {
+it('middleware in gin, echo and chi blocks unauthorised requests to its routes', async () => {
   write(
     'main.go',
     `package main

@@ -1,4 +1,4 @@
-// Programs in Java that a Dockerfile builds.
+// Tests Java programs that a Dockerfile builds.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -12,7 +12,7 @@ function write(name: string, text: string): void {
   fs.writeFileSync(file, text);
 }
 
-it('controllers of Spring answer, from an archive and from its classes', async () => {
+it('Spring controllers serve requests, both from a jar and from its extracted classes', async () => {
   write(
     'shop/pom.xml',
     '<project><parent><version>3.2.0</version></parent><artifactId>shop</artifactId><dependencies>spring-boot-starter-actuator</dependencies></project>',
@@ -102,7 +102,7 @@ ENTRYPOINT ["java", "-jar", "/shop.jar"]`,
   ]);
 });
 
-it('the server that the language brings answers, and Spark', async () => {
+it("the JDK's built-in HTTP server and Spark serve requests", async () => {
   write(
     'plain/Main.java',
     `import com.sun.net.httpserver.*;
@@ -139,7 +139,7 @@ public class Hello {
   expect(out).toBe('asked 1\nasked 2\nstarted\nHello you');
 });
 
-it("pages behind Spring Security say that they aren't simulated", async () => {
+it("pages protected by Spring Security say that they aren't simulated, except for the health page", async () => {
   write('safe/build.gradle', "implementation 'spring-boot-starter-security', 'spring-boot-starter-actuator'");
   write(
     'safe/src/main/java/Safe.java',

@@ -1,4 +1,4 @@
-// Servers in TypeScript.
+// Tests servers written in TypeScript.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -32,7 +32,7 @@ RUN npm install
 COPY --from=build /app/dist dist`,
 };
 
-it('tsc and the runners of TypeScript run a server, and a stand-in answers for decorators', async () => {
+it('a TypeScript server runs after tsc and with ts-node or tsx, but decorators get the stand-in page', async () => {
   for (const [name, text] of Object.entries(files)) {
     fs.mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
     fs.writeFileSync(path.join(cwd, name), text);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { exec, run, testNode } from '../../../../simulation/daemon/testing/node';
 import { second } from '../../../../simulation/runtime';
 
-/** Asks a page of PHP by Apache, with a database and Redis beside it. */
+/** Serves PHP files with Apache, next to MySQL and Redis. Returns a function that requests a page. */
 function pages(files: Readonly<Record<string, string>>, image = 'php:8.3-apache') {
   const { daemon, sim } = testNode({ preload: [image, 'mysql:8.0', 'redis'] });
   const usual = { subnets: [], internal: false, attachable: false, ipv6: false, options: {}, labels: {} };
@@ -17,7 +17,7 @@ function pages(files: Readonly<Record<string, string>>, image = 'php:8.3-apache'
   return (path: string, ...words: string[]) => exec(daemon, app, ['curl', '-s', ...words, `localhost${path}`]).out;
 }
 
-it('shows what the language does with texts, lists, functions and classes', () => {
+it('a PHP page can use strings, arrays, functions and classes, and warns about an undefined variable', () => {
   const get = pages({
     'index.php': `<?php
 require './lib.php';
@@ -47,7 +47,7 @@ function get($x) { static $n; return strtoupper($x); }`.replace(' static $n;', '
   );
 });
 
-it('asks databases, keeps sessions, and guesses nothing that is not simulated', () => {
+it('a PHP page queries MySQL and Redis, keeps sessions, and reports an unsimulated function', () => {
   const get = pages({
     'index.php': `<?php
 $pdo = new PDO('mysql:host=db;dbname=shop', 'root', 'pw'); $pdo->exec('create table if not exists t (id int, name text)');
@@ -65,7 +65,7 @@ $redis = new Redis(); $redis->connect('redis', 6379); session_start(); $_SESSION
   expect(get('/other.php')).toContain("can't run /var/www/html/other.php");
 });
 
-it('mysqli tells its errors without throwing them before PHP 8.1', () => {
+it('before PHP 8.1, mysqli reports errors without throwing unless mysqli_report says so', () => {
   const files = {
     'index.php': `<?php $one = @mysqli_connect('db', 'root', 'wrong'); if (!$one) echo mysqli_connect_errno();
 $two = new mysqli('db', 'root', 'pw', 'shop'); if (!$two->query('select * from none')) echo " $two->error";`,
@@ -76,7 +76,7 @@ try { new mysqli('db', 'root', 'wrong'); } catch (mysqli_sql_exception $e) { ech
   expect([get('/strict.php'), get('/')]).toEqual(['thrown', "1045 Table 'shop.none' doesn't exist"]);
 });
 
-it('runs commands that take no time, and makes no guess for others or for a constant that it lacks', () => {
+it('a PHP page runs instant shell commands, but reports slow ones and unknown constants as unsimulated', () => {
   const get = pages({
     'index.php': `<?php echo shell_exec('hostname | tr a-z A-Z'); exec('echo a; exit 3', $lines, $code); echo trim("/$lines[0]]", '/]'), $code;`,
     'slow.php': `<?php echo shell_exec('sleep 1; echo late');`,
@@ -86,7 +86,7 @@ it('runs commands that take no time, and makes no guess for others or for a cons
   for (const path of ['/slow.php', '/constant.php']) expect(get(path)).toContain("the simulation can't run");
 });
 
-it('answers the next page after one that waits too long', () => {
+it('PHP still serves the next page after a page that loops forever', () => {
   const get = pages({
     'slow.php': '<?php while (true) time();',
     'index.php': '<?php ob_implicit_flush(); echo "next";',

@@ -3,7 +3,10 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-/** The lines that a script prints beside this program. `start` builds and runs it with some packages, and `ask` shows a page. */
+/**
+ * Writes a program, runs a script and returns its output lines. In the script, `start` builds and runs the program with
+ * the given packages, and `ask` prints a page.
+ */
 async function linesOf(program: string, script: string): Promise<readonly string[]> {
   const { out } = await run(`cat > app.py <<'END'\n${program}\nEND
     start() {
@@ -15,7 +18,7 @@ async function linesOf(program: string, script: string): Promise<readonly string
   return out.trimEnd().split('\n');
 }
 
-it('FastAPI runs the events and dependencies of routers, checks keys, and shows files', async () => {
+it("FastAPI runs a router's events and dependencies, checks API keys, and serves static files", async () => {
   const program = `import uvicorn
 from typing import Annotated, NamedTuple
 from fastapi import APIRouter, Depends, FastAPI, HTTPException, Query, Request
@@ -67,7 +70,7 @@ uvicorn.run(app, host='0.0.0.0', port=80)`;
   ]);
 });
 
-it('flask run finds an application of any name, and one that a factory makes', async () => {
+it('flask run finds an application under any variable name, or from a factory function', async () => {
   const made = "site = Flask(__name__); site.route('/')(lambda: 'found')";
   for (const program of [made, `def create_app(): ${made}; return site`]) {
     const script = `printf 'FROM python:3.12\\nRUN pip install flask\\nCOPY app.py .\\n' | docker build -qt app -f - . > /dev/null
@@ -76,7 +79,7 @@ it('flask run finds an application of any name, and one that a factory makes', a
   }
 });
 
-it('Flask serves resources, also behind SocketIO, and follows its pinned release', async () => {
+it('Flask serves flask_restful resources under SocketIO, and behaves like its pinned release', async () => {
   const program = `import psutil, time
 from flask import Flask, request
 from flask_cors import CORS
@@ -114,7 +117,7 @@ sockets.run(app, host='0.0.0.0', port=80)`;
 });
 
 it.each(['for message in consumer: pass', 'while True: consumer.poll()'])(
-  'a thread answers health checks while the program works with stand-ins: %s',
+  'a Python thread answers health checks while the main loop uses unsimulated packages: %s',
   async (loop) => {
     const program = `import threading, kafka
 from flask import Flask

@@ -3,7 +3,10 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-/** The lines that a script prints beside a container with this program. `ask` shows a page and its status. */
+/**
+ * Runs a program in a container, and returns the output lines of a script. In the script, `ask` prints a page and its
+ * status.
+ */
 async function linesOf(program: string, script: string, before = ''): Promise<readonly string[]> {
   const { out } = await run(`cat > app.py <<'END'\n${program}\nEND
     docker network create own > /dev/null; d() { docker run -dq --network own --name "$@" > /dev/null; }; ${before}
@@ -13,7 +16,7 @@ async function linesOf(program: string, script: string, before = ''): Promise<re
   return out.trimEnd().split('\n');
 }
 
-it('programs find the usual names of the standard library', async () => {
+it('Python programs can use the common functions of the standard library', async () => {
   const program = `import atexit, base64, contextlib, hmac, json, logging, os, queue, random, sys, threading, time
 from collections import defaultdict, deque
 from datetime import datetime
@@ -42,7 +45,7 @@ logging.getLogger('a.b').error('%d ', 1, extra={'user': 'ann'})`;
   ]);
 });
 
-it('Flask knows the rule of a request, refuses bad input, and works with its databases', async () => {
+it('Flask sets request.endpoint, rejects bad input, and works with MongoDB and Redis', async () => {
   const program = `import redis
 from flask import Flask, current_app, g, request
 from pymongo import MongoClient
@@ -72,7 +75,7 @@ app.run('0.0.0.0', 80)`;
   ]);
 });
 
-it('FastAPI runs middlewares and handlers, checks limits, and names the line of an error', async () => {
+it("FastAPI runs middleware and exception handlers, checks query limits, and logs an error's line", async () => {
   const program = `import asyncio, uvicorn
 from fastapi import FastAPI, Query, Request, Response
 from fastapi.responses import JSONResponse
@@ -99,7 +102,7 @@ uvicorn.run(app, host='0.0.0.0', port=80)`;
   ]);
 });
 
-it("Django's views get the headers of a request", async () => {
+it("a Django view can read the request's headers", async () => {
   const program = `import os
 from django.core.management import execute_from_command_line
 os.environ['DJANGO_SETTINGS_MODULE'] = 'own'

@@ -13,4 +13,4 @@ it.each([
     'from __future__ import print_function\nprint(1, end="")',
     'from __future__ import print_function\nprint(1, end="")',
   ],
-])('%j of Python 2 is %j', (old, now) => expect(fromPython2(old)).toBe(now));
+])('the Python 2 code %j is converted to %j', (old, now) => expect(fromPython2(old)).toBe(now));

@@ -1,4 +1,4 @@
-// Programs in Python, on the machine and in containers.
+// Tests Python programs on the machine and in containers.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => fs.rmSync(cwd, { recursive: true }));
 
-it('python3 runs programs of the machine, whose time passes while they wait', async () => {
+it('python3 runs scripts on the machine, and simulated time passes while they sleep', async () => {
   const { out, err } = await runScript(
     cwd,
     `python3 - <<E
@@ -37,7 +37,7 @@ python3 missing.py; echo $?; python3 -c 'import sys; sys.exit("bad")'; echo $?`,
   expect(err).toMatch(/python3: can't open file '\S+\/missing.py': \[Errno 2\] No such file or directory\nbad\n$/);
 });
 
-it('workers that a Dockerfile copies take jobs, and end as their program says', async () => {
+it("a Python worker takes jobs from Redis, and exits with its SIGTERM handler's code", async () => {
   const { out } = await runScript(
     cwd,
     `
@@ -69,7 +69,7 @@ docker run python:3 python -c 'import numpy'; echo $?`,
   expect(out).toBe('2\nworker\nw1 does one\nw1 does two\nstopped by 15\n3\n2\ndone\n1\n');
 });
 
-it('threads, tasks of asyncio and the package docker wait in turn', async () => {
+it('Python threads and asyncio tasks take turns while they wait, and the docker package works', async () => {
   const { out } = await runScript(
     cwd,
     `python3 - <<E
@@ -101,7 +101,7 @@ E`,
   expect(out).toBe("1 0\n3 0\n1 1\n3 1\n[1, 3]\ngot a\ngot b\n[('web', {'Replicated': {'Replicas': 2}})]\n");
 });
 
-it('a program that needs what is not simulated fails, unless it is a server', async () => {
+it('a Python program that imports an unsimulated package fails, unless it is a server', async () => {
   const { out } = await runScript(
     cwd,
     `echo 'import pika; print("never")' > worker.py
@@ -114,7 +114,7 @@ it('a program that needs what is not simulated fails, unless it is a server', as
   );
 });
 
-it('servers in Python answer on the machine itself, as tutorials try them first', async () => {
+it('Flask and http.server serve requests on the machine itself, outside a container', async () => {
   const { out } = await runScript(
     cwd,
     `printf 'from flask import Flask\\napp = Flask(__name__)\\n@app.route("/")\\ndef hello():\\n  return "hi"\\napp.run()\\n' > app.py
@@ -124,7 +124,7 @@ it('servers in Python answer on the machine itself, as tutorials try them first'
   expect(out).toBe('hi\ngone 7\npage\n');
 });
 
-it('programs of several modules use what Python has', async () => {
+it('a multi-module Python program can use dataclasses, match, csv, re and pathlib', async () => {
   const { out } = await runScript(
     cwd,
     `cat > tool.py <<E
@@ -169,7 +169,7 @@ E
   );
 });
 
-it('a program that computes without an end goes on, and holds nothing', async () => {
+it('a Python program in an endless loop keeps running without stalling the simulation', async () => {
   const { out, err } = await runScript(
     cwd,
     `docker run -d --name busy python:3 python -c 'while True: pass' > /dev/null 2>&1; sleep 2
@@ -179,7 +179,7 @@ it('a program that computes without an end goes on, and holds nothing', async ()
   expect(err).toContain('it computes for longer than the simulation follows');
 });
 
-it('the prompt of a language runs what it reads, and waits as long as its input is open', async () => {
+it('the python image runs piped input, and the python and node images stay up only with -it', async () => {
   const { out } = await runScript(
     cwd,
     `echo 'print(1)' | docker run -i --rm python; docker run --rm python sh -c 'echo "print(2)" | python3'
@@ -189,7 +189,7 @@ docker ps --format '{{.Names}}'`,
   expect(out).toBe('1\n2\nnode\npython\n');
 });
 
-it('a worker with a package that its image installed is taken as running, and fails without it', async () => {
+it('a worker with an unsimulated package counts as running if its image installed it, and else fails', async () => {
   const { out } = await runScript(
     cwd,
     `mkdir mq; cd mq; echo 'import pika' > worker.py
@@ -201,7 +201,7 @@ done`,
   expect(out).toBe('running\nexited\n');
 });
 
-it('a session of requests sends its headers and its account, and strptime reads offsets', async () => {
+it('a requests session sends its headers and credentials, and strptime parses UTC offsets', async () => {
   const { out } = await runScript(
     cwd,
     `docker run -d -p 80:80 traefik/whoami > /dev/null; sleep 1
@@ -227,7 +227,7 @@ E`,
   ]);
 });
 
-it('Popen runs its command beside the program', async () => {
+it('subprocess.Popen runs its command in the background', async () => {
   const { out } = await runScript(
     cwd,
     `python3 - <<E
@@ -250,7 +250,7 @@ sleep 1; ls`,
   expect(out).toBe("beside\nNone\n-15\n('in', None) (b'a\\n', None)\nlast\n");
 });
 
-it('programs read and write stack files, and work out averages', async () => {
+it('Python programs read and write YAML, and compute statistics', async () => {
   const { out } = await runScript(
     cwd,
     `python3 - <<E
@@ -269,7 +269,7 @@ E`,
   );
 });
 
-it('lists, tuples and sets take in others, and a program reads a file that it may read in parts', async () => {
+it('Python unpacks * in lists, tuples and sets, checks file access, and reads a file in chunks', async () => {
   const { out } = await runScript(
     cwd,
     `printf abcde > letters; python3 - <<E
@@ -285,7 +285,7 @@ E`,
   expect(out).toBe("1 [2, 3, 'a', 4] (2, 3) True 3 (2, 3)\nTrue False False\n[b'abc', b'de']\n");
 });
 
-it('enumerations, warnings and pools work', async () => {
+it('Python programs can use enums, warnings and thread pools', async () => {
   const { out } = await runScript(
     cwd,
     `python3 - <<E
@@ -316,7 +316,7 @@ UserWarning
 `);
 });
 
-it('finds all tasks of a service and its own address, and writes dates as Python does', async () => {
+it('Python resolves all tasks of a service, finds its own address, and formats dates', async () => {
   const program = `import socket, time, datetime, os
 print(len(socket.gethostbyname_ex("tasks.web")[2]), len(socket.getaddrinfo("tasks.web", 80, proto=socket.IPPROTO_TCP)))
 out = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
@@ -331,13 +331,13 @@ docker run --network net -h me python:3.12 python -c '${program}'`,
   expect(out).toBe('2 2\n172.18. me\nFri Jan  2 15:04:05 2026|01/02/26|2 03 PM||%d 1970-01-01 UTC +0000\n');
 });
 
-it('takes keys as sets, and needs no rights for a folder that is there', async () => {
+it('Python treats dict keys as sets, and makedirs needs no permission for an existing folder', async () => {
   const program =
     'import os; os.makedirs("/usr", exist_ok=True); d = {"a": 1}; print({"a"} <= d.keys(), d.keys() - {"b"})';
   expect((await runScript(cwd, `docker run -u 1000 python:3.12 python -c '${program}'`)).out).toBe("True {'a'}\n");
 });
 
-it('f-strings give what they give in Python', async () => {
+it('f-strings produce the same output as in real Python', async () => {
   const program = String.raw`import datetime
 n, x = datetime.datetime(2024, 3, 5, 7, 8, 9), -1234.5
 print(f"{n.strftime('%H:%M')} {n:%M:%S} {'a:b'!r} {x = } {x:,.2f} {x:10,.1f} {x == 1} {{a:b}} {0.5:%}")

@@ -1,4 +1,4 @@
-// Applications in Python keep their models in databases with SQLAlchemy, and count with Prometheus's client.
+// Tests Python applications that store models with SQLAlchemy, and that export Prometheus metrics.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -8,7 +8,10 @@ const { cwd, run } = scriptFolder();
 
 const urls = { postgres: 'postgresql://postgres:pw@db/zoo', mysql: 'mysql+pymysql://root:pw@db:3306/zoo' };
 
-/** The lines that a script prints beside a program. `ask` gives a page and its status, or `unknown`. */
+/**
+ * Runs a program in a container, and returns the output lines of a script. In the script, `ask` prints a page and its
+ * status, or `unknown`.
+ */
 async function linesOf(program: string, script: string, server?: keyof typeof urls, command = 'python -u app.py') {
   const dockerfile = `FROM python\nRUN pip install sqlalchemy\nWORKDIR /app\nCOPY app.py .\nCMD ${JSON.stringify(command.split(' '))}`;
   fs.writeFileSync(path.join(cwd, 'app.py'), program);
@@ -23,8 +26,10 @@ async function linesOf(program: string, script: string, server?: keyof typeof ur
   return out.split('\n').filter(Boolean);
 }
 
-it.each(['postgres', 'mysql'] as const)('sessions keep objects and the rows of %s alike', async (server) => {
-  const program = `import os
+it.each(['postgres', 'mysql'] as const)(
+  'SQLAlchemy sessions keep their objects in sync with the rows in %s',
+  async (server) => {
+    const program = `import os
 from typing import Optional
 from sqlalchemy import Boolean, Column, DateTime, String, create_engine, func, select, text
 from sqlalchemy.exc import IntegrityError
@@ -60,13 +65,14 @@ with engine.begin() as connection:
     connection.execute(text('update pets set age = :age'), {'age': 7})
 with engine.connect() as connection:
     print(connection.execute(text('select id, age from pets where id > :id'), {'id': 1}).mappings().all())`;
-  expect(await linesOf(program, 'docker logs app 2>&1', server)).toEqual([
-    '3 0',
-    `1 a\\"' False 2026 2 None`,
-    "['b']",
-    "[{'id': 2, 'age': 7}]",
-  ]);
-});
+    expect(await linesOf(program, 'docker logs app 2>&1', server)).toEqual([
+      '3 0',
+      `1 a\\"' False 2026 2 None`,
+      "['b']",
+      "[{'id': 2, 'age': 7}]",
+    ]);
+  },
+);
 
 const flask = `import os
 from flask import Flask, request
@@ -106,17 +112,17 @@ app.get('/ready')(lambda: str(db.session.execute(db.text('SELECT 1')).scalar()))
 app.get('/live')(lambda: 'up')
 app.run('0.0.0.0', 80)`;
 
-it('Flask answers from its models, and gives the stand-in where an answer needs more', async () => {
+it('Flask serves data from SQLAlchemy models, and the stand-in page for relationships and joins', async () => {
   const script = `ask /owners -d '{"name":"a"}'; for page in owners/1 first joined notes pets; do ask /$page; done
     ask /pets -X POST; ask /pets; ask /ready`;
   expect(await linesOf(flask, script, 'postgres')).toEqual([
     ...['made 201', 'a 200', 'unknown', 'unknown', 'unknown', '[] 200'],
-    // The pet didn't reach its table.
+    // The new pet was never written to its table, so later reads are unknown.
     ...['unknown', 'unknown', '1 200'],
   ]);
 });
 
-it('Flask fails without its database, and starts with one that is not simulated', async () => {
+it("Flask fails while its database is down, but starts with a database type that isn't simulated", async () => {
   const plain = flask.replace(/.*JSONB.*\n/g, '');
   const script = `ask /owners/1; ask /owners -d '{}'; docker stop db > /dev/null; ask /ready; ask /live
     docker restart app > /dev/null; sleep 5; docker inspect -f '{{.State.ExitCode}}' app; docker logs app 2>&1 | grep ^Operational | tail -1`;
@@ -128,14 +134,14 @@ it('Flask fails without its database, and starts with one that is not simulated'
   expect(await linesOf(oracle, 'ask /live; ask /pets; ask /ready')).toEqual(['up 200', 'unknown', 'unknown']);
 });
 
-it('an application that sleeps until its database is up gets its tables', async () => {
+it('a Flask application that sleeps until its database is up still creates its tables', async () => {
   const program = flask.replace('with app', 'import time\ntime.sleep(10)\nwith app').replace(/app\.run.*/, '');
   const script = `docker run -d --name db --network net -e POSTGRES_PASSWORD=pw -e POSTGRES_DB=zoo postgres > /dev/null
     sleep 40; ask /owners -d '{"name":"a"}'; ask /owners/1`;
   expect(await linesOf(program, script, undefined, 'gunicorn -b 0.0.0.0:80 app:app')).toEqual(['made 201', 'a 200']);
 });
 
-it('FastAPI shows rows by its models, and lets a dependency commit', async () => {
+it('FastAPI filters SQLAlchemy rows through its response models, and lets a dependency commit', async () => {
   const program = `import os
 from fastapi import Depends, FastAPI
 from pydantic import BaseModel
@@ -175,12 +181,12 @@ def pet(id: int, db=Depends(session)) -> Pet:
   ]);
 });
 
-it('a script that needs more of SQLAlchemy is taken as successful', async () => {
+it('a script that needs an unsimulated part of SQLAlchemy counts as successful', async () => {
   const script = `docker run --rm app sh -c 'python -c "import app" && echo went on' 2>&1 | tail -1`;
   expect(await linesOf('from sqlalchemy import inspect\ninspect(1)', script)).toEqual(['went on']);
 });
 
-it('Flask counts its requests, and has no page of metrics once a value is unknown', async () => {
+it("Flask exports request metrics, and serves the stand-in page once a metric's value is unknown", async () => {
   const program = `import psutil, time
 from flask import Flask
 from prometheus_client import Gauge, Summary
@@ -210,7 +216,7 @@ app.run('0.0.0.0', 80)`;
   ]);
 });
 
-it('a worker serves its metrics while it works, and ends with its work', async () => {
+it('a Python worker serves its metrics while it works, and exits when it is done', async () => {
   const program = `import time
 from prometheus_client import Counter, start_http_server
 jobs = Counter('jobs_total', 'Jobs', ['kind'])
@@ -227,7 +233,7 @@ for _ in range(3):
   ]);
 });
 
-it('each container has its own SQLite file, which all its programs share', async () => {
+it('each container has its own SQLite file, which all of its programs share', async () => {
   const program = `import sqlite3, bcrypt
 from flask import Flask, jsonify
 from flask_bcrypt import check_password_hash
@@ -273,7 +279,7 @@ app.run('0.0.0.0', 80)`;
   ]);
 });
 
-it("a model's validators change and refuse values, and decimal numbers stay exact", async () => {
+it('pydantic validators convert and reject values, and decimals stay exact', async () => {
   const program = `from decimal import Decimal
 from fastapi import FastAPI
 from pydantic import BaseModel, conint, field_validator, model_validator

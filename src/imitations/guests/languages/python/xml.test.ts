@@ -4,7 +4,7 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { cwd, run } = scriptFolder();
 
-it('Python reads and searches XML', async () => {
+it("Python's ElementTree parses and searches XML, and rejects mismatched tags", async () => {
   fs.writeFileSync(
     `${cwd}/read.py`,
     `import xml.etree.ElementTree as ET

@@ -1,4 +1,4 @@
-// Programs in Python and for Node say what the real ones say.
+// Tests that Python and Node programs produce the same headers and messages as the real ones.
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../../program/sh/testing/run';
@@ -6,7 +6,7 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 const { cwd, run } = scriptFolder();
 const start = `d() { docker run -dq -v $PWD:/a --name "$@" > /dev/null; sleep 3; }`;
 
-it("Node's headers follow the program's, and nginx keeps those of the connection to itself", async () => {
+it("Node sends its own headers after the program's, and nginx doesn't forward Keep-Alive", async () => {
   fs.writeFileSync(
     `${cwd}/s.js`,
     `require('http').createServer((q, r) => (q.url === '/' ? r : r.writeHead(200, { 'Content-Type': 'a/b' })).end('hi')).listen(80)`,
@@ -21,7 +21,7 @@ Date Connection Content-Length
 Server Date Content-Type Transfer-Encoding Connection\n`);
 });
 
-it('the log names the status that the client got, and a package without pages leaves the 404', async () => {
+it('Uvicorn logs the status that the client got, which stays 404 if no unknown package adds routes', async () => {
   for (const name of ['mlflow', 'other'])
     fs.writeFileSync(
       `${cwd}/app_${name}.py`,
@@ -33,7 +33,7 @@ it('the log names the status that the client got, and a package without pages le
   expect(out).toBe('404  404 Not Found\n200  200 OK\n');
 });
 
-it('a traceback has no line of the input, and one of -c only from Python 3.13 on', async () => {
+it('a Python traceback shows no source line for stdin, and for -c only from Python 3.13 on', async () => {
   const { out } = await run(
     `{ python3 -c 1/0; echo 1/0 | python3; docker run -q python:3.13 python -c 2/0; } 2>&1 | grep '^ '`,
   );
@@ -41,7 +41,7 @@ it('a traceback has no line of the input, and one of -c only from Python 3.13 on
   expect(out).toBe(`${place('string')}${place('stdin')}${place('string')}    2/0\n`);
 });
 
-it('Fernet makes keys, and tokens that only their key opens', async () => {
+it('Fernet generates keys, and only the matching key decrypts a token', async () => {
   const { out, err } = await run(`python3 -c 'from cryptography.fernet import Fernet
 key = Fernet.generate_key()
 token = Fernet(key.decode()).encrypt(b"secret")
