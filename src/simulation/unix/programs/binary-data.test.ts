@@ -1,4 +1,4 @@
-// Bytes that aren't text, and numbers that must not be guessed.
+// Tests of binary data, and of random values that must be unpredictable.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -6,10 +6,10 @@ import { scriptFolder } from '../../../program/sh/testing/run';
 
 const { cwd, run } = scriptFolder();
 
-// A byte-order mark, every byte, and the first half of a character at the end.
+// A byte-order mark, all 256 byte values, and an incomplete UTF-8 character at the end.
 const bytes = Buffer.from([0xef, 0xbb, 0xbf, ...Array.from({ length: 256 }, (_, byte) => byte), 0xe2, 0x82]);
 
-it('containers read and write every byte as it is', async () => {
+it('binary data passes unchanged through docker run, exec, volumes, tar and secrets', async () => {
   fs.writeFileSync(path.join(cwd, 'given'), bytes);
   const { out, err } =
     await run(`docker pull -q alpine > /dev/null; docker run -d --name box alpine sleep 100 > /dev/null
@@ -28,12 +28,12 @@ it('containers read and write every byte as it is', async () => {
     expect(fs.readFileSync(path.join(cwd, name)), name).toEqual(bytes);
 });
 
-it('a log keeps text alone, as a file of JSON does', async () => {
+it('docker logs replaces invalid UTF-8 with U+FFFD, as a JSON log file does', async () => {
   const { out } = await run(`docker run -q --name said alpine printf 'a\\377\\n' > /dev/null; docker logs said`);
   expect(out).toBe('a\ufffd\n');
 });
 
-it('the command of compose run sees the end of its input', async () => {
+it('compose run passes piped input and its end to the command', async () => {
   const { out } =
     await run(`echo 'services: {job: {image: alpine}}' > docker-compose.yml; docker pull -q alpine > /dev/null
     printf 'a\\nb\\n' | docker compose run --rm -T job wc -l 2> /dev/null
@@ -41,7 +41,7 @@ it('the command of compose run sees the end of its input', async () => {
   expect(out).toBe('2\n3\n');
 });
 
-it('passwords and IDs of the shell differ from run to run', async () => {
+it('the shell generates different passwords, salts and UUIDs on each run', async () => {
   const script = `uuidgen; pwgen -s 20 1; openssl passwd -apr1 word
     python3 -c 'import secrets, uuid; print(secrets.token_hex(8)); print(uuid.uuid4()); print(secrets.randbelow(10**18))'
     node -e 'console.log(require("crypto").randomBytes(8).toString("hex"))'`;

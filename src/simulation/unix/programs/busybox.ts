@@ -2,7 +2,7 @@ import { usage } from '../options';
 import type { Program } from '../process';
 import { call, derive, finish } from '../run-command';
 
-/** `busybox APPLET [ARGS]` runs one of the image's programs, or else one of its own that `appletOf` finds. */
+/** `busybox APPLET [ARGS]` runs the image's program of that name, or else the built-in applet that `appletOf` finds. */
 export const multiCall = (appletOf: (name: string) => Program | undefined): Program =>
   function* (process) {
     const [, applet = '', ...rest] = process.argv;

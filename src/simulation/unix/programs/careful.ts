@@ -1,4 +1,4 @@
-// Programs that overwrite and remove files use these. On the user's machine the files are real.
+// Safety helpers for programs that overwrite or remove files. On the user's machine, those files are real.
 import type { Files } from '../files';
 import { normalizePath } from '../files/file-system';
 import { moreInput } from '../input';
@@ -6,7 +6,7 @@ import type { Options } from '../options';
 import type { Process } from '../process';
 import type { Run } from '../run-command';
 
-/** Puts a question, and gives true when the next line of the input says yes. */
+/** Prints a question, and returns true if the next line of input starts with "y". */
 export type Asking = (question: string) => Run<boolean>;
 
 export function asking({ stdin, stderr }: Process): Asking {
@@ -20,13 +20,16 @@ export function asking({ stdin, stderr }: Process): Asking {
   };
 }
 
-/** Whether an option such as `-i` counts: a later `-f` takes it back. */
+/** Returns true if a prompting option such as `-i` is in effect. A later `-f` cancels it. */
 export function asksBy({ flags }: Options, letter: string): boolean {
   const letters = [...flags.keys()];
   return letters.indexOf(letter) > letters.indexOf('f');
 }
 
-/** The path that the kernel finds for a name: `..` leaves the folder that a link leads to. Undefined where the way has no such folder. */
+/**
+ * Resolves a path as the kernel does: `..` after a symbolic link is the parent of the link's target. Returns undefined
+ * if a folder before `..` doesn't exist.
+ */
 export function physicalPath(fs: Files, name: string, cwd: string): string | undefined {
   if (!name.includes('..')) return normalizePath(name, cwd);
   let path = name.startsWith('/') ? '/' : cwd;

@@ -1,10 +1,10 @@
 import { bytesOf, contentOf } from '../../../formats/octets';
 import type { Process } from '../process';
 
-/** Bytes that a reader gets of a device that never ends: more than most scripts take. */
+/** The number of bytes that a read of an endless device such as /dev/zero returns. Most scripts need fewer. */
 export const enough = 65_536;
 
-/** Numbers that follow from the time and the process, so that a replay draws them again. */
+/** Returns a random number generator seeded with the time and the PID, so that a replay produces the same numbers. */
 export function chance(now: number, pid: number): () => number {
   let seed = (Math.floor(now / 1_000) % 1_000_003) * 31 + pid * 7 + 1;
   return () => {
@@ -13,14 +13,20 @@ export function chance(now: number, pid: number): () => number {
   };
 }
 
-/** Numbers for passwords, salts and IDs. On the user's machine they may end up in a real file or a real swarm. */
+/**
+ * Returns the random number generator for passwords, salts and IDs. On the user's machine it uses real entropy, since
+ * they may end up in a real file or swarm.
+ */
 export const secretChance = ({ entropy, sim, pid }: Process): (() => number) => entropy ?? chance(sim.now, pid);
 
-/** Numbers for a random order. A script on a simulation gets the same ones each time. */
+/**
+ * Returns the random number generator for shuffling. A script that runs against a simulation gets the same order each
+ * time.
+ */
 export const orderChance = (process: Process): (() => number) =>
   process.outside?.isReal?.() ? secretChance(process) : chance(process.sim.now, process.pid);
 
-/** The beginning of `/dev/urandom` and `/dev/zero`; undefined for other paths. */
+/** Returns the first 64 KiB of `/dev/urandom`, `/dev/random` or `/dev/zero`, or undefined for other paths. */
 export function endlessContent(path: string, now: number, pid: number): string | undefined {
   if (path === '/dev/zero') return '\0'.repeat(enough);
   if (path !== '/dev/urandom' && path !== '/dev/random') return undefined;
@@ -28,7 +34,9 @@ export function endlessContent(path: string, now: number, pid: number): string |
   return contentOf(Uint8Array.from({ length: enough }, () => next() & 0xff));
 }
 
-/** So many bytes of such a device. A container's random ones repeat after 64 KiB. */
+/**
+ * Reads `size` bytes from an endless device such as /dev/urandom. In a container, the random bytes repeat after 64 KiB.
+ */
 export function deviceBytes({ fs, entropy }: Process, path: string, size: number): Uint8Array {
   const bytes = new Uint8Array(size);
   let block: Uint8Array | undefined;
@@ -40,6 +48,6 @@ export function deviceBytes({ fs, entropy }: Process, path: string, size: number
   return bytes;
 }
 
-/** A random UUID from 32 hexadecimal digits. */
+/** Formats 32 hexadecimal digits as a version 4 UUID. */
 export const uuidText = (digits: string): string =>
   digits.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12})$/, '$1-$2-4$3-a$4-$5');

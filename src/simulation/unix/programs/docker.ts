@@ -6,7 +6,7 @@ import { finish } from '../run-command';
 import { addressesOf, serverOf } from './dns/dns-client';
 import { httpRequest } from './http/http';
 
-/** Looks an engine's TCP address up on the container's own networks. */
+/** Resolves an engine's TCP address on the container's own networks. */
 function* wayTo(process: Process, host: string, port: number): Run<EngineLookup> {
   const [address] = yield* addressesOf(process, host);
   if (address === undefined) {
@@ -24,7 +24,7 @@ function* overTcp(process: Process, engine: Program, host: string, port: number)
   return yield* finish(process.engineAt?.(way) ?? engine, process);
 }
 
-/** `docker` in a container: it runs outside of the simulation, where its container reaches an engine. */
+/** Runs `docker` in a container. If the container can reach an engine, the command runs outside the simulation. */
 export const docker: Program = (process) => {
   const { engine } = process;
   const named = namedEngine(process) ?? '';
@@ -33,7 +33,7 @@ export const docker: Program = (process) => {
     return host === undefined || ownEnginePort.test(named)
       ? engine(process)
       : overTcp(process, engine, host, Number(port));
-  // An engine within the container answers its health checks.
+  // A container that runs its own `dockerd` answers its health checks itself.
   const inner = process.hasTool('dockerd') ? process.serverFor?.(process.argv, false) : undefined;
   if (inner) return inner(process);
   if (/^(?:-v|--version)$/.test(process.argv[1] ?? '')) {

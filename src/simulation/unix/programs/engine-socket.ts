@@ -7,18 +7,21 @@ import { finish } from '../run-command';
 import type { HttpAnswer, HttpOutcome, HttpRequest } from './http/http';
 
 /**
- * A remote command with this first word is a request to the engine. Its second word is the request in JSON, and it prints the answer so.
- * Its second output has the stream of a live request.
+ * The name of the remote command that sends a request to the engine. Its argument is the request as JSON, and it prints
+ * the response as JSON. A live request's stream goes to stderr.
  */
 export const socketCommand = 'request';
 
-/** The routes of an engine whose answers go on. */
+/** Matches the Engine API routes whose responses are open-ended streams. */
 export const engineStream =
   /\/(?:events(?![\w/-]|\S*until=)|(?:containers|services|tasks)\/[^/\s]+\/(?:logs\?\S*follow=(?:1|true)|stats(?!\S*stream=(?:0|false))))/i;
 
 const refused = { kind: 'refused', hops: [] } as const;
 
-/** Asks the server of a socket file. For a container, a shell outside asks the engine, as it runs that container's `docker`. */
+/**
+ * Sends an HTTP request to a Unix socket. For a container, the request goes through the outside shell that also runs
+ * the container's `docker` commands.
+ */
 export function* askSocket(process: Process, path: string, request: HttpRequest): Run<HttpOutcome> {
   if (process.outside) return yield* process.outside.socket(process, path, request);
   const { engine, fs, cwd } = process;
@@ -26,7 +29,10 @@ export function* askSocket(process: Process, path: string, request: HttpRequest)
   return yield* askEngine(process, engine, request);
 }
 
-/** Takes the engine's own answer where a proxy for its socket has passed a request on. */
+/**
+ * Fetches the engine's own response if a Docker socket proxy has forwarded the request. Otherwise returns `outcome`
+ * unchanged.
+ */
 export function* throughProxy(process: Process, request: HttpRequest, outcome: HttpOutcome): Run<HttpOutcome> {
   if (outcome.kind !== 'answer' || !outcome.proxy || outcome.status !== 200) return outcome;
   const isAnswered = request.isProbe || request.path.endsWith('/_ping');

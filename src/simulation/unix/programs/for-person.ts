@@ -1,9 +1,10 @@
-// A person goes on typing after these programs, which scripts find unsimulated. A shell would run those keys as commands.
+// Interactive versions of editors and `passwd`, which aren't simulated for scripts. A user keeps typing after starting
+// them, and the shell would otherwise run those keys as commands.
 import { hasPerson } from '../input';
 import type { Process, Program } from '../process';
 import { changePassword, setsPassword } from './accounts/account-questions';
 
-/** The hint of an editor that can't open its file. */
+/** Returns the hint that is printed instead of opening an editor. */
 export const withoutEditor = (words: readonly string[]): string =>
   `this shell has no editor. Type cat > ${words.find((word) => !/^[+-]/.test(word)) ?? 'FILE'}, paste the text, and press Ctrl-D`;
 
@@ -12,7 +13,7 @@ function editor({ argv: [name, ...words], stderr }: Process): number {
   return 1;
 }
 
-/** A container's program of a name for a person, and `other` for all else. */
+/** Returns a program that runs the interactive version of `name` when a user is typing, and `other` otherwise. */
 export function forPerson(name: string, other: Program): Program {
   if (name === 'passwd')
     return (process) => (hasPerson(process) && setsPassword(process) ? changePassword : other)(process);

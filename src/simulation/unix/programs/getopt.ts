@@ -1,24 +1,27 @@
 import { singleQuoted } from '../../../formats/words';
 import type { Program } from '../process';
 
-/** `verbose,name:,colour::` by name: whether an option takes a word, or may. */
+/**
+ * Parses an option list such as `verbose,name:,colour::`. Maps each name to `:` (requires a value), `::` (optional
+ * value) or an empty string.
+ */
 function readSpec(text: string, isLong: boolean): Map<string, string> {
   const found = isLong ? text.split(/[, ]+/).filter((one) => one !== '') : (text.match(/[^:]:{0,2}/g) ?? []);
   return new Map(found.map((one) => [one.replace(/:+$/, ''), one.slice(one.replace(/:+$/, '').length)]));
 }
 
-/** `getopt -o SHORT [-l LONG] [-n NAME] -- WORDS` of util-linux: puts the options of a script in order. */
+/** util-linux's `getopt -o SHORT [-l LONG] [-n NAME] -- ARGS` prints a script's arguments in normalized order. */
 export const getopt: Program = ({ argv, stdout, stderr }) => {
   const own = argv.slice(1);
   let [short, long, name, quiet, unquoted, ordered, given] = ['', '', 'getopt', false, false, false, false];
-  // The old way has no options of its own, and quotes nothing.
+  // In the old syntax, getopt has no options of its own and quotes nothing.
   unquoted = !own[0]?.startsWith('-');
   let alternative = false;
   while (own[0] !== undefined && /^-./.test(own[0])) {
     const word = own.shift()!;
     if (word === '--') break;
     const [, letter = '', longName = '', direct] = /^(?:-(\w)|--([\w-]+))(?:=?([\s\S]+))?$/.exec(word) ?? [];
-    // Its own options may be cut short, as `--long` mostly is.
+    // getopt's own options may be abbreviated, such as `--long` for `--longoptions`.
     const ownOptions = ['options', 'longoptions', 'name', 'shell', 'quiet', 'unquoted', 'Test', 'alternative'];
     const option =
       letter || (ownOptions.find((one) => longName !== '' && one.toLowerCase().startsWith(longName))?.[0] ?? '');
@@ -34,7 +37,7 @@ export const getopt: Program = ({ argv, stdout, stderr }) => {
       else if (option === 'n') name = value;
     }
   }
-  // The old way: the letters are the first word.
+  // Without `-o`, the first argument lists the short options.
   if (!given) short = own.shift() ?? '';
   if (own[0] === '--') own.shift();
   if (short.startsWith('+')) ordered = true;
@@ -67,7 +70,7 @@ export const getopt: Program = ({ argv, stdout, stderr }) => {
     }
     const [, dashes, wanted = '', direct] = /^(--?)([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
     const fits = names.has(wanted) ? [wanted] : [...names.keys()].filter((one) => one.startsWith(wanted));
-    // With `-a`, one dash begins a long option too, unless only a letter fits.
+    // With `-a`, a single dash also starts a long option, unless only a short option matches.
     const isLetter = letters.has(word[1] ?? '') && (word.length === 2 || fits.length === 0);
     if (dashes === '--' || (dashes && alternative && !isLetter)) {
       if (fits.length === 0) complain(`unrecognized option '${dashes}${wanted}'`);

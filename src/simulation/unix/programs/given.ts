@@ -10,10 +10,12 @@ import type { Process } from '../process';
 import { textInput } from '../process';
 import type { Run } from '../run-command';
 
-/** The text of a file; undefined when there is none. Every machine has an empty `/dev/null`. */
+/** Returns a file's text, or undefined if it can't be read. `/dev/null` always exists and is empty. */
 export const textAt = (fs: Files, path: string): string | undefined => (path === '/dev/null' ? '' : fs.read(path));
 
-/** The text of the first file given, or of the input; undefined after it was told that there is none. */
+/**
+ * Reads the named file, or stdin for `-` or no name. Prints an error and returns undefined if the file can't be read.
+ */
 export function* given(process: Process, name: string | undefined): Run<string | undefined> {
   if (name === undefined || name === '-') return yield* readAll(process);
   const path = normalizePath(name, process.cwd);
@@ -22,17 +24,17 @@ export function* given(process: Process, name: string | undefined): Run<string |
   return content;
 }
 
-/** Which bytes a program reads, and how many of them belong together. */
+/** The range of bytes that a program reads, and the size of the groups in which it needs them. */
 export interface Span {
-  /** A negative number counts from the end. */
+  /** The number of bytes to skip. A negative number counts from the end. */
   readonly skip?: number;
   readonly most?: number;
   readonly unit?: number;
 }
 
 /**
- * Hands over the bytes of `given`, or of several files, as they come, since their writer may never end. All parts but the last have whole units.
- * Gives the number of bytes that were handed over.
+ * Passes the bytes of files or stdin to `use` as they arrive, since the writer may never finish. Every part but the
+ * last is a multiple of `unit`. Returns the number of bytes passed.
  */
 export function* givenBytes(
   process: Process,
@@ -55,7 +57,7 @@ export function* givenBytes(
     held = held.length > 0 ? LazyBytes.joined([held, wanted]).all() : wanted;
     seen += bytes.length;
     const over = seen - skip - most;
-    // The next reader gets the rest.
+    // Puts the surplus bytes back for the next reader of the input.
     if (over > 0 && input instanceof Source) input.putBack(contentOf(bytes.subarray(-over)));
     const isLast = ended || over >= 0;
     const size = isLast ? held.length : held.length - (held.length % unit);
@@ -67,7 +69,7 @@ export function* givenBytes(
   }
 }
 
-/** The texts of all files given, one behind the other, or of the input; the status is 1 when one is missing. */
+/** Reads and concatenates the named files, or stdin if there are none. The status is 1 if a file can't be read. */
 export function* allGiven(
   process: Process,
   names: readonly string[],

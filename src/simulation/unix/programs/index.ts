@@ -116,14 +116,14 @@ import { wc } from './text/wc';
 import { unsimulated } from './unsimulated';
 import { without } from './without';
 
-/** Images differ in the programs that they bring. */
+/** The family of a base image, which determines the programs that it includes. */
 export type Userland = 'busybox' | 'alpine' | 'debian';
 
 interface Installed {
-  /** What it does; absent where that isn't simulated. */
+  /** The program's implementation. Absent if the program isn't simulated. */
   readonly run?: Program;
   readonly images: readonly Userland[];
-  /** The folder in images of Alpine. */
+  /** The program's folder in Alpine images. */
   readonly folder: string;
 }
 
@@ -134,10 +134,13 @@ const everywhere = inImages('busybox', 'alpine', 'debian');
 const busybox = inImages('busybox', 'alpine');
 const alpine = inImages('alpine');
 const debian = inImages('debian');
-/** Only images that say so have it, and containers in which it was installed. */
+/**
+ * Marks a program that no base image has. It exists only in images that list it, and in containers that have installed
+ * it.
+ */
 const added = inImages();
 
-/** A program that prints one thing. */
+/** Builds a program that prints a text and exits with 0. */
 const says =
   (text: (process: Process) => string): Program =>
   (process) => {
@@ -145,7 +148,7 @@ const says =
     return 0;
   };
 
-/** Every program of containers and of the Swarm terminal, and the images that have it. */
+/** All programs of containers and of the Swarm terminal, each with the images that include it. */
 export const programs: Readonly<Record<string, Installed>> = {
   '[': everywhere(test),
   ab: added(ab),
@@ -383,12 +386,12 @@ export const programs: Readonly<Record<string, Installed>> = {
   zsh: added(shellProgram),
 };
 
-/** A program that BusyBox has within itself. */
+/** Returns the BusyBox applet with this name, if there is one. */
 function appletOf(name: string): Program | undefined {
   return Object.hasOwn(programs, name) && programs[name]!.images.includes('busybox') ? programs[name]!.run : undefined;
 }
 
-/** The programs of a userland. */
+/** Returns the names of the programs that a family of base images includes. */
 export function toolsOf(userland: Userland): readonly string[] {
   return [
     ...Object.keys(programs).filter((name) => programs[name]!.images.includes(userland)),
@@ -396,10 +399,10 @@ export function toolsOf(userland: Userland): readonly string[] {
   ];
 }
 
-/** The folder of a program in a container. */
+/** Returns the folder that holds a program in a container. */
 export function folderOf(name: string, userland: Userland | 'scratch'): string {
   if (userland === 'busybox') return '/bin';
-  // Its /bin is a link to /usr/bin, where the usual PATH looks first.
+  // Debian's /bin is a link to /usr/bin, which comes first in the default PATH.
   if (userland === 'debian') return '/usr/bin';
   return (Object.hasOwn(programs, name) && programs[name]?.folder) || '/usr/bin';
 }

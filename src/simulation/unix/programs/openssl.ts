@@ -16,11 +16,11 @@ function randomBytes({ sim, pid }: Process, size: number, nth = 0): Uint8Array {
 
 const wrapped = (bytes: Uint8Array): string => toBase64(bytes).replace(/.{64}(?=.)/g, '$&\n');
 
-/** Random bytes as `openssl rand` prints them. */
+/** Formats random bytes as `openssl rand` prints them, in hex or Base64. */
 export const shownBytes = (bytes: Uint8Array, isHex: boolean): string =>
   `${isHex ? bytesToHex(bytes) : wrapped(bytes)}\n`;
 
-/** `openssl rand [-hex|-base64] [-out FILE] NUMBER`. */
+/** `openssl rand [-hex|-base64] [-out FILE] NUMBER` generates random bytes. */
 function rand(process: Process): number {
   const size = Number(process.argv.at(-1));
   if (!Number.isInteger(size) || size < 1 || size > 65_536) {
@@ -45,7 +45,7 @@ function write(process: Process, path: string | undefined, text: string): number
   return 0;
 }
 
-/** Names of what each command makes, as in the first line of its file. */
+/** The PEM label of the file that each openssl subcommand creates. */
 const made: Readonly<Record<string, string>> = {
   ca: 'CERTIFICATE',
   dhparam: 'DH PARAMETERS',
@@ -61,7 +61,10 @@ const made: Readonly<Record<string, string>> = {
   x509: 'CERTIFICATE',
 };
 
-/** Keys and certificates have the form of real ones. Nothing in the simulation reads what they say. `nth` sets those of one process apart. */
+/**
+ * Returns a PEM block of random bytes as a placeholder key or certificate. The simulation never parses its content.
+ * `nth` makes the blocks of one process differ.
+ */
 export const pemStandIn = (process: Process, name: string, nth = 0): string =>
   `-----BEGIN ${name}-----\n${wrapped(randomBytes(process, 600, nth))}\n-----END ${name}-----\n`;
 
@@ -87,7 +90,10 @@ function make(process: Process, command: string): number {
   return 0;
 }
 
-/** `openssl` of containers: random numbers, passwords, digests, keys and certificates, and whether a server takes connections. */
+/**
+ * Simulates `openssl` in containers: random bytes, password hashes, digests, keys, certificates, and a connection test
+ * with `s_client`.
+ */
 export const openssl: Program = function* (process) {
   const [, command = '', ...words] = process.argv;
   if (command === 'passwd') return yield* opensslPasswd(process);

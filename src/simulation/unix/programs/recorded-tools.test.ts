@@ -1,4 +1,4 @@
-// The expected texts are those of curl 7.88, Wget 1.21, yq 4.53, GNU Make 4.3 and GNU tar 1.34.
+// The expected output comes from curl 7.88, Wget 1.21, yq 4.53, GNU Make 4.3 and GNU tar 1.34.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../program/sh/testing/run';
 
@@ -27,7 +27,7 @@ END
   );
 });
 
-it('yq names keys, adds values of two kinds and finds nothing within a scalar', async () => {
+it("yq prints keys, adds values of different types, and treats a scalar's field as null", async () => {
   const { out } = await run(String.raw`printf 'web: {port: 80, env: [A]}\ndb: {port: 5}\n---\nname: two\n' > conf
     yq 'select(documentIndex == "1")' conf; yq --no-doc '.[] | select(.port > 9) | key' conf; sed -i 3,4d conf
     yq '.[] | [":" + .port, .port.x // "none"] | @csv' conf; yq -i 'with(.web; .env += "B")' conf; yq conf | head -1
@@ -35,7 +35,7 @@ it('yq names keys, adds values of two kinds and finds nothing within a scalar', 
   expect(out).toBe('name: two\nweb\n:80,none\n:5,none\nweb: {port: 80, env: [A, B]}\n- 1\n');
 });
 
-it("make follows its special variables and those of a target's pattern", async () => {
+it('make honours SHELL, .SHELLFLAGS, MAKEFLAGS and pattern-specific variables', async () => {
   const { out } = await run(String.raw`sed 's/^>/\t/' > Makefile <<'END'
 SHELL = /usr/bin/env bash
 .SHELLFLAGS = -ec
@@ -51,7 +51,7 @@ END
   expect(out).toBe('n1 latest a\nn2 3 a\n2\n');
 });
 
-it('small tools take the options of public scripts', async () => {
+it('getopt, htpasswd, envsubst, tar, ssh-keygen and openssl accept options used by public scripts', async () => {
   const { out } = await run(`getopt -s bash --options a --longoptions b: -- --b=1; htpasswd -nbs a b | head -1
     htpasswd -nB a b; echo $?; envsubst --version | cut -c 1-8; mkdir -p d/m; touch d/m/f
     (cd d; tar c --exclude='*/m/' ../d | tar t | xargs); ssh-keygen -qt ed25519 -N '' -f k; ssh-keygen -E md5 -lf k | cut -c 1-8

@@ -1,4 +1,4 @@
-/** Programs of BusyBox that its own image and Alpine have beside those that are simulated. */
+/** The unsimulated BusyBox programs in the BusyBox and Alpine images. */
 const ofBusybox = `
   acpid add-shell adjtimex arping blkdiscard blkid blockdev brctl bunzip2 bzcat bzip2 cal chattr chvt cpio cryptpw
   dc deallocvt depmod dnsdomainname dumpkmap eject ether-wake factor fallocate fatattr fbset fbsplash fdflush fdisk findfs
@@ -11,7 +11,7 @@ const ofBusybox = `
   ttysize tunctl udhcpc udhcpc6 unlzma unlzop unxz unzip uudecode uuencode vconfig vi vlock volname watchdog whois xzcat
   zcip`;
 
-/** Programs of Debian's smallest image beside those that are simulated. */
+/** The unsimulated programs in Debian's smallest image. */
 const ofDebian = `
   agetty apt-cache apt-config apt-key apt-mark b2sum basenc blkdiscard blkid blockdev chage chattr chcon chfn chmem choom
   chpasswd chrt chsh csplit debconf debconf-set-selections diff3 dir dircolors dnsdomainname domainname dpkg-deb
@@ -22,10 +22,13 @@ const ofDebian = `
   sdiff service setarch setterm sha224sum sha384sum start-stop-daemon sulogin sum swapoff swapon switch_root taskset tempfile tic
   tsort tzselect update-alternatives update-passwd users utmpdump vdir wall wdctl whereis wipefs zdump`;
 
-/** Those that work until they are stopped. */
+/** The programs that keep running until they are stopped. */
 export const daemons: ReadonlySet<string> = new Set(['crond', 'inotifyd', 'klogd', 'ntpd', 'syslogd', 'watchdog']);
 
 const namesIn = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** Programs that images have and that aren't simulated: they do nothing, and as a container's first process they stay up. */
+/**
+ * The programs that each base image has but that aren't simulated. They do nothing, and as a container's first process
+ * they keep running.
+ */
 export const unsimulated = { busybox: namesIn(ofBusybox), alpine: namesIn(ofBusybox), debian: namesIn(ofDebian) };

@@ -10,7 +10,7 @@ const reasons = {
   work: 'is in the image, but what it does is not simulated',
 } as const;
 
-/** A tool that can't do its work here, and says why. */
+/** Builds a program for a tool that can't work in the simulation. It prints the reason and exits with 1. */
 export const without =
   (reason: keyof typeof reasons): Program =>
   ({ argv: [name = ''], stderr }) => {
@@ -18,7 +18,10 @@ export const without =
     return 1;
   };
 
-/** Ends a tool that doesn't simulate a part of its command line, and says so. A health check passes. */
+/**
+ * Reports that a tool's option or argument isn't simulated. Returns exit code 1, or 0 in a health check, so that the
+ * check passes.
+ */
 export function lacks({ argv: [name = ''], stderr, isProbe }: Process, what: string): number {
   stderr(
     `${name.replace(/^.*\//, '')}: the simulated program doesn't know ${what.replace(/^(?:unrecognized|invalid)/, 'the')}\n`,

@@ -1,4 +1,5 @@
-// The questions that `passwd` and `adduser` ask a person. No login asks for a password, so none is kept.
+// The interactive prompts of `passwd` and `adduser`. No simulated login asks for a password, so passwords aren't
+// stored.
 import { isGnu } from '../../gnu';
 import { hasPerson, readAll, readAnswer, readNewPassword, readPassword } from '../../input';
 import type { Process } from '../../process';
@@ -33,14 +34,14 @@ function* askAsDebian(process: Process): Run {
   return 10;
 }
 
-/** Asks twice for a user's new password, and gives the status of `passwd`. */
+/** Asks twice for a user's new password, and returns the exit code of `passwd`. */
 export const askPassword = (process: Process, user: string): Run =>
   isGnu(process) ? askAsDebian(process) : askAsBusybox(process, user);
 
-/** Whether the words of `passwd` set a password: its options do other things. */
+/** Returns true if `passwd` is called without options, which means that it sets a password. */
 export const setsPassword = ({ argv }: Process): boolean => !argv.some((word) => word.startsWith('-'));
 
-/** `passwd [USER]` for a person. Any current password is right. */
+/** Runs `passwd [USER]` interactively. Any current password is accepted. */
 export function* changePassword(process: Process): Run {
   const own = isRoot(process) ? 'root' : process.user;
   const [, user = own] = process.argv;
@@ -51,19 +52,22 @@ export function* changePassword(process: Process): Run {
   return yield* askPassword(process, user);
 }
 
-/** `chpasswd` takes a person's lines up to Ctrl-D. */
+/** `chpasswd` reads and discards the lines that the user types, up to Ctrl-D. */
 export function* chpasswd(process: Process): Run {
   if (hasPerson(process)) yield* readAll(process);
   return 0;
 }
 
-/** Asks for the password of a user whom `adduser` has made. */
+/** Asks for the password of a user that `adduser` has just created. */
 export function* askFirstPassword(process: Process, user: string): Run<void> {
   while ((yield* askPassword(process, user)) !== 0 && isGnu(process))
     if (!/^y/i.test((yield* readAnswer(process, 'Try again? [y/N] ')) ?? '')) return;
 }
 
-/** Asks for the name and the numbers of a user, as Debian's `adduser` does. Gives their field of /etc/passwd. */
+/**
+ * Asks for a user's full name, room and phone numbers, as Debian's `adduser` does. Returns the GECOS field for
+ * /etc/passwd.
+ */
 export function* askInformation(process: Process, user: string): Run<string> {
   const values = ['', '', '', '', ''];
   do {

@@ -8,17 +8,17 @@ function nameIn(fs: Files, file: string, id: number): string {
   return id === 0 ? 'root' : String(id);
 }
 
-/** Name of a user by /etc/passwd, else the number. */
+/** Returns a user's name from /etc/passwd, or the UID if it isn't listed. */
 export function userName(fs: Files, uid: number): string {
   return nameIn(fs, '/etc/passwd', uid);
 }
 
-/** Name of a group by /etc/group, else the number. */
+/** Returns a group's name from /etc/group, or the GID if it isn't listed. */
 export function groupName(fs: Files, gid: number): string {
   return nameIn(fs, '/etc/group', gid);
 }
 
-/** `drwxr-xr-x`. */
+/** Formats a file's type and permissions as `ls -l` does, such as `drwxr-xr-x`. */
 export function modeText(kind: string, mode: number): string {
   const letter = { folder: 'd', link: 'l', device: 'c', pipe: 'p', socket: 's' }[kind] ?? '-';
   const triple = (bits: number, special: boolean, mark: string) =>
@@ -31,7 +31,7 @@ export function modeText(kind: string, mode: number): string {
   );
 }
 
-/** Number of the user that a process runs as. */
+/** Returns the UID that a process runs as. */
 export function userId({ fs, user }: { readonly fs: Files; readonly user: string }): number {
   const name = user.split(':')[0] || 'root';
   if (/^\d+$/.test(name)) return Number(name);

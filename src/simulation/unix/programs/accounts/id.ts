@@ -2,13 +2,13 @@ import { isGnu } from '../../gnu';
 import { readOptions } from '../../options';
 import type { Process, Program } from '../../process';
 
-/** A line of /etc/passwd as its fields. */
+/** Returns the fields of the /etc/passwd line for a user name or UID. */
 function account({ fs }: Process, name: string): readonly string[] | undefined {
   const lines = (fs.read('/etc/passwd') ?? '').split('\n').map((line) => line.split(':'));
   return lines.find(([one, , uid]) => one === name || uid === name);
 }
 
-/** `id [-ugnG] [USER]`. */
+/** `id [-ugnG] [USER]` prints a user's UID, GID and groups. */
 export const id: Program = (process) => {
   const options = readOptions(process.argv.slice(1), { flags: 'ugnGr', long: { user: 'u', group: 'g', name: 'n' } });
   const [asked] = options.operands;
@@ -30,7 +30,7 @@ export const id: Program = (process) => {
   const user = fields?.[0] ?? (uid === '0' ? 'root' : uid === name ? undefined : name);
   const group = gid === '0' ? 'root' : (groupOf(gid)?.[0] ?? (gid === fields?.[3] ? user : undefined));
   const named = (number: string, text: string | undefined) => (text === undefined ? number : `${number}(${text})`);
-  // Who is given no group has those that name it as a member.
+  // A user without an explicit group also gets every group that lists the user as a member.
   const own =
     namedGroup || user === undefined
       ? []
@@ -52,7 +52,7 @@ export const id: Program = (process) => {
   return 0;
 };
 
-/** `whoami`: it fails for a number that /etc/passwd lacks. */
+/** `whoami` prints the user's name. It fails for a UID that isn't in /etc/passwd. */
 export const whoami: Program = (process) => {
   const [given = ''] = (process.user || 'root').split(':');
   const name = account(process, given)?.[0] ?? (given === '0' ? 'root' : given);

@@ -8,7 +8,7 @@ import { askFirstPassword, askInformation } from './account-questions';
 const passwd = '/etc/passwd';
 const groupFile = '/etc/group';
 
-/** Options that have no value, by all the names that they have in one of the programs. */
+/** The short options that take no value, for each program that manages accounts. */
 const plain: Readonly<Record<string, string>> = {
   adduser: 'DHSq',
   addgroup: 'S',
@@ -65,13 +65,13 @@ function read([program = '', ...words]: readonly string[]): Asked {
 
 const linesOf = (fs: Files, file: string): string[] => (fs.read(file) ?? '').split('\n').filter(Boolean);
 
-/** Writes a file again with other fields in its lines. */
+/** Rewrites /etc/passwd or /etc/group, passing the fields of each line through `changed`. */
 function change(fs: Files, file: string, changed: (fields: string[]) => string[]): void {
   const lines = linesOf(fs, file).map((line) => changed(line.split(':')).join(':'));
   fs.write(file, `${lines.join('\n')}\n`);
 }
 
-/** A number that nobody has: those of services are below 1000. */
+/** Returns the first unused UID or GID: from 100 for system accounts, otherwise from 1000. */
 function freeNumber(fs: Files, file: string, system: boolean): number {
   const taken = new Set(linesOf(fs, file).map((line) => Number(line.split(':')[2])));
   let number = system ? 100 : 1_000;
@@ -101,16 +101,16 @@ function refuse({ argv, stderr }: Process, why: string, code = 1): number {
   return code;
 }
 
-/** Refuses an account that isn't there, unless a package that the simulation doesn't know may have made it. */
+/** Reports a missing account as an error, unless a package unknown to the simulation may have created it. */
 const lacking = (process: Process, why: string, code = 1): number => (process.anyFile ? 0 : refuse(process, why, code));
 
-/** A name is there already, in the words of `useradd` or of BusyBox. */
+/** Returns the error text for a name that is already taken, as `useradd` or BusyBox words it. */
 const taken = ({ argv }: Process): string => (/add$/.test(argv[0]!) ? 'already exists' : 'in use');
 
-/** `useradd` and `groupadd` have their own status for a name that is taken. */
+/** Returns the exit code for a name that is already taken: 9 for `useradd` and `groupadd`, otherwise 1. */
 const takenStatus = ({ argv }: Process): number => (argv[0]!.endsWith('add') ? 9 : 1);
 
-/** `addgroup`, `groupadd`; `addgroup USER GROUP` puts a user into one. */
+/** `addgroup` and `groupadd` create a group. `addgroup USER GROUP` adds a user to a group. */
 export const addGroup: Program = (process) => {
   const { fs, argv } = process;
   const {
@@ -119,7 +119,7 @@ export const addGroup: Program = (process) => {
   } = read(argv);
   if (name === undefined) return refuse(process, 'a name of a group is missing');
   if (group !== undefined) return addMember(fs, name, group) ? 0 : lacking(process, `unknown group ${group}`);
-  // Debian's `addgroup --system` is content with a group that is there.
+  // Debian's `addgroup --system` succeeds if the group already exists.
   const mayExist = options.has('f') || (argv.includes('--system') && argv[0]!.endsWith('addgroup') && isGnu(process));
   if (groupLine(fs, name))
     return mayExist ? 0 : refuse(process, `group '${name}' ${taken(process)}`, takenStatus(process));
@@ -129,7 +129,7 @@ export const addGroup: Program = (process) => {
   return 0;
 };
 
-/** The questions of `adduser` about a new user, unless its options answer them. */
+/** Prompts for a new user's password and details, unless the options of `adduser` make that unnecessary. */
 function* askAbout(process: Process, name: string, { options }: Asked): Run {
   const has = (...names: string[]): boolean => names.some((one) => options.has(one));
   if (has('S', 'D', 'group')) return 0;
@@ -141,7 +141,7 @@ function* askAbout(process: Process, name: string, { options }: Asked): Run {
   return 0;
 }
 
-/** `adduser` of either system, `useradd`; `adduser USER GROUP` puts a user into a group. */
+/** `adduser` (BusyBox's or Debian's) and `useradd` create a user. `adduser USER GROUP` adds a user to a group. */
 export const addUser: Program = (process) => {
   const { fs, argv } = process;
   const { options, names } = read(argv);
@@ -154,7 +154,7 @@ export const addUser: Program = (process) => {
   const isNew = argv[0]!.endsWith('useradd');
   const system = options.has('S');
   const number = options.get('u') || String(freeNumber(fs, passwd, system));
-  // The simulation guesses the numbers of most accounts. It knows these.
+  // The simulation guesses most UIDs, so only those of node, root and ubuntu count as taken.
   const isTaken = users.some((line) => new RegExp(`^(?:node|root|ubuntu):[^:]*:${Number(number)}:`).test(line));
   if (isTaken && !options.has('o') && !options.has('non-unique')) {
     if (isNew) return refuse(process, `UID ${number} is not unique`, 4);
@@ -178,12 +178,12 @@ export const addUser: Program = (process) => {
     fs.change(home, { uid: Number(number), gid: Number(gid) });
   }
   for (const group of isNew ? (options.get('G') ?? '').split(',') : []) if (group) addMember(fs, name, group);
-  // On the systems of Red Hat, `adduser` is another name of `useradd`.
+  // On Red Hat systems, `adduser` is an alias of `useradd`.
   const isSilent = isNew || !hasPerson(process) || ['redhat', 'oracle'].some((one) => fs.exists(`/etc/${one}-release`));
   return isSilent ? 0 : askAbout(process, name, { options, names });
 };
 
-/** `usermod -aG GROUP USER`, `-s SHELL`, `-d HOME`, `-u UID`. */
+/** `usermod` changes a user's groups (`-aG`, `-g`), shell (`-s`), home folder (`-d`) or UID (`-u`). */
 export const changeUser: Program = (process) => {
   const { fs, argv } = process;
   const {
@@ -210,7 +210,7 @@ export const changeUser: Program = (process) => {
   return 0;
 };
 
-/** `groupmod -g GID GROUP`, `-n NAME`. */
+/** `groupmod` changes a group's GID (`-g`) or name (`-n`). */
 export const changeGroup: Program = (process) => {
   const { fs, argv } = process;
   const {
@@ -225,12 +225,12 @@ export const changeGroup: Program = (process) => {
   change(fs, groupFile, (fields) =>
     fields[0] === name ? [options.get('n') || name, fields[1]!, number, ...fields.slice(3)] : fields,
   );
-  // Its users stay in it.
+  // Users whose primary group this is get the new GID.
   change(fs, passwd, (fields) => (fields[3] === before ? fields.with(3, number) : fields));
   return 0;
 };
 
-/** `deluser`, `userdel`, `delgroup`, `groupdel`. */
+/** `deluser`, `userdel`, `delgroup` and `groupdel` remove a user or a group. */
 export const removeAccount: Program = (process) => {
   const { fs, argv } = process;
   const [name = ''] = read(argv).names;

@@ -15,7 +15,7 @@ function saltOf(process: Process, length: number): string {
   return Array.from({ length }, () => letters[next() % letters.length]).join('');
 }
 
-/** A password as crypt(3) hashes it with MD5: `$1$` of Unix, `$apr1$` of Apache. */
+/** Hashes a password with the MD5 scheme of crypt(3): `$1$` for Unix, `$apr1$` for Apache. */
 function md5Crypt(password: string, salt: string, magic: '$1$' | '$apr1$'): string {
   const [key, grain] = [utf8ToBytes(password), utf8ToBytes(salt)];
   let hash = md5(concatBytes(key, grain, key));
@@ -44,10 +44,10 @@ function md5Crypt(password: string, salt: string, magic: '$1$' | '$apr1$'): stri
   return `${magic}${salt}$${text}`;
 }
 
-/** The last hashes. Each takes a twentieth of a second or more, and a client sends its password with every request. */
+/** A cache of recent bcrypt hashes. Each takes 50 ms or more, and a client sends its password with every request. */
 const hashes = new Map<string, string>();
 
-/** The hash of bcrypt for a salt, or for the salt of another hash. */
+/** Returns a password's bcrypt hash. `salt` is a salt, or another hash whose salt is reused. */
 export function bcryptOf(password: string, salt: string): string {
   const key = salt.slice(0, 29) + password;
   const hash = hashes.get(key) ?? hashSync(password, salt.slice(0, 29));
@@ -70,13 +70,19 @@ function fitsHash(password: string, hash: string): boolean {
 const hashOf = (lines: readonly string[], user = ''): string | undefined =>
   lines.map((line) => line.trim().split(':')).find(([name]) => name === user)?.[1];
 
-/** An engine sends this to a registry, or to a proxy in front of it, in place of an account: stored swarms keep no passwords. */
+/**
+ * The `Authorization` value that an engine sends to a registry, or to its proxy, instead of credentials. Saved swarms
+ * hold no passwords.
+ */
 export const engineLogin = 'Engine';
 
-/** The password of an account that the simulation makes up. It stands for the right one, which a reader would type. */
+/**
+ * Returns the placeholder password of an account that the simulation makes up. It stands for the correct password that
+ * a user would type.
+ */
 export const madeUpPassword = (username: string): string => `${username}-password`;
 
-/** The name and the password in the header `Authorization`. */
+/** Parses the user name and password from a Basic `Authorization` header. */
 export function basicAccount(authorization: string): readonly string[] | undefined {
   try {
     const bytes = atob(/^Basic (.*)/i.exec(authorization)?.[1] ?? '');
@@ -86,7 +92,7 @@ export function basicAccount(authorization: string): readonly string[] | undefin
   }
 }
 
-/** Whether the header `Authorization` fits one of the lines of `htpasswd`. */
+/** Returns true if the `Authorization` header matches one of the lines of an `htpasswd` file. */
 export function isLoggedIn(lines: readonly string[], authorization = ''): boolean {
   if (authorization === engineLogin) return true;
   const [user, password] = basicAccount(authorization) ?? [];
@@ -94,7 +100,7 @@ export function isLoggedIn(lines: readonly string[], authorization = ''): boolea
   return password !== undefined && hash !== undefined && fitsHash(password, hash);
 }
 
-/** `openssl passwd [-1|-apr1] [-salt TEXT] [-stdin] [PASSWORD...]`. */
+/** `openssl passwd [-1|-apr1] [-salt TEXT] [-stdin] [PASSWORD...]` prints MD5 password hashes. */
 export function* opensslPasswd(process: Process): Run {
   const words = process.argv.slice(2);
   const at = words.indexOf('-salt');
@@ -108,7 +114,7 @@ export function* opensslPasswd(process: Process): Run {
   let passwords: readonly string[] = operands;
   if (operands.length === 0 && words.includes('-stdin')) passwords = (yield* readAll(process)).match(/.+/g) ?? [];
   else if (operands.length === 0) {
-    // A pipe brings both lines at once.
+    // Piped input delivers the password and its confirmation in a single read.
     const [first = '', second] = (yield* readPassword(process, 'Password: ')).split('\n');
     if (first === '') return 1;
     if (given === undefined && !words.includes('-noverify')) {
@@ -123,7 +129,7 @@ export function* opensslPasswd(process: Process): Run {
   return 0;
 }
 
-/** Says whether a password is that of a user in the text of a file. */
+/** Checks a user's password against the text of an `htpasswd` file, prints the result and returns the exit code. */
 function verified({ stderr }: Process, text: string, user: string, password: string): number {
   const hash = hashOf(text.split('\n'), user);
   const fits = hash !== undefined && fitsHash(password, hash);
@@ -132,7 +138,10 @@ function verified({ stderr }: Process, text: string, user: string, password: str
   return fits ? 0 : hash === undefined ? 6 : 3;
 }
 
-/** `htpasswd [-nbicBmsDv] [-C COST] [FILE] USER [PASSWORD]`. */
+/**
+ * `htpasswd [-nbicBmsDv] [-C COST] [FILE] USER [PASSWORD]` adds, changes, deletes or verifies an entry of a password
+ * file.
+ */
 export const htpasswd: Program = function* (process) {
   const { has, value, operands, wrong } = readOptions(process.argv.slice(1), { flags: 'nbicBmsDv', values: 'C' });
   const rest = [...operands];
@@ -187,7 +196,7 @@ export const htpasswd: Program = function* (process) {
   return 0;
 };
 
-/** `pwgen [OPTIONS] [LENGTH] [COUNT]`: a password in each line, one unless a number says more. */
+/** `pwgen [OPTIONS] [LENGTH] [COUNT]` prints COUNT random passwords (default 1), one per line. */
 export const pwgen: Program = (process) => {
   const { argv, stdout } = process;
   const { has, value, operands } = readOptions(argv.slice(1), {
@@ -206,7 +215,10 @@ export const pwgen: Program = (process) => {
   return 0;
 };
 
-/** `caddy hash-password [--plaintext PASSWORD]`. Its cost is 5 in place of 14, which takes seconds for each hash and login. */
+/**
+ * `caddy hash-password [--plaintext PASSWORD]` prints a bcrypt hash. It uses cost 5, because Caddy's 14 takes seconds
+ * for each hash and login.
+ */
 export const caddyPassword: Program = function* (process) {
   const words = process.argv.slice(2).map((word) => word.replace(/^-plaintext/, '--plaintext'));
   const { value, wrong } = readOptions(words, { values: 'pa', long: { plaintext: 'p', algorithm: 'a' } });

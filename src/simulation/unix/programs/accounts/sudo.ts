@@ -6,13 +6,13 @@ import { call, derive } from '../../run-command';
 import { findProgram } from '../../table';
 import { userId } from './accounts';
 
-/** Variables that a command gets from the person who asks, if nothing more is wanted. */
+/** The environment variables that `sudo` passes on to the command by default. */
 const kept =
   /^(?:PATH|HOME|PWD|SHELL|TERM|COLORTERM|LANG|LANGUAGE|LC_\w+|TZ|MAIL|HOSTNAME|LS_COLORS|DISPLAY|XAUTHORITY)$/;
 
 /**
- * The home folder that a process gets on a machine when it becomes a user; undefined where it keeps its own. The shell's own home
- * is that of root, unless a login has brought another one.
+ * Returns the home folder that a process on a machine gets when it switches to `user`, or undefined if it keeps its
+ * current home. The shell's own home counts as root's, unless a login has set another.
  */
 export function homeOnMachine({ env, fs, outside }: Process, user: string): string | undefined {
   const isGuest =
@@ -26,17 +26,23 @@ export function homeOnMachine({ env, fs, outside }: Process, user: string): stri
   return home && fs.isFolder(home) ? home : undefined;
 }
 
-/** This variable names the folder with Docker's settings that a process had before it became another user. */
+/** The environment variable that holds the Docker config folder that a process used before it switched user. */
 export const callersSettings = 'SWARMSCOPE_DOCKER_CONFIG';
 
-/** Gives the variables of a machine's process another home. Docker still finds the logins of the first one, which a script's author had. */
+/**
+ * Changes `HOME` for a process on a machine. Docker still finds the registry logins in the original home, as it did for
+ * the script's author.
+ */
 export function moveHome(env: Map<string, string>, home: string): void {
   const before = env.get('HOME') ?? home;
   if (before !== home && !env.has(callersSettings)) env.set(callersSettings, `${before}/.docker`);
   env.set('HOME', home);
 }
 
-/** `sudo [OPTIONS] [NAME=VALUE...] COMMAND`: runs a command as root, or as the user of `-u`, without most variables. It keeps `more` of them. */
+/**
+ * `sudo [OPTIONS] [NAME=VALUE...] COMMAND` runs a command as root, or as the user given with `-u`. It drops most
+ * environment variables, but keeps those that match `more`.
+ */
 export function* sudoKeeping(process: Process, more?: RegExp): Run {
   const words = process.argv.slice(1);
   let wantsShell = false;
@@ -46,7 +52,7 @@ export function* sudoKeeping(process: Process, more?: RegExp): Run {
   while (words[0]?.startsWith('-')) {
     const option = words.shift()!;
     if (option === '--') break;
-    // Passwords that are kept or forgotten.
+    // These options only refresh, drop or list cached credentials and rights, so they do nothing here.
     if (/^(?:-[vkKl]|--(?:validate|reset-timestamp|remove-timestamp|list))$/.test(option) && words.length === 0)
       return 0;
     letters += { '--login': 'i', '--set-home': 'H', '--preserve-env': 'E' }[option] ?? /^-([^-ugp]*)/.exec(option)![1];

@@ -11,26 +11,32 @@ import type { Input, Process, Program } from '../../process';
 import { textInput } from '../../process';
 import type { Run } from '../../run-command';
 
-/** A file that was downloaded in the simulation, where nothing is known of it: as an archive it has nothing in it. */
+/**
+ * Returns true for the placeholder that stands for a simulated download with unknown content. It counts as an empty
+ * archive.
+ */
 export const isAssumed = (bytes: Uint8Array): boolean =>
   bytes.length <= assumedText.length + 1 && contentOf(bytes).trimEnd() === assumedText;
 
 export const isCompressed = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
-/** Without a time, so that the same content always gives the same bytes. */
+/** Compresses with gzip and no timestamp, so that the same content always produces the same bytes. */
 export const compressed = (bytes: Uint8Array): Uint8Array => gzipSync(bytes, { mtime: 0 });
 
-/** Packing this many bytes takes a few milliseconds. */
+/** The number of bytes to compress at a time. One slice takes a few milliseconds. */
 const slice = 65_536;
 
-/** Packs an input as it comes. The user's machine needs that: the archive of a real image is too large to hold. */
+/**
+ * Compresses an input as it arrives. This is needed on the user's machine, where a real image's archive is too large
+ * for memory.
+ */
 function* packing({ turn }: Process, input: Input, write: (text: string) => void): Run<void> {
   const stream = new Gzip({ mtime: 0 }, (part) => write(contentOf(part)));
   for (;;) {
     const { ended } = input;
     const bytes = bytesOf(input.take());
     for (let at = 0; at < bytes.length; at += slice) {
-      // A writer that goes on gets no turn, or it would fill the pipe.
+      // Yields only after the input has ended: a writer that is still running would fill the pipe.
       if (at > 0 && ended && turn) yield turn();
       stream.push(bytes.subarray(at, at + slice));
     }
@@ -39,17 +45,20 @@ function* packing({ turn }: Process, input: Input, write: (text: string) => void
   }
 }
 
-/** So many packed bytes are taken at a time: they give at most a thousand times as many. */
+/** The number of compressed bytes to decompress at a time. They expand by a factor of at most 1,000. */
 const piece = 16_384;
 
-/** Unpacks all parts of a file, and checks their sums. Throws in BusyBox's words for a file of another kind or a damaged one. */
+/**
+ * Decompresses all members of a gzip file and verifies their checksums. Throws BusyBox's error message if the file is
+ * damaged or isn't gzip.
+ */
 export function decompressed(bytes: Uint8Array): Uint8Array {
   if (isAssumed(bytes)) return new Uint8Array();
   if (!isCompressed(bytes)) throw new Error('invalid magic');
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const parts: Uint8Array[] = [];
   let [size, sum, isWhole] = [0, checksum(), true];
-  /** Whether the sum and the length of the present part stand before a place. */
+  /** Returns true if the 8 bytes before `end` hold the checksum and length of the current gzip member. */
   const endsAt = (end: number): boolean =>
     end >= 8 &&
     end <= bytes.length &&
@@ -74,38 +83,38 @@ export function decompressed(bytes: Uint8Array): Uint8Array {
   }
   if (size > longestArchive) throw new Error('File too large');
   sum.push(new Uint8Array(), true);
-  // Zeros may follow, as BSD's tar writes them. The file itself ends with at most nine.
+  // BSD's tar pads the file with zeros. The gzip data itself ends with at most nine zero bytes.
   const last = bytes.findLastIndex((byte) => byte !== 0) + 1;
   if (!isWhole || !Array.from({ length: 10 }, (_, more) => last + more).some(endsAt)) throw new Error(why);
   return LazyBytes.joined(parts).all();
 }
 
-/** The library works out CRC-32 only for the entries of zip files. */
+/** Creates a CRC-32 calculator from a zip entry, because the library computes CRC-32 only for those. */
 const checksum = (): ZipPassThrough => Object.assign(new ZipPassThrough(''), { ondata() {} });
 
-/** The name of a packed file after unpacking; undefined when it has no such suffix. */
+/** Returns a compressed file's name after decompression, or undefined if it has no gzip suffix. */
 function plainName(name: string, suffix: string): string | undefined {
   if (/\.t[ag]z$/.test(name)) return name.replace(/[ag]z$/, 'ar');
   const ending = [suffix, '.gz'].find((one) => name.endsWith(one) && name !== one);
   return ending && name.slice(0, -ending.length);
 }
 
-/** The share that packing saves. It leaves out the 18 bytes around the data. */
+/** Formats the percentage that compression saves, not counting gzip's 18 bytes of header and trailer. */
 const ratio = (packed: number, plain: number): string =>
   `${(plain === 0 ? 0 : (100 * (plain - packed + 18)) / plain).toFixed(1).padStart(5)}%`;
 
-/** A line of `gzip -l`. */
+/** Formats one line of `gzip -l`. */
 const listed = (packed: number, plain: number, name: string): string =>
   `${String(packed).padStart(19)} ${String(plain).padStart(19)} ${ratio(packed, plain)} ${name}\n`;
 
-/** A name, or for `-r` the names of all files below it. The way leads through no link. */
+/** Expands a folder's name into the names of all files below it, for `gzip -r`. Doesn't follow symbolic links. */
 function filesBelow(process: Process, name: string): string[] {
   const path = normalizePath(name, process.cwd);
   if (name === '' || name === '-' || process.fs.stat(path, !name.endsWith('/'))?.kind !== 'folder') return [name];
   return process.fs.list(path).flatMap((inside) => filesBelow(process, `${name.replace(/\/$/, '')}/${inside}`));
 }
 
-/** `gzip`, `gunzip` and `zcat`. */
+/** `gzip`, `gunzip` and `zcat` compress and decompress files. */
 export const gzip: Program = function* (process): Run {
   const command = process.argv[0]!.slice(process.argv[0]!.lastIndexOf('/') + 1);
   const gnu = isOfPackage(process, 'gzip');
@@ -157,7 +166,7 @@ export const gzip: Program = function* (process): Run {
     const replaces = name !== '-' && !shown && !options.has('t');
     const isCareful = replaces && !options.has('f');
     const isQuiet = options.has('q') || (options.has('r') && !options.has('v'));
-    // A walk through folders passes over the files that aren't packed.
+    // Recursive decompression skips files without a gzip suffix.
     if (unpacks && options.has('r') && name !== '-' && plain === undefined && (isQuiet || !replaces)) continue;
     const content = name === '-' ? yield* readAll(process) : fs.read(path);
     if (gnu && isCareful && fs.readLink(path) !== undefined) fail(`${name}: Too many levels of symbolic links`);

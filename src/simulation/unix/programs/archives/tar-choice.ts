@@ -1,4 +1,4 @@
-// Decides which files `tar` packs, and which entries it unpacks.
+// Decides which files `tar` archives and which entries it extracts.
 import type { Micros } from '../../../runtime';
 import { normalizePath } from '../../files/file-system';
 import type { Options } from '../../options';
@@ -6,23 +6,26 @@ import type { Process } from '../../process';
 import { fitsPattern } from '../../shell/expansion/pattern';
 import { pointInTime } from '../system/time-text';
 
-/** Whether a pattern fits a name, or a folder above it. */
+/** Returns true if a pattern matches a path or one of its parent folders. */
 const fitsStart = (pattern: string, name: string): boolean =>
   fitsPattern(pattern, name) || fitsPattern(`${pattern}/*`, name);
 
-/** Whether a pattern of `--exclude` fits a name, from its start or from behind any of its slashes. */
+/** Returns true if an `--exclude` pattern matches a path, from its start or after any of its slashes. */
 export function excludes(pattern: string, name: string): boolean {
   const parts = name.split('/');
   return parts.some((_, from) => fitsStart(pattern, parts.slice(from).join('/')));
 }
 
-/** Whether an operand asks for an entry. `./a` and `a` are different names. */
+/** Returns true if an operand of `tar` selects an archive entry. `./a` and `a` are different names. */
 export function asksFor(operand: string, name: string, isPattern: boolean): boolean {
   const wanted = operand.replace(/\/+$/, '');
   return `${name}/`.startsWith(`${wanted}/`) || (isPattern && fitsStart(wanted, name));
 }
 
-/** The time that an option gives: a date, or a file whose name starts with a slash or a dot. GNU's program warns of any other text, and takes the earliest time. */
+/**
+ * Parses the value of a time option: a date, or a file whose name starts with a slash or a dot. For any other text,
+ * warns and returns the epoch, as GNU tar does.
+ */
 export function timeOf({ fs, cwd, sim, stderr }: Process, text: string | undefined): Micros | undefined {
   if (text === undefined) return undefined;
   const time = /^[./]/.test(text) ? fs.stat(normalizePath(text, cwd))?.modified : pointInTime(text, sim.now);
@@ -32,11 +35,11 @@ export function timeOf({ fs, cwd, sim, stderr }: Process, text: string | undefin
 
 export const cacheTag = 'CACHEDIR.TAG';
 
-/** Whether a folder is marked as a cache. */
+/** Returns true if a CACHEDIR.TAG file marks the folder as a cache. */
 export const isCache = ({ fs }: Process, path: string): boolean =>
   fs.read(`${path}/${cacheTag}`)?.startsWith('Signature: 8a477f597d28d172789f06886806bc55') === true;
 
-/** Takes `-I gzip` and `-I pigz` for `-z`. */
+/** Treats `-I gzip` and `-I pigz` as `-z`. */
 export function withPacker(options: Options): Options {
   if (!/^(?:\S*\/)?(?:gzip|gunzip|pigz|unpigz)(?: |$)/.test(options.value('I') ?? '')) return options;
   return { ...options, has: (name) => name === 'z' || options.has(name) };

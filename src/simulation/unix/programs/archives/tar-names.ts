@@ -4,7 +4,10 @@ import { replacementText } from '../../sed/script';
 
 const substitution = /^(?:flags=(\w*);)?s(.)((?:\\.|(?!\2)[^\\])*)\2((?:\\.|(?!\2)[^\\])*)\2([gixrsShH]*)(?:;|$)/s;
 
-/** Renames entries as the expressions of `tar --transform` say. Throws for one that it can't read. */
+/**
+ * Returns a function that renames entries by the expressions of `tar --transform`. Throws if an expression can't be
+ * parsed.
+ */
 export function renamer(expressions: readonly string[] = []): (entry: TarEntry) => TarEntry {
   const steps: ((entry: TarEntry) => TarEntry)[] = [];
   for (let rest of expressions)

@@ -82,7 +82,7 @@ const spec = {
 const record = 10_240;
 const help = 'tar c|x|t [-ZzJjahmvokO] [-f TARFILE] [-C DIR] [FILE]...';
 
-/** Messages of BusyBox, and what GNU's program says in their place. */
+/** The error messages of BusyBox's tar, each with GNU tar's equivalent. */
 const wordings: readonly (readonly [pattern: RegExp, text: string])[] = [
   [/^can't open '(.*)': (.*)$/, '$1: Cannot open: $2\ntar: Error is not recoverable: exiting now'],
   [/^can't change directory to '(.*)': (.*)$/, '$1: Cannot open: $2\ntar: Error is not recoverable: exiting now'],
@@ -102,10 +102,12 @@ const wordings: readonly (readonly [pattern: RegExp, text: string])[] = [
   [/^(.*): not found in archive$/, '$1: Not found in archive\ntar: Exiting with failure status due to previous errors'],
 ];
 
-/** An error that ends the program, in its own words. */
+/** A fatal error, with the message that `tar` prints. */
 class Failure extends Error {}
 
-/** `tar xfz FILE`: letters without a dash, whose values are the words behind them. */
+/**
+ * Converts old-style arguments (`tar xfz FILE`: letters without a dash, followed by their values) to ordinary options.
+ */
 function oldStyle(letters: string, words: readonly string[]): string[] {
   const rest = [...words];
   const options = [...letters].flatMap((letter) =>
@@ -114,7 +116,7 @@ function oldStyle(letters: string, words: readonly string[]): string[] {
   return [...options, ...rest];
 }
 
-/** The program other than gzip that is to compress a new archive. */
+/** Returns the compression program that a new archive needs, if it isn't gzip. */
 function otherPacker(options: Options): string | undefined {
   const name = options.has('a') ? (options.value('f') ?? '') : '';
   if (options.has('j') || /\.t?bz2?$/.test(name)) return 'bzip2';
@@ -122,7 +124,10 @@ function otherPacker(options: Options): string | undefined {
   return /\.t?zst$/.test(name) ? 'zstd' : undefined;
 }
 
-/** `tar`: makes, extends, lists, compares and unpacks archives, also compressed ones, which it knows without -z as GNU's does. */
+/**
+ * `tar` creates, extends, lists, compares and extracts archives. Like GNU tar, it detects compressed archives without
+ * `-z`.
+ */
 export const tar: Program = function* (process): Run {
   const [, first = '', ...rest] = process.argv;
   const options = withPacker(
@@ -155,7 +160,7 @@ export const tar: Program = function* (process): Run {
     }
     return yield* unpack(process, options, place, names, entriesOf(bytes, options.has('z')));
   } catch (error) {
-    // Its reader has enough, as `head` has.
+    // The reader closed the pipe early, as `head` does.
     if (error instanceof BrokenPipe) throw error;
     const message = messageOf(error);
     if (!isGnu(process)) {
@@ -169,7 +174,7 @@ export const tar: Program = function* (process): Run {
   }
 };
 
-/** The names in the files of `-T`: one in each line, or with `--null` between zero bytes. */
+/** Returns the names listed in the `-T` files: one per line, or separated by NUL bytes with `--null`. */
 function* listedNames(process: Process, options: Options): Run<string[]> {
   const lists: string[][] = [];
   for (const file of options.values.get('T') ?? []) {
@@ -200,13 +205,15 @@ function lineOf({ name, kind, mode, time, data, uid, gid, target }: TarEntry, is
   return `${modeText(kind, mode)} ${uid || 'root'}/${gid || 'root'} ${size} ${date} ${shown}${target ? ` -> ${target}` : ''}\n`;
 }
 
-/** The folder that names are in, and the patterns of those that are left out. */
+/** The folder that `tar` resolves names in, and the patterns of the names to exclude. */
 interface Place {
   readonly folder: string;
   readonly excluded: readonly string[];
 }
 
-/** The place that the options before an operand give; without `operand`, that of all options. */
+/**
+ * Returns the folder and exclusions set by the options before an operand, or by all options if `operand` is omitted.
+ */
 function placeOf({ fs, cwd }: Process, options: Options, operand = Number.POSITIVE_INFINITY): Place {
   let folder = cwd;
   const excluded = options.has('$') ? '.git .gitattributes .gitignore .gitmodules .hg .svn CVS'.split(' ') : [];
@@ -225,7 +232,7 @@ function placeOf({ fs, cwd }: Process, options: Options, operand = Number.POSITI
   return { folder, excluded };
 }
 
-/** GNU's message for options behind the last name, which count for none; empty without such options. */
+/** Returns GNU tar's message about options after the last name, which have no effect. Empty if there are none. */
 function idleOptions({ given, operands }: Options): string {
   const names: Readonly<Record<string, string>> = { '-': '--exclude', X: '--exclude-from', C: '-C' };
   const lines = given.flatMap(([letter, value, behind]) =>
@@ -235,12 +242,17 @@ function idleOptions({ given, operands }: Options): string {
   return `tar: The following options were used after any non-optional arguments in archive create or update mode.  These options are positional and affect only arguments that follow them.  Please, rearrange them properly.\n${lines.join('')}`;
 }
 
-/** Whether `--exclude` leaves out a name, or a folder above it. GNU's program takes the slashes around a pattern literally. */
+/**
+ * Returns true if `--exclude` matches a path or one of its parent folders. GNU tar treats a pattern's leading and
+ * trailing slashes literally.
+ */
 function isExcluded({ excluded }: Place, name: string, gnu: boolean): boolean {
   return excluded.some((pattern) => excludes(gnu ? pattern : pattern.replace(/^\/|\/$/g, ''), name));
 }
 
-/** The archive that `-r` and `-u` add to: its entries, and its bytes without the empty blocks at the end. */
+/**
+ * Reads the archive that `-r` and `-u` append to. Returns its entries, and its bytes without the trailing empty blocks.
+ */
 function extended(
   { fs, cwd }: Process,
   options: Options,
@@ -262,7 +274,7 @@ function* create(process: Process, options: Options, names: readonly string[]): 
   const paths: string[] = [];
   const gnu = isGnu(process);
   let status = 0;
-  /** The start of the present operand, which names in the archive lack. */
+  /** The prefix of the current operand (`/` or `../`) that is stripped from names in the archive. */
   let lead = '';
   const [fixedTime, since] = [timeOf(process, options.value('<')), timeOf(process, options.value('>'))];
   const old = options.has('c') ? undefined : extended(process, options, target);
@@ -275,7 +287,7 @@ function* create(process: Process, options: Options, names: readonly string[]): 
   };
   let place = placeOf(process, options);
   const turn = turnsOf(process);
-  /** The real folders on the way to the present name. */
+  /** The resolved paths of the folders above the current name, to detect symbolic link loops. */
   const above = new Set<string>();
   const add = function* (name: string, path: string, isLinked = false): Run<void> {
     yield* turn();
@@ -307,11 +319,11 @@ function* create(process: Process, options: Options, names: readonly string[]): 
     const isNew = time > (times.get(name) ?? -1);
     if (isNew) entries.push(renamed(entry));
     if (isNew && !isLinked) paths.push(path);
-    // GNU's program tells the names that it was given.
+    // GNU tar prints names as they were given, with the leading slash.
     if (isNew && options.has('v'))
       told(lineOf(gnu && lead.startsWith('/') ? { ...entry, name: `/${name}` } : entry, false));
     if (kind !== 'folder' || options.has('1')) return;
-    // Files behind a link belong to another folder.
+    // Files reached through a symbolic link belong to another folder, so `--remove-files` keeps them.
     const isBehind = isLinked || fs.readLink(path) !== undefined;
     above.add(real);
     const before = lead === '/' && name === '.' ? '' : `${name}/`;
@@ -320,10 +332,10 @@ function* create(process: Process, options: Options, names: readonly string[]): 
     above.delete(real);
   };
   if (names.length === 0 && !old && !(gnu && options.values.has('T'))) throw new Failure('empty archive');
-  // Both tell of it once, GNU's program also where there is no such file.
+  // Both versions of tar warn once about a leading slash. GNU tar does so even if the file doesn't exist.
   const whole = names.find((name) => name.startsWith('/') && (gnu || fs.exists(normalizePath(name, place.folder))));
   for (const [index, name] of names.entries()) {
-    // GNU's program applies an option to the names behind it.
+    // GNU tar applies an option only to the names after it.
     if (gnu) place = placeOf(process, options, index);
     if (name === whole)
       process.stderr(
@@ -337,7 +349,7 @@ function* create(process: Process, options: Options, names: readonly string[]): 
     const [upwards = ''] = (!options.has('P') && /^(?:.*\/)?\.\.(?:\/|$)/.exec(name)) || [];
     if (upwards && gnu) process.stderr(`tar: Removing leading \`${upwards}' from member names\n`);
     lead = upwards || (name.startsWith('/') ? '/' : '');
-    // `link/` and `.` mean the folder that a link leads to.
+    // `link/` and `.` mean the folder that a symbolic link points to.
     const isInside = /(?:^|\/)\.?$/.test(name);
     yield* add(
       name.slice(upwards.length).replace(/^\/+|\/+$/g, '') || '.',
@@ -346,7 +358,7 @@ function* create(process: Process, options: Options, names: readonly string[]): 
     );
   }
   const written = writeTar(entries, true);
-  // GNU's program writes whole records.
+  // GNU tar pads the archive to whole records.
   const length = (old?.bytes.length ?? 0) + written.length;
   const bytes = new Uint8Array(gnu ? Math.ceil(length / record) * record : length);
   if (old) bytes.set(old.bytes);
@@ -355,7 +367,7 @@ function* create(process: Process, options: Options, names: readonly string[]): 
   const content = contentOf(isPacked ? compressed(bytes) : bytes);
   if (target === '-') process.stdout(content);
   else if (!writeFile(process, target, content)) return gnu ? 2 : 1;
-  // A folder stays while something in it was left out.
+  // `--remove-files` keeps a folder that still holds files that weren't archived.
   if (options.has('%'))
     for (const path of paths.reverse())
       if (fs.readLink(path) !== undefined || !fs.isFolder(path) || fs.list(path).length === 0) fs.remove(path);
@@ -373,7 +385,7 @@ function* create(process: Process, options: Options, names: readonly string[]): 
   return status;
 }
 
-/** The ways in which a file differs from its entry, as `-d` names them. */
+/** Lists the differences between a file and its archive entry, as `tar -d` reports them. */
 function differences({ fs }: Process, path: string, stat: FileStat, entry: NearEntry): string[] {
   if (stat.kind !== entry.kind) return ['File type differs'];
   if (stat.kind === 'link') return stat.target === entry.target ? [] : ['Symlink differs'];
@@ -396,7 +408,7 @@ function* unpack(
 ): Run {
   const { fs } = process;
   const { folder } = place;
-  // Our archives lack the leading slashes that a real one keeps with `-P`.
+  // Simulated archives lack the leading slashes that real tar keeps with `-P`.
   const plain = (name: string): string => name.replace(/^\/+/, '');
   const wanted = names.map(plain);
   const absolute = { ...place, excluded: place.excluded.filter((pattern) => pattern.startsWith('/')) };
@@ -405,7 +417,10 @@ function* unpack(
   const keepsOwner = userId(process) === 0 && !options.has('o');
   const keepsModes = options.has('p') || (!options.has('^') && (userId(process) === 0 || !isGnu(process)));
   const allowed = keepsModes ? 0o7777 : 0o777 & ~(process.mask ?? usualMask);
-  /** Links come last, so that no file goes through one. So do the modes and times of folders, which their files would change. */
+  /**
+   * Links are created last, so that no file is written through a link. Modes and times of folders are also set last,
+   * because writing their files would change them.
+   */
   const [links, folders]: [(() => void)[], (() => void)[]] = [[], []];
   const renamed = renamer(options.values.get('@'));
   let status = 0;

@@ -1,4 +1,4 @@
-// `zip` and `unzip` of Info-ZIP, for the usual work of backups.
+// Info-ZIP's `zip` and `unzip`, with the options that backup scripts usually need.
 import type { Zippable } from 'fflate';
 import { deflateSync, unzipSync, zipSync } from 'fflate';
 import { asText, bytesOf, contentOf } from '../../../../formats/octets';
@@ -13,16 +13,18 @@ import { asking } from '../careful';
 import { writeFile } from '../text/tee';
 import { isAssumed } from './gzip';
 
-/** A local time, as archives have it: the same files give the same bytes everywhere. */
+/**
+ * A fixed timestamp in local time, as zip stores it, so that the same files produce the same bytes in every time zone.
+ */
 const mtime = '2026-01-01T00:00:00';
 
-/** The number by which archives know this kind of system. */
+/** The zip format's code for Unix as the creating system. */
 const unix = 3;
 
-/** Whether a name fits one of the patterns, in which `*` stands for slashes, too. */
+/** Returns true if a name matches one of the patterns. `*` also matches slashes. */
 const fits = (name: string, patterns: readonly string[]): boolean => patterns.some((one) => fitsPattern(one, name));
 
-/** The files in an archive; undefined for all else. */
+/** Returns the files in a zip archive, or undefined if the content isn't a zip archive. */
 function entriesOf(text: string | undefined): Record<string, Uint8Array> | undefined {
   if (text === undefined) return undefined;
   try {
@@ -32,7 +34,10 @@ function entriesOf(text: string | undefined): Record<string, Uint8Array> | undef
   }
 }
 
-/** The times of an archive's entries, and their permission bits where it was made on Unix. They stand in its central directory, which the library doesn't show. */
+/**
+ * Returns the times of a zip archive's entries, and their permission bits if it was created on Unix. Parses the central
+ * directory, which the library doesn't expose.
+ */
 function factsOf(text = ''): ReadonlyMap<string, { readonly mode: number | undefined; readonly time: string }> {
   const bytes = bytesOf(text);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -54,13 +59,13 @@ function factsOf(text = ''): ReadonlyMap<string, { readonly mode: number | undef
   return facts;
 }
 
-/** An entry with its mode, as the library takes it. */
+/** Builds a zip entry with its file mode, in the format that the library expects. */
 const entryOf = (name: string, bytes: Uint8Array, mode?: number): Zippable[string] =>
   mode === undefined ? bytes : [bytes, { os: unix, attrs: ((name.endsWith('/') ? 0o40000 : 0o100000) | mode) << 16 }];
 
 export const zipped = (entries: Zippable): string => contentOf(zipSync(entries, { mtime }));
 
-/** `zip [-rqj] ARCHIVE FILE... [-x PATTERN...]`. */
+/** `zip [-rqj] ARCHIVE FILE... [-x PATTERN...]` creates or updates a zip archive. */
 export const zip: Program = function* (process) {
   const { argv, fs, cwd } = process;
   const end = argv.includes('-x') ? argv.indexOf('-x') : argv.length;
@@ -80,7 +85,7 @@ export const zip: Program = function* (process) {
     entries[name] = entryOf(name, bytes, facts.get(name)?.mode);
   let count = 0;
   const turn = turnsOf(process);
-  /** `above`: the real folders that the way has led through. */
+  /** Adds a file or folder to the archive. `above` holds the resolved parent folders, to detect symbolic link loops. */
   const add = function* (name: string, above: readonly string[] = []): Run<void> {
     yield* turn();
     const path = normalizePath(name, cwd);
@@ -104,7 +109,10 @@ export const zip: Program = function* (process) {
   return 12;
 };
 
-/** `unzip [-loqjnp] ARCHIVE [PATTERN...] [-d FOLDER]`. It replaces files without asking. */
+/**
+ * `unzip [-loqjnp] ARCHIVE [PATTERN...] [-d FOLDER]` lists or extracts a zip archive. Without `-o` or `-n`, it asks
+ * before it replaces a file.
+ */
 export const unzip: Program = function* (process) {
   const { fs, cwd } = process;
   const { has, value, operands, wrong } = readOptions(process.argv.slice(1), { flags: 'loqjnpu', values: 'd' });
@@ -139,7 +147,7 @@ export const unzip: Program = function* (process) {
   const folder = value('d')?.replace(/\/?$/, '/') ?? '';
   const ask = asking(process);
   for (const [name, bytes] of Object.entries(entries)) {
-    // Nothing leaves the folder.
+    // Strips `../` and leading slashes, so that no entry is written outside the target folder.
     const inner = name.replace(has('j') ? /.*\// : /(?<=^|\/)\.\.\/|^\/+/g, '');
     const target = folder + inner;
     const path = normalizePath(target, cwd);

@@ -32,8 +32,8 @@ const nosuch = reply('nosuch.', 'A', [], {
   edns: { udpSize: 8192 },
 });
 
-describe('dig', () => {
-  it('prints a local answer as dig 9.18 does', () => {
+describe("dig's output", () => {
+  it('dig prints a local answer exactly as dig 9.18 does', () => {
     expect(digText(web, when, 'web')).toBe(`
 ; <<>> DiG 9.18.49-1~deb12u3-Debian <<>> web
 ;; global options: +cmd
@@ -55,7 +55,7 @@ web.\t\t\t600\tIN\tA\t10.0.1.2
 `);
   });
 
-  it('prints an upstream’s refusal with its OPT and authority', () => {
+  it('dig prints an upstream NXDOMAIN reply with its OPT and authority sections', () => {
     expect(digText(nosuch, when, 'nosuch')).toBe(`
 ; <<>> DiG 9.18.49-1~deb12u3-Debian <<>> nosuch
 ;; global options: +cmd
@@ -79,7 +79,7 @@ web.\t\t\t600\tIN\tA\t10.0.1.2
 `);
   });
 
-  it('prints an empty answer without an answer section', () => {
+  it('dig omits the answer section when there are no records', () => {
     const text = digText(reply('web.', 'AAAA', [], { size: 21 }), when, 'web AAAA');
     expect(text).toContain(';web.\t\t\t\tIN\tAAAA\n\n;; Query time: 0 msec\n');
   });
@@ -88,17 +88,17 @@ web.\t\t\t600\tIN\tA\t10.0.1.2
     ['tasks.web.', ';tasks.web.\t\t\tIN\tA', 'tasks.web.\t\t600\tIN\tA\t10.0.1.4'],
     ['www.example.test.', ';www.example.test.\t\tIN\tA', 'www.example.test.\t600\tIN\tA\t10.0.1.4'],
     ['3.0.18.172.in-addr.arpa.', ';3.0.18.172.in-addr.arpa.\tIN\tA', '3.0.18.172.in-addr.arpa. 600\tIN\tA\t10.0.1.4'],
-  ])('aligns the columns of %s', (name, question, answer) => {
+  ])('dig aligns the columns for the name %s', (name, question, answer) => {
     const text = digText(reply(name, 'A', [a(name, '10.0.1.4')]), when, name);
     expect(text.split('\n')).toEqual(expect.arrayContaining([question, answer]));
   });
 
-  it('has single blanks after a name that is longer than its column', () => {
+  it('dig uses single spaces after a name that is longer than its column', () => {
     const name = `${'1.'.repeat(32)}ip6.arpa.`;
     expect(digText(reply(name, 'PTR', []), when, `-x ::1`)).toContain(`\n;${name} IN PTR\n`);
   });
 
-  it('gives up after three tries', () => {
+  it('dig gives up after three timeouts', () => {
     const silent = reply('foo.local.', 'A', [], { silent: true });
     expect(digText(silent, when, 'foo.local')).toBe(
       `${';; communications error to 127.0.0.11#53: timed out\n'.repeat(3)}
@@ -109,7 +109,7 @@ web.\t\t\t600\tIN\tA\t10.0.1.2
     );
   });
 
-  it('shows the flags that are set', () => {
+  it("dig lists only the reply's flags that are set", () => {
     const flags = { qr: true, aa: false, tc: true, rd: false, ra: true };
     expect(digText(reply('web.', 'A', [], { flags }), when, 'web')).toContain(';; flags: qr tc ra; QUERY: 1');
   });

@@ -1,27 +1,27 @@
-/** What dig of BIND 9.18 prints: in containers, and in the DNS panel. */
+/** The version of BIND's dig whose output this file reproduces, for containers and for the DNS panel. */
 import type { DnsRecord, DnsReply } from '../../../../api';
 import type { Micros } from '../../../runtime';
 import { dateText } from '../system/date';
 
 export const version = '9.18.49-1~deb12u3-Debian';
 const withoutRecursion = ';; WARNING: recursion requested but not available\n';
-/** Bytes of a reply that is a header alone. */
+/** The size in bytes of a DNS reply that has only a header. */
 const headerSize = 12;
 
 type Part = 'cmd' | 'comments' | 'question' | 'answer' | 'authority' | 'additional' | 'stats';
 export const parts: readonly Part[] = ['cmd', 'comments', 'question', 'answer', 'authority', 'additional', 'stats'];
 
-/** All parts of what is printed, or none. */
+/** Returns settings that show all sections of dig's output, or none. */
 export function everything(shown: boolean): Record<Part, boolean> {
   return Object.fromEntries(parts.map((part) => [part, shown])) as Record<Part, boolean>;
 }
 
-/** What was asked, as far as the text tells of it. */
+/** The settings of a query that affect dig's output. */
 export interface Asked {
   readonly type: string;
   readonly dnsClass: string;
   readonly opcode: string;
-  /** EDNS payload size; undefined: no EDNS. */
+  /** The EDNS payload size, or undefined without EDNS. */
   readonly edns: number | undefined;
   readonly recurse: boolean;
   readonly authenticData: boolean;
@@ -29,7 +29,7 @@ export interface Asked {
   readonly show: Readonly<Record<Part, boolean>>;
 }
 
-/** A question without any option. */
+/** The settings of a query when dig is run without options. */
 export const usualQuestion: Asked = {
   type: 'A',
   dnsClass: 'IN',
@@ -41,28 +41,28 @@ export const usualQuestion: Asked = {
   show: everything(true),
 };
 
-/** A reply to the name that was asked for last. */
+/** The reply for the last name that dig queried. */
 export interface Received {
   readonly reply: DnsReply;
-  /** An upstream server made it. */
+  /** True if the reply came from an upstream DNS server. */
   readonly forwarded: boolean;
   readonly name: string;
   readonly tcp: boolean;
 }
 
-/** Who answered, when, and how long that took. */
+/** The server that answered a query, the time of the answer, and how long it took. */
 interface Occasion {
   readonly server: string;
   readonly now: Micros;
   readonly took: Micros;
 }
 
-/** The lines above the first answer, with the command line after `dig`. */
+/** Returns the banner that dig prints above its first answer, which repeats the arguments. */
 export function banner(args: string): string {
   return `\n; <<>> DiG ${version} <<>> ${args}\n;; global options: +cmd\n`;
 }
 
-/** What `dig` with these words prints for a reply that came at once; `now` is when. */
+/** Returns the output of `dig` with these arguments for a reply that arrived without delay at time `now`. */
 export function digText(reply: DnsReply, now: Micros, args: string): string {
   const { server, question } = reply;
   if (reply.silent) {
@@ -73,7 +73,7 @@ export function digText(reply: DnsReply, now: Micros, args: string): string {
   return banner(args) + answerText({ ...usualQuestion, type: question.type }, received, { server, now, took: 0 });
 }
 
-/** Text filled up to a column, or one further where it is there already, with tabs as far as they reach. */
+/** Pads text to a column with tabs, then spaces. Adds one column if the text already reaches it. */
 function upTo(text: string, column: number): string {
   let width = 0;
   for (const char of text) width = char === '\t' ? (Math.floor(width / 8) + 1) * 8 : width + 1;
@@ -96,7 +96,7 @@ function withDot(name: string): string {
   return name.endsWith('.') ? name : `${name}.`;
 }
 
-/** A server that does not know the opcode sends the header back: no question, and what was asked for as flags. */
+/** Formats the NOTIMP reply to an unknown opcode: only a header, with the query's flags and no question. */
 export function refusalText(question: Asked, { reply, tcp }: Received, when: Occasion): string {
   const flags = ['qr', question.recurse && 'rd', question.authenticData && 'ad', question.checkingDisabled && 'cd'];
   const notes = question.recurse ? `${withoutRecursion}\n` : '\n';
@@ -116,7 +116,7 @@ function stats(question: Asked, { server, now, took }: Occasion, size: number, t
   );
 }
 
-/** A whole answer, part by part. */
+/** Formats a complete DNS answer as dig prints it, section by section. */
 export function answerText(question: Asked, found: Received, when: Occasion): string {
   const { reply, forwarded, tcp } = found;
   const { show } = question;

@@ -8,7 +8,10 @@ import { asked, noteOtherServer, patienceOf, recordTypes, reverseName, searchLis
 
 const classes = new Set(['IN', 'CH', 'HS', 'ANY']);
 const opcodes = ['QUERY', 'IQUERY', 'STATUS', 'RESERVED3', 'NOTIFY', 'UPDATE'];
-/** What is printed, and how is asked; each question has its own, begun from those before the first name. */
+/**
+ * The query and output settings of dig. Each question has its own copy, starting from the options before the first
+ * name.
+ */
 interface Settings extends Asked {
   readonly short: boolean;
   readonly tcp: boolean;
@@ -27,13 +30,13 @@ interface CommandLine {
   readonly showsCommand: boolean;
 }
 
-/** Without any option; how long it waits stands in /etc/resolv.conf. */
+/** Returns dig's default settings. The timeout and number of tries come from /etc/resolv.conf. */
 function settingsOf(process: Process): Settings {
   const { timeout, attempts: tries } = patienceOf(process, 3);
   return { ...usualQuestion, short: false, tcp: false, ignoreTruncation: false, timeout, tries, search: false };
 }
 
-/** One `+option`; an unknown one changes nothing. */
+/** Applies one of dig's `+option` arguments. Unknown options are ignored. */
 function withOption(settings: Settings, text: string): Settings {
   const [word = '', value = ''] = text.split('=');
   const on = !word.startsWith('no');
@@ -82,7 +85,7 @@ function withOption(settings: Settings, text: string): Settings {
   }
 }
 
-/** A notification asks for no recursion. */
+/** Applies `+opcode`. NOTIFY also turns recursion off. */
 function withOpcode(settings: Settings, value: string): Settings {
   const opcode = /^\d+$/.test(value) ? opcodes[Number(value)] : value.toUpperCase();
   if (opcode === undefined || !opcodes.includes(opcode)) return settings;
@@ -90,8 +93,8 @@ function withOpcode(settings: Settings, value: string): Settings {
 }
 
 /**
- * `dig [@server] [name] [type] [class] [-t type] [-c class] [-x address] [+options] ...`. Words after the first name
- * that are types or classes belong to it, unless -t or -c was given; then they are names of further questions.
+ * Parses `dig [@server] [name] [type] [class] [-t type] [-c class] [-x address] [+options] ...`. A type or class after
+ * a name applies to that name. After -t or -c, such arguments are further names instead.
  */
 function parse(words: readonly string[], usual: Settings): CommandLine {
   const questions: Question[] = [];
@@ -127,7 +130,7 @@ function parse(words: readonly string[], usual: Settings): CommandLine {
   return { questions, showsCommand: questions[0]!.show.cmd && !questions[0]!.short };
 }
 
-/** Everything there is does not fit into a datagram, so dig asks for ANY over TCP. */
+/** Sets the record type. dig queries ANY over TCP, because the answer may not fit in a datagram. */
 function withType(settings: Settings, type: string): Settings {
   return { ...settings, type, ...(type === 'ANY' ? { tcp: true } : {}) };
 }
@@ -150,7 +153,10 @@ function* askName(
   return undefined;
 }
 
-/** With +search the names of the search list until one is there; over TCP once more what did not fit. */
+/**
+ * Sends one of dig's queries. With +search, tries each name of the search list until one exists. Retries a truncated
+ * answer over TCP.
+ */
 function* ask(process: Process, question: Question): Generator<Wait, Received | undefined> {
   const names = question.search ? searchList(process, question.name) : [question.name];
   let found: Received | undefined;
@@ -165,12 +171,15 @@ function* ask(process: Process, question: Question): Generator<Wait, Received | 
   return found;
 }
 
-/** Records of another class than the question's; the resolver ignores the class, and dig wonders. */
+/**
+ * Returns true if a reply's records have a different class than the question. The resolver ignores the class, and dig
+ * then warns of a malformed packet.
+ */
 function isMalformed(question: Question, { answers, authority }: DnsReply): boolean {
   return question.dnsClass !== 'IN' && question.dnsClass !== 'ANY' && answers.length + authority.length > 0;
 }
 
-/** `dig` of BIND 9.18. Exit status 9: no reply; 10: a name that cannot be asked for. */
+/** Simulates `dig` from BIND 9.18. Exits with 9 if no server replies, and with 10 for an invalid name. */
 export const dig: Program = function* (process) {
   if (process.argv[1] === '-v') {
     process.stderr(`DiG ${version}\n`);

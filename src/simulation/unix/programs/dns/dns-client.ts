@@ -8,7 +8,7 @@ import type { Process } from '../../process';
 import { sleep } from '../../process';
 import type { Run } from '../../run-command';
 
-/** Types of records that the tools of containers ask for by name. */
+/** The DNS record types that the tools in containers accept by name. */
 export const recordTypes = new Set([
   'A',
   'AAAA',
@@ -27,20 +27,20 @@ export const recordTypes = new Set([
 
 const addressPattern = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/;
 
-/** Whether a text is an IPv4 address. */
+/** Returns true if a string is an IPv4 address. */
 export function isAddress(text: string): boolean {
   const match = addressPattern.exec(text);
   return match?.slice(1).every((part) => Number(part) <= 255) ?? false;
 }
 
-/** Name of the question for who has an address; of another text as dig would make it. */
+/** Returns the name for a reverse (PTR) lookup of an address. Like dig, treats any other text as an IPv4 address. */
 export function reverseName(address: string): string {
   const groups = expandIpv6(address);
   if (groups) return `${[...groups.join('')].reverse().join('.')}.ip6.arpa`;
   return `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 }
 
-/** The eight groups of an IPv6 address, four digits each; undefined when it is none. */
+/** Expands an IPv6 address into eight groups of four digits. Returns undefined for an invalid address. */
 function expandIpv6(address: string): string[] | undefined {
   if (!/^[0-9a-fA-F:]+$/.test(address) || !address.includes(':')) return undefined;
   const [left = '', right, ...rest] = address.toLowerCase().split('::');
@@ -53,29 +53,34 @@ function expandIpv6(address: string): string[] | undefined {
   return all.every((group) => /^[0-9a-f]{1,4}$/.test(group)) ? all.map((group) => group.padStart(4, '0')) : undefined;
 }
 
-/** The first server of /etc/resolv.conf. */
+/** Returns the first name server in /etc/resolv.conf. */
 export function serverOf(process: Process): string {
   if (process.outside) return process.outside.server(process);
   const text = process.fs.read('/etc/resolv.conf') ?? '';
   return /^nameserver\s+(\S+)/m.exec(text)?.[1] ?? '127.0.0.1';
 }
 
-/** Says so where a command in a container names another server than the one that it gets. */
+/**
+ * Prints a notice if a command in a container names a different DNS server than the one that the simulation queries.
+ */
 export function noteOtherServer(process: Process, named: string | undefined): void {
   if (named === undefined || process.outside || named === serverOf(process) || named === '127.0.0.11') return;
   process.stderr(`# The simulation asks the container's own name server, not ${named}\n`);
 }
 
-/** What came of a question. */
+/** The result of a DNS query. */
 export interface Found {
   readonly reply: DnsReply;
-  /** An upstream answered. */
+  /** True if an upstream DNS server answered. */
   readonly forwarded: boolean;
-  /** How long the resolver takes until it answers. */
+  /** The time that the resolver takes to answer. */
   readonly took: Micros;
 }
 
-/** A server of the internet or on loopback that a user wrote in place of the embedded one. It knows no container. */
+/**
+ * Returns the public or loopback name server that a user put in /etc/resolv.conf instead of Docker's embedded one. Such
+ * a server knows no container names.
+ */
 function otherServerOf({ argv, fs, sandbox }: Process): string | undefined {
   const text = fs.read('/etc/resolv.conf') ?? '';
   if (text.includes('127.0.0.11') || argv.some((word) => word.endsWith('127.0.0.11'))) return undefined;
@@ -83,9 +88,12 @@ function otherServerOf({ argv, fs, sandbox }: Process): string | undefined {
   return server && sandbox?.resolvConf().includes('127.0.0.11') ? server : undefined;
 }
 
-/** Asks the container's resolver once; undefined without a network. The answer is there after the time that it took. */
+/**
+ * Queries the container's resolver once, without waiting: the result says how long the answer takes. Returns undefined
+ * without a network.
+ */
 export function lookup(process: Process, name: string, type: string, options: QueryOptions = {}): Found | undefined {
-  // The machine's own resolver isn't in the container's network.
+  // A process of the machine uses the machine's resolver, which isn't on the container's network.
   if (!process.sandbox || (process.isOfMachine && !process.argv.some((word) => word.endsWith('127.0.0.11'))))
     return undefined;
   const other = otherServerOf(process);
@@ -105,7 +113,10 @@ export function lookup(process: Process, name: string, type: string, options: Qu
   return found;
 }
 
-/** Tells a capture about a question. The resolver may forward it from the container's own network (DISC-30). */
+/**
+ * Reports a DNS query to running packet captures, including any that the resolver forwards from the container's own
+ * network (DISC-30).
+ */
 function tellQuestion(process: Process, { reply, took }: Found, trace: readonly DnsHop[], hasEdns: boolean): void {
   const question = { kind: 'question', reply, took, hasEdns } as const;
   const peer = serverOf(process);
@@ -115,7 +126,7 @@ function tellQuestion(process: Process, { reply, took }: Found, trace: readonly 
     if (from === 'container' && outcome === reply.rcode) tell(process.sandbox, { ...question, peer: server });
 }
 
-/** As `lookup`, from wherever the process is. */
+/** Queries DNS once, like `lookup`, but also works for a process outside a container. */
 export function* query(
   process: Process,
   name: string,
@@ -127,7 +138,10 @@ export function* query(
     : lookup(process, name, type, options);
 }
 
-/** The domains that a C library tries: with `ndots`, then as it is (DISC-3). */
+/**
+ * Returns the names that a C library tries, in order: with each search domain and as written. `ndots` decides which
+ * comes first (DISC-3).
+ */
 export function searchList(process: Process, name: string): string[] {
   if (name.endsWith('.')) return [name];
   const text = process.fs.read('/etc/resolv.conf') ?? '';
@@ -140,16 +154,19 @@ const ndotsOf = ({ fs }: Process): number =>
   Number(/^options.*ndots:(\d+)/m.exec(fs.read('/etc/resolv.conf') ?? '')?.[1] ?? 1);
 const hasEnoughDots = (process: Process, name: string): boolean => name.split('.').length > ndotsOf(process);
 
-/** Whether the process has Alpine's C library. */
+/** Returns true if the process uses musl, Alpine's C library. */
 export const hasMusl = (process: Process): boolean => !isGnu(process) && process.fs.exists('/etc/alpine-release');
 
-/** The names that getaddrinfo tries. musl tries no search domain for a name with `ndots` dots or more (DISC-8). */
+/**
+ * Returns the names that getaddrinfo tries. musl skips the search domains for a name with `ndots` dots or more
+ * (DISC-8).
+ */
 export function candidatesOf(process: Process, name: string): string[] {
   const all = searchList(process, name);
   return all.length > 1 && hasMusl(process) && hasEnoughDots(process, name) ? [name] : all;
 }
 
-/** Explains a name that glibc would find in a search domain, and musl doesn't. */
+/** Returns a diagnosis for a name that glibc would find in a search domain, but that musl doesn't find. */
 export function skippedSearch(process: Process, name: string): Trouble[] {
   const fullName = searchList(process, name)
     .slice(candidatesOf(process, name).length)
@@ -157,7 +174,7 @@ export function skippedSearch(process: Process, name: string): Trouble[] {
   return fullName ? [{ kind: 'search-skipped', name, fullName, ndots: ndotsOf(process) }] : [];
 }
 
-/** Asks and waits until the answer is there; undefined when none came in time. */
+/** Sends a DNS query and waits for the answer. Returns undefined on a timeout. */
 export function* asked(
   process: Process,
   name: string,
@@ -172,7 +189,9 @@ export function* asked(
   return inTime ? found : undefined;
 }
 
-/** What needs no question: addresses themselves, `localhost`, names in /etc/hosts with all that stands on their line. */
+/**
+ * Resolves a name without DNS: an IP address, `localhost`, or an entry of /etc/hosts with all the names on its line.
+ */
 export function known(process: Process, name: string): HostEntry | undefined {
   if (isAddress(name)) return { names: [name], addresses: [name] };
   if (name === 'localhost') return { names: [name], addresses: ['127.0.0.1'] };
@@ -185,17 +204,20 @@ export function known(process: Process, name: string): HostEntry | undefined {
   return undefined;
 }
 
-/** What a C library finds for a host name. */
+/** The result of a C library's lookup of a host name. */
 export interface HostEntry {
-  /** The official name first: of /etc/hosts, or one of the search list's. */
+  /** The host's names, canonical name first. They come from /etc/hosts or from the search list. */
   readonly names: readonly string[];
-  /** Empty when there are none. */
+  /** The host's addresses. Empty if none were found. */
   readonly addresses: readonly string[];
-  /** No server answered. */
+  /** True if no DNS server answered. */
   readonly unanswered?: boolean;
 }
 
-/** Addresses of a host name as getaddrinfo finds them: /etc/hosts first, then DNS. Empty when there are none. */
+/**
+ * Resolves a host name as getaddrinfo does: /etc/hosts first, then DNS. Returns an empty array if there are no
+ * addresses.
+ */
 export function hostAddresses(process: Process, name: string): string[] {
   const listed = known(process, name);
   if (listed) return [...listed.addresses];
@@ -206,15 +228,15 @@ export function hostAddresses(process: Process, name: string): string[] {
   return [];
 }
 
-/** The addresses of a name: asked for by TCP where they do not fit into a packet. */
+/** Looks up a name's A records, and retries over TCP if the answer is truncated. */
 function whole(process: Process, name: string): Found | undefined {
   const found = lookup(process, name, 'A');
   return found?.reply.flags.tc ? lookup(process, name, 'A', { transport: 'tcp' }) : found;
 }
 
 /**
- * What a client waits for an answer before it asks again, and how often it asks: options of /etc/resolv.conf, else what a C
- * library does.
+ * Returns a DNS client's timeout and number of attempts: the options in /etc/resolv.conf, or else the C library's
+ * defaults.
  */
 export function patienceOf(
   process: Process,
@@ -227,14 +249,14 @@ export function patienceOf(
   return { timeout: Math.min(30, option('timeout', 5)) * second, attempts };
 }
 
-/** As `hostAddresses`, with the waiting that the questions bring. */
+/** Resolves a host name like `hostAddresses`, but waits as long as the DNS queries take. */
 export function* addressesOf(process: Process, name: string): Run<readonly string[]> {
   return (yield* hostOf(process, name)).addresses;
 }
 
-/** The addresses of a host name, and the names under which they were found. */
+/** Resolves a host name. Returns its addresses and the names under which they were found. */
 export function* hostOf(process: Process, name: string): Run<HostEntry> {
-  // C libraries read it as a number: `curl 0:8080`.
+  // C libraries parse the host `0` as the address 0.0.0.0, as in `curl 0:8080`.
   const listed = known(process, name === '0' ? '0.0.0.0' : name);
   if (listed) return listed;
   const none = { names: [name], addresses: [] };
@@ -250,7 +272,8 @@ export function* hostOf(process: Process, name: string): Run<HostEntry> {
       found = yield* asked(process, candidate, 'A', timeout, { transport: 'tcp' });
     }
     unanswered = !found;
-    // Where nobody answers, the other domains are left out; the name as it is gets its turn (recorded).
+    // If no server answers, the remaining search domains are skipped, but the name as written is still tried (as
+    // recorded).
     if (!found) {
       candidates.splice(0, candidates.length, ...candidates.filter((one) => one === name));
       continue;
@@ -261,7 +284,7 @@ export function* hostOf(process: Process, name: string): Run<HostEntry> {
   return { ...none, unanswered };
 }
 
-/** The name of an address. */
+/** Looks up the host name of an IP address with a PTR query. */
 export function* nameOf(process: Process, address: string): Run<string | undefined> {
   const found = yield* query(process, reverseName(address), 'PTR');
   return found?.reply.answers.find(({ type }) => type === 'PTR')?.data.replace(/\.$/, '');

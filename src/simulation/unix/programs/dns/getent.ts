@@ -3,7 +3,7 @@ import type { Process } from '../../process';
 import type { Run } from '../../run-command';
 import { hostOf, isAddress, lookup, reverseName } from './dns-client';
 
-/** Lines of /etc/hosts: address and names. */
+/** Returns the entries of /etc/hosts, each as an address followed by its names. */
 export function hostLines({ fs }: { readonly fs: Pick<Process['fs'], 'read'> }): string[][] {
   const lines = (fs.read('/etc/hosts') ?? '').split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
   return lines.filter(([address, name]) => address && name);
@@ -15,7 +15,7 @@ function nameOf(process: Process, address: string): string | undefined {
   return known ?? reply?.answers.find(({ type }) => type === 'PTR')?.data.replace(/\.$/, '');
 }
 
-/** The line of an account: by name or number. */
+/** Prints the lines of /etc/passwd or /etc/group that match the given names or IDs, and returns the exit code. */
 function account({ fs, stdout }: Process, file: string, keys: readonly string[]): number {
   const lines = (fs.read(file) ?? '').split('\n').filter((line) => line !== '');
   const found =
@@ -26,7 +26,7 @@ function account({ fs, stdout }: Process, file: string, keys: readonly string[])
   return found.length >= Math.max(1, keys.length) ? 0 : 2;
 }
 
-/** `getent hosts|ahosts|ahostsv4|passwd|group [KEY...]`. */
+/** `getent hosts|ahosts|ahostsv4|passwd|group [KEY...]` looks up hosts, users or groups. */
 export function* getent(process: Process): Run {
   const [, database, ...keys] = process.argv;
   if (database === undefined) {
@@ -57,7 +57,7 @@ export function* getent(process: Process): Run {
     }
     const [first] = name.split(' ');
     const aliases = ofAddress || key === first ? [first] : [first, key];
-    // Alpine's program shows the first address alone, and the name again as its alias.
+    // Alpine's getent prints only the first address, and repeats the name as its alias.
     if (database === 'hosts' && isAlpine)
       process.stdout(`${addresses[0]!.padEnd(16)}  ${first}  ${aliases.join(' ')}\n`);
     else if (database === 'hosts')

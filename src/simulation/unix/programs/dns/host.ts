@@ -3,7 +3,7 @@ import { readOptions } from '../../options';
 import type { Program } from '../../process';
 import { asked, isAddress, reverseName, searchList } from './dns-client';
 
-/** `host NAME [SERVER]` of BIND. */
+/** BIND's `host NAME [SERVER]` prints the DNS records of a name or address. */
 export const host: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: '46aCdlnrsTUvVw', values: 'ctNRWm' });
   const [name] = options.operands;

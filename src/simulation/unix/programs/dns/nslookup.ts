@@ -48,7 +48,7 @@ function* ask(process: Process, question: Question): Run<Found | undefined> {
   return undefined;
 }
 
-/** `drill name [type]` of ldns. */
+/** `drill name [type]`, from ldns, sends a DNS query and prints the whole reply. */
 export const drill: Program = function* (process) {
   const question: Question = {
     name: '',
@@ -103,7 +103,7 @@ export const drill: Program = function* (process) {
 
 const nslookupTimeout: Micros = 5 * second;
 
-/** `nslookup [-type=TYPE] NAME [SERVER]` of BIND. */
+/** Runs BIND's version of `nslookup [-type=TYPE] NAME [SERVER]`. */
 function* bindNslookup(process: Process, name: string, type: string | undefined): Run {
   const server = serverOf(process);
   const head = `Server:\t\t${server}\nAddress:\t${server}#53\n\n`;
@@ -136,7 +136,10 @@ function* bindNslookup(process: Process, name: string, type: string | undefined)
   return 1;
 }
 
-/** BusyBox before 1.29 and Alpine before 3.11 ask the C library, and show the name of each address. */
+/**
+ * Runs the `nslookup` of BusyBox before 1.29 and Alpine before 3.11, which uses the C library and prints the name of
+ * each address.
+ */
 function* oldNslookup(process: Process, name: string, server: string | undefined, isAlpine: boolean): Run {
   const refuse = (word: string) =>
     process.stderr(`nslookup: can't resolve '${word}'${isAlpine ? ': Name does not resolve' : ''}\n`);
@@ -156,7 +159,7 @@ function* oldNslookup(process: Process, name: string, server: string | undefined
   return 0;
 }
 
-/** `nslookup name` of BusyBox or BIND. */
+/** `nslookup NAME` looks up a name or address, with the output of BusyBox's or BIND's version. */
 export const nslookup: Program = function* (process) {
   const words = process.argv.slice(1).filter((word) => !word.startsWith('-'));
   const name = words[0];
@@ -185,7 +188,7 @@ export const nslookup: Program = function* (process) {
   let failed = false;
   const waiting: string[] = [];
   let longest: Micros = 0;
-  // All questions are sent together; what nobody answered is told at the end.
+  // BusyBox sends all queries at once, and reports the unanswered ones at the end.
   for (const kind of kinds) {
     for (const one of names) {
       const found = yield* query(process, one, kind);
@@ -216,7 +219,10 @@ export const nslookup: Program = function* (process) {
   return failed ? 1 : 0;
 };
 
-/** A name without dots is looked for in each domain of the search list, and nowhere else. */
+/**
+ * Returns the names that BusyBox's nslookup queries. A name without dots is tried only with the search domains, if
+ * there are any.
+ */
 function nslookupNames(process: Process, name: string): string[] {
   if (name.includes('.')) return [name];
   const searched = searchList(process, name).filter((one) => one !== name);

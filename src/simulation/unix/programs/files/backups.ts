@@ -1,11 +1,14 @@
-// The backups that cp, mv, ln and install make of a file that they replace.
+// The long options with which cp, mv, ln and install back up a file that they replace.
 import { writeLike } from '../../files';
 import type { Options } from '../../options';
 import type { Process } from '../../process';
 
 export const backupOptions = { backup: 'b', suffix: 'S' };
 
-/** The ending of a backup's name, or undefined without backups. It has a number where the file has such backups, or on request. */
+/**
+ * Returns the suffix for a backup's name, or undefined if backups are off. The suffix is numbered on request, or if
+ * numbered backups already exist.
+ */
 function endingOf({ env, fs }: Process, options: Options, path: string): string | undefined {
   if (!options.has('b') && !options.values.has('S')) return undefined;
   const kind = options.value('b') ?? env.get('VERSION_CONTROL') ?? '';
@@ -17,7 +20,10 @@ function endingOf({ env, fs }: Process, options: Options, path: string): string 
   return /^[^/]+$/.test(suffix) ? suffix : '~';
 }
 
-/** Moves the file or link at `path` out of the way of `source`, where the options ask for that. Gives `name` with the backup's ending. */
+/**
+ * Renames the file or link at `path` to a backup before `source` replaces it, if the options ask for backups. Returns
+ * `name` with the backup suffix.
+ */
 export function backUp(
   process: Process,
   options: Options,
@@ -44,5 +50,5 @@ export function backUp(
   return name + ending;
 }
 
-/** The end of a line of `-v`. */
+/** Returns the note about a backup that `-v` appends to its line. */
 export const backupNote = (backup: string | undefined): string => (backup ? ` (backup: '${backup}')` : '');

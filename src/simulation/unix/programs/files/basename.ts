@@ -4,10 +4,13 @@ import type { Program } from '../../process';
 
 const endOf = (options: Options): string => (options.has('z') ? '\0' : '\n');
 
-/** The path without slashes at its end. */
+/** Removes trailing slashes from a path. */
 const trimmed = (path: string): string => path.replace(/(?<=.)\/+$/s, '');
 
-/** `basename PATH [SUFFIX]`, `basename -a [-s SUFFIX] PATH...`: a suffix may begin with a dash. */
+/**
+ * `basename PATH [SUFFIX]` and `basename -a [-s SUFFIX] PATH...` print the last part of a path. The suffix may start
+ * with a dash.
+ */
 export const basename: Program = (process) => {
   const options = readOptions(process.argv.slice(1), {
     flags: 'az',
@@ -29,7 +32,7 @@ export const basename: Program = (process) => {
   return 0;
 };
 
-/** `dirname PATH...`. */
+/** `dirname PATH...` prints each path without its last part. */
 export const dirname: Program = (process) => {
   const options = readOptions(process.argv.slice(1), { flags: 'z', long: { zero: 'z' }, inOrder: true });
   if (options.operands.length === 0 || options.wrong !== undefined)

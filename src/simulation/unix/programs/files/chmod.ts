@@ -11,7 +11,10 @@ export const validMode = /^(?:0*[0-7]{1,4}|(?:(?:^|,)[ugoa]*(?:[-+=](?:[ugo]|[rw
 const bitsOfUsers: Readonly<Record<string, number>> = { u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 };
 const bitsOfRights: Readonly<Record<string, number>> = { r: 0o444, w: 0o222, x: 0o111, s: 0o6000, t: 0o1000 };
 
-/** The mode that `755` or `u+x,go=u-w` makes of another one. A part that names no user leaves out the bits of `mask`. */
+/**
+ * Applies a mode such as `755` or `u+x,go=u-w` to an existing mode. A clause without u, g, o or a doesn't affect the
+ * bits in `mask`.
+ */
 export function changedMode(text: string, before: number, isFolder: boolean, mask: number): number {
   if (/^\d/.test(text)) return Number.parseInt(text, 8);
   let mode = before;
@@ -32,11 +35,11 @@ export function changedMode(text: string, before: number, isFolder: boolean, mas
 
 const shown = (mode: number): string => `${mode.toString(8).padStart(4, '0')} (${modeText('file', mode).slice(1)})`;
 
-/** `chmod [-Rcvf] MODE FILE...`; options may stand anywhere. */
+/** `chmod [-Rcvf] MODE FILE...` changes file permissions. Options may appear anywhere. */
 export const chmod: Program = (process) => {
   const { fs, cwd, stdout, stderr } = process;
   const words = process.argv.slice(1);
-  // A mode such as `-x` looks like an option.
+  // A mode such as `-x` looks like an option, so it is removed before the options are parsed.
   const taking = words.find((word) => /^-[rwxXst]/.test(word) && validMode.test(word));
   const options = readOptions(
     words.filter((word) => word !== taking),
@@ -80,7 +83,7 @@ export const chmod: Program = (process) => {
         stdout(`mode of '${name}' changed ${gnu ? `from ${shown(before)} ` : ''}to ${shown(mode)}\n`);
       else if (options.has('v')) stdout(`mode of '${name}' retained as ${shown(mode)}\n`);
     } catch (error) {
-      // Owners in an image with unlisted files are unknown.
+      // In an image whose files aren't all listed, owners are unknown, so the error says that the file is missing.
       const isRefused = isThere && !process.anyFile;
       const told = gnu ? `${isRefused ? 'changing permissions of' : 'cannot access'} '${name}'` : name;
       if (!options.has('f')) stderr(`chmod: ${told}: ${isRefused ? messageOf(error) : 'No such file or directory'}\n`);

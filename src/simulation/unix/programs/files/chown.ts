@@ -3,7 +3,7 @@ import { readOptions, usage } from '../../options';
 import type { Process, Program } from '../../process';
 import { missing, onFiles } from './on-files';
 
-/** A name that only an image's makers know gets the first usual number. */
+/** Returns the UID or GID for a name. A name that the image may define, but the simulation doesn't know, gets 1000. */
 function idOf({ fs, anyFile }: Process, file: string, name: string): number | undefined {
   if (/^\d+$/.test(name)) return Number(name);
   const line = (fs.read(file) ?? '').split('\n').find((one) => one.split(':')[0] === name);
@@ -29,7 +29,7 @@ export const chown: Program = (process) => {
   const change = (path: string): void => {
     if (!process.fs.exists(path)) missing();
     const own = isBanned ? process.fs.stat(path) : undefined;
-    // An owner needs no capability to give a file to a group of its own.
+    // A file's owner needs no CHOWN capability to change the file to one of the owner's groups.
     if (own && uid !== undefined && uid !== own.uid) throw new Error('Operation not permitted');
     process.fs.change(path, { ...(uid === undefined ? {} : { uid }), ...(gid === undefined ? {} : { gid }) });
     if (options.has('R') && process.fs.isFolder(path))

@@ -13,7 +13,7 @@ import { textAt } from '../given';
 import { backUp, backupNote, backupOptions } from './backups';
 import { wayFrom } from './realpath';
 
-/** A file that goes somewhere: names as they were given, and paths. */
+/** The source and target of one copy, move or link: as given on the command line, and as absolute paths. */
 interface Way {
   readonly from: string;
   readonly to: string;
@@ -21,13 +21,16 @@ interface Way {
   readonly target: string;
 }
 
-/** Does something with one file; gives what went wrong. */
+/** Copies, moves or links one file. Returns an error message if that fails. */
 type Step = (process: Process, way: Way, options: Options) => string | undefined | Run<string | undefined>;
 
 const own = (name: string): string => name.replace(/\/+$/, '').replace(/^.*\//, '');
 const inside = (folder: string, name: string): string => `${folder.replace(/\/$/, '')}/${name}`;
 
-/** `NAME FROM... TO`, `NAME -t FOLDER FROM...`: into a folder, or to another name. */
+/**
+ * Builds cp, mv or ln from its step for one file. Handles `FROM... TO` and `-t FOLDER FROM...`, where the target is a
+ * folder or a new name.
+ */
 function toPlaces(spec: OptionSpec, text: string, step: Step): Program {
   return function* (process) {
     const { argv, cwd, fs, stderr } = process;
@@ -36,7 +39,7 @@ function toPlaces(spec: OptionSpec, text: string, step: Step): Program {
     if (options.wrong !== undefined && !isGnu(process)) return usage(process, text, options.wrong);
     const operands = [...options.operands];
     const folder = options.value('t');
-    // `ln -s TARGET` makes a link of the same name here.
+    // `ln -s TARGET` creates a link with the same name in the working folder.
     const last = folder ?? (operands.length === 1 && name === 'ln' ? '.' : operands.pop());
     const complain = (why: string): number => {
       stderr(`${name}: ${why}\n`);
@@ -59,10 +62,10 @@ function toPlaces(spec: OptionSpec, text: string, step: Step): Program {
     let status = 0;
     const ask = asking(process);
     for (const from of operands) {
-      // `cp --parents` keeps the folders of a name.
+      // `cp --parents` keeps the source's folders in the target path.
       const below = options.has('%') ? from.replace(/^\/+/, '') : own(from);
       const to = into ? (last === '.' && name === 'ln' ? below : inside(last, below)) : last;
-      // `link/` and `link/.` mean the folder that a link leads to.
+      // `link/` and `link/.` mean the folder that a symbolic link points to.
       const source = at(from);
       const way = {
         from,
@@ -76,7 +79,7 @@ function toPlaces(spec: OptionSpec, text: string, step: Step): Program {
         );
         continue;
       }
-      // A slash behind a link or a file asks for a folder, and mv moves neither.
+      // A trailing slash requires a folder, so mv refuses a link or file that is named with one.
       if (name === 'mv' && from.endsWith('/') && (fs.stat(source, true)?.kind ?? 'folder') !== 'folder') {
         status = complain(
           `cannot ${fs.isFolder(source) ? `move '${from}' to '${to}'` : `stat '${from}'`}: Not a directory`,
@@ -84,7 +87,7 @@ function toPlaces(spec: OptionSpec, text: string, step: Step): Program {
         continue;
       }
       const isFile = fs.stat(way.target)?.kind === 'file';
-      // mv and ln replace a link, and leave the file behind it alone.
+      // mv and ln replace a symbolic link itself, and don't touch the file that it points to.
       const replacesLink = name !== 'cp' && fs.readLink(way.target) !== undefined;
       if (isFile && !replacesLink && fs.resolve(source) === fs.resolve(way.target)) {
         status = complain(`'${from}' and '${to}' are the same file`);
@@ -113,19 +116,19 @@ function toPlaces(spec: OptionSpec, text: string, step: Step): Program {
 const missing = (process: Process, name: string, busybox: string): string =>
   `${isGnu(process) ? 'cannot stat' : busybox} '${name}': No such file or directory`;
 
-/** Copies a file, a link or a folder. It goes on after a failure, prints all but the last one, and returns that. */
+/** Copies a file, link or folder. Continues after errors: it prints all but the last error, and returns the last. */
 function copyWhole(process: Process, whole: Way, options: Options, told: boolean): Run<string | undefined> {
   const { fs, stdout, mask = usualMask } = process;
   const turn = turnsOf(process);
   const keepsLinks = [...'adPrR'].some(options.has) && !options.has('L');
   const keeps = options.has('a') || options.has('p');
-  /** `above` has the folders that the copy is within. */
+  /** `above` holds the source's parent folders, to detect symbolic link loops. */
   function* copy({ from, to, source, target }: Way, above: readonly string[]): Run<string | undefined> {
     yield* turn();
     const stat = fs.stat(source, keepsLinks && !(options.has('H') && above.length === 0));
     const isCopied = stat?.kind === 'link' || (fs.exists(source) && !fs.isFolder(source) && !fs.denies?.(source, 4));
     const backup = isCopied ? backUp(process, options, source, target, to) : undefined;
-    // A file that can't be written makes way for a new one.
+    // With `-f` or `--remove-destination`, an unwritable target is removed and created again.
     const isInWay = [...'f!'].some(options.has) && fs.stat(target)?.kind === 'file' && fs.denies?.(target, 2);
     const isNew = isInWay || !fs.exists(target);
     const facts = stat && (keeps ? stat : isNew ? { mode: stat.mode & ~mask } : undefined);
@@ -169,7 +172,7 @@ function copyWhole(process: Process, whole: Way, options: Options, told: boolean
   return copy(whole, []);
 }
 
-/** Whether a file in the way stays, by `-n` and `-u`. */
+/** Returns true if `-n` or `-u` keeps an existing target from being replaced. */
 function stays({ fs }: Process, { source, target }: Way, options: Options): boolean {
   if (!fs.exists(target)) return false;
   return options.has('n') || (options.has('u') && (fs.stat(source)?.modified ?? 0) <= (fs.stat(target)?.modified ?? 0));
@@ -183,7 +186,7 @@ function makeLink(process: Process, { from, to, source, target }: Way, options: 
       ? `failed to access '${from}': No such file or directory`
       : `${from}: No such file or directory`;
   const backup = backUp(process, options, symbolic ? undefined : source, target, to);
-  // The programs of the user's shell have no content, and make room for those that a script installs.
+  // The built-in programs of the user's shell have no file content, so a script may install its own over them.
   const isThere = process.outside ? fs.read(target) !== undefined || fs.isFolder(target) : fs.exists(target);
   if (isThere || fs.readLink(target) !== undefined) {
     if (!['f', 'i'].some((letter) => options.has(letter)))
@@ -193,7 +196,7 @@ function makeLink(process: Process, { from, to, source, target }: Way, options: 
     if (fs.stat(target, true)?.kind === 'folder') return `${to}: cannot overwrite directory`;
     fs.remove(target);
   }
-  // A hard link is a copy here: what is written to one isn't in the other.
+  // A hard link is simulated as a copy, so writing to one file doesn't change the other.
   if (symbolic) fs.link(target, options.has('r') ? wayFrom(normalizePath('..', target), source) : from);
   else fs.write(target, fs.read(source) ?? '');
   if (options.has('v')) stdout(`${backup ? `'${backup}' ~ ` : ''}'${to}' -> '${from}'\n`);

@@ -2,22 +2,24 @@ import { normalizePath } from '../../files/file-system';
 import { withoutMask } from '../../files/masked';
 import type { Process } from '../../process';
 
-/** One side of a copy: files of here, or of a machine. */
+/** The source or target of a copy, in the local file system or on another machine. */
 export interface Side {
   readonly fs: Process['fs'];
-  /** The shell's own files, where `fs` shows them to a login. */
+  /** The shell's own file system, if `fs` is a login's view of it. */
   readonly local?: Process['fs'] | undefined;
   readonly path: string;
   readonly machine?: string;
 }
 
-/** Whether two sides are one place. A login on the shell's own machine has the shell's files. */
+/**
+ * Returns true if two sides of a copy are the same file. A login on the shell's own machine shares the shell's files.
+ */
 export const isSame = (one: Side, other: Side): boolean =>
   withoutMask(one.local ?? one.fs) === withoutMask(other.local ?? other.fs) && one.path === other.path;
 
 /**
- * Copies with modes; `keepsTimes` as by `scp -p`. It leaves out `top`, the whole copy, where that lies in its source, and links
- * to the folders `above`.
+ * Copies recursively with file modes, and with times if `keepsTimes` is set (`scp -p`). Skips the copy's own root `top`
+ * if it is inside the source, and links to the parent folders in `above`.
  */
 export function copy(from: Side, to: Side, keepsTimes = false, top = to, above: readonly string[] = []): void {
   if (isSame(from, top)) return;

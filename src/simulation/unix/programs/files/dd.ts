@@ -20,9 +20,9 @@ const multipliers: Readonly<Record<string, number>> = {
   M: 1_024 ** 2,
   G: 1_024 ** 3,
 };
-/** Longest text that it prints or puts into the middle of a file. */
+/** The most bytes that `dd` prints or writes into the middle of a file. */
 const most = 4 * 1_024 ** 2;
-/** The usual size of a container's `/dev/shm`. */
+/** The default size of a container's `/dev/shm`. */
 const sharedMemory = 64 * 1_024 ** 2;
 
 function number(text: string): number | undefined {
@@ -30,7 +30,7 @@ function number(text: string): number | undefined {
   return match ? Number(match[1]) * (multipliers[match[2] || 'c'] ?? 1) : undefined;
 }
 
-/** `2.0 kB`, `20 MB`: as GNU's program tells a size. */
+/** Formats a size as GNU dd does, such as `2.0 kB` or `20 MB`. */
 function sized(bytes: number, base: number, units: readonly string[]): string {
   let [value, unit] = [bytes, -1];
   while (value >= base && unit < units.length - 1) {
@@ -40,7 +40,7 @@ function sized(bytes: number, base: number, units: readonly string[]): string {
   return `${value < 10 ? value.toFixed(1) : Math.round(value)} ${units[unit] ?? 'B'}`;
 }
 
-/** The line of GNU's program behind its counts: a simulated disk takes a gigabyte in a second. */
+/** Returns the summary that GNU dd prints after its record counts. A simulated disk writes 1 GB per second. */
 function copiedText(bytes: number): string {
   const seconds = Math.max(bytes, 100_000) / 1_000_000_000;
   const decimal = ['kB', 'MB', 'GB'];
@@ -53,7 +53,10 @@ function copiedText(bytes: number): string {
   return `${bytes} byte${bytes === 1 ? '' : 's'}${inBrackets} copied, ${Number(seconds.toPrecision(6))} s, ${speed}/s`;
 }
 
-/** `dd [if=FILE] [of=FILE] [bs=N] [count=N] [skip=N] [seek=N]`. A long simulated file of random bytes has zeros, which take no room. */
+/**
+ * `dd [if=FILE] [of=FILE] [bs=N] [count=N] [skip=N] [seek=N]` copies blocks of bytes. A large simulated file of random
+ * bytes holds zeros instead, which use no memory.
+ */
 export const dd: Program = function* (process) {
   const given = new Map<string, string>();
   for (const word of process.argv.slice(1)) {
@@ -82,7 +85,7 @@ export const dd: Program = function* (process) {
   let taken: Uint8Array;
   if (/^\/dev\/(zero|urandom|random)$/.test(path)) {
     const to = given.get('of');
-    // Its block is in memory, and so are the files of /dev/shm.
+    // dd's block counts toward the container's memory, and so do files in /dev/shm.
     if (count > 0) hold(process, bs + (to?.startsWith('/dev/shm/') ? Math.min(bs * count, sharedMemory) : 0));
     const isWhole = skip === 0 && seek === 0 && to !== undefined && bs * count <= longestFile(process);
     if (isWhole && bs * count > most) {

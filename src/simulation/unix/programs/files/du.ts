@@ -7,7 +7,7 @@ import { turnsOf } from '../../run-command';
 import { excludes } from '../archives/tar-choice';
 import { gnuSize, humanSize, kilobytes, sizeOf } from '../human';
 
-/** `du [-sahcm] [-d N] [-B SIZE] [-t SIZE] [--exclude PATTERN] [FILE...]`. */
+/** `du [-sahcm] [-d N] [-B SIZE] [-t SIZE] [--exclude PATTERN] [FILE...]` prints disk usage. */
 export const du: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'aHLdclsxhmkb',
@@ -32,7 +32,7 @@ export const du: Program = function* (process) {
   const [unit, threshold] = [sizeOf(block), sizeOf(limit.replace(/^-/, ''))];
   if (!unit) return usage(process, 'du', `invalid -B argument '${block}'`);
   if (threshold === undefined) return usage(process, 'du', `invalid -t argument '${limit}'`);
-  // A unit without a number stands behind each size.
+  // If the block size is a unit without a number (`-BM`), that unit is printed after each size.
   const suffix = /^\d/.test(block) ? '' : block.replace(/^./, (letter) => letter.toUpperCase()).replace('KB', 'kB');
   const shown = (bytes: number): string => (options.has('h') ? human(bytes) : Math.ceil(bytes / unit) + suffix);
   const turn = turnsOf(process);
@@ -40,7 +40,7 @@ export const du: Program = function* (process) {
   const visit = function* (name: string, path: string, depth: number): Run {
     yield* turn();
     if (options.values.get('-')?.some((pattern) => excludes(pattern, name))) return 0;
-    // `link/` means the folder that a link leads to.
+    // `link/` means the folder that a symbolic link points to.
     const stat = fs.stat(path, !/\/\.?$/.test(name) && name !== '.');
     const folder = stat?.kind === 'folder';
     const size = stat?.size ?? 0;

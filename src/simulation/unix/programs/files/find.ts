@@ -17,32 +17,32 @@ import { dateText, formattedTime } from '../system/date';
 import { pointInTime } from '../system/time-text';
 import { inode } from './stat';
 
-/** A file that is looked at: as it is shown, and where it is. */
+/** A file that `find` visits, with the name to print and its absolute path. */
 interface Entry {
   readonly name: string;
   readonly path: string;
   readonly depth: number;
-  /** The operand that the search came from. */
+  /** The path argument from which the search reached this file. */
   readonly start: string;
   readonly stat: FileStat;
 }
 
 type Test = (entry: Entry) => boolean | Run<boolean>;
 
-/** The result of a test, perhaps after a command has ended. */
+/** Evaluates a test for a file, waiting for any command that the test runs. */
 function* answer(test: Test, entry: Entry): Run<boolean> {
   const result = test(entry);
   return typeof result === 'boolean' ? result : yield* result;
 }
 
-/** A mistake in the expression, or a path that can't be searched. */
+/** An error in the expression of `find`, or a path that can't be searched. */
 class FindError extends Error {}
 
 const kinds: Readonly<Record<string, FileStat['kind']>> = { f: 'file', d: 'folder', l: 'link', c: 'device', p: 'pipe' };
 const minute = 60 * second;
 const day = 86_400 * second;
 
-/** `find [PATH...] [EXPRESSION]`. */
+/** Parses the expression of `find [PATH...] [EXPRESSION]` and runs the search. */
 class Search {
   #at = 0;
   #acts = false;
@@ -54,7 +54,7 @@ class Search {
   #follow = false;
   #extended = false;
   status = 0;
-  /** Commands that get all names at once, at the end. */
+  /** The commands of `-exec ... {} +`, which run once at the end with all the names. */
   readonly #gathered: { readonly argv: readonly string[]; readonly names: string[] }[] = [];
 
   constructor(
@@ -62,7 +62,7 @@ class Search {
     private readonly words: readonly string[],
   ) {}
 
-  /** `links`: `-L` follows all links, `-H` those of `paths`. */
+  /** Searches `paths`. If `links` is `-L`, follows all symbolic links; if it is `-H`, only those in `paths`. */
   *run(paths: readonly string[], links: string | undefined): Run {
     const test = this.#either();
     if (links === '-L') this.#follow = true;
@@ -93,7 +93,10 @@ class Search {
     return { kind: 'folder', size: 4_096, mode: 0o755, uid: 0, gid: 0, modified: 0 };
   }
 
-  /** `above`: the real folders that the way has led through, where it follows links. */
+  /**
+   * Tests a file and descends into it. When links are followed, `above` holds the resolved parent folders, to detect
+   * loops.
+   */
   *#visit(entry: Entry, test: Test, above: readonly string[] = []): Run<void> {
     const { fs, turn } = this.process;
     const within = this.#follow ? [...above, fs.resolve(entry.path)] : above;
@@ -113,7 +116,7 @@ class Search {
       for (const name of fs.list(entry.path)) {
         if (this.#over) return;
         const path = normalizePath(name, entry.path);
-        // A link to a folder above it would never end.
+        // A link to a parent folder would cause an endless loop.
         if (this.#follow && within.includes(fs.resolve(path))) continue;
         const stat = fs.stat(path, !this.#follow) ?? fs.stat(path, true) ?? this.#folder(path);
         const shown = entry.name.endsWith('/') ? entry.name + name : `${entry.name}/${name}`;
@@ -127,7 +130,7 @@ class Search {
     return yield* call(derive(this.process, { argv, cwd, stdin: noInput, takesPlace: false }), 'find');
   }
 
-  // Reading
+  // Parsing the expression
 
   #either(): Test {
     let left = this.#both();
@@ -241,7 +244,7 @@ class Search {
       case '-regex':
       case '-iregex': {
         const given = value();
-        // In Emacs' dialect, groups and choices have a backslash.
+        // In the default Emacs syntax, groups and alternatives are written with a backslash.
         const source = this.#extended
           ? given
           : given.replace(/\\([()|{}])|([()|{}])/g, (_, sign, bare) => sign ?? `\\${bare}`);
@@ -253,7 +256,7 @@ class Search {
         const wanted = value().split(',');
         const unknown = wanted.find((one) => !/^[fdlcbps]$/.test(one));
         if (unknown !== undefined) throw new FindError(`Unknown argument to ${word}: ${unknown}`);
-        // `-xtype` looks behind a link, and takes it for a link only where it leads nowhere.
+        // `-xtype` tests a link's target, so only a broken link counts as a link.
         const kindOf = ({ path, stat }: Entry) => ((word === '-xtype' && fs.stat(path)) || stat).kind;
         return plain((entry) => wanted.some((one) => kinds[one] === kindOf(entry)));
       }
@@ -346,7 +349,7 @@ class Search {
     throw new FindError(/^-/.test(word) ? `unknown predicate \`${word}'` : `paths must precede expression: \`${word}'`);
   }
 
-  /** How old a file is, in whole units. */
+  /** Returns the test for `-mtime`, `-mmin` and the like, which compares a file's age in whole units. */
   #age(text: string, unit: Micros): (entry: Entry) => boolean {
     const [, sign = '', count = ''] = /^([+-]?)(\d+(?:\.\d+)?)$/.exec(text) ?? [];
     if (count === '') throw new FindError(`invalid argument \`${text}' to \`${this.words[this.#at - 2]}'`);
@@ -354,7 +357,7 @@ class Search {
     return ({ stat }) => {
       const age = (now - stat.modified) / unit;
       if (unit === minute && sign === '-') return age < Number(count);
-      // Minutes are rounded up, days down.
+      // Minutes are rounded up, and days are rounded down.
       return compares(sign, unit === minute ? Math.ceil(age) : Math.floor(age), Number(count));
     };
   }
@@ -441,7 +444,7 @@ function compares(sign: string, value: number, wanted: number): boolean {
   return sign === '-' ? value < wanted : value === wanted;
 }
 
-/** `644`, `-u+x`, `/222`. */
+/** Returns the test for a `-perm` mode such as `644`, `-u+x` or `/222`. */
 function permission(text: string): (entry: Entry) => boolean {
   const [, how = '', mode = ''] = /^([-/]?)(.*)$/.exec(text) ?? [];
   let bits = /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : 0;

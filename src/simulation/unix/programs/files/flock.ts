@@ -5,7 +5,10 @@ import type { Program } from '../../process';
 import { sleep } from '../../process';
 import { call, derive } from '../../run-command';
 
-/** `flock [-nsux] [-w SECONDS] FILE COMMAND...` or `flock NUMBER`. */
+/**
+ * `flock [-nsux] [-w SECONDS] FILE COMMAND...` runs a command while it holds a file lock. `flock NUMBER` locks an open
+ * file descriptor.
+ */
 export const flock: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'nxesuoFV',

@@ -26,7 +26,9 @@ interface Entry {
 const halfYear = 15_811_200 * second;
 const noStat: FileStat = { kind: 'folder', size: 4_096, mode: 0o755, uid: 0, gid: 0, modified: 0 };
 
-/** `Nov 24 20:53`; of what is older than half a year the year. */
+/**
+ * Formats a time as `ls -l` does: `Nov 24 20:53`, or with the year instead of the time if it is over half a year away.
+ */
 function whenText(modified: Micros, now: Micros): string {
   const text = dateText(modified, '');
   const clock = Math.abs(now - modified) < halfYear ? text.slice(10, 16) : `  ${text.slice(-4)}`.slice(-6);
@@ -39,7 +41,7 @@ const styles: Readonly<Record<string, string>> = {
   iso: '%m-%d %H:%M',
 };
 
-/** A time as `--time-style` wants it. */
+/** Formats a time for `--time-style`. Returns undefined without a known style. */
 function styledTime(modified: Micros, style: string | undefined): string | undefined {
   const format = style?.startsWith('+') ? style.slice(1) : styles[style ?? ''];
   return format === undefined ? undefined : formattedTime(modified, format);
@@ -57,10 +59,13 @@ function decorated(entry: Entry, options: Options): string {
   return entry.name + (kind === 'link' ? '@' : mode & 0o111 ? '*' : '');
 }
 
-/** Links, and folders that the kernel keeps in memory, take no blocks. */
+/** Returns true if a file uses disk blocks. Links and the kernel's in-memory folders use none. */
 const onDisk = ({ kind, size }: FileStat) => kind !== 'link' && (kind !== 'folder' || size >= 4_096);
 
-/** Gives the numbers that `-i` and `-s` put before a name. GNU's sizes are as wide as the widest of `entries`. */
+/**
+ * Returns a function that formats the inode (`-i`) and size (`-s`) before a name. GNU ls pads sizes to the widest in
+ * `entries`.
+ */
 function figuresOf(process: Process, entries: readonly Entry[], { has }: Options): (entry: Entry) => string {
   const gnu = isGnu(process);
   const size = ({ stat }: Entry): string => {
@@ -89,7 +94,7 @@ function longLines(process: Process, entries: readonly Entry[], options: Options
       size: stat.numbers ? `${String(major).padStart(gnu ? 3 : 4)}, ${String(minor).padStart(3)}` : size,
     };
   });
-  // GNU's columns are as wide as what they hold, BusyBox's always alike.
+  // GNU ls sizes its columns to their content. BusyBox uses fixed widths.
   const width = (column: 'links' | 'owner' | 'group' | 'size', usual: number): number =>
     gnu ? Math.max(...rows.map((row) => row[column].length)) : usual;
   const [linked, owned, grouped] = [width('links', 4), width('owner', 8), width('group', 8)];
@@ -104,7 +109,7 @@ function longLines(process: Process, entries: readonly Entry[], options: Options
     .join('');
 }
 
-/** The widths of GNU's columns: each is as wide as its own names, and a line has as many as fit. */
+/** Returns the column widths of GNU ls: as many columns as fit in a line, each as wide as its longest name. */
 function ownWidths(names: readonly string[], across: boolean, room: number): number[] {
   for (let count = Math.min(names.length, Math.ceil(room / 3)); count > 1; count--) {
     const lines = Math.ceil(names.length / count);
@@ -118,7 +123,7 @@ function ownWidths(names: readonly string[], across: boolean, room: number): num
   return [0];
 }
 
-/** Names in columns, down first (`-C`) or across (`-x`), in lines of `room` characters. */
+/** Lays out names in columns, top to bottom (`-C`) or left to right (`-x`), in lines of `room` characters. */
 function columns(names: readonly string[], across: boolean, room: number, gnu: boolean): string {
   const width = Math.max(...names.map((name) => name.length)) + 2;
   const widths = gnu ? ownWidths(names, across, room) : undefined;
@@ -178,7 +183,7 @@ function folderEntries({ fs }: Process, path: string, options: Options): Entry[]
   return [...dots, ...entries].filter(isWanted);
 }
 
-/** Long options, and the short ones that they stand for. */
+/** Long options of `ls`, with their short equivalents. */
 const spelled = new Map([
   ['--full-time', ['-l', '-Tfull-iso']],
   ['--sort=time', ['-t']],
@@ -187,7 +192,7 @@ const spelled = new Map([
   ['--sort=extension', ['-X']],
 ]);
 
-/** `ls`. In columns on a terminal. */
+/** `ls` lists files, in columns if its output is a terminal. */
 export const ls: Program = function* (process) {
   const words = process.argv.slice(1).flatMap((word) => spelled.get(word) ?? word);
   const options = readOptions(words, {
@@ -230,7 +235,7 @@ export const ls: Program = function* (process) {
   const titled = given.length > 1 || options.has('R');
   let first = files.length === 0;
   const turn = turnsOf(process);
-  /** `above`: the real folders that the way has led through, where it follows links. */
+  /** Lists one folder. When links are followed, `above` holds the resolved parent folders, to detect loops. */
   const visit = function* (name: string, path: string, above: readonly string[] = []): Run<void> {
     yield* turn();
     const within = options.has('L') ? [...above, fs.resolve(path)] : above;

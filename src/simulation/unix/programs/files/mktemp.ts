@@ -18,7 +18,7 @@ export const mktemp: Program = (process) => {
   if (options.wrong !== undefined) return usage(process, 'mktemp [-dt] [-p DIR] [TEMPLATE]', options.wrong);
   const [template = 'tmp.XXXXXXXXXX'] = options.operands;
   const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
-  // GNU's program takes the text behind the last X for a suffix.
+  // GNU mktemp treats the text after the last X as a suffix.
   const [, front = '', marks = '', back = ''] = (isGnu(process) ? /^(.*?)(X*)([^X/]*)$/s : /^(.*?)(X*)$/s).exec(
     template,
   )!;
@@ -34,7 +34,7 @@ export const mktemp: Program = (process) => {
     : undefined;
   const named = (middle: string): string =>
     `${folder?.replace(/\/?$/, '/') ?? ''}${front}${middle}${back}${options.value('s') ?? ''}`;
-  // Names follow from the time and the process, so that a replay makes the same ones.
+  // Names are derived from the time and the PID, so that a replay produces the same ones.
   let seed = (Math.floor(process.sim.now / 1_000) % 1_000_003) * 31 + process.pid * 7;
   for (;;) {
     let end = '';

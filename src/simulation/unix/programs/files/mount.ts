@@ -13,21 +13,21 @@ interface Mounted {
   readonly target: string;
   readonly type: string;
   readonly options: string;
-  /** Blocks of 1,024 bytes: all, and used. Without them `df` does not show it. */
+  /** The total and used size in blocks of 1,024 bytes. By default, `df` omits a mount without them. */
   readonly blocks?: readonly [all: number, used: number];
 }
 
-/** Kilobytes of a machine's disk, and of its used part. */
+/** The total and used size of a machine's disk, in KiB. */
 export const diskBlocks = [61_255_492, 12_406_608] as const;
 
-/** The most bytes that a file of zeros may have: on a machine, those that its disk has free. */
+/** Returns the largest size in bytes of a file of zeros. On a machine, that is the free disk space. */
 export const longestFile = ({ outside }: Process): number =>
   outside ? (diskBlocks[0] - diskBlocks[1]) * 1_024 : longestArchive;
 
 const onDisk = { device: '/dev/sda1', type: 'ext4', blocks: diskBlocks };
 const small = [65_536, 0] as const;
 
-/** A secret or config that the swarm gave: each is a mount of its own. */
+/** Returns the mounts for a container's secrets and configs, one for each file. */
 function givenFiles({ machine }: Process): Mounted[] {
   return [...(machine?.given ?? [])].map((target) => ({
     device: 'tmpfs',
@@ -38,7 +38,7 @@ function givenFiles({ machine }: Process): Mounted[] {
   }));
 }
 
-/** Blocks that the files of a folder take in memory, where folders take none. */
+/** Returns the blocks that a folder's files use on a tmpfs, where folders themselves use none. */
 function filled(fs: Process['fs'], folder: string): number {
   const inside = fs.list(folder).map((name) => normalizePath(name, folder));
   const taken = (path: string): number =>
@@ -48,7 +48,7 @@ function filled(fs: Process['fs'], folder: string): number {
 
 const sized = (bytes?: number) => (bytes === undefined ? '' : `,size=${Math.ceil(bytes / 1_024)}k`);
 
-/** The mounts of a machine with Ubuntu that `df` shows. */
+/** Returns the mounts that `df` shows on an Ubuntu machine. */
 function mountsOfMachine({
   fs,
   machine = usualMachine,
@@ -78,13 +78,13 @@ function mountsOfMachine({
   ];
 }
 
-/** The text of a machine's `/proc/mounts`. */
+/** Returns the text of a machine's `/proc/mounts`. */
 export const mountsText = (fs: Pick<Process['fs'], 'read'>): string =>
   mountsOfMachine({ fs })
     .map(({ device, target, type, options }) => `${device} ${target.replaceAll(' ', '\\040')} ${type} ${options} 0 0\n`)
     .join('');
 
-/** The mounts of a container, in the order in which its runtime makes them. */
+/** Returns a container's mounts, in the order in which its runtime creates them. */
 function mountsOf(process: Process): Mounted[] {
   if (process.outside) return mountsOfMachine(process);
   const { memory, mounts, sharedMemory = 64 * 1_024 ** 2 } = process.machine ?? usualMachine;
@@ -160,7 +160,7 @@ function mountsOf(process: Process): Mounted[] {
   ];
 }
 
-/** `mount [-t TYPE]` shows; what would change something is refused as it is without privileges. */
+/** `mount [-t TYPE]` lists the mounts. Mounting fails, as it does without privileges. */
 export const mount: Program = (process) => {
   const options = readOptions(process.argv.slice(1), { flags: 'arwiflnsv', values: 'tO' });
   if (options.operands.length > 0 || options.has('a')) {
@@ -175,7 +175,7 @@ export const mount: Program = (process) => {
   return 0;
 };
 
-/** `umount`: a container may not. */
+/** `umount` always fails, because a container isn't allowed to unmount. */
 export const umount: Program = (process) => {
   const targets = process.argv.slice(1).filter((word) => !word.startsWith('-'));
   if (targets.length === 0) return usage(process, 'umount [-rlfda] FILESYSTEM|DIRECTORY');
@@ -183,7 +183,7 @@ export const umount: Program = (process) => {
   return 1;
 };
 
-/** `df [-hkmPT] [FILE...]`. */
+/** `df [-hkmPT] [FILE...]` prints the size and usage of file systems. */
 export const df: Program = (process) => {
   const options = readOptions(process.argv.slice(1), {
     flags: 'PkmhTaiH',
@@ -212,7 +212,7 @@ export const df: Program = (process) => {
   const lost: string[] = [];
   for (const name of options.operands) {
     const given = normalizePath(name, process.cwd);
-    // The shell keeps the engine's socket apart from the machine's links.
+    // The shell's engine socket isn't subject to the machine's links, so /var/run is mapped to /run here.
     const path = process.fs.resolve(process.outside ? given.replace(/^\/var(?=\/run\/)/, '') : given);
     const inside = all.filter(({ target }) => target === '/' || path === target || path.startsWith(`${target}/`));
     const found =
@@ -232,7 +232,7 @@ export const df: Program = (process) => {
   return status;
 };
 
-/** A file system has an inode for each 16 KB, and its files are larger than that. */
+/** Converts a mount's blocks to inodes for `df -i`. Assumes one inode per 16 KB, and files of 64 KB on average. */
 const withInodes = ({ blocks: [total, used] = [0, 0], ...rest }: Mounted): Mounted => ({
   ...rest,
   blocks: [Math.floor(total / 16), Math.floor(used / 64)],
@@ -256,7 +256,7 @@ function busyboxTable({ stdout }: Process, wanted: readonly Mounted[], options: 
   }
 }
 
-/** The unit of GNU's program, in blocks of 1,024 bytes: `-BG` writes it behind each number, and `-B1G` doesn't. */
+/** Returns GNU df's unit, in blocks of 1,024 bytes. `-BG` prints the unit after each number, and `-B1G` doesn't. */
 function unitOf(options: Options): { readonly title: string; readonly blocks: number; readonly suffix: string } {
   const wanted = options.value('B') ?? (options.has('m') ? '1M' : options.has('P') ? '1024' : '1K');
   const [, count = '', letter = ''] = /^(\d*)([KMGTP]?)/i.exec(wanted)!;
@@ -266,7 +266,7 @@ function unitOf(options: Options): { readonly title: string; readonly blocks: nu
   return { title: `${size}-blocks`, blocks, suffix: count === '' ? unit : '' };
 }
 
-/** As GNU's program shows them: each column is as wide as what it holds. */
+/** Prints GNU df's table, in which each column is as wide as its content. */
 function gnuTable({ stdout }: Process, wanted: readonly Mounted[], options: Options): void {
   const typed = options.has('T');
   const unit = unitOf(options);
@@ -297,9 +297,9 @@ function gnuTable({ stdout }: Process, wanted: readonly Mounted[], options: Opti
     rows.push(['total', ...(typed ? ['-'] : []), shown(total), shown(used), shown(total - used), share, '-']);
   }
   let all = [[...titles, options.has('i') ? 'IUse%' : options.has('P') ? 'Capacity' : 'Use%', 'Mounted on'], ...rows];
-  // Names of devices take 14 characters at least, numbers 5.
+  // Minimum column widths: 14 characters for device names, 5 for numbers.
   let least = [14, ...(typed ? [4] : []), 5, 5, 5, 4, 0];
-  /** Columns that stand to the left. */
+  /** True for each left-aligned column. */
   let texts = [true, ...(typed ? [true] : []), false, false, false, false, true];
   const asked = options.value('O')?.split(',');
   if (asked) {
@@ -321,7 +321,7 @@ function gnuTable({ stdout }: Process, wanted: readonly Mounted[], options: Opti
     );
 }
 
-/** `mountpoint [-q] FOLDER`. */
+/** `mountpoint [-q] FOLDER` checks whether a folder is a mount point. */
 export const mountpoint: Program = (process) => {
   const { flags, operands } = readOptions(process.argv.slice(1), { flags: 'qdn' });
   const [folder] = operands;
@@ -332,7 +332,10 @@ export const mountpoint: Program = (process) => {
   return isMount ? 0 : 1;
 };
 
-/** `findmnt [-nr] [-o COLUMNS] [-t TYPES] [-T PATH] [SOURCE] [TARGET]`, always as a list. */
+/**
+ * `findmnt [-nr] [-o COLUMNS] [-t TYPES] [-T PATH] [SOURCE] [TARGET]` prints matching mounts, always as a list, never
+ * as a tree.
+ */
 export const findmnt: Program = (process) => {
   const long = {
     noheadings: 'n',

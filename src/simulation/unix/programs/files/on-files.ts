@@ -2,7 +2,7 @@ import { messageOf } from '../../../../api/errors';
 import { normalizePath } from '../../files/file-system';
 import type { Process } from '../../process';
 
-/** Changes something about files, and tells of each that cannot be changed. */
+/** Calls `change` for each named file, prints an error for each one that fails, and returns the exit code. */
 export function onFiles(process: Process, names: readonly string[], change: (path: string) => void): number {
   let status = 0;
   for (const name of names) {

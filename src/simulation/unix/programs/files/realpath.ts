@@ -3,7 +3,7 @@ import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
 import { missing, onFiles } from './on-files';
 
-/** The way from a folder to a path. */
+/** Returns the relative path from a folder to a path. */
 export function wayFrom(folder: string, path: string): string {
   const parts = (text: string) => text.split('/').filter((part) => part !== '');
   const [from, to] = [parts(folder), parts(path)];
@@ -12,7 +12,9 @@ export function wayFrom(folder: string, path: string): string {
   return [...from.slice(same).map(() => '..'), ...to.slice(same)].join('/') || '.';
 }
 
-/** `readlink [-femn] FILE...`: it says nothing of a file that has no answer. */
+/**
+ * `readlink [-femn] FILE...` prints the targets of symbolic links. It fails silently for a file that it can't resolve.
+ */
 export const readlink: Program = (process) => {
   const options = readOptions(process.argv.slice(1), {
     flags: 'femnqsv',
@@ -25,7 +27,7 @@ export const readlink: Program = (process) => {
   for (const name of options.operands) {
     const path = normalizePath(name, cwd);
     let real = fs.resolve(path);
-    // A link may lead to a file that isn't there.
+    // Also follows a link whose target doesn't exist.
     for (let turn = 0; turn < 40 && fs.readLink(real) !== undefined; turn++)
       real = fs.resolve(normalizePath(fs.readLink(real)!, normalizePath('..', real)));
     const isThere = options.has('e') ? fs.exists(real) : options.has('m') || fs.isFolder(normalizePath(`${real}/..`));
@@ -36,7 +38,7 @@ export const readlink: Program = (process) => {
   return status;
 };
 
-/** `realpath [-ems] [--relative-to=FOLDER] FILE...`. */
+/** `realpath [-ems] [--relative-to=FOLDER] FILE...` prints resolved paths. */
 export const realpath: Program = (process) => {
   const options = readOptions(process.argv.slice(1), {
     flags: 'emsLPqz',

@@ -6,15 +6,20 @@ import { lacks } from '../without';
 import type { Side } from './copy-sides';
 import { copy, isSame } from './copy-sides';
 
-/** Options that have a value in the next word. */
+/** Matches the rsync options whose value is the next argument. */
 const valued =
   /^(?:-[a-zA-Z]*[efTM]|--(?:exclude|include|filter|rsh|chmod|chown|exclude-from|files-from|link-dest|port|bwlimit|timeout))$/;
 
-/** Options that keep files from being changed or deleted, or choose other places, and aren't simulated. */
+/**
+ * Matches the unsimulated rsync options that protect files from changes or deletion, or that change the target paths.
+ */
 const unknown =
   /^(?:-[a-zA-Z]*[CfFR]|--(?:backup-dir|suffix|filter|include|exclude-from|files-from|existing|m(?:ax|in)-|relative|list-only|remove-s|cvs-))/;
 
-/** Whether a path is left out by `--exclude` patterns: a name anywhere, or with a slash in front one at the top. */
+/**
+ * Returns true if an `--exclude` pattern matches a path. A pattern matches at any depth, or only at the top if it
+ * starts with a slash.
+ */
 function isExcluded(path: string, patterns: readonly string[]): boolean {
   return patterns.some((pattern) => {
     const text = pattern
@@ -26,7 +31,7 @@ function isExcluded(path: string, patterns: readonly string[]): boolean {
   });
 }
 
-/** The way to other machines, which only a machine's shell has. */
+/** Access to the files of other machines. Only a machine's shell has it. */
 interface Remote {
   sideOf(process: Process, word: string): Run<Side | undefined>;
   sourcesOf(process: Process, word: string): Run<readonly Side[] | undefined>;
@@ -39,7 +44,9 @@ export const rsyncBetween =
   (process) =>
     rsync(process, remote);
 
-/** `rsync [-avz] [--delete] [--exclude PATTERN] FROM... TO`, where a side may be `[USER@]NODE:PATH`. */
+/**
+ * `rsync [-avz] [--delete] [--exclude PATTERN] FROM... TO` synchronizes files. Either side may be `[USER@]NODE:PATH`.
+ */
 function* rsync(process: Process, remote?: Remote): Run {
   const given = process.argv.slice(1);
   const words = given.filter((word, index) => !word.startsWith('-') && !valued.test(given[index - 1] ?? ''));
@@ -52,7 +59,7 @@ function* rsync(process: Process, remote?: Remote): Run {
     word === '--exclude' ? [given[index + 1] ?? ''] : word.startsWith('--exclude=') ? [word.slice(10)] : [],
   );
   const target = words.pop();
-  // An empty name, as from a variable that isn't set, doesn't mean the working folder.
+  // An empty name, such as that from an unset variable, must not mean the working folder.
   if (!target || words.length === 0 || words.includes('')) {
     process.stderr('rsync error: syntax or usage error (code 1) at main.c(1795) [client=3.2.7]\n');
     return 1;
@@ -62,7 +69,8 @@ function* rsync(process: Process, remote?: Remote): Run {
   const local = (word: string): Side => ({ fs: process.fs, path: normalizePath(word, process.cwd) });
   const to = remote ? yield* remote.sideOf(process, target) : local(target);
   if (!to) return 255;
-  // The user's own files are real. On another machine a few more copies do no harm.
+  // Unsimulated options are refused only for a local target, where the files are real. On another machine, extra copies
+  // do no harm.
   const refused = to.machine === undefined ? given.find((word) => unknown.test(word)) : undefined;
   if (refused !== undefined) return lacks(process, `the option ${refused}`);
   const keepsOld = has(/^(?:-[a-zA-Z]*b|--backup$)/);
@@ -88,7 +96,7 @@ function* rsync(process: Process, remote?: Remote): Run {
     return 11;
   }
   const transfer = (from: Side, path: string, into: string): void => {
-    // A folder may hold the target of its own copy.
+    // The source folder may contain the target, which must not be copied into itself.
     if (path !== '' && (isExcluded(path, excluded) || isSame(from, to))) return;
     const target = normalizePath(into, to.path);
     const link = keepsLinks && path !== '' ? from.fs.readLink(from.path) : undefined;
@@ -106,7 +114,8 @@ function* rsync(process: Process, remote?: Remote): Run {
       const isNewer = (to.fs.stat(target)?.modified ?? 0) > (from.fs.stat(from.path)?.modified ?? 0);
       const stays = has(/^--ignore-existing$/) ? to.fs.exists(target) : isNewer && has(/^(?:-[a-zA-Z]*u|--update$)/);
       const isThere = to.fs.read(target) === content;
-      // Another machine's home only shows the files of here, until it gets them.
+      // Another machine's home folder only mirrors the local files until it gets its own copies, so identical files are
+      // copied too.
       if (isThere && !stays && !isDry && to.machine !== undefined && to.machine !== process.hostname)
         copy(from, { ...to, path: target });
       if (stays || isThere) return;
@@ -135,7 +144,7 @@ function* rsync(process: Process, remote?: Remote): Run {
         told.push(`deleting ${gone}`);
         if (!isDry) to.fs.remove(normalizePath(name, target));
       }
-    // The files of a folder come before its folders.
+    // rsync copies a folder's files before its subfolders.
     const isFolder = (name: string): number => Number(from.fs.isFolder(normalizePath(name, from.path)));
     for (const name of names.toSorted((one, other) => isFolder(one) - isFolder(other)))
       transfer(
@@ -158,7 +167,8 @@ function* rsync(process: Process, remote?: Remote): Run {
       process.stderr(`rsync: [sender] link_stat "${from.path}" failed: No such file or directory (2)\n`);
       status = 23;
     } else if (!isDeep && from.fs.isFolder(from.path)) process.stdout(`skipping directory ${name}\n`);
-    // Without a slash behind it, the folder itself is copied; a file may get a new name.
+    // A trailing slash copies a folder's contents. Without it, the folder itself is copied, and a file may get a new
+    // name.
     else if (/\/$|^\.$|\/\.$/.test(word)) transfer(from, '', '');
     else if (from.fs.isFolder(from.path) || target.endsWith('/') || to.fs.isFolder(to.path)) transfer(from, name, name);
     else transfer({ ...from }, name, `../${to.path.replace(/^.*\//, '')}`);

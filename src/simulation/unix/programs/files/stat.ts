@@ -8,7 +8,7 @@ import { groupName, modeText, userName } from '../accounts/accounts';
 import { kilobytes } from '../human';
 import { formatted } from '../text/printf';
 
-/** A number that stands for a file on its disk: the same whenever it is asked. */
+/** Returns an inode number for a path. It is a hash, so the same path always gets the same number. */
 export function inode(path: string): number {
   let hash = 7;
   for (const letter of path) hash = (hash * 31 + (letter.codePointAt(0) ?? 0)) % 4_194_301;
@@ -30,7 +30,7 @@ function timeText(time: number): string {
 
 function parts(process: Process, name: string, path: string, stat: FileStat): Readonly<Record<string, string>> {
   const { fs } = process;
-  // GNU's quotes every name, BusyBox's only those of links.
+  // GNU stat quotes every name. BusyBox quotes only the names of links.
   const quoted = process.hasTool('dpkg') ? `'${name}'` : name;
   const seconds = String(Math.floor(stat.modified / second));
   const time = timeText(stat.modified);
@@ -62,7 +62,7 @@ function parts(process: Process, name: string, path: string, stat: FileStat): Re
   };
 }
 
-/** `stat [-L] [-c FORMAT] FILE...`. */
+/** `stat [-L] [-c FORMAT] FILE...` prints a file's size, mode, owner and times. */
 export const stat: Program = (process) => {
   const options = readOptions(process.argv.slice(1), {
     flags: 'Ltf',

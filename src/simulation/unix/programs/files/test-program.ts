@@ -4,7 +4,7 @@ import { normalizePath } from '../../files/file-system';
 import type { Program } from '../../process';
 import { onTerminal } from '../../process';
 
-/** What `test -f` and its like say of a file; undefined for what is no test of files. */
+/** Evaluates a file test such as `test -f`. Returns undefined if the operator isn't a file test. */
 export function testFile(operator: string, name: string, fs: Files, cwd: string): boolean | undefined {
   const path = normalizePath(name, cwd);
   if (name === '' || (name.endsWith('/') && !fs.isFolder(path))) return false;
@@ -52,7 +52,7 @@ export function testFile(operator: string, name: string, fs: Files, cwd: string)
   }
 }
 
-/** Reads the words of `test` from left to right. */
+/** Evaluates the arguments of `test` from left to right. */
 class Evaluation {
   #at = 0;
 
@@ -165,7 +165,7 @@ function number(word: string): bigint {
   return BigInt(word.trim());
 }
 
-/** `test` and `[`: 0 when it holds, 1 when not, 2 when it cannot be read. */
+/** Evaluates `test` or `[`. Returns 0 for true, 1 for false, and 2 for a syntax error. */
 export function evaluateTest(
   name: 'test' | '[',
   given: readonly string[],
@@ -190,7 +190,7 @@ export function evaluateTest(
   }
 }
 
-/** `test` and `[` as programs. */
+/** Runs `test` and `[` as programs rather than as shell builtins. */
 export const test: Program = (process) => {
   const { argv, fs, cwd, stderr } = process;
   const [name, ...words] = argv;

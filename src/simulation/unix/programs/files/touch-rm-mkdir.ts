@@ -11,14 +11,14 @@ import { derive, finish } from '../../run-command';
 import { asking, asksBy, physicalPath } from '../careful';
 import { pointInTime, stamp } from '../system/time-text';
 
-/** A program's words about a path: BusyBox's, and GNU's with its quotes. */
+/** The wording of a program's error about a path: BusyBox's text, and GNU's text with its quotation marks. */
 interface Words {
   readonly busybox: string;
   readonly gnu: string;
   readonly quotes: readonly [string, string];
 }
 
-/** Runs something on each path given; errors are told as `name: what 'path': why`. */
+/** Builds a program that runs `action` on each path argument, and prints errors as `name: what 'path': why`. */
 function onPaths(
   words: Words,
   spec: OptionSpec,
@@ -37,7 +37,7 @@ function onPaths(
     for (const given of options.operands) {
       let why: string | undefined;
       try {
-        // An empty name, as from a variable that isn't set, doesn't mean the working folder.
+        // An empty name, such as that from an unset variable, must not mean the working folder.
         if (given === '') why = options.has('f') ? undefined : 'No such file or directory';
         else why = action(process, normalizePath(given, cwd), options, given);
       } catch (error) {
@@ -55,7 +55,7 @@ function onPaths(
 
 const plain = ["'", "'"] as const;
 
-/** `mkfifo [-m MODE] NAME...`. */
+/** `mkfifo [-m MODE] NAME...` creates named pipes. */
 export const makePipe = onPaths(
   { busybox: '', gnu: 'cannot create fifo', quotes: plain },
   { values: 'm', long: { mode: 'm' } },
@@ -99,14 +99,16 @@ const removeAll = onPaths(
     if (path === undefined) return options.has('f') ? undefined : 'No such file or directory';
     if (given.endsWith('/') && fs.exists(path) && !fs.isFolder(path))
       return options.has('f') ? undefined : 'Not a directory';
-    // For GNU's program `link/` is the folder that the link leads to, and the link stays. `link/.` is that for both.
+    // For GNU rm, `link/` means the folder that the link points to, and the link stays. `link/.` means that for BusyBox
+    // too.
     const isBehind = fs.readLink(path) !== undefined && (isGnu(process) ? /\/\.?$/ : /\/\.$/).test(given);
     const isFolder = fs.isFolder(path) && (isBehind || fs.readLink(path) === undefined);
     const whole = options.has('r') || options.has('R');
     if (isFolder && !whole && !(options.has('d') && fs.list(path).length === 0))
       return options.has('d') ? 'Directory not empty' : 'Is a directory';
     if (/(?:^|\/)\.\.?\/*$/.test(given) && isFolder) return "refusing to remove '.' or '..' directory";
-    // The real program empties that folder. A slash too many would cost the user's files.
+    // The real rm empties the linked folder. The simulation refuses, because one stray slash could delete the user's
+    // files.
     if (isBehind && isFolder && fs.list(path).length > 0) return "emptying a folder through a link isn't simulated";
     if (isBehind) return options.has('f') ? undefined : 'Not a directory';
     if (fs.isMountPoint?.(path)) {
@@ -133,7 +135,7 @@ const removeAll = onPaths(
   },
 );
 
-/** `rm`, which asks about each file with `-i`, and once with `-I`. */
+/** `rm` removes files. It asks about each file with `-i`, and once with `-I`. */
 export const remove: Program = (process) => {
   const { argv, cwd, fs } = process;
   const options = readOptions(argv.slice(1), ofRemove);

@@ -4,14 +4,14 @@ import { readOptions } from '../../options';
 import type { Program } from '../../process';
 import { lacks } from '../without';
 
-/** `4.0K` and ` 20K`: tree rounds to the nearest figure. */
+/** Formats a size as `tree -h` does, rounded to the nearest digit: `4.0K` or ` 20K`. */
 function shortSize(bytes: number): string {
   const power = Math.floor(Math.log2(bytes) / 10);
   const value = bytes / 1_024 ** power;
   return (power > 0 ? value.toFixed(value < 10 ? 1 : 0) + 'KMGT'[power - 1] : `${bytes}`).padStart(4);
 }
 
-/** `tree [-adfhs] [--du] [--noreport] [-L LEVEL] [FOLDER...]`. */
+/** `tree [-adfhs] [--du] [--noreport] [-L LEVEL] [FOLDER...]` prints folders as a tree. */
 export const tree: Program = (process) => {
   const { argv, cwd, env, fs, stdout } = process;
   const spec = { flags: 'adfhs', values: 'L', long: { du: 'U', noreport: 'R' } };
@@ -23,7 +23,7 @@ export const tree: Program = (process) => {
   const sized = (bytes: number) => (has('h') ? shortSize(bytes) : `${bytes}`.padStart(11));
   const lines: string[] = [];
   let [folders, files, total, status] = [0, 0, 0, 0];
-  /** Lists a file or a folder, and gives its size with all that is listed below it. */
+  /** Lists a file or folder, and returns its size including everything listed below it. */
   const list = (name: string, start: string, indent: string, depth: number): number => {
     const path = normalizePath(name, cwd);
     const { kind, size = 0, target } = fs.stat(path, depth > 0) ?? {};

@@ -17,7 +17,7 @@ export const truncate: Program = (process) => {
     const content = given === 0 && sign === '' && process.fs.stat(path)?.kind === 'file' ? '' : process.fs.read(path);
     if (content === undefined && options.has('c')) return;
     const old = LazyBytes.of(bytesOf(content ?? ''));
-    // `-s -2` takes two octets away, and `-s +2` adds them.
+    // `-s -2` shrinks the file by two bytes, and `-s +2` extends it by two.
     const bytes = sign === '' ? given : Math.max(0, old.length + Number(`${sign}${given}`));
     if (bytes > longestFile(process)) throw new Error('No space left on device');
     const kept = Math.min(old.length, bytes);
@@ -25,10 +25,10 @@ export const truncate: Program = (process) => {
   });
 };
 
-/** A real file grows to this size at most: a file to swap to would fill the user's disk. */
+/** The largest size to which `fallocate` extends a real file. A swap file would otherwise fill the user's disk. */
 const largestReal = 32 * 1_024 ** 2;
 
-/** `fallocate -l SIZE FILE`: fills a file up with zeros. */
+/** `fallocate -l SIZE FILE` extends a file with zeros. */
 export const fallocate: Program = (process) => {
   const { fs } = process;
   const long = { length: 'l', offset: 'o', 'keep-size': 'n' };

@@ -12,7 +12,7 @@ export const unlink: Program = (process) =>
     else missing();
   });
 
-/** `rmdir [-pv] [--ignore-fail-on-non-empty] FOLDER...`. */
+/** `rmdir [-pv] [--ignore-fail-on-non-empty] FOLDER...` removes empty folders. */
 export const rmdir: Program = (process) => {
   const { argv, cwd, fs } = process;
   const long = { parents: 'p', verbose: 'v', 'ignore-fail-on-non-empty': 'i' };
@@ -38,7 +38,7 @@ export const rmdir: Program = (process) => {
   return operands.reduce((status, name) => status | remove(name), 0);
 };
 
-/** `shred [-u] FILE...`: overwrites files, and with `-u` removes them. */
+/** `shred [-u] FILE...` overwrites files with zeros, or removes them with `-u`. */
 export const shred: Program = (process) => {
   const options = readOptions(process.argv.slice(1), {
     flags: 'fuvxz',

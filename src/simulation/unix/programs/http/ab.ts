@@ -17,11 +17,14 @@ Licensed to The Apache Software Foundation, http://www.apache.org/
 
 `;
 const mostAtOnce = 20_000;
-/** A run of more requests than `ab -t` makes by itself would take hours. After its first ones, each round stands for several. */
+/**
+ * Simulating more than 50,000 requests (the default of `ab -t`) would take hours. In such a run, each round after the
+ * first 5,000 requests counts for several.
+ */
 const [mostExact, firstExact] = [50_000, 5_000];
 const shares = [50, 66, 75, 80, 90, 95, 98, 99, 100];
 
-/** `ab -n REQUESTS -c CLIENTS URL`: asks again and again, and tells how it went. */
+/** `ab -n REQUESTS -c CLIENTS URL` sends many HTTP requests and prints statistics. */
 export const ab: Program = function* (process) {
   const { sim, stdout, stderr } = process;
   const options = readOptions(process.argv.slice(1), { flags: 'klqrSdVhi46', values: 'nctsHTpumAPCXvgewxyzBbfZ' });
@@ -30,7 +33,7 @@ export const ab: Program = function* (process) {
     return code;
   };
   const [url] = options.operands;
-  // Without a path it is no address to ab.
+  // ab rejects a URL without a path.
   const target = url?.replace(/^https?:\/\//, '').includes('/') ? parseUrl(url) : undefined;
   if (options.wrong !== undefined) return fail(`ab: ${options.wrong}`);
   if (!url) return fail('ab: wrong number of arguments\nUsage: ab [options] [http[s]://]hostname[:port]/path');
@@ -63,14 +66,14 @@ export const ab: Program = function* (process) {
   const times: number[] = [];
   let [bytes, total, different, wrong, length] = [0, 0, 0, 0, -1];
   let server = '';
-  // With `-k` each client stays with one task. Here one client's requests follow those of the other.
+  // With `-k`, each client stays connected to one task. The simulation sends one client's requests after another's.
   const share = limit === undefined || clients === 1 ? Math.ceil(count / clients) : 1;
   let [kept, isOpen] = [0, false];
   const step = Math.ceil(count / 10);
   let done = 0;
   while (done < count && (limit === undefined || sim.now - began < limit)) {
     const start = sim.now;
-    // Each of the clients asks once; their requests are on the way together.
+    // In each round, every client sends one request, and these requests run concurrently.
     const together = Math.min(clients, count - done);
     const before = { bytes, total, different, wrong, kept };
     let longest = 0;

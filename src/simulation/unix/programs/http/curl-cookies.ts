@@ -1,13 +1,13 @@
-// The cookies of curl and wget, as lines of their file. They are for one host, and don't expire.
+// The cookies of curl and wget, as lines of a cookie file. Each cookie is for one host and never expires.
 import { normalizePath } from '../../files/file-system';
 import type { Process } from '../../process';
 import { writeFile } from '../text/tee';
 import { givenCookies } from './http-client';
 
 export interface Cookies {
-  /** The file that gets them. */
+  /** The file to save the cookies to. */
   cookieJar?: string | undefined;
-  /** Lines of a file of cookies; undefined while the client keeps none. */
+  /** The lines of a cookie file, or undefined if the client doesn't store cookies. */
   cookies?: string[];
 }
 
@@ -17,7 +17,7 @@ export const cookiesIn = ({ fs, cwd }: Process, file: string): string[] =>
 const hostOf = (authority = '') => authority.replace(/:\d+$/, '');
 const fieldsOf = (line: string) => line.replace('#HttpOnly_', '').split('\t');
 
-/** The header `Cookie` for a request; empty without cookies. */
+/** Returns the `Cookie` header for a request, or an empty string if no cookie applies. */
 export function cookiesFor({ cookies = [] }: Cookies, authority: string | undefined, path: string): string {
   return cookies
     .map(fieldsOf)
@@ -26,7 +26,7 @@ export function cookiesFor({ cookies = [] }: Cookies, authority: string | undefi
     .join('; ');
 }
 
-/** Takes the cookies of the header `Set-Cookie`, and writes the file of `-c`. */
+/** Stores the cookies of a `Set-Cookie` header, and writes the cookie file (`curl -c`). */
 export function keepCookies(process: Process, options: Cookies, authority: string | undefined, header = ''): void {
   if (!options.cookies) return;
   for (const text of givenCookies(header)) {

@@ -5,7 +5,7 @@ import { duration } from '../duration';
 import type { Cookies } from './curl-cookies';
 import { cookiesIn } from './curl-cookies';
 
-/** What a command line of curl asks for. */
+/** The parsed command line of curl. */
 export interface CurlRequest extends Cookies {
   readonly urls: string[];
   silent: boolean;
@@ -20,7 +20,7 @@ export interface CurlRequest extends Cookies {
   get: boolean;
   remoteName: boolean;
   insecure: boolean;
-  /** Brackets in URLs stand for themselves. */
+  /** True if brackets and braces in URLs are literal (`--globoff`). */
   globOff: boolean;
   output: string | undefined;
   writeOut: string | undefined;
@@ -32,13 +32,13 @@ export interface CurlRequest extends Cookies {
   agent: string | undefined;
   dumpHeader: string | undefined;
   unixSocket: string | undefined;
-  /** The name of the file of `-T`, which goes behind a URL that ends in a slash. */
+  /** The name of the `-T` file, which is appended to a URL that ends in a slash. */
   upload?: string;
   cacert?: string;
   outputDir?: string;
-  /** The fields of `-F`, as they were given. */
+  /** The unparsed form fields from `-F`. */
   readonly form: string[];
-  /** The type of a body that isn't that of `-d`; empty for none. */
+  /** The content type of a body that doesn't come from `-d`. An empty string omits the header. */
   contentType?: string;
   maxTime: number | undefined;
   connectTimeout: number | undefined;
@@ -49,20 +49,20 @@ export interface CurlRequest extends Cookies {
   retryAll?: boolean;
   createDirs?: boolean;
   failEarly?: boolean;
-  /** The last option that names a version of HTTP, as `http1.1`. */
+  /** The last option that selects an HTTP version, such as `http1.1`. */
   protocol?: string;
   noAlpn?: boolean;
   ipv6?: boolean;
-  /** Microseconds from the start of one transfer to that of the next. */
+  /** The time from the start of one transfer to the start of the next (`--rate`), in microseconds. */
   spacing?: number;
-  /** The files of `-o`, one for each URL. */
+  /** The output files from `-o`, one for each URL. */
   readonly outputs: string[];
   maxRedirects: number;
-  /** `host:port` -> address. The host `*` stands for all others. */
+  /** The addresses from `--resolve`, by `host:port`. The host `*` matches all other hosts. */
   readonly resolve: Map<string, string>;
 }
 
-/** What is wrong with a command line: exit code and text. */
+/** A curl error, with its exit code and message. */
 export interface CurlMistake {
   readonly code: number;
   readonly text: string;
@@ -120,7 +120,7 @@ const shorts: Readonly<Record<string, string>> = {
   U: 'proxy-user',
 };
 
-/** Options that say yes to something, and what of the request that is. */
+/** curl's boolean options, each with the request field that it sets. */
 const switches = {
   silent: 'silent',
   'no-progress-meter': 'noMeter',
@@ -146,7 +146,7 @@ const switches = {
   ipv6: 'ipv6',
 } as const;
 
-/** Options whose value is kept as it is. */
+/** curl's options whose value is stored unchanged, each with its request field. */
 const texts = {
   'output-dir': 'outputDir',
   request: 'method',
@@ -158,10 +158,10 @@ const texts = {
 } as const;
 
 const figures = { retry: 'retry', 'retry-delay': 'retryDelay', 'max-redirs': 'maxRedirects' } as const;
-/** Seconds; 0 is no limit. */
+/** curl's timeout options, in seconds. 0 means no limit. */
 const limits = { 'max-time': 'maxTime', 'connect-timeout': 'connectTimeout', 'retry-max-time': 'retryTime' } as const;
 
-/** What the other options with a value do to the request. */
+/** Handlers for the remaining curl options that take a value. */
 const others: Readonly<Record<string, (request: CurlRequest, value: string, process: Process) => void>> = {
   output: (request, value) => request.outputs.push(value),
   'oauth2-bearer': (request, value) => request.headers.push(`Authorization: Bearer ${value}`),
@@ -200,11 +200,11 @@ const others: Readonly<Record<string, (request: CurlRequest, value: string, proc
   },
 };
 
-/** Options with a value that change nothing here. */
+/** curl options that take a value and have no effect in the simulation. */
 const ignoredValued =
   'cert cert-type key key-type pass capath ciphers tls-max proto proto-redir interface noproxy proxy-user limit-rate ' +
   'keepalive-time speed-limit speed-time continue-at time-cond expect100-timeout parallel-max';
-/** Options that would change the answer. */
+/** curl options that are refused, because they aren't simulated and would change the response. */
 const refused = ['proxy', 'config', 'range', 'connect-to'];
 
 const valued = new Set(
@@ -213,7 +213,7 @@ const valued = new Set(
     .concat(ignoredValued.split(' '), refused),
 );
 
-/** Options without a value that change nothing here. */
+/** curl flags that have no effect in the simulation. */
 const ignored = new Set(
   (
     'ipv4 no-buffer compressed no-keepalive tcp-nodelay ' +
@@ -241,7 +241,10 @@ const encoded = (text: string): string =>
     .replace(/[^\w.~ -]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`)
     .replaceAll(' ', '+');
 
-/** Makes the body of `-F`. A form without uploads goes as the data of `-d` does, which the simulated servers read. */
+/**
+ * Builds the request body for `-F`. A form without file uploads is URL-encoded like `-d`, which the simulated servers
+ * can read.
+ */
 function addForm(request: CurlRequest, process: Process): void {
   const boundary = `${'-'.repeat(24)}d74496d66958873e`;
   const fields = request.form.map((field) => {
@@ -259,7 +262,7 @@ function addForm(request: CurlRequest, process: Process): void {
   } else for (const { name, value } of fields) addData(request, `${name}=${encoded(value)}`);
 }
 
-/** Data of `-d`: a text, or what a file holds after `@`. */
+/** Returns the data for `-d`: the text itself, or the content of the file named after `@`. */
 function dataOf(process: Process, text: string, binary: boolean): string {
   if (!text.startsWith('@')) return text;
   const content = /^@(?:-|\/dev\/stdin)$/.test(text)
@@ -268,7 +271,7 @@ function dataOf(process: Process, text: string, binary: boolean): string {
   return binary ? content : content.replace(/[\r\n]/g, '');
 }
 
-/** Whether the file of an upload or of a form's field is missing. */
+/** Returns true if the file of an upload or a form field doesn't exist. */
 function lacksFile(option: string, value: string, { fs, cwd }: Process): boolean {
   const file =
     option === 'upload-file' ? value : option === 'form' ? /^[^=]*=[@<]"?([^;"]*)/.exec(value)?.[1] : undefined;
@@ -297,7 +300,7 @@ function withValue(request: CurlRequest, name: string, value: string, process: P
   return undefined;
 }
 
-/** Reads a command line of curl. */
+/** Parses curl's command line. */
 export function readCurl(process: Process): CurlRequest | CurlMistake {
   const request: CurlRequest = {
     urls: [],

@@ -10,11 +10,11 @@ curl failed to verify the legitimacy of the server and therefore could not
 establish a secure connection to it. To learn more about this situation and
 how to fix it, please visit the web page mentioned above.`;
 
-/** The file of the authorities that curl trusts, where the user names one. */
+/** Returns the file of CA certificates that curl trusts, if an option or variable names one. */
 export const authoritiesOf = ({ env }: Process, options: CurlRequest): string | undefined =>
   options.cacert ?? (env.get('CURL_CA_BUNDLE') || env.get('SSL_CERT_FILE') || undefined);
 
-/** The reason why curl doesn't go on with a server that showed a certificate. */
+/** Returns curl's error if it rejects the server's certificate, or undefined if it accepts it. */
 export function distrust(
   process: Process,
   options: CurlRequest,
@@ -34,7 +34,7 @@ export function distrust(
   return { code: 60, text: `SSL: ${mismatch} target host name '${host}'${advice}` };
 }
 
-/** The lines of `-v` about a certificate. */
+/** Returns the lines that `curl -v` prints about a certificate. */
 export const certificateLines = ({ subject, dates, issuer, problem }: Handshake): string =>
   `* Server certificate:\n*  subject: ${subject}\n*  start date: ${dates[0]}\n*  expire date: ${dates[1]}\n*  issuer: ${issuer}\n` +
   `*  SSL certificate verify ${problem ? `result: ${problem.text} (${problem.number}), continuing anyway` : 'ok'}.\n`;

@@ -1,18 +1,21 @@
 import type { CurlMistake } from './curl-options';
 
-/** A URL of those that a pattern stands for, and what it has in the places of the brackets. */
+/** One URL from the expansion of a curl glob, with the value that replaced each bracket or brace. */
 interface Globbed {
   readonly url: string;
   readonly parts: readonly string[];
 }
 
-/** Text up to the next bracket; those around an IPv6 address belong to it. */
+/** Matches the text up to the next glob bracket. Brackets around an IPv6 address count as text. */
 const literal = /^(?:[^[\]{}]|\[[0-9a-f]*:[0-9a-f:.]*(?:%\w+)?\]|\[\])*/i;
 
-/** Most URLs that one pattern may stand for. */
+/** The most URLs that one glob may expand to. */
 const most = 100_000;
 
-/** Numbers from `1` to `3`, as long as the first, or letters from `a` to `c`. Undefined when there are none. */
+/**
+ * Expands a range of numbers (`1-3`, zero-padded to the length of the first) or letters (`a-c`). Returns undefined if
+ * the range is invalid.
+ */
 function rangeOf(from: string, to: string, step: number): readonly string[] | undefined {
   const isNumber = /^\d/.test(from);
   const [first, last] = isNumber ? [Number(from), Number(to)] : [from.charCodeAt(0), to.charCodeAt(0)];
@@ -23,7 +26,7 @@ function rangeOf(from: string, to: string, step: number): readonly string[] | un
   });
 }
 
-/** URLs that curl asks for where one has `{one,two}`, `[1-10]` or `[a-z:2]`. */
+/** Expands curl's URL globs, such as `{one,two}`, `[1-10]` and `[a-z:2]`. */
 export function urlsOf(text: string): readonly Globbed[] | CurlMistake {
   let made: readonly Globbed[] = [{ url: '', parts: [] }];
   const wrong = (what: string, at: number): CurlMistake => ({

@@ -37,16 +37,16 @@ import { KeptConnections } from './kept-connections';
 
 const emptyReply = { code: 52, text: 'Empty reply from server' };
 const resetStream = { code: 92, text: 'HTTP/2 stream 1 was not closed cleanly: PROTOCOL_ERROR (err 1)' };
-/** Headers that HTTP/2 doesn't have. */
+/** Matches the connection headers, which don't exist in HTTP/2. */
 const ofConnection = /^(?:Connection|Keep-Alive|Transfer-Encoding|Upgrade)$/i;
 
 const version = '8.12.1';
-/** A server's answer is a few packets away. */
+/** The simulated network delay of one request and its response. */
 const roundTrip = millisecond;
-/** How long a kernel asks again for a connection that nobody answers. */
+/** The time for which the kernel retries a connection attempt that gets no answer. */
 const kernelTimeout = 134 * second;
 
-/** Seconds for which a kernel sends lost packets of an open connection again. */
+/** The time in seconds for which the kernel retransmits lost packets on an open connection. */
 const stalledFor = 924;
 
 const timedOut = (waited: Micros): Failure => ({
@@ -54,7 +54,7 @@ const timedOut = (waited: Micros): Failure => ({
   text: `Operation timed out after ${Math.floor(waited / millisecond)} milliseconds with 0 bytes received`,
 });
 
-/** The options of one `curl`, its connections, and the place of the present URL among those given. */
+/** The state of one `curl` run: its options, its open connections, and the index of the current URL. */
 type Session = CurlRequest & { readonly kept: KeptConnections; readonly index: number };
 
 interface Got {
@@ -76,7 +76,7 @@ function isFailure(value: Got | Failure): value is Failure {
   return 'code' in value;
 }
 
-/** The headers of a request, by lower-case name, as the options make them. */
+/** Builds a request's headers from curl's options, keyed by lower-case name. */
 function requestHeaders(options: CurlRequest, target: Target, body: string | undefined): Record<string, string> {
   const headers: Record<string, string> = {
     host: target.authority,
@@ -105,12 +105,15 @@ function requestHeaders(options: CurlRequest, target: Target, body: string | und
   return headers;
 }
 
-/** Debian's and Ubuntu's curl is older than Alpine's. */
+/**
+ * Returns curl's message for a failed connection. Debian and Ubuntu have an older curl than Alpine, with different
+ * wording.
+ */
 const unconnected = (process: Process): string => `${isGnu(process) ? "Couldn't" : 'Could not'} connect to server`;
 
 const isPrinted = ({ remoteName, output = '-' }: CurlRequest): boolean => !remoteName && output === '-';
 
-/** One request and its answer, with what `-v` tells of them. */
+/** Sends one request and receives its response, printing the details for `-v`. */
 function* requestOnce(
   process: Process,
   options: Session,
@@ -232,7 +235,9 @@ function responseHead({ outcome, headers, isHttp2 }: Got): string {
 const methodOf = ({ method, head, data, get }: CurlRequest): string =>
   method ?? (head ? 'HEAD' : data !== undefined && !get ? 'POST' : 'GET');
 
-/** A request with all redirects that it is to follow; `heads` gets the heads of the answers on the way. */
+/**
+ * Sends a request and follows redirects if `-L` is set. Adds the status line and headers of each response to `heads`.
+ */
 function* transfer(process: Process, options: Session, first: Target, heads: string[]): Run<Got | Failure> {
   let method = methodOf(options);
   let body = options.get ? undefined : options.data;
@@ -260,16 +265,16 @@ const sizeOf = ({ outcome }: Got): number => byteLength(outcome.body) + (outcome
 const urlOf = (target: Target | undefined): string =>
   target ? `${target.scheme}://${target.authority}${target.path}` : '';
 
-/** The state of a URL's transfer. */
+/** The state of one URL's transfer. */
 interface Progress {
   readonly url: string;
   readonly begun: Micros;
-  /** The heads of the answers of the last attempt. */
+  /** The status line and headers of each response in the latest attempt. */
   heads: string[];
   retries: number;
 }
 
-/** Prints the format of `-w`. */
+/** Prints curl's `-w` format, with its variables filled in. */
 function writeOut(
   process: Process,
   options: Session,
@@ -339,14 +344,14 @@ function writeOut(
   if (texts.stdout) process.stdout(texts.stdout);
 }
 
-/** A number in five columns, as curl's meter shows amounts. */
+/** Formats a byte count in five characters, as curl's progress meter does. */
 function amount(bytes: number): string {
   const kilo = Math.floor(bytes / 1_024);
   if (bytes < 100_000) return String(bytes).padStart(5);
   return kilo < 10_000 ? `${kilo}k`.padStart(5) : `${(kilo / 1_024).toFixed(1)}M`.padStart(5);
 }
 
-/** A line of the meter that curl shows while it writes to a file or pipe. */
+/** Returns a line of the progress meter that curl shows while it writes to a file or pipe. */
 function meter(total: number, received: number): string {
   const [whole, part, speed] = [total, received, received * 1_000].map(amount);
   const share = received > 0 ? '100' : '  0';
@@ -370,7 +375,7 @@ function* fetchOne(process: Process, options: Session, url: string): Run {
     writeOut(process, options, undefined, { code, text }, progress);
     return code;
   };
-  // One slash or three do as well: Docker's old pages ask `http:/v1.24/info`.
+  // curl also accepts one or three slashes after the scheme. Docker's old documentation uses `http:/v1.24/info`.
   const target = parseUrl(
     url.replace(/^(https?):\/{1,3}(?=[^/])/i, '$1://') + (url.endsWith('/') ? (options.upload ?? '') : ''),
   );
@@ -392,7 +397,7 @@ function* fetchOne(process: Process, options: Session, url: string): Run {
   for (let attempt = 0; ; attempt++) {
     heads = [];
     Object.assign(progress, { heads, retries: attempt });
-    // A remark of the shell begins below the meter.
+    // Starts the shell's `# ` notices on a new line, below the progress meter.
     const stderr = (text: string) => process.stderr(text.startsWith('# ') ? `\n${text}` : text);
     got = yield* transfer(hasMeter && process.outside ? derive(process, { stderr }) : process, options, target, heads);
     const passing = isFailure(got)
@@ -449,7 +454,10 @@ function* fetchOne(process: Process, options: Session, url: string): Run {
   return status;
 }
 
-/** `curl [OPTION...] URL...`: methods, headers and bodies go to the server; exit codes are curl's. */
+/**
+ * `curl [OPTION...] URL...` sends HTTP requests with the given method, headers and body. It exits with the real curl's
+ * codes.
+ */
 export const curl: Program = function* (process) {
   const words = process.argv.slice(1);
   if (words.includes('--version') || words.includes('-V')) {

@@ -24,20 +24,20 @@ interface Found {
   readonly place: string;
   readonly isFolder: boolean;
   readonly type: string;
-  /** The address of a folder that was asked for without its slash. */
+  /** The redirect target for a folder that was requested without a trailing slash. */
   readonly location: string | false;
-  /** Of a folder its `index.html`. */
+  /** The file's content. For a folder, the content of its `index.html`. */
   readonly body: string | undefined;
 }
 
-/** What a path means below a folder: what leads out of that leads nowhere. */
+/** Maps a request's path to a file or folder below `home`. A path with `..` can't leave `home`. */
 function find(files: Files, home: string, { path }: HttpRequest): Found {
   const [name = '/'] = path.split('?');
   let inside = name;
   try {
     inside = decodeURIComponent(name);
   } catch {
-    // It stays as it is.
+    // A path with invalid percent-encoding is used as it is.
   }
   const place = normalizePath(`${home}/${normalizePath(inside)}`);
   const isFolder = files.isFolder(place);
@@ -52,9 +52,9 @@ function find(files: Files, home: string, { path }: HttpRequest): Found {
   };
 }
 
-/** BusyBox's `httpd [-f] [-p [IP:]PORT] [-h HOME]`: without `-f` it goes on in the background. */
+/** BusyBox's `httpd [-f] [-p [IP:]PORT] [-h HOME]` serves files. Without `-f`, it runs in the background. */
 export const httpd: Program = function* (process) {
-  // Apache's server has the same name, and BusyBox's has no such flags.
+  // Apache's server is also called httpd. Only Apache has the flags `-D` and `-X`.
   const isApache = process.argv.some((word) => /^-[DX]/.test(word));
   const apache = isApache ? process.serverFor?.(process.argv, process.takesPlace ?? false) : undefined;
   if (apache) return yield* finish(apache, process);
@@ -87,7 +87,10 @@ export const httpd: Program = function* (process) {
   return 0;
 };
 
-/** Whether a command is Python's own web server: `python3 -m http.server`, `python -m SimpleHTTPServer`. */
+/**
+ * Returns true if a command starts Python's built-in web server: `python3 -m http.server` or `python -m
+ * SimpleHTTPServer`.
+ */
 export function isPythonServer(argv: readonly string[]): boolean {
   const at = argv.indexOf('-m');
   return (
@@ -126,7 +129,7 @@ function pythonAnswer(process: Process, home: string, request: HttpRequest): Htt
   };
 }
 
-/** `python3 -m http.server [PORT] [-b ADDRESS] [-d FOLDER]`. */
+/** `python3 -m http.server [PORT] [-b ADDRESS] [-d FOLDER]` serves a folder over HTTP. */
 export const pythonServer: Program = function* (process) {
   const { argv, env, tty, sim } = process;
   const options = readOptions(argv.slice(argv.indexOf('-m') + 2), {
@@ -135,7 +138,7 @@ export const pythonServer: Program = function* (process) {
   });
   const port = Number(options.operands[0] ?? 8_000);
   const home = normalizePath(options.value('d') ?? '.', process.cwd);
-  // Python keeps what it prints back unless somebody looks on.
+  // Python buffers stdout, so this line appears only on a terminal or with buffering turned off.
   if (tty || env.get('PYTHONUNBUFFERED') || argv.includes('-u'))
     process.stdout(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`);
   const stop = process.listen?.(port, (request) => {

@@ -32,13 +32,13 @@ import {
 } from './http-client';
 import { KeptConnections } from './kept-connections';
 
-/** Exit codes for what the network and the server refuse. */
+/** GNU wget's exit codes for network, certificate, authentication and server errors. */
 const ofNetwork = 4;
 const ofCertificate = 5;
 const ofLogin = 6;
 const ofServer = 8;
 
-/** Options without a letter have a sign that nobody types. */
+/** GNU wget's long options with their letters. An option without a letter gets an unused punctuation character. */
 const long: Readonly<Record<string, string>> = {
   ...{ quiet: 'q', verbose: 'v', continue: 'c', timestamping: 'N', 'server-response': 'S', recursive: 'r' },
   ...{ 'output-document': 'O', 'output-file': 'o', 'append-output': 'a', 'input-file': 'i', timeout: 'T', tries: 't' },
@@ -71,7 +71,7 @@ function plainSpeed(size: number): readonly [figure: string, unit: string] {
   return [speed.toFixed(speed >= 99.95 ? 0 : speed >= 9.995 ? 1 : 2), steps[step]!];
 }
 
-/** The dots of a download, or its bar on a terminal. */
+/** Returns wget's progress display: rows of dots, or a bar on a terminal. */
 function progress(process: Process, name: string, size: number): string {
   const [figure, unit] = plainSpeed(size);
   if (onTerminal(process, 2))
@@ -87,12 +87,12 @@ function progress(process: Process, name: string, size: number): string {
   return `\n${rows}\n`;
 }
 
-/** The URLs of one command share connections, cookies and the file of `-O`. */
+/** The state that all URLs of one wget command share: connections, cookies and the `-O` file. */
 type Session = Cookies & { readonly kept: KeptConnections; hasWritten: boolean };
 
-/** One `wget URL`: what it asks, tells and keeps. */
+/** Downloads one URL for GNU wget: sends the requests, prints the progress and saves the result. */
 class Download {
-  /** A redirect has made a GET of a POST. */
+  /** True if a redirect has turned the POST into a GET. */
   #isGet = false;
 
   constructor(
@@ -148,7 +148,7 @@ class Download {
     });
   }
 
-  /** The server's answer, or the exit code where there is none. */
+  /** Sends the request, with retries. Returns the server's response, or an exit code if there is none. */
   *#ask(target: Target, url: string): Run<HttpAnswer | number> {
     const { options, process } = this;
     const tries = Number(options.value('t') ?? 20) || Number.POSITIVE_INFINITY;
@@ -226,7 +226,7 @@ class Download {
     }
   }
 
-  /** Waits before the next attempt; false after the last one. */
+  /** Waits before the next attempt. Returns false if no attempts are left. */
   *#retries(attempt: number, tries: number): Run<boolean> {
     this.#tell(attempt >= tries ? 'Giving up.\n\n' : 'Retrying.\n\n');
     if (attempt >= tries) return false;
@@ -298,7 +298,7 @@ class Download {
     return writeFile(derive(process, { stderr }), name, text, appends);
   }
 
-  /** Puts what came where it belongs. */
+  /** Saves the downloaded body to its file, or prints it, and returns the exit code. */
   #keep(body: string, url: string, inFolder: string): number {
     const { options, process } = this;
     const size = byteLength(body);
@@ -322,9 +322,9 @@ class Download {
   }
 }
 
-/** `wget` of GNU, as Debian and Ubuntu have it. */
+/** Simulates GNU `wget`, as installed on Debian and Ubuntu. */
 export const gnuWget: Program = function* (process) {
-  // `-nv` and `-nc` are two letters each; the others of their kind change nothing here.
+  // `-nv` and `-nc` are two-letter options. The other `-n` options have no effect in the simulation.
   const words = process.argv
     .slice(1)
     .flatMap((word) =>
@@ -389,7 +389,7 @@ export const gnuWget: Program = function* (process) {
       target,
       session,
     ).run();
-    // The lowest code counts, apart from 1.
+    // With several errors, the lowest exit code wins, but any other code takes precedence over 1.
     if (code !== 0) status = status > 1 && code > 1 ? Math.min(status, code) : Math.max(status, code);
   }
   return status;

@@ -4,20 +4,20 @@ import type { Process } from '../../process';
 import type { HttpAnswer, HttpRequest } from './http';
 import { httpRequest } from './http';
 
-/** Where a URL leads. */
+/** A parsed URL. */
 export interface Target {
   readonly scheme: string;
   readonly host: string;
   readonly port: number;
-  /** With its query. */
+  /** The path, including the query string. */
   readonly path: string;
-  /** `user:password`, when the URL has it. */
+  /** The URL's `user:password` part, if it has one. */
   readonly user: string | undefined;
-  /** As the `Host` header says it: without the usual port. */
+  /** The value for the `Host` header, which omits the default port. */
   readonly authority: string;
 }
 
-/** Reads a URL; without a scheme it is HTTP. Undefined when there is no host or no port in it. */
+/** Parses a URL. The default scheme is HTTP. Returns undefined if the host is missing or the port is invalid. */
 export function parseUrl(text: string): Target | undefined {
   const match =
     /^(?:([a-z][a-z0-9+.-]*):\/\/)?(?:([^@/?#]*)@)?(\[::1\]|[^/:?#\s]+)(?::(\d+))?([/?][^#]*)?(?:#.*)?$/i.exec(text);
@@ -38,20 +38,20 @@ export function parseUrl(text: string): Target | undefined {
   };
 }
 
-/** Whether a URL names the loopback address of IPv6. */
+/** Returns true if a URL's host is the IPv6 loopback address. */
 export const isIPv6 = ({ authority }: Pick<Target, 'authority'>): boolean => authority.startsWith('[::1]');
 
-/** The URL that the header `Location` of an answer leads to. */
+/** Resolves a response's `Location` header against the request's URL. */
 export function redirectedUrl({ scheme, authority, path }: Target, location: string): string {
   if (/^[a-z]+:\/\//i.test(location)) return location;
   return `${scheme}://${authority}${location.startsWith('/') ? '' : path.replace(/[^/?]*(?:\?.*)?$/, '')}${location}`;
 }
 
-/** How a client starts TLS for a URL; undefined for one without it. */
+/** Returns what a client offers in its TLS handshake for a URL, or undefined if the URL isn't HTTPS. */
 export const tlsOffer = ({ scheme, host }: Target, hasHttp2 = false): TlsOffer | undefined =>
   scheme === 'https' ? { name: /^[\d.]+$/.test(host) ? '' : host.toLowerCase(), hasHttp2 } : undefined;
 
-/** OpenSSL's words for the alerts that end a handshake. */
+/** OpenSSL's error messages for the TLS alerts that end a handshake. */
 export const tlsAlerts: Readonly<Partial<Record<TlsAnswer, string>>> = {
   'internal error': 'error:0A000438:SSL routines::tlsv1 alert internal error',
   'unrecognized name': 'error:0A000458:SSL routines::tlsv1 unrecognized name',
@@ -96,30 +96,33 @@ const textsOfNginx: Readonly<Record<number, string>> = {
   504: 'Gateway Time-out',
 };
 
-/** `Not Found`, in the words of a server. */
+/** Returns a status code's reason phrase, such as `Not Found`, as the given server words it. */
 export const statusText = (status: number, server = ''): string =>
   (server.startsWith('nginx') && textsOfNginx[status]) || (statusTexts[status] ?? '');
 
-/** `HTTP/1.1 404 Not Found`. nginx has words of its own for its own pages, and Python's server speaks HTTP/1.0. */
+/**
+ * Returns a status line such as `HTTP/1.1 404 Not Found`. nginx uses its own phrases for its built-in pages, and
+ * Python's server uses HTTP/1.0.
+ */
 export function statusLine({ status, headers: { server = '' }, body }: HttpAnswer): string {
   const version = /^(?:Base|Simple)HTTP\//.test(server) ? '1.0' : '1.1';
   return `HTTP/${version} ${status} ${statusText(status, body.includes('<hr><center>nginx') ? server : '')}`.trimEnd();
 }
 
-/** A header's name with a capital letter in each word. */
+/** Capitalizes each word of a header name, as in `Content-Type`. */
 export function headerName(name: string): string {
   return name.replace(/(^|-)([a-z])/g, (_, before: string, letter: string) => before + letter.toUpperCase());
 }
 
-/** Bytes of a text on the wire. */
+/** Returns the number of bytes that a string takes on the wire. */
 export { byteLength };
 
-/** `Thu, 01 Jan 2026 00:00:08 GMT`. */
+/** Formats a time as an HTTP date, such as `Thu, 01 Jan 2026 00:00:08 GMT`. */
 export const httpDate = (time: number): string => new Date(Math.floor(time / 1_000)).toUTCString();
 
 /**
- * The header lines of an answer as a server writes them: what the server did not say is filled in. A server with an order of its own
- * names `date` itself, and leaves empty what is to be filled in.
+ * Returns a response's header lines, with defaults for those that the server didn't set. To control the order, a server
+ * lists `date` itself, and leaves empty each value that should get its default.
  */
 export function answerHeaders(
   process: Pick<Process, 'sim'>,
@@ -140,25 +143,30 @@ export function answerHeaders(
   );
 }
 
-/** The value of the first such line with a name, which is given in lower case. */
+/** Returns the value of the first header with this name. `wanted` must be in lower case. */
 export const headerIn = (lines: ReturnType<typeof answerHeaders>, wanted: string): string | undefined =>
   lines.find(([name]) => name.toLowerCase() === wanted)?.[1];
 
-/** The cookies of an answer. The simulation carries them in one header, with commas between them. */
+/**
+ * Splits a response's `Set-Cookie` value into cookies. The simulation carries them in one header, separated by commas.
+ */
 export const givenCookies = (header = ''): string[] => header.split(/, ?(?=[\w.-]+=)/).filter(Boolean);
 
-/** `Name: value` or `Name:` into a header by lower-case name; undefined when it is none. */
+/** Parses `Name: value` or `Name:` into a lower-case name and a value. Returns undefined if the line isn't a header. */
 export function parseHeader(line: string): readonly [name: string, value: string] | undefined {
   const match = /^([^:\s]+):\s*(.*)$/.exec(line.trimEnd());
   return match ? [match[1]!.toLowerCase(), match[2]!] : undefined;
 }
 
-/** Base 64 of a text in UTF-8, as `Authorization: Basic` has it. */
+/** Encodes a string as UTF-8 and then Base64, as `Authorization: Basic` requires. */
 export function base64(text: string): string {
   return btoa(utf8(text));
 }
 
-/** A request that somebody typed by hand, or undefined when it is none: method and path, headers, an empty line, a body. */
+/**
+ * Parses an HTTP request typed by hand: method and path, headers, an empty line, a body. Returns undefined if the text
+ * isn't a request.
+ */
 export function parseRequest(text: string): HttpRequest | undefined {
   const [head = '', ...bodyParts] = text.split(/\r?\n\r?\n/);
   const [first = '', ...lines] = head.split(/\r?\n/);
@@ -172,13 +180,13 @@ export function parseRequest(text: string): HttpRequest | undefined {
   return httpRequest(match[2]!, { method: match[1]!, headers, body: bodyParts.join('\r\n\r\n') });
 }
 
-/** A request as a client writes it. */
+/** Serializes an HTTP request as a client sends it. */
 export function httpText({ method, path, headers, body }: HttpRequest): string {
   const lines = Object.entries(headers).map(([name, value]) => `${headerName(name)}: ${value}\r\n`);
   return `${method} ${path} HTTP/1.1\r\n${lines.join('')}\r\n${body}`;
 }
 
-/** An answer as a server writes it. */
+/** Serializes an HTTP response as a server sends it. */
 export function answerText(process: Pick<Process, 'sim'>, answer: HttpAnswer, method: string): string {
   const { headers, body } = answer;
   const lines = answerHeaders(process, answer).map(([name, value]) => `${name}: ${value}\r\n`);
@@ -187,7 +195,7 @@ export function answerText(process: Pick<Process, 'sim'>, answer: HttpAnswer, me
   return `${statusLine(answer)}\r\n${lines.join('')}\r\n${method === 'HEAD' ? '' : sent}`;
 }
 
-/** What a program wrote to a client, as an answer. */
+/** Parses the text that a program wrote to a client as an HTTP response. */
 export function readReply(text: string): HttpAnswer {
   const [, status, rest = ''] = /^HTTP\/\d(?:\.\d)? (\d{3})[^\n]*\n([\s\S]*)$/.exec(text) ?? [];
   if (status === undefined) return { status: 200, headers: {}, body: text, raw: text };
@@ -200,7 +208,7 @@ export function readReply(text: string): HttpAnswer {
   return { status: Number(status), headers, spellings, body: end ? rest.slice(end.index + end[0].length) : '' };
 }
 
-/** The bytes of a text in UTF-8, a character each. */
+/** Encodes a string as UTF-8, with one character for each byte. */
 function utf8(text: string): string {
   return encodeURIComponent(text).replace(/%([0-9A-F]{2})/g, (_, code: string) =>
     String.fromCharCode(Number.parseInt(code, 16)),

@@ -13,92 +13,115 @@ import type { Micros } from '../../../runtime';
 import type { Process } from '../../process';
 import type { Run } from '../../run-command';
 
-/** An HTTP request as a server inside a container gets it. */
+/** An HTTP request as a server in a container receives it. */
 export interface HttpRequest {
-  /** Upper case. */
+  /** The HTTP method, in upper case. */
   readonly method: string;
-  /** With its query. */
+  /** The path, including the query string. */
   readonly path: string;
-  /** By lower-case name; `host` is what the client asked for. */
+  /** The headers, by lower-case name. `host` is the host that the client requested. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** Address of the client, as the server sees it. */
+  /** The client's address, as the server sees it. */
   readonly client?: string | undefined;
-  /** A health check asks: servers leave it out of their logs, as checks that say nothing new aren't made one by one. */
+  /**
+   * True for a health check's request. Servers don't log it, because checks whose result can't change aren't run one by
+   * one.
+   */
   readonly isProbe?: boolean | undefined;
-  /** True if the client only opens the connection, so that the server needn't work out an answer. */
+  /** True if the client only opens the connection, so the server doesn't need to compute a response. */
   readonly isHandshake?: boolean;
-  /** The container whose health check asks. Its own web server gives the lines about the request to `log`. */
+  /**
+   * The container whose health check sends the request. That container's own web server passes its log lines for the
+   * request to `log`.
+   */
   readonly check?: { readonly container: string; log(stream: 'stdout' | 'stderr', line: string): void } | undefined;
-  /** It uses the connection that its client has just opened, so a balancer leads it to the same task. */
+  /**
+   * True if the request reuses the connection that the client just opened, so a load balancer sends it to the same
+   * task.
+   */
   readonly isSequel?: boolean | undefined;
-  /** Its client is a session that doesn't connect again when the task of its connection has ended. */
+  /** True if the client is a session that doesn't reconnect after the connection's task has ended. */
   readonly isBound?: boolean | undefined;
-  /** Its client probes a connection after so many seconds of silence. */
+  /** The idle time in seconds after which the client sends a keep-alive probe. */
   readonly keepAlive?: number | undefined;
-  /** The open connection that carries it. Its server doesn't get this. */
+  /** The open connection that carries the request. The server doesn't see this field. */
   readonly kept?: KeptConnection | undefined;
-  /** Its client surely speaks no TLS. A proxy that opens its own connection doesn't pass this on. */
+  /**
+   * True if the client definitely doesn't use TLS. A proxy that opens its own connection doesn't forward this field.
+   */
   readonly isPlain?: boolean | undefined;
-  /** Its client starts TLS. Such a proxy doesn't pass this on either. */
+  /** The client's TLS offer, if it uses TLS. A proxy that opens its own connection doesn't forward this field. */
   readonly tls?: TlsOffer | undefined;
-  /** Its client connects to `::1`, and tries no other address. */
+  /** True if the client connects to `::1` and tries no other address. */
   readonly isOverIPv6?: boolean | undefined;
-  /** It looks which ports are open: a closed one is no failure. */
+  /** True if the client only scans for open ports, so a closed port doesn't count as a failure. */
   readonly isSurvey?: boolean;
-  /** A proxy asks, whose settings name the port. */
+  /** True if the client is a proxy whose configuration names the port. */
   readonly isConfigured?: boolean;
-  /** Seconds after which its client gives up. */
+  /** The client's timeout, in seconds. */
   readonly maxTime?: number;
-  /** Only a request to a real server needs these. */
+  /** The client's TLS options and timeouts. Only a request to a real server needs them. */
   readonly terms?: ClientTerms;
-  /** Its client prints an engine's stream as it comes, so the answer has no body. */
+  /** True if the client prints an engine's stream as it arrives, so the response has no body. */
   readonly isLive?: boolean;
-  /** It comes by UDP. */
+  /** True if the request is sent over UDP. */
   readonly isUdp?: boolean;
-  /** What a client wrote that isn't HTTP. */
+  /** The raw text that the client sent, if it isn't HTTP. */
   readonly raw?: string;
-  /** It isn't HTTP but a `DatabaseQuery`, which takes the same way through networks and TCP proxies. */
+  /**
+   * The database protocol, if this is a `DatabaseQuery` rather than HTTP. Such a query takes the same route through
+   * networks and TCP proxies.
+   */
   readonly protocol?: DatabaseProtocol;
 }
 
-/** A message to a database. `headers` has the login and the state of the connection; `path` names an action other than a statement. */
+/**
+ * A message to a database. `headers` holds the login and the connection's state, and `path` names an action other than
+ * a statement.
+ */
 export type DatabaseQuery = Pick<HttpRequest, 'body' | 'client' | 'headers' | 'path' | 'protocol'>;
 
 export const databaseQuery = (protocol: DatabaseProtocol, given: Partial<HttpRequest>): HttpRequest =>
   httpRequest(given.path ?? '/', { method: 'BAD', protocol, ...given });
 
-/** A client's options for certificates, and its limits in seconds. */
+/** A client's certificate options, and its timeouts in seconds. */
 export interface ClientTerms {
   readonly isInsecure?: boolean;
-  /** The file of the authorities that it trusts. */
+  /** The file of CA certificates that the client trusts. */
   readonly authorities?: string | undefined;
   readonly connectTime?: number | undefined;
   readonly idleTime?: number | undefined;
 }
 
-/** What a program answers that listens on a port. */
+/** The response of a program that listens on a port. */
 export interface HttpAnswer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  /** Names of headers as the server spells them; the last one counts. Other names have a capital letter in each word, as in Go. */
+  /**
+   * Header names as the server spells them; the last spelling wins. Other names get a capital letter in each word, as
+   * in Go.
+   */
   readonly spellings?: readonly string[] | undefined;
   readonly body: string;
-  /** What it wrote, where that isn't HTTP. */
+  /** The raw text that the server sent, if it isn't HTTP. */
   readonly raw?: string;
-  /** Its client gave up before the end of the body. */
+  /** True if the client gave up before the end of the body. */
   readonly isCut?: boolean;
-  /** The bytes of a live request's stream. */
+  /** The number of bytes that a live request's stream has printed. */
   readonly printed?: number;
 }
 
-/** An application that works on a request while its client waits. */
+/** An application that is processing a request while the client waits. */
 export interface Holder extends LabDelayingContainer {
-  /** Whether its container still runs. */
+  /** Returns true if the application's container is still running. */
   runs(): Run<boolean>;
 }
 
-/** An HTTP answer as a client inside a container gets it. `hops` tell the way of the packets, as far as they came. */
+/**
+ * The result of an HTTP request, as a client in a container sees it. `hops` lists the route of the packets, as far as
+ * they got.
+ */
 export type HttpOutcome =
   | {
       readonly kind: 'answer';
@@ -107,24 +130,26 @@ export type HttpOutcome =
       readonly spellings?: HttpAnswer['spellings'];
       readonly body: string;
       readonly hops: readonly string[];
-      /** The server speaks TLS on this port to those who ask for it. */
+      /** True if the server offers TLS on this port. */
       readonly secure?: boolean;
       readonly tls?: TlsAnswer | undefined;
-      /** The exchange with a real server broke off, with curl's number and words. */
+      /** curl's error code and message, if the exchange with a real server failed. */
       readonly failure?: { readonly code: number; readonly text: string };
-      /** The server's program waited so long before it answered; endless where the client has given up already. */
+      /** The time that the server took to respond. Infinite if the client has already given up. */
       readonly took?: Micros;
       readonly held?: Holder | undefined;
-      /** The address of the task that a virtual server chose. */
+      /** The address of the task that the load balancer's virtual server chose. */
       readonly backend?: string | undefined;
       readonly hasOthers?: boolean | undefined;
-      /** A proxy has failed with a list of tasks that it renews soon. */
+      /** True if a proxy failed because of an outdated list of tasks, which it will soon refresh. */
       readonly isOutdated?: boolean | undefined;
-      /** Nobody described the server: that it answers is known, and not what. */
+      /**
+       * True if the simulation has no description of the server: it knows that the server responds, but not with what.
+       */
       readonly assumed?: boolean;
-      /** The server is a proxy for an engine's socket. */
+      /** Set if the server is a proxy for an engine's socket. */
       readonly proxy?: SocketProxy;
-      /** What the server wrote, where that isn't HTTP. */
+      /** The raw text that the server sent, if it isn't HTTP. */
       readonly raw?: string;
       readonly isCut?: boolean;
       readonly printed?: number;
@@ -134,50 +159,59 @@ export type HttpOutcome =
       readonly hops: readonly string[];
       readonly cause?: UnreachableCause | undefined;
       readonly broken?: ConnectionFailure | undefined;
-      /** The port is a container's published one. On loopback, docker-proxy accepts the connection before the container refuses it. */
+      /**
+       * True if the port is a container's published port. On loopback, docker-proxy accepts the connection before the
+       * container refuses it.
+       */
       readonly isProxied?: boolean | undefined;
       readonly isOfBalancer?: boolean | undefined;
-      /** The time after which the client learns of the failure, where that isn't the usual one. */
+      /** The delay until the client sees the failure, if it differs from the default. */
       readonly after?: Micros | undefined;
     };
 
-/** The method of a request that stands for the start of TLS. The answer's body has the server's certificates, where they are known. */
+/**
+ * The pseudo-method of a request that represents a TLS handshake. The response body holds the server's certificates, if
+ * they are known.
+ */
 export const tlsHello = 'HELLO';
 
-/** This stands between the chains of a server that shows the first one for the client's name, or else the last. */
+/**
+ * Separates a server's certificate chains. The server presents the first chain that matches the requested name, or else
+ * the last.
+ */
 export const otherCertificates = '\nor\n';
 
-/** A certificate that a server has made for itself. Without an `issuer` it is self-signed. */
+/** A certificate that a server has generated for itself. Without an `issuer`, it is self-signed. */
 export interface OwnCertificate {
   readonly name: string;
   readonly subject?: string;
-  /** A common name, or a whole name as `/O=Shop/CN=Root`. */
+  /** The issuer's common name, or a full distinguished name such as `/O=Shop/CN=Root`. */
   readonly issuer?: string;
-  /** It stands for one that a public authority has given to the server. */
+  /** True if the certificate stands in for one issued by a public certificate authority. */
   readonly isPublic?: boolean;
   readonly kind: 'EC' | 'RSA';
-  /** Milliseconds since the epoch. */
+  /** The start of the validity period, in milliseconds since the epoch. */
   readonly from: number;
   readonly hours: number;
 }
 
-/** The text that stands for such a certificate. */
+/** Returns the placeholder text that represents a certificate generated by a server. */
 export const ownCertificate = (terms: OwnCertificate): string => `own ${JSON.stringify(terms)}`;
 
-/** A request with what is left out filled in: `GET /`. */
+/** Builds an HTTP request. By default it is a GET without headers or body. */
 export function httpRequest(path: string, given: Partial<Omit<HttpRequest, 'path'>> = {}): HttpRequest {
   return { method: 'GET', headers: {}, body: '', ...given, path };
 }
 
-/** Shows a page's text, and says when it only stands for one of the world outside. */
+/** Prints a response body, with a notice if it is only a placeholder for a page on the internet. */
 export function showPage(process: Process, text: string): void {
   if (text.endsWith(`${assumedText}\n`)) process.stderr("# The simulation doesn't know the pages of this site\n");
   process.stdout(text);
 }
 
-/** The answer of servers in Go to a client that speaks no TLS. */
+/** The response of a Go HTTPS server to a client that doesn't use TLS. */
 export const wantsTls = 'Client sent an HTTP request to an HTTPS server.\n';
 
-/** The certificates in a file's text, which may hold the key, too. */
+/** Extracts the certificates from a PEM file's text, which may also contain the key. */
 export const certificatesIn = (text = ''): string =>
   (text.match(/-+BEGIN CERTIFICATE-+[^-]*-+END CERTIFICATE-+/g) ?? []).join('\n');

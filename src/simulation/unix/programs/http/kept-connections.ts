@@ -3,21 +3,21 @@ import type { Process } from '../../process';
 import type { Run } from '../../run-command';
 import type { HttpOutcome, HttpRequest } from './http';
 
-/** These servers close a connection behind each answer. */
+/** Matches the `Server` header of servers that close the connection after each response. */
 const closers = /^(?:Werkzeug|gunicorn|(?:Base|Simple)HTTP)/;
 
-/** Whether a client's connection is still open behind an answer. */
+/** Returns true if the client's connection stays open after a response. */
 export const staysOpen = (request: HttpRequest, outcome: HttpOutcome): boolean =>
   outcome.kind === 'answer' &&
   outcome.raw === undefined &&
   ![request, outcome].some(({ headers }) => /close/i.test(headers.connection ?? '')) &&
   !closers.test(outcome.headers.server ?? '');
 
-/** The connections that a client keeps open. A balancer chooses a task for each connection, and not for each request. */
+/** The connections that an HTTP client keeps open. A load balancer chooses a task per connection, not per request. */
 export class KeptConnections {
   readonly #addresses = new Map<string, string>();
 
-  /** The address of the open connection to a host's port. */
+  /** Returns the IP address of the open connection to a host and port, if there is one. */
   addressOf({ host, port }: Place): string | undefined {
     return this.#addresses.get(`${host}:${port}`);
   }
@@ -25,7 +25,7 @@ export class KeptConnections {
   *ask(process: Process, place: Place, address: string, request: HttpRequest): Run<HttpOutcome> {
     const isSequel = this.addressOf(place) === address;
     let outcome = yield* askHttp(process, address, place.port, isSequel ? { ...request, isSequel } : request);
-    // A client of HTTP connects again when it finds its idle connection closed.
+    // An HTTP client reconnects if it finds that its idle connection was closed.
     if (outcome.kind === 'refused' && isSequel) outcome = yield* askHttp(process, address, place.port, request);
     if (staysOpen(request, outcome)) this.#addresses.set(`${place.host}:${place.port}`, address);
     else this.#addresses.delete(`${place.host}:${place.port}`);

@@ -32,7 +32,7 @@ const usageText =
 
 const bar = '*'.repeat(32);
 
-/** The meter of a download that is complete. */
+/** Returns BusyBox wget's progress bar for a finished download. */
 function progress(name: string, size: number): string {
   const amount = size < 100_000 ? String(size) : `${Math.floor(size / 1_024)}k`;
   return `${name.slice(0, 20).padEnd(20)} 100% |${bar}|${amount.padStart(6)}  0:00:00 ETA\n`;
@@ -67,7 +67,7 @@ function* download(process: Process, options: Options, first: Target): Run {
       const header = parseHeader(line);
       if (header) headers[header[0]] = header[1];
     }
-    // Alpine's takes the first address of localhost alone.
+    // Alpine's wget tries only the first address of localhost, which may be `::1`.
     const isOverIPv6 =
       target.host === 'localhost' &&
       process.machine?.loopback6 &&
@@ -125,7 +125,7 @@ function* download(process: Process, options: Options, first: Target): Run {
   }
 }
 
-/** Puts what came where it belongs. */
+/** Saves the downloaded body to its file, or prints it, and returns the exit code. */
 function keep(process: Process, options: Options, target: Target, body: string): number {
   const quiet = options.has('q');
   const tell = (text: string) => {
@@ -160,10 +160,10 @@ function keep(process: Process, options: Options, target: Target, body: string):
   return 0;
 }
 
-/** `wget` of GNU where it is installed, else of BusyBox: 1 for whatever goes wrong. */
+/** Runs GNU `wget` if it is installed, and otherwise BusyBox's, which exits with 1 on any error. */
 export const wget: Program = function* (process) {
   if (isOfPackage(process, 'wget')) return yield* gnuWget(process) as Run;
-  // It takes `-nv`, `-nc` and their like, and does nothing with them.
+  // BusyBox's wget accepts and ignores `-nv`, `-nc` and similar options.
   const words = process.argv.slice(1).filter((word) => !/^-n[a-zA-Z]$/.test(word));
   const options = readOptions(words, {
     flags: 'cqSsn',

@@ -11,24 +11,24 @@ import type { HttpOutcome } from '../http/http';
 import { httpRequest } from '../http/http';
 import { answerText, parseRequest } from '../http/http-client';
 
-/** How long a kernel asks again for a connection that nobody answers. */
+/** The time for which the kernel retries a connection attempt that gets no answer. */
 export const kernelTimeout: Micros = 134 * second;
 
-/** A kernel asks three times with ARP before it gives up. */
+/** The time until the kernel gives up on an address, after three ARP requests. */
 export const arpTimeout: Micros = 3_070_000;
 
 export type Failure = 'refused' | 'timeout' | UnreachableCause;
 
 type Unanswered = Exclude<HttpOutcome, { kind: 'answer' }>;
 
-/** The failure that a client learns of when it tries for `limit`, and the time until then (DISC-112). */
+/** Returns the connection failure that a client with timeout `limit` sees, and the delay until it does (DISC-112). */
 export function failureWithin({ kind, cause, after }: Unanswered, limit: Micros): [Failure, Micros] {
   const failure = kind === 'refused' ? kind : cause;
   const took = after ?? (failure === 'absent' ? arpTimeout : 0);
   return failure && (took === 0 || took < limit) ? [failure, took] : ['timeout', limit];
 }
 
-/** Waits until a client that tries for `limit` learns that it gets no connection. */
+/** Waits until a client with timeout `limit` sees that its connection failed, and returns the failure. */
 export function* failureOf({ sim }: Process, outcome: Unanswered, limit = kernelTimeout): Run<Failure> {
   const [failure, took] = failureWithin(outcome, limit);
   if (took > 0) yield sleep(sim, took);
@@ -37,7 +37,7 @@ export function* failureOf({ sim }: Process, outcome: Unanswered, limit = kernel
 
 export const errorNumbers = { refused: 111, absent: 113, unrouted: 101, timeout: 110 };
 
-/** A failure in the words of the process's C library. */
+/** Returns a connection failure's message, as the process's C library words it. */
 export function failureText(process: Process, failure: Failure): string {
   const isMusl = hasMusl(process);
   if (failure === 'unrouted') return `Network ${isMusl ? '' : 'is '}unreachable`;
@@ -45,13 +45,16 @@ export function failureText(process: Process, failure: Failure): string {
   return failure === 'refused' ? 'Connection refused' : `${isMusl ? 'Operation' : 'Connection'} timed out`;
 }
 
-/** What came of the attempt to connect. */
+/** The result of a connection attempt. */
 export type Connected =
   | { readonly kind: 'open'; readonly address: string }
   | { readonly kind: Failure; readonly address: string }
   | { readonly kind: 'unknown' };
 
-/** Connects to a TCP port, with the waiting that it brings. `limit`: how long it is tried. `isSequel`: it looks whether its connection is still there. */
+/**
+ * Connects to a TCP port, and waits as long as that takes, up to `limit`. With `isSequel`, checks whether the existing
+ * connection is still open.
+ */
 export function* connect(
   process: Process,
   host: string,
@@ -65,7 +68,7 @@ export function* connect(
   return { kind: outcome.kind === 'answer' ? 'open' : yield* failureOf(process, outcome, limit), address };
 }
 
-/** memcached's answers to the questions of health checks. Its clock begins at 2 seconds. */
+/** Returns memcached's reply to the commands that health checks use. Its uptime starts at 2 seconds. */
 function* ofMemcached(process: Process, address: string, port: number, command: string): Run<string> {
   if (command === 'version') return 'VERSION 1.6.38';
   if (command !== 'stats') return "SERVER_ERROR the simulated memcached doesn't know this command";
@@ -75,14 +78,20 @@ function* ofMemcached(process: Process, address: string, port: number, command: 
   return `STAT pid 1\r\n${seconds ? `STAT uptime ${seconds}\r\n` : ''}STAT version 1.6.38\r\nSTAT accepting_conns 1\r\nEND`;
 }
 
-/** Sends any text to a server such as `nc -l`, and returns the reply. Returns undefined where the server takes only its own protocol. */
+/**
+ * Sends raw text to a server such as `nc -l`, and returns the reply. Returns undefined if the server accepts only its
+ * own protocol.
+ */
 function* listenerReply(process: Process, address: string, port: number, raw: string): Run<string | undefined> {
   const request = httpRequest('/bad', { method: 'BAD', raw, isProbe: true, isSequel: true });
   const heard = yield* askHttp(process, address, port, request);
   return heard.kind === 'answer' ? heard.raw : undefined;
 }
 
-/** Sends a user's text to a server, and returns the reply. The server answers requests of HTTP and the commands of health checks. */
+/**
+ * Sends a user's text to a server, and returns the reply. The server answers HTTP requests and the commands that health
+ * checks use.
+ */
 function* replyTo(
   process: Process,
   address: string,
@@ -110,11 +119,11 @@ function* replyTo(
   return { text: answerText(process, answer, request?.method ?? 'GET'), closes };
 }
 
-/** How many characters of a text a whole request takes; undefined while more of it is to come. */
+/** Returns the length of the first complete request in a text, or undefined if more input is needed. */
 function requestEnd(text: string): number | undefined {
   const first = /^[^\n]*\n/.exec(text)?.[0];
   if (first === undefined) return undefined;
-  // What is no request is answered at its first line.
+  // Text that isn't an HTTP request is answered after its first line.
   if (!/^[A-Z]+ \S+ HTTP\/\d/.test(first)) return first.length;
   const end = /\r?\n\r?\n/.exec(text);
   if (!end) return undefined;
@@ -127,18 +136,21 @@ function requestEnd(text: string): number | undefined {
 export interface TextProtocol {
   readonly port: number;
   readonly requestEnd: typeof requestEnd;
-  /** Makes a function that gives the reply to each request of one connection. */
+  /** Returns a function that replies to each request on one connection. */
   connect(): typeof replyTo;
 }
 
 export const textProtocols = new Map<number, TextProtocol>();
 
-/** Passes input to a server and its answers to the output, until one of both closes. True: the server did. */
+/**
+ * Sends stdin to a server and prints its replies, until either side closes. Returns true if the server closed the
+ * connection.
+ */
 export function* talk(process: Process, address: string, port: number): Run<boolean> {
   const protocol = textProtocols.get(port);
   const ask = protocol?.connect() ?? replyTo;
   let pending = '';
-  // The command in front of a pipe writes meanwhile.
+  // Gives the previous command in the pipeline time to write.
   yield sleep(process.sim, 1);
   for (let isFirst = true; ; isFirst = false) {
     pending += process.stdin.take();
@@ -151,7 +163,7 @@ export function* talk(process: Process, address: string, port: number): Run<bool
       if (closes) return true;
       continue;
     }
-    // A server may speak first, or get a last line without its end.
+    // The server may send first, or the input's last line may lack a newline.
     if (pending === '' ? isFirst : process.stdin.ended) {
       const heard = yield* listenerReply(process, address, port, pending);
       if (heard !== undefined) {
@@ -159,7 +171,7 @@ export function* talk(process: Process, address: string, port: number): Run<bool
         process.stdout(heard);
         return true;
       }
-      // More input may have come meanwhile.
+      // More input may have arrived in the meantime.
       if (pending === '') continue;
     }
     if (process.stdin.ended) return false;

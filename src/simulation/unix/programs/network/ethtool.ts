@@ -4,7 +4,7 @@ import { lacks } from '../without';
 import { interfacesOf } from './interfaces';
 import { otherEnd } from './ip';
 
-/** `ethtool -S NAME` shows the number of a pair's other end. */
+/** `ethtool -S NAME` prints the interface index of a veth pair's other end. */
 export const ethtool: Program = (process) => {
   const [, option = '', name] = process.argv;
   if (process.outside && /^(?:-k|--show-(?:features|offload))$/.test(option)) {
@@ -12,7 +12,8 @@ export const ethtool: Program = (process) => {
     process.stdout(`Features for ${name}:\ntx-checksumming: ${state}\n\ttx-checksum-ip-generic: ${state}\n`);
     return 0;
   }
-  // A machine handles its outgoing checksums itself. The other features make no difference here.
+  // The machine handles changes to outgoing checksum offloading elsewhere. Other features have no effect in the
+  // simulation.
   if (process.outside && /^(?:-K|--offload)$/.test(option)) return 0;
   if (!/^(?:-S|--statistics)$/.test(option)) return lacks(process, 'more than -S');
   const own = interfacesOf(process).find((one) => one.name === name);

@@ -6,7 +6,10 @@ import type { Program } from '../../process';
 import { hostOf } from '../dns/dns-client';
 import { interfacesOf } from './interfaces';
 
-/** `hostname`: `-s` its first label, `-i` the addresses that it stands for, `-f`, `-d` and `-a` its full name, domain and aliases there. */
+/**
+ * `hostname` prints the host name. `-s` prints its first label; `-i`, `-f`, `-d` and `-a` look up its addresses, full
+ * name, domain and aliases.
+ */
 export const hostname: Program = function* (process) {
   const option = process.argv[1] ?? '';
   const hostname = hostnameOf(process);

@@ -32,7 +32,10 @@ function interfaceText(shown: Interface): string {
   );
 }
 
-/** The same as net-tools 2 has it on machines with GNU's programs; without an interface, the loopback. */
+/**
+ * Formats an interface as `ifconfig` from net-tools 2 does on GNU systems. Without an argument, formats the loopback
+ * interface.
+ */
 function newText(shown?: Interface): string {
   const { name = 'lo', mtu = 65_536, address = '127.0.0.1/8', address6 = '', mac } = shown ?? {};
   const { broadcast, mask } = subnetOf(address);
@@ -51,17 +54,17 @@ function newText(shown?: Interface): string {
   );
 }
 
-/** `ifconfig [-a] [INTERFACE]`. */
+/** `ifconfig [-a] [INTERFACE]` prints network interfaces. */
 export const ifconfig: Program = (process) => {
   const [name, ...changes] = process.argv.slice(1).filter((word) => word !== '-a');
-  // Root on a machine may change them; the simulation leaves them as they are.
+  // Root on a machine may change interfaces, so the command succeeds, but the simulation changes nothing.
   if (changes.length > 0 && process.outside) return 0;
   if (changes.length > 0) {
     process.stderr('ifconfig: SIOCSIFFLAGS: Operation not permitted\n');
     return 1;
   }
   const all = [...interfacesOf(process)].sort((a, b) => (a.name < b.name ? -1 : 1));
-  // Machines of docker-machine, where one logs in as "docker", have older programs.
+  // Machines created by docker-machine, where the login user is "docker", have older tools.
   const isOld = process.outside && (process.user === 'docker' || process.outside.hasOldTools);
   const text = isGnu(process) && !isOld ? newText : interfaceText;
   const texts = new Map(all.map((one) => [one.name, text(one)]));
@@ -75,10 +78,10 @@ export const ifconfig: Program = (process) => {
   return 0;
 };
 
-/** `route [-n]`. */
+/** `route [-n]` prints the routing table. */
 export const route: Program = (process) => {
   const verb = process.argv.find((word) => /^(?:add|del|delete)$/.test(word));
-  // Root on a machine may change routes; the simulation leaves them as they are.
+  // Root on a machine may change routes, so the command succeeds, but the simulation changes nothing.
   if (verb && process.outside) return 0;
   const options = readOptions(process.argv.slice(1, verb ? process.argv.indexOf(verb) + 1 : undefined), {
     flags: 'ne',
@@ -94,7 +97,7 @@ export const route: Program = (process) => {
   return 0;
 };
 
-/** The routing table, with the columns of `route` or those of `netstat -r`. */
+/** Formats the routing table with the columns of `route`, or those of `netstat -r` if `windows` is set. */
 function routeText(process: Process, numeric: boolean, windows: boolean): string {
   const columns = windows ? 'Flags   MSS Window  irtt' : 'Flags Metric Ref    Use';
   const values = windows ? '     0 0          0' : ' 0      0        0';
@@ -107,7 +110,7 @@ function routeText(process: Process, numeric: boolean, windows: boolean): string
   return text;
 }
 
-/** `arp [-n]`. */
+/** `arp [-n]` prints the ARP table, which holds only the default gateway. */
 export const arp: Program = (process) => {
   for (const { gateway, name } of interfacesOf(process)) {
     if (gateway !== '' && process.sandbox?.defaultRoute?.interfaceName === name)
@@ -116,7 +119,7 @@ export const arp: Program = (process) => {
   return 0;
 };
 
-/** `netstat [-tulnaep]`: what listens. */
+/** `netstat [-tulnaep]` lists the listening sockets. */
 export const netstat: Program = function* (process): Run {
   const options = readOptions(process.argv.slice(1), { flags: 'ralntuwxeWpo' });
   if (options.wrong !== undefined) return usage(process, 'netstat [-ral] [-tuwx] [-enWp]', options.wrong);

@@ -2,20 +2,23 @@ import { hostOf } from '../../../network/address';
 import type { Link } from '../../machine';
 import type { Process } from '../../process';
 
-/** An interface of a container. */
+/** A network interface of a container. */
 export interface Interface {
   readonly name: string;
   readonly index: number;
-  /** CIDR; empty without an address of IPv4. */
+  /** The IPv4 address in CIDR notation. Empty if there is none. */
   readonly address: string;
-  /** CIDR; empty without an address of IPv6. */
+  /** The IPv6 address in CIDR notation. Empty if there is none. */
   readonly address6: string;
-  /** CIDR: the addresses of services that a balancer has beside its own. */
+  /** The service addresses that a load balancer has in addition to its own, in CIDR notation. */
   readonly moreAddresses?: readonly string[] | undefined;
-  /** The number of its other end, the bridge that it is a port of, and its line of `ip -d`. Absent for a container's own. */
+  /**
+   * The index of the interface's other end, the bridge that it is attached to, and its `ip -d` line. Absent for a
+   * container's own interfaces.
+   */
   readonly pair?: { readonly index: number; readonly bridge?: string; readonly details: string } | undefined;
   readonly isDown?: boolean | undefined;
-  /** A bridge without ports has no carrier. */
+  /** True for a bridge without ports, which has no carrier. */
   readonly isIdle?: boolean | undefined;
   readonly mac: string;
   readonly gateway: string;
@@ -39,7 +42,7 @@ function shown(endpoint: Link & Pick<Interface, 'moreAddresses' | 'pair' | 'isDo
   };
 }
 
-/** A container's interfaces beside the loopback, by the kernel's numbers. */
+/** Returns a container's network interfaces except loopback, ordered by interface index. */
 export function interfacesOf({ sandbox, machine }: Process): readonly Interface[] {
   if (machine?.links) return machine.links.map(shown);
   if (!sandbox) return [];
@@ -51,7 +54,7 @@ export function interfacesOf({ sandbox, machine }: Process): readonly Interface[
     .sort((a, b) => a.index - b.index);
 }
 
-/** A subnet's first address, mask and broadcast address. */
+/** Returns a subnet's network address, mask and broadcast address. */
 export function subnetOf(address: string): {
   readonly network: string;
   readonly bits: number;
@@ -67,7 +70,7 @@ export function subnetOf(address: string): {
   return { network: dotted(first), bits, mask: dotted(2 ** 32 - size), broadcast: dotted(first + size - 1) };
 }
 
-/** Routes by their interfaces: the default one first, then by network. */
+/** Returns the IPv4 routes that follow from a process's interfaces: the default route first, then sorted by network. */
 export function routesOf(process: Process): readonly {
   readonly network: string;
   readonly bits: number;
@@ -97,7 +100,7 @@ export function routesOf(process: Process): readonly {
   return first ? [first, ...own] : own;
 }
 
-/** The route that a packet to an address takes. */
+/** Returns the route that a packet to an address takes. */
 export function routeFor(process: Process, address: string): ReturnType<typeof routesOf>[number] | undefined {
   const routes = routesOf(process);
   const own = routes.find(

@@ -28,14 +28,20 @@ const loopback: Interface = {
 };
 const forEver = 'valid_lft forever preferred_lft forever';
 
-/** Whether it is the `ip` of iproute2, and not BusyBox's. */
+/** Returns true if `ip` comes from iproute2 rather than BusyBox. */
 const isFull = (process: Process): boolean => isOfPackage(process, 'iproute2');
 
-/** The number of an interface's other end: a container's are outside of it. */
+/**
+ * Returns the interface index of a veth pair's other end. For a container's interface, that end is outside the
+ * container.
+ */
 export const otherEnd = ({ index, pair }: Interface, { outside, machine }: Process): number | undefined =>
   pair?.index ?? (outside || machine?.links || index === 1 ? undefined : index + 1);
 
-/** The number of the namespace that has an interface's other end. Each overlay has its own, and all bridges are in the machine's. */
+/**
+ * Returns the ID of the network namespace that holds an interface's other end. Each overlay has its own namespace, and
+ * all bridges are in the machine's.
+ */
 function namespaceNumber(shown: Interface, process: Process): number {
   const isOfSwarm = (name: string) =>
     process.sandbox?.endpoints.some(
@@ -71,7 +77,7 @@ function linkLines(shown: Interface, process: Process, isDetailed: boolean): rea
   ];
 }
 
-/** Its addresses of a family. */
+/** Returns the `ip addr` lines for an interface's addresses of one family. */
 function addressTexts(
   { name, address, address6, moreAddresses = [], mac }: Interface,
   family: Family,
@@ -86,7 +92,7 @@ function addressTexts(
   return texts.filter((text) => family === 'all' || text.startsWith(`${family} `));
 }
 
-/** The device that words ask for: after `dev`, or alone; undefined for all. */
+/** Returns the device named in the arguments of `ip`, after `dev` or on its own. Undefined means all devices. */
 function deviceOf(words: readonly string[]): string | undefined {
   const at = words.indexOf('dev');
   if (at >= 0) return words[at + 1];
@@ -96,7 +102,7 @@ function deviceOf(words: readonly string[]): string | undefined {
   );
 }
 
-/** A line of `ip -br`: the name, the state, and the addresses or the hardware's one. */
+/** Formats one line of `ip -br`: the name, the state, and the IP addresses or MAC address. */
 function briefLine(shown: Interface, other: number | undefined, link: boolean, family: Family): string {
   const isLoopback = shown.name === 'lo';
   const flags = isLoopback ? '<LOOPBACK,UP,LOWER_UP>' : `<${flagsOf(shown)}>`;
@@ -107,7 +113,7 @@ function briefLine(shown: Interface, other: number | undefined, link: boolean, f
   return `${name.padEnd(16)} ${stateOf(shown, other).padEnd(14)} ${facts.join(' ')} \n`;
 }
 
-/** Whether an interface has what `scope global`, `type vxlan` or `to PREFIX` ask for. */
+/** Returns true if an interface matches filters such as `scope global`, `type vxlan` or `to PREFIX`. */
 function isAsked({ name, address, pair }: Interface, words: readonly string[]): boolean {
   const after = (word: string) => (words.includes(word) ? words[words.indexOf(word) + 1] : undefined);
   const [scope, prefix, type] = ['scope', 'to', 'type'].map(after);
@@ -117,7 +123,9 @@ function isAsked({ name, address, pair }: Interface, words: readonly string[]): 
   return prefix === undefined || (address !== '' && overlaps(prefix, `${hostOf(address)}/32`));
 }
 
-/** An interface as `ip -j` has it. Without `family` it is a link, and has no addresses. */
+/**
+ * Returns an interface as `ip -j` prints it. Without `family`, returns the form of `ip link`, which has no addresses.
+ */
 function factsOf(shown: Interface, process: Process, family: Family | undefined, isBrief: boolean) {
   const other = otherEnd(shown, process);
   const { name: ifname, index, mac, mtu, pair } = shown;
@@ -155,7 +163,7 @@ function factsOf(shown: Interface, process: Process, family: Family | undefined,
   };
 }
 
-/** Prints a list in JSON. */
+/** Prints a list as JSON, and returns the exit code. */
 type Json = (list: readonly unknown[]) => number;
 
 function showInterfaces(
@@ -195,7 +203,7 @@ function showInterfaces(
   return 0;
 }
 
-/** The address of IPv6 that a hardware address makes. */
+/** Derives the IPv6 link-local address from a MAC address. */
 function linkLocal(mac: string): string {
   const [first = 0, ...others] = mac.split(':').map((part) => Number.parseInt(part, 16));
   const [a = 0, b = 0, c = 0, d = 0, e = 0] = others;
@@ -203,7 +211,7 @@ function linkLocal(mac: string): string {
   return `fe80::${groups.map((group) => group.toString(16)).join(':')}`;
 }
 
-/** Routes of IPv6, as the kernel sorts them. */
+/** Prints the IPv6 routes in the kernel's order. */
 function showRoutes6(process: Process): number {
   const devices = interfacesOf(process).filter(({ address6 }) => address6 !== '');
   const networks = devices.flatMap(({ address6, name }) => {
@@ -250,7 +258,7 @@ function showRoutes(process: Process, words: readonly string[], json?: Json): nu
 
 function routeTo(process: Process, given: string, json?: Json): number {
   const isNew = isFull(process);
-  // `ip route get 1` asks for 1.0.0.0.
+  // `ip route get 1` means the address 1.0.0.0.
   const address = isNew && /^\d+(?:\.\d+){0,2}$/.test(given) ? `${given}.0.0.0`.split('.', 4).join('.') : given;
   if (!/^\d+\.\d+\.\d+\.\d+$/.test(address)) {
     process.stderr(`ip: invalid argument '${address}' to 'ip'\n`);
@@ -272,7 +280,7 @@ function routeTo(process: Process, given: string, json?: Json): number {
   return 0;
 }
 
-/** Hardware address of a neighbour: of the gateway by its address, as bridges have it. */
+/** Returns a gateway's MAC address, derived from its IP address as on Docker's bridges. */
 export function neighbourMac(address: string): string {
   const parts = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
   return `02:42:${parts.join(':')}`;
@@ -286,7 +294,10 @@ function showNeighbours(process: Process): number {
   return 0;
 }
 
-/** `ip` of BusyBox: shows addresses, links, routes, neighbours and rules; changing them is not permitted. */
+/**
+ * `ip` (BusyBox's or iproute2's) shows addresses, links, routes, neighbours and rules. A container isn't permitted to
+ * change them.
+ */
 export const ip: Program = (process) => {
   const words = process.argv.slice(1);
   let family: Family = 'all';
@@ -307,7 +318,7 @@ export const ip: Program = (process) => {
     else return usage(process, usageText);
   }
   const [object = '', ...given] = words;
-  // Commands may be shortened. `s` means `set` for links, and `show` elsewhere.
+  // Subcommands may be abbreviated. `s` means `set` for links, and `show` otherwise.
   const shows = given.length > 0 && ['show', 'list', 'lst'].some((verb) => verb.startsWith(given[0]!));
   const sets = 'link'.startsWith(object) && /^se?$/.test(given[0] ?? '');
   const rest = sets ? ['set', ...given.slice(1)] : given.slice(Number(shows));
@@ -316,7 +327,7 @@ export const ip: Program = (process) => {
       process.stderr("ip netns add: namespaces other than Docker's aren't simulated\n");
       return 1;
     }
-    // Root on a machine may change them; the simulation leaves them as they are.
+    // Root on a machine may change the network, so the command succeeds, but the simulation changes nothing.
     if (process.outside) return 0;
     process.stderr('ip: RTNETLINK answers: Operation not permitted\n');
     return 2;
@@ -341,7 +352,7 @@ export const ip: Program = (process) => {
   if (is('tunnel')) return 0;
   if (is('xfrm') && isFull(process)) return refuse(process, 'xfrm');
   if (object === 'netns' && isFull(process)) {
-    // A container has none.
+    // A container has no named network namespaces.
     if (rest[0] !== 'exec') return 0;
     process.stderr(`Cannot open network namespace "${rest[1] ?? ''}": No such file or directory\n`);
     return 255;

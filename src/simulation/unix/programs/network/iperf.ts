@@ -29,8 +29,8 @@ function* serve(process: Process, port: number): Run {
 }
 
 /**
- * `iperf3 -s` and `iperf3 -c HOST`, and the same of `iperf`: whether the client reaches the server. No bytes are on a wire here, so no
- * rate is made up.
+ * `iperf3` and `iperf` (`-s` or `-c HOST`) test only whether the client reaches the server. The simulation sends no
+ * bytes, so it reports no rate.
  */
 export const iperf: Program = function* (process) {
   const isThree = /iperf3$/.test(process.argv[0] ?? '');
@@ -72,7 +72,7 @@ export const iperf: Program = function* (process) {
   process.stderr(
     `${name}: ${found.address} port ${port} answers. The simulation sends no bytes, so there is no rate to measure.\n`,
   );
-  // An amount of bytes takes the place of a time, and a time of 0 has no end.
+  // `-n` and `-k` give an amount of data instead of a duration. A duration of 0 runs forever.
   const seconds = options.has('n') || options.has('k') ? 1 : Number(options.value('t') ?? 10);
   yield seconds > 0 ? sleep(process.sim, Math.ceil(seconds * second)) : (forever as Wait);
   return 0;

@@ -6,8 +6,9 @@ import { call, derive } from '../../run-command';
 import { httpText, readReply } from '../http/http-client';
 
 /**
- * `nc -l -p PORT`, `nc -l PORT`: writes what a client sends, and answers with its input. With `-k` to one after the other.
- * The output of `command` (`-e`) takes the place of both. It runs before the client comes, as an answer can't wait.
+ * `nc -l [-p] PORT` prints what a client sends, and replies with its own stdin. With `-k`, it serves one client after
+ * another. With `-e`, it only replies with the output of `command`, which runs before the client connects, because a
+ * reply can't wait.
  */
 export function* listen(process: Process, options: Options, command?: readonly string[]): Run {
   const port = Number(options.value('p') ?? options.operands.at(-1));
@@ -25,7 +26,7 @@ export function* listen(process: Process, options: Options, command?: readonly s
   yield* prepare();
   const stop = process.listen?.(port, (request): HttpAnswer => {
     if (!command) output += process.stdin.take();
-    // Somebody looks whether the port is open, or whether the server speaks first.
+    // The client is only checking whether the port is open, or whether the server sends first.
     if (request.isProbe && (request.raw === undefined || request.raw + output === ''))
       return { status: 200, headers: {}, body: '' };
     if (!command) process.stdout(request.raw ?? httpText(request));

@@ -5,24 +5,24 @@ import type { Run } from '../../run-command';
 import { serverOf } from '../dns/dns-client';
 import { httpRequest } from '../http/http';
 
-/** Ports that programs usually listen on; a container's own are among them. */
+/** Common server ports, which are probed to find those that a container listens on. */
 const usualPorts = [
   80, 443, 1_936, 2_375, 3_000, 3_306, 4_000, 5_000, 5_001, 5_201, 5_432, 6_379, 8_000, 8_080, 8_081, 8_086, 8_300,
   8_301, 8_302, 8_400, 8_443, 8_500, 8_600, 8_888, 9_000, 9_042, 9_090, 9_200, 9_999, 27_017,
 ];
 
-/** The process of a machine's engine. */
+/** The PID of dockerd on a machine. */
 export const enginePid = 812;
 
-/** Whether a socket takes connections of version 6 of the protocol. */
+/** Returns true if a socket accepts IPv6 connections. */
 export const isOfSix = ({ address }: Listener): boolean => address === '*' || address === '::';
 
-/** The sockets that wait for others, on a machine or in a container. */
+/** Returns the listening sockets of a machine or container. */
 export function* listenersOf(process: Process): Run<readonly Listener[]> {
   return process.outside ? yield* process.outside.listeners(process) : inContainer(process);
 }
 
-/** The engine's resolver has ports of its own in each container of a user's network. */
+/** Returns the port of Docker's embedded DNS resolver, which differs for each container on a user-defined network. */
 export const resolverPort = ({ hostname }: Pick<Process, 'hostname'>, protocol: Listener['protocol']): number =>
   32_768 + ((hashText(hostname) >>> (protocol === 'udp' ? 8 : 0)) % 28_232);
 
@@ -35,7 +35,7 @@ function inContainer(process: Process): readonly Listener[] {
     .filter(isOpen)
     .map((port): Listener => ({ protocol: 'tcp', address: '0.0.0.0', port, by }));
   if (serverOf(process) !== '127.0.0.11') return servers;
-  // Only a program of the machine sees the engine's process.
+  // Only a process of the machine can see that dockerd owns the socket.
   const resolver = { address: '127.0.0.11', ...(process.isOfMachine && { by: { pid: enginePid, name: 'dockerd' } }) };
   return [
     ...servers,

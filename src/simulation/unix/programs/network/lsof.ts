@@ -5,10 +5,10 @@ import type { Run } from '../../run-command';
 import { isOfSix, listenersOf } from './listeners';
 import { portNames } from './port-names';
 
-/** Letters that take the rest of their word, or the next word. */
+/** The short options of lsof that take a value, either attached or as the next argument. */
 const withValue = 'iscpud';
 
-/** The options of a command line: `-ti:80` and `-t -i :80` say the same. */
+/** Parses lsof's options. `-ti:80` and `-t -i :80` are equivalent. */
 function optionsOf(words: readonly string[]): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   const left = [...words];
@@ -27,7 +27,7 @@ function optionsOf(words: readonly string[]): ReadonlyMap<string, string> {
   return found;
 }
 
-/** The test that `[46][PROTOCOL][@HOST][:PORTS]` stands for. */
+/** Returns a socket filter for the `lsof -i` syntax `[46][PROTOCOL][@HOST][:PORTS]`. */
 function matcherOf(wanted: string): (one: Listener) => boolean {
   const [, family, protocol, ports] = /^([46]?)(tcp|udp)?(?:@[^:]*)?(?::(.*))?$/i.exec(wanted) ?? [];
   const ranges = ports?.split(',').map((text) => {
@@ -41,7 +41,7 @@ function matcherOf(wanted: string): (one: Listener) => boolean {
     (!ranges || ranges.some(([from, to]) => one.port >= from && one.port <= to));
 }
 
-/** `lsof -i [:PORT]`: the programs that listen. No other file is open, since commands run one at a time. */
+/** `lsof -i [:PORT]` lists the listening programs. It shows no other open files, since commands run one at a time. */
 export const lsof: Program = function* (process): Run {
   const options = optionsOf(process.argv.slice(1));
   const internet = options.get('i');

@@ -3,11 +3,14 @@ import { hostOf } from '../../../network/address';
 import type { Link } from '../../machine';
 import { neighbourMac } from './ip';
 
-/** The name of a network's bridge on its machine. */
+/** Returns the name of a Docker network's bridge interface on its machine. */
 export const bridgeName = (id: string, name: string, options: Readonly<Record<string, string>> | null = {}): string =>
   options?.['com.docker.network.bridge.name'] ?? (name === 'docker_gwbridge' ? name : `br-${id.slice(0, 12)}`);
 
-/** The interfaces of a machine at an address: its own, and the engine's bridges. The first has the default route. */
+/**
+ * Returns a machine's interfaces: its own, with the address `own`, and the engine's bridges. The first has the default
+ * route.
+ */
 export function machineLinks(
   own: string,
   bridges: readonly {
@@ -23,7 +26,7 @@ export function machineLinks(
   const all: typeof bridges = [...nat, { name: ownName, address: `${own}/24` }, ...bridges];
   return all.map(({ name, address, mtu = 1_500, isIdle }, at) => ({
     interfaceName: name,
-    // The machine's ends of pairs have the odd numbers from 7 on.
+    // Skips the odd indexes from 7 up, which belong to the machine's ends of veth pairs.
     interfaceIndex: Math.max(2 + at, 2 * at - 2),
     address,
     macAddress: neighbourMac(hostOf(address)),

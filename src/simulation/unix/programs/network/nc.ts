@@ -11,16 +11,16 @@ import { connect, failureText, kernelTimeout, talk } from './connection';
 import { listen } from './listen';
 import { portNames } from './port-names';
 
-/** Datagrams need no connection: a host that has an address takes them. */
+/** UDP needs no connection, so any host whose name resolves counts as reachable. */
 function* reached(process: Process, host: string): Run<Connected> {
   const [address] = yield* addressesOf(process, host);
   return address === undefined ? { kind: 'unknown' } : { kind: 'open', address };
 }
 
-/** The letters for long options of Nmap's `ncat`. */
+/** The long options of Nmap's `ncat`, with their short equivalents. */
 const ofNcat = { listen: 'l', 'keep-open': 'k', nodns: 'n', udp: 'u', verbose: 'v', wait: 'w' };
 
-/** `ncat` connects to one port, and has its own words. */
+/** Runs `ncat` as a client, which connects to a single port and has its own messages. */
 function* ncatClient(process: Process, options: Options, host: string, port: number, connected: Connected): Run {
   const say = (text: string, isShown = options.has('v')) => isShown && process.stderr(`Ncat: ${text}\n`);
   say('Version 7.93 ( https://nmap.org/ncat )');
@@ -39,10 +39,13 @@ function* ncatClient(process: Process, options: Options, host: string, port: num
   return 0;
 }
 
-/** `nc [-uvz] [-w SECONDS] HOST PORT` of BusyBox, and with what that of OpenBSD says where it is installed: with input, a server's answer to it. */
+/**
+ * `nc [-uvz] [-w SECONDS] HOST PORT` sends stdin to a server and prints the reply. It uses BusyBox's messages, or
+ * OpenBSD's if that version is installed.
+ */
 export const nc: Program = function* (process) {
   const isNcat = /(?:^|\/)ncat$/.test(process.argv[0]!);
-  // The command of `-e` takes all words behind it; that of `ncat` is one word.
+  // `-e` takes all remaining arguments as its command. For `ncat`, the command is a single argument.
   const at = process.argv.findIndex((word) => /^-[ec]$/.test(word) || (isNcat && /^--(?:sh-)?exec$/.test(word)));
   const [words, rest] = at < 0 ? [process.argv, undefined] : [process.argv.slice(0, at), process.argv.slice(at + 1)];
   const isLine = process.argv[at] === '-c' || (isNcat && at >= 0);

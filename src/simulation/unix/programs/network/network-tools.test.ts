@@ -4,7 +4,7 @@ import { emptyFolder } from '../../../../program/sh/testing/empty-folder';
 const { run, runText, printed } = emptyFolder();
 const overlay = `{ docker network create -d overlay --attachable n; docker service create -q --name w --network n --replicas 3 nginx; } >/dev/null`;
 
-it("a pipe into docker is typed on the machine, where the resolver is the engine's", async () => {
+it("a pasted docker command after docker exec -it runs on the machine, where netstat shows dockerd's resolver", async () => {
   const { out } = await runText(`docker network create -d overlay --attachable shop > /dev/null
 docker run -qd --name web --network shop nginx > /dev/null\ndocker exec -it web sh\ncd\necho x | docker secret create s - | wc -c
 docker network inspect <network-name> -f {{.Name}}
@@ -12,12 +12,12 @@ nsenter --net=$(docker inspect web -f {{.NetworkSettings.SandboxKey}}) netstat -
   expect(out).toMatch(/\n26\nshop\n2\n$/);
 });
 
-it('containers find the address within a name below nip.io', async () => {
+it('containers resolve a nip.io name to the address embedded in it', async () => {
   const { out } = await run('docker run -q --rm alpine getent hosts shop.10.1.2.3.nip.io');
   expect(out).toMatch(/^10\.1\.2\.3 /);
 });
 
-it('a public resolver knows sites, and no machine of the swarm', async () => {
+it("a public DNS server resolves internet sites, but not the swarm's machines", async () => {
   expect(
     await printed(
       `dig +short @8.8.8.8 docker.com | grep -c '^[0-9.]*$'; nslookup swarm-1 1.1.1.1 | grep -o 'NXDOMAIN\\|^Server:.*' | uniq`,
@@ -25,14 +25,14 @@ it('a public resolver knows sites, and no machine of the swarm', async () => {
   ).toMatch(/^1\nServer:\s+1\.1\.1\.1\nNXDOMAIN\n$/);
 });
 
-it('nc hears a server that speaks first, and sends a last line without its end', async () => {
+it('nc receives text from a server that sends first, and sends a last line without a newline', async () => {
   expect(
     await printed(`start -p 9000:9000 -h one alpine sh -c 'while true; do hostname | nc -l -p 9000; done'
     nc localhost 9000 < /dev/null; printf hi | nc localhost 9000; docker kill app > /dev/null; docker logs app`),
   ).toBe('one\none\nhi');
 });
 
-it('curl asks for each URL that a pattern stands for', async () => {
+it('curl requests every URL of a glob, and reports an invalid glob', async () => {
   const { out, err } = await run(`
     docker service create -q --name web -p 8080:80 nginx > /dev/null; get() { curl -s -S -o /dev/null -w '%{url}\\n' "$@"; }
     get 'localhost:8080/[08-10:2]{,a}'; get 'http://localhost:{8080}/?a[]=1'; get -g 'localhost:8080/{"a":[1]}'; get 'localhost/{"a":[1]}' || echo $?`);
@@ -43,7 +43,7 @@ it('curl asks for each URL that a pattern stands for', async () => {
   expect(err).toBe('curl: (3) nested brace in URL position 16:\nlocalhost/{"a":[1]}\n               ^\n');
 });
 
-it('bash connects by /dev/tcp, and nc sends datagrams', async () => {
+it('bash connects through /dev/tcp and /dev/udp, and nc -zu reaches a UDP port', async () => {
   const { out, err } = await run(`docker service create -q -p 80:80 nginx > /dev/null
     timeout 2 bash -c '< /dev/tcp/swarm-2/7946' && echo > /dev/udp/swarm-2/4789 && nc -zu swarm-2 4789 && echo open
     (echo > /dev/tcp/localhost/81) || echo closed
@@ -52,7 +52,7 @@ it('bash connects by /dev/tcp, and nc sends datagrams', async () => {
   expect(err).toContain('/dev/tcp/localhost/81: Connection refused');
 });
 
-it("another node's balancer answers ping while it has power", async () => {
+it("another node's overlay load balancer answers ping until that node is powered off", async () => {
   const ping = 'docker run --network n busybox ping -c1 $ip >/dev/null; echo $?';
   const { out } = await run(`${overlay}
     ip=$(ssh swarm-2 docker network inspect n | jq -r '.[0].Containers["lb-n"].IPv4Address' | cut -d/ -f1)
@@ -60,13 +60,13 @@ it("another node's balancer answers ping while it has power", async () => {
   expect(out).toBe('0\n1\n');
 });
 
-it("loopback resets a connection that a container's published port refuses", async () => {
+it('a published port with no listener resets connections on loopback, and refuses them elsewhere', async () => {
   const { out } = await run(`docker run -dq -p 8080:81 nginx >/dev/null; sleep 40
     for at in localhost:8080 https://localhost:8080 swarm-1:8080 localhost:8081; do curl -s $at; echo $?; done`);
   expect(out).toBe('56\n35\n7\n7\n');
 });
 
-it('iperf takes its time, cron logs its jobs, and bash has its prompts', async () => {
+it('iperf3 runs for its -t duration, cron logs its jobs, and bash expands its prompt', async () => {
   const { out } = await run(`docker run -dq --name ss nicolaka/netshoot iperf3 -s >/dev/null; sleep 2; SECONDS=0
     docker exec ss iperf3 -c localhost -t 30 >/dev/null; echo $SECONDS
     echo '* * * * * true' | crontab -; sleep 60; journalctl -u cron -o cat; whereis nope
@@ -74,7 +74,7 @@ it('iperf takes its time, cron logs its jobs, and bash has its prompts', async (
   expect(out).toBe('30\n(root) CMD (true)\nnope:\nx> exit\nswarm-1> \n');
 });
 
-it('curl sees the outage behind a kill and a detached update', async () => {
+it('curl sees the outage after docker kill and during a detached service update', async () => {
   const { out } = await run(`ask() { curl -so /dev/null -w '%{http_code}\\n' "$@" 127.0.0.1; }
     docker service create -q --name web -p 80:80 --constraint node.hostname==swarm-1 nginx > /dev/null; ask
     docker kill $(docker ps -q) > /dev/null; ask; sleep 10
@@ -83,7 +83,7 @@ it('curl sees the outage behind a kill and a detached update', async () => {
   expect(out).toBe('200\n000\n000\n200\n1\n');
 });
 
-it("curl prints an engine's stream as it comes, on a machine and in a container", async () => {
+it("curl prints the engine's event and log streams as they arrive, on a machine and in a container", async () => {
   const { out } = await run(`ask='curl -s --unix-socket /var/run/docker.sock http://localhost'
     docker run -dq --name ww -v /var/run/docker.sock:/var/run/docker.sock curlimages/curl $ask/events > /dev/null
     (sleep 1; docker volume create vv; sleep 1; docker volume rm vv) > /dev/null &
@@ -94,14 +94,14 @@ it("curl prints an engine's stream as it comes, on a machine and in a container"
   expect(out).toBe('"volume"\n2\n{"message":"No such container: none"}\n404\n1\n130\n');
 });
 
-it('the first curl waits for a new server, although an old container was killed', async () => {
+it('the first curl waits for a new server to start, even after another container was killed', async () => {
   const { out } =
     await run(`{ docker run -d --name old alpine sleep 99; docker run -d -p 8080:80 nginx; docker kill old; } > /dev/null
     curl -so /dev/null -w '%{http_code}' localhost:8080`);
   expect(out).toBe('200');
 });
 
-it('ip address show tells the addresses that are asked for alone', async () => {
+it('ip address show filters addresses by scope and by prefix', async () => {
   const { out } = await run(`
     ip -o -4 addr show scope global | awk '{print $2, $4}' | head -1; ip address show to 192.168.99.0/24 | grep inet | tr -s ' '
     ip address show to 10.9.0.0/16; ip -4 addr show scope host | grep -o 'inet [0-9.]*'`);
@@ -110,13 +110,13 @@ it('ip address show tells the addresses that are asked for alone', async () => {
   );
 });
 
-it('ip has no network namespaces of its own', async () => {
+it('ip netns lists no namespaces, and refuses to add or enter one', async () => {
   const { out } = await run('ip netns; ip netns add ns1 2>&1 || ip netns exec ns1 ip addr 2>&1; echo $?');
   expect(out).toBe(`ip netns add: namespaces other than Docker's aren't simulated
 Cannot open network namespace "ns1": No such file or directory\n255\n`);
 });
 
-it('curl asks the engine through its socket', async () => {
+it('curl --unix-socket calls the Engine API, and fails for an unknown socket', async () => {
   const { out, err } = await run(`
     ask() { curl -sS --unix-socket /var/run/docker.sock -H 'Content-Type: application/json' "$@"; }
     ask http:/v1.24/nodes | jq length; docker pull -q alpine > /dev/null

@@ -5,7 +5,7 @@ import { addressesOf, nameOf } from '../dns/dns-client';
 import { connect } from './connection';
 import { portNames } from './port-names';
 
-/** nmap has names of its own for these. */
+/** nmap's service names for ports, some of which differ from /etc/services. */
 const names: Readonly<Record<number, string>> = {
   ...portNames,
   2377: 'swarm',
@@ -14,7 +14,7 @@ const names: Readonly<Record<number, string>> = {
   27017: 'mongod',
 };
 
-/** Lists the addresses that answer a ping, of a host or of a subnet of up to 4,096. */
+/** Prints the addresses that answer a ping, for one host or a subnet of up to 4,096 addresses. */
 function* discover(process: Process, target: string): Run {
   const [host = '', bits = '32'] = target.split('/');
   const count = 2 ** (32 - Number(bits));
@@ -38,7 +38,7 @@ function* discover(process: Process, target: string): Run {
   return 0;
 }
 
-/** `nmap -p PORTS HOST`: which TCP ports of a host answer. `nmap -sn SUBNET`: which hosts do. */
+/** `nmap -p PORTS HOST` lists which TCP ports of a host are open. `nmap -sn SUBNET` lists which hosts are up. */
 export const nmap: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'sTSPnvAFd', values: 'p' });
   const [host] = options.operands;

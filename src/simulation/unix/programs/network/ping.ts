@@ -15,7 +15,7 @@ const usageText =
   '\t\t\t(after all -c CNT packets are sent)\n\t-w SEC\t\tSeconds until ping exits (default:infinite)\n' +
   '\t\t\t(can exit earlier with -c CNT)\n\t-q\t\tQuiet, only display output at start/finish\n\t-p HEXBYTE\tPayload pattern';
 
-/** Round-trip times in a container network: a tenth of a millisecond, a little different each time. */
+/** Returns a ping's round-trip time in a container network: about 0.1 ms, slightly different for each packet. */
 function roundTrip(sequence: number): Micros {
   return 90 + ((sequence * 37 + 13) % 41);
 }
@@ -24,7 +24,7 @@ function milliseconds(time: Micros): string {
   return (time / millisecond).toFixed(3);
 }
 
-/** What differs between BusyBox's ping and that of iputils, which Debian has. */
+/** The output and exit code that differ between BusyBox's ping and Debian's, from iputils. */
 interface Words {
   readonly head: (host: string, address: string, size: number) => string;
   readonly unknown: (host: string) => string;
@@ -67,14 +67,14 @@ const iputils: Words = {
   noAddress: 2,
 };
 
-/** The largest packet that the interface for an address sends whole. */
+/** Returns the MTU of the interface that routes to an address. */
 function mtuTo(process: Process, address: string): number {
   if (address.startsWith('127.')) return 65_535;
   const device = routeFor(process, address)?.device;
   return interfacesOf(process).find(({ name }) => name === device)?.mtu ?? 1_500;
 }
 
-/** `ping` of BusyBox or iputils. Without `-c` or `-w` it goes on until it is stopped. */
+/** Simulates BusyBox's or iputils' `ping`. Without `-c` or `-w`, it runs until it is stopped. */
 export const ping: Program = function* (process) {
   const words = isOfPackage(process, 'iputils') ? iputils : busybox;
   const options = readOptions(process.argv.slice(1), {
@@ -94,14 +94,14 @@ export const ping: Program = function* (process) {
     numbers[name] = Number(text);
   }
   const { c: count = Number.POSITIVE_INFINITY, s: size = 56, i: interval = 1, W: linger = 10, w: deadline } = numbers;
-  // BusyBox passes over a port.
+  // BusyBox's ping ignores a `:PORT` suffix.
   const [address] = yield* addressesOf(process, words === busybox ? host.replace(/(?<=^[^:]+):\d+$/, '') : host);
   if (address === undefined) {
     process.stderr(words.unknown(host));
     return words.noAddress;
   }
   const isNamed = words === iputils && !isAddress(host);
-  // A container's resolver knows no name for a service's address; a machine has its neighbours in /etc/hosts.
+  // A container's resolver has no reverse name for a service's address. A machine finds its neighbours in /etc/hosts.
   const name = isNamed ? ((yield* nameOf(process, address)) ?? (process.outside ? host : address)) : undefined;
   const from = name === undefined ? address : `${name} (${address})`;
   const mtu = options.value('M') === 'do' ? mtuTo(process, address) : Number.POSITIVE_INFINITY;
@@ -115,7 +115,7 @@ export const ping: Program = function* (process) {
   let lastSent = begun;
   let wake: (() => void) | undefined;
   let interrupted = false;
-  // Ctrl-C ends it with its numbers.
+  // Ctrl-C stops ping, which then prints its statistics.
   const before = signals.handler;
   signals.handler = (number) => {
     if (number !== 2) return before?.(number) ?? false;
@@ -147,7 +147,7 @@ export const ping: Program = function* (process) {
       }
       lastSent = sim.now;
       const answered = ttl !== 'silence';
-      // Many routers stand before a server of the internet.
+      // A low TTL means a server on the internet, many routers away, so the reply takes longer.
       const time = roundTrip(sent) * (answered && ttl < 60 ? 100 : 1);
       if (answered) {
         yield pause(time);

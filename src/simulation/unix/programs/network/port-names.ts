@@ -1,4 +1,4 @@
-/** Names of ports in /etc/services. */
+/** Service names of ports, as in /etc/services. */
 export const portNames: Readonly<Record<number, string>> = {
   22: 'ssh',
   53: 'domain',

@@ -8,13 +8,15 @@ import { nc } from './nc';
 
 const closed: HttpAnswer = { status: 200, headers: {}, body: '', raw: '' };
 
-/** Passes requests to a port on to another host, whose name it looks up each time. */
+/**
+ * Returns a program that forwards requests from a port to another host. It resolves the host's name for each request.
+ */
 const forward = (port: number, host: string, target: number): Program =>
   function* (process) {
     let isBusy = false;
     const stop = process.listen?.(port, (request) => {
       const [address] = hostAddresses(process, host);
-      // A request that comes round again would never end.
+      // A request that loops back to this port would be forwarded forever.
       if (address === undefined || isBusy) return closed;
       isBusy = true;
       const outcome = process.http(address, target, { ...request, isConfigured: true });
@@ -29,7 +31,10 @@ const forward = (port: number, host: string, target: number): Program =>
     return 0;
   };
 
-/** `socat` between TCP and TCP, a command or its own input. Undefined for other addresses and for ports of TLS. */
+/**
+ * Returns a program for a `socat` command that connects TCP to TCP, to a command or to stdin. Returns undefined for
+ * other address types and for TLS ports.
+ */
 export function socatLine([name = '', ...words]: readonly string[]): Program | undefined {
   if (name !== 'socat' && !name.endsWith('/socat')) return undefined;
   const [from = '', to = ''] = words.slice(-2);

@@ -4,7 +4,7 @@ import type { Program } from '../../process';
 import type { Run } from '../../run-command';
 import { isOfSix, listenersOf } from './listeners';
 
-/** Its columns, which are as wide as what is in them: names and ports meet at the colon. */
+/** The columns of `ss`, each as wide as its content. Addresses and ports are aligned at the colon. */
 const columns = [
   { title: 'Netid', before: '', right: false },
   { title: 'State', before: ' ', right: false },
@@ -24,7 +24,7 @@ function rowOf({ protocol, address, port, by }: Listener, withProcess: boolean):
   return [protocol, state, '0'.padEnd(6), queue.padEnd(6), `${host}:`, String(port), `${peer}:`, '*', owner];
 }
 
-/** `ss [-tulnap]`: the sockets that listen. There are no others: a connection lasts no time here. */
+/** `ss [-tulnap]` lists the listening sockets. It shows no connections, because simulated connections take no time. */
 export const ss: Program = function* (process): Run {
   const options = readOptions(process.argv.slice(1), { flags: 'tulnapH46xwers' });
   if (options.wrong !== undefined) {
@@ -33,7 +33,7 @@ export const ss: Program = function* (process): Run {
   }
   const kinds = [...'tuxw'].filter((one) => options.has(one));
   const found = options.has('l') || options.has('a') ? yield* listenersOf(process) : [];
-  // Scripts use only its filters by port: `sport = :80`.
+  // Only port filters such as `sport = :80` are supported, since scripts use no others.
   const ports = [...options.operands.join(' ').matchAll(/:(\d+)/g)].map(([, port]) => Number(port));
   const rows = [...found]
     .filter(({ port }) => ports.length === 0 || ports.includes(port))

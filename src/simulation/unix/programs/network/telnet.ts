@@ -3,7 +3,7 @@ import { usage } from '../../options';
 import type { Program } from '../../process';
 import { connect, failureText, talk } from './connection';
 
-/** `telnet HOST [PORT]` of BusyBox, or of GNU. */
+/** `telnet HOST [PORT]` connects stdin and stdout to a server, with BusyBox's or GNU's messages. */
 export const telnet: Program = function* (process) {
   const [host, portText = '23'] = process.argv.slice(1).filter((word) => !word.startsWith('-'));
   if (host === undefined) return usage(process, 'telnet [-a] [-l USER] HOST [PORT]\n\nConnect to telnet server');

@@ -6,7 +6,10 @@ import { sleep } from '../../process';
 import { addressesOf, lookup, reverseName } from '../dns/dns-client';
 import { failureText } from './connection';
 
-/** `traceroute [-n] [-m HOPS] [-q PROBES] [-w SECONDS] HOST` of BusyBox: containers of a network are one hop away. */
+/**
+ * BusyBox's `traceroute [-n] [-m HOPS] [-q PROBES] [-w SECONDS] HOST` prints the route to a host. Containers on the
+ * same network are one hop away.
+ */
 export const traceroute: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'FIlnrv46', values: 'fmpqstwgizSx' });
   const [host, sizeText = isGnu(process) ? '60' : '46'] = options.operands;
@@ -36,7 +39,7 @@ export const traceroute: Program = function* (process) {
     : lookup(process, reverseName(address), 'PTR')?.reply.answers.find(({ type }) => type === 'PTR')?.data;
   const end = { address, name: known?.replace(/\.$/, '') ?? address };
   const gateway = process.sandbox?.defaultRoute?.gateway;
-  // Who is not on a network of the container is behind the gateway.
+  // A host that isn't on one of the container's networks is reached through the gateway.
   const way = ttl !== 64 && gateway ? [{ address: gateway, name: gateway }, end] : [end];
   for (let hop = 1; hop <= hops; hop++) {
     let line = `${String(hop).padStart(2)} `;

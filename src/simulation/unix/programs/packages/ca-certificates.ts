@@ -3,7 +3,10 @@ import type { Program } from '../../process';
 
 const own = '/usr/local/share/ca-certificates';
 
-/** `update-ca-certificates` links the certificates that an administrator has added. Debian's counts the new ones. */
+/**
+ * `update-ca-certificates` links the certificates that an administrator has added. Debian's version prints how many are
+ * new.
+ */
 export const updateCertificates: Program = (process) => {
   if (!isGnu(process)) return 0;
   const { fs } = process;

@@ -4,7 +4,7 @@ import type { Process, Program } from '../../process';
 import { fitsPattern } from '../../shell/expansion/pattern';
 import { installedPackages, installFiles } from './packages';
 
-/** The options of `dpkg` that ask about installed packages. */
+/** Matches the `dpkg` options that query installed packages. */
 export const asksOfPackages = /^(?:-[ls]|--list|--status|--get-selections)$/;
 
 const listHead =
@@ -12,7 +12,7 @@ const listHead =
   '| Status=Not/Inst/Conf-files/Unpacked/halF-conf/Half-inst/trig-aWait/Trig-pend\n' +
   '|/ Err?=(none)/Reinst-required (Status,Err: uppercase=bad)\n';
 
-/** The table of `dpkg -l`. Descriptions aren't known. */
+/** Formats the table of `dpkg -l`, without descriptions, which the simulation doesn't know. */
 function listOf(packages: readonly (readonly [name: string, version: string])[]): string {
   const widths = [14, 12].map((least, at) => Math.max(least, ...packages.map((one) => one[at]!.length)));
   const row = (start: string, cells: readonly string[]) =>
@@ -22,7 +22,7 @@ function listOf(packages: readonly (readonly [name: string, version: string])[])
   return `${listHead}${row('||/', ['Name', 'Version', 'Architecture'])} Description\n+++-${line}\n${rows.join('')}`;
 }
 
-/** A package in a form of `dpkg-query -f`. */
+/** Formats a package with a `dpkg-query -f` format string. */
 function inForm(form: string, [name, version]: readonly [string, string]): string {
   const fields: Readonly<Record<string, string>> = {
     package: name,
@@ -41,7 +41,7 @@ function inForm(form: string, [name, version]: readonly [string, string]): strin
   });
 }
 
-/** Answers `dpkg-query`, and the same options of `dpkg`, for packages with their versions. */
+/** Runs `dpkg-query`, or the same options of `dpkg`, against a map of installed packages and their versions. */
 export function queryPackages(process: Process, installed: ReadonlyMap<string, string>): number {
   const options = readOptions(process.argv.slice(1), {
     flags: 'lsW=',
@@ -67,10 +67,13 @@ export function queryPackages(process: Process, installed: ReadonlyMap<string, s
   return Number(missing.length > 0 && !options.has('='));
 }
 
-/** `dpkg-query`: the packages that apt installed. */
+/** `dpkg-query` reports on the packages that apt has installed. */
 export const dpkgQuery: Program = (process) => queryPackages(process, installedPackages(process));
 
-/** A version as numbers that sort as Debian sorts it: `~` before the end of a text, and letters before other signs. */
+/**
+ * Converts a version into numbers that sort in Debian's order: `~` before the end of the string, and letters before
+ * other characters.
+ */
 function ranksOf(version: string): readonly (readonly number[])[] {
   const [, epoch = '0', own = '', revision = ''] = /^(?:(\d+):)?(.*?)(?:-([^-]*))?$/.exec(version) ?? [];
   const rank = (sign: string) => (sign === '~' ? -1 : sign.charCodeAt(0) + (/[a-z]/i.test(sign) ? 0 : 256));
@@ -79,7 +82,7 @@ function ranksOf(version: string): readonly (readonly number[])[] {
   );
 }
 
-/** `dpkg --compare-versions 1.9 lt 1.10` */
+/** Compares two Debian versions, as in `dpkg --compare-versions 1.9 lt 1.10`, and returns the exit code. */
 function compareVersions(process: Process, [one = '', relation = '', other]: readonly string[]): number {
   const signs = {
     lt: '<',
@@ -99,12 +102,12 @@ function compareVersions(process: Process, [one = '', relation = '', other]: rea
   const steps = ranksOf(one).flatMap((ranks, part) =>
     [...ranks, ...others[part]!].map((_, at) => (ranks[at] ?? 0) - (others[part]![at] ?? 0)),
   );
-  // An empty version is before all others.
+  // An empty version sorts before all others.
   const order = Number(one !== '') - Number(other !== '') || steps.find((step) => step !== 0) || 0;
   return Number(!signs.includes('<=>'[Math.sign(order) + 1]!));
 }
 
-/** `dpkg`: asks about packages, compares versions, and installs files. */
+/** `dpkg` queries packages, compares versions, and installs .deb files. */
 export const dpkg: Program = (process) => {
   const [action = '', ...names] = process.argv.slice(1);
   if (asksOfPackages.test(action)) return dpkgQuery(process);

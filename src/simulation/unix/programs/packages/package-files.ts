@@ -2,7 +2,10 @@ import type { Files } from '../../files';
 import { normalizePath } from '../../files/file-system';
 import type { Process } from '../../process';
 
-/** Files that a package brings besides programs: their texts, or `-> ` and the target of a link. */
+/**
+ * The files that a package installs besides programs, by path. A value is the file's text, or `-> ` and a link's
+ * target.
+ */
 type Brought = Readonly<Record<string, string>>;
 
 const page = (title: string, text: string): string =>
@@ -10,7 +13,7 @@ const page = (title: string, text: string): string =>
 
 const nginxPage = page('Welcome to nginx!', 'A simulated nginx shows this page until you give it your own.');
 
-/** nginx's main file, with the user and the folders of servers that a system has. */
+/** Returns nginx's config and log files, for a distribution's nginx user and its server config paths. */
 const nginxFiles = (user: string, ...servers: readonly string[]): Brought => ({
   '/etc/nginx/nginx.conf': `user ${user};\nworker_processes auto;\npid /run/nginx.pid;\n\nevents {\n\tworker_connections 768;\n}\n\nhttp {\n\tsendfile on;\n\tinclude /etc/nginx/mime.types;\n\tdefault_type application/octet-stream;\n\taccess_log /var/log/nginx/access.log;\n\terror_log /var/log/nginx/error.log;\n${servers.map((files) => `\tinclude ${files};\n`).join('')}}\n`,
   '/etc/nginx/mime.types':
@@ -22,15 +25,15 @@ const nginxFiles = (user: string, ...servers: readonly string[]): Brought => ({
 const apacheServer = (root: string): string =>
   `<VirtualHost *:80>\n\tServerAdmin webmaster@localhost\n\tDocumentRoot ${root}\n</VirtualHost>\n`;
 
-/** A main file as Supervisor's packages have it, with the line that Dockerfiles change. */
+/** Returns supervisord.conf as Supervisor's packages ship it, including the `nodaemon` line that Dockerfiles edit. */
 export const sampleSettings = (log: string): string =>
   `[unix_http_server]\nfile=/var/run/supervisor.sock\n\n[supervisord]\nlogfile=${log}\n;nodaemon=false\n\n[rpcinterface:supervisor]\nsupervisor.rpcinterface_factory = supervisor.rpcinterface:make_main_rpcinterface\n\n[supervisorctl]\nserverurl=unix:///var/run/supervisor.sock\n\n`;
 
-/** Supervisor's main file, with its log and the files of programs that a system has. */
+/** Returns supervisord.conf for a distribution's log path and its pattern of program config files. */
 const supervisorSettings = (log: string, programs: string): string =>
   `${sampleSettings(log)}[include]\nfiles = ${programs}\n`;
 
-/** Web servers, Supervisor and cron of Debian and Ubuntu. */
+/** The files of the web server, Supervisor and cron packages on Debian and Ubuntu. */
 const ofDebian: Readonly<Record<string, Brought>> = {
   cron: { '/etc/crontab': 'SHELL=/bin/sh\n', '/etc/cron.d/.placeholder': '' },
   supervisor: {
@@ -67,7 +70,7 @@ const ofDebian: Readonly<Record<string, Brought>> = {
   },
 };
 
-/** Web servers and Supervisor of Alpine. */
+/** The files of the web server and Supervisor packages on Alpine. */
 const ofAlpine: Readonly<Record<string, Brought>> = {
   supervisor: { '/etc/supervisord.conf': supervisorSettings('/var/log/supervisord.log', '/etc/supervisor.d/*.ini') },
   nginx: {
@@ -82,7 +85,7 @@ const ofAlpine: Readonly<Record<string, Brought>> = {
   },
 };
 
-/** Web servers of CentOS and its relatives. */
+/** The files of the web server packages on CentOS and related systems. */
 const ofRedHat: Readonly<Record<string, Brought>> = {
   nginx: {
     ...nginxFiles('nginx', '/etc/nginx/conf.d/*.conf', '/etc/nginx/default.conf'),
@@ -92,7 +95,7 @@ const ofRedHat: Readonly<Record<string, Brought>> = {
   httpd: { '/etc/httpd/conf/httpd.conf': 'Listen 80\nDocumentRoot "/var/www/html"\n' },
 };
 
-/** Frees a path on the simulated machine alone, also where the user's real folder is there. */
+/** Removes a path on the simulated machine only. A real file or folder of the user's at that path isn't touched. */
 export function clearPlace(fs: Files, path: string): void {
   let folder = normalizePath('..', path);
   while (!fs.exists(folder)) folder = normalizePath('..', folder);
@@ -101,7 +104,10 @@ export function clearPlace(fs: Files, path: string): void {
   fs.remove(path);
 }
 
-/** Puts the files of a package there, beside what is there already. On a machine it `replaces` the user's own, which show through. */
+/**
+ * Installs a package's files, keeping any that already exist. With `replaces`, they hide the user's real files, which
+ * are visible on a machine.
+ */
 export function bringFiles(
   { fs }: Process,
   name: string,

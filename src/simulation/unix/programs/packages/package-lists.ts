@@ -2,18 +2,18 @@ import { unlisted } from '../../process';
 
 export interface Package {
   readonly version: string;
-  /** Programs that it brings. */
+  /** The programs that the package installs. */
   readonly tools: readonly string[];
-  /** What is installed with it, in order. */
+  /** The package's dependencies, in installation order. */
   readonly needs?: readonly string[];
-  /** It brings files that aren't listed, such as settings. */
+  /** True if the package installs files that aren't listed, such as config files. */
   readonly anyFile?: boolean;
 }
 
 const ofPostgres = 'psql pg_isready pg_dump pg_dumpall pg_restore createdb dropdb createuser dropuser'.split(' ');
 const ofMariadb = 'mysql mysqladmin mysqldump mariadb mariadb-admin mariadb-dump';
 
-/** Packages of Alpine. */
+/** The Alpine packages whose versions and dependencies are known. */
 const ofAlpine: Readonly<Record<string, Package>> = {
   ldns: { version: '1.8.4-r0', tools: [] },
   drill: { version: '1.8.4-r0', tools: ['drill'], needs: ['ldns'] },
@@ -70,7 +70,7 @@ const ofAlpine: Readonly<Record<string, Package>> = {
   redis: { version: '7.2.7-r0', tools: ['redis-server', 'redis-cli'] },
 };
 
-/** Packages of Debian. */
+/** The Debian packages whose versions and dependencies are known. */
 const ofDebian: Readonly<Record<string, Package>> = {
   'bind9-libs': { version: '1:9.18.33-1~deb12u2', tools: [] },
   'bind9-host': { version: '1:9.18.33-1~deb12u2', tools: ['host'], needs: ['bind9-libs'] },
@@ -87,7 +87,7 @@ const ofDebian: Readonly<Record<string, Package>> = {
   libldns3: { version: '1.8.3-1+b1', tools: [] },
   ldnsutils: { version: '1.8.3-1+b1', tools: ['drill'], needs: ['libldns3'] },
   libcurl4: { version: '7.88.1-10+deb12u12', tools: [] },
-  // Both recommend the certificates, which need openssl.
+  // curl and wget both recommend ca-certificates, which depends on openssl.
   curl: { version: '7.88.1-10+deb12u12', tools: ['curl', 'openssl'], needs: ['libcurl4'] },
   wget: { version: '1.21.3-1+deb12u1', tools: ['wget', 'openssl'] },
   iproute2: { version: '6.1.0-3', tools: ['ip', 'ss'] },
@@ -103,7 +103,7 @@ const ofDebian: Readonly<Record<string, Package>> = {
   bash: { version: '5.2.15-2+b7', tools: ['bash'] },
 };
 
-/** Packages without a text of their own: the programs that each brings, where those have other names. */
+/** The programs installed by packages that have no full entry, if their names differ from the package's name. */
 const others: Readonly<Record<string, string>> = {
   apache2: 'apache2 apachectl apache2ctl a2enmod a2ensite a2dissite',
   'apache2-utils': 'ab htpasswd',
@@ -159,10 +159,10 @@ const others: Readonly<Record<string, string>> = {
   'uuid-runtime': 'uuidgen',
 };
 
-/** Names that packages have. Nearly all of the thousands are not listed here: they are taken for real. */
+/** Matches a valid package name. Most real packages aren't listed here, so any valid name is assumed to exist. */
 const packageName = /^[a-z0-9.][a-z0-9+._-]*$/i;
 
-/** A package of a system; undefined for what is no name of one. */
+/** Returns a distribution's package by name, or undefined if the name isn't valid. */
 function find(name: string, listed: Readonly<Record<string, Package>>, version: string): Package | undefined {
   if (Object.hasOwn(listed, name)) return listed[name];
   if (/^postgresql(?:\d+-client|-client-\d+)$/.test(name)) return listed['postgresql-client'];

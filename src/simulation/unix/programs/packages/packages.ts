@@ -12,19 +12,19 @@ import type { Package } from './package-lists';
 import { alpinePackage, debianPackage } from './package-lists';
 
 const world = '/etc/apk/world';
-/** Packages of the image itself. */
+/** The number of packages in the base Alpine image. */
 const original = 15;
 
 function worldOf({ fs }: Process): string[] {
   return (fs.read(world) ?? '').split('\n').filter((line) => line !== '');
 }
 
-/** What is installed beside what the image has. */
+/** Returns the named packages together with their dependencies. */
 function installed(names: readonly string[]): Set<string> {
   return new Set(names.flatMap((name) => [...(alpinePackage(name)?.needs ?? []), name]));
 }
 
-/** The release of a container's Alpine, and its series. */
+/** Returns a container's Alpine release (`3.21.3`) and series (`3.21`). */
 function releaseOf({ fs }: Process): readonly [release: string, series: string] {
   const [release, series] = /^(\d+\.\d+)\.\d+/.exec(fs.read('/etc/alpine-release') ?? '') ?? [];
   return [release ?? '3.21.3', series ?? '3.21'];
@@ -37,7 +37,7 @@ function* fetchIndexes(process: Process): Generator<ReturnType<typeof sleep>, vo
   }
 }
 
-/** Whether a container has no gateway, and so no way to a package mirror. */
+/** Returns true if a container has no gateway, and so can't reach a package mirror. */
 const isOffline = (process: Process): boolean =>
   process.sandbox !== undefined && process.echo('1.1.1.1') === 'no route';
 
@@ -46,7 +46,7 @@ function summary(process: Process): string {
   return `OK: ${8 + Math.ceil(count / 2)} MiB in ${original + count} packages\n`;
 }
 
-/** Names of packages on a command line: without options, their values, and wishes for a version. */
+/** Extracts the package names from a command line, dropping options, their values, and version constraints. */
 function named(words: readonly string[], withValue: RegExp): string[] {
   return words
     .filter((word, index) => !word.startsWith('-') && !withValue.test(words[index - 1] ?? ''))
@@ -56,7 +56,10 @@ function named(words: readonly string[], withValue: RegExp): string[] {
 const unableToSelect = (names: readonly string[]): string =>
   `ERROR: unable to select packages:\n${names.map((name) => `  ${name} (no such package):\n    required by: world[${name}]\n`).join('')}`;
 
-/** `apk update`, `apk add NAME...`, `apk info`: before `add`, the program is not found (TALK-15). */
+/**
+ * Simulates `apk update`, `add`, `del` and `info`. A package's program isn't found until `apk add` has installed it
+ * (TALK-15).
+ */
 export const apk: Program = function* (given) {
   const isQuiet = given.argv.some((word) => /^-[a-z]*q|^--quiet$/.test(word));
   const process = isQuiet ? derive(given, { stdout: () => {} }) : given;
@@ -130,13 +133,13 @@ function bring(process: Process, name: string, { tools, anyFile }: Package): voi
 const lists = '/var/lib/apt/lists/bookworm_InRelease';
 const status = '/var/lib/dpkg/installed';
 
-/** The package of a file that is given instead of a name, as in `apt-get install ./tool_1.2_amd64.deb`. */
+/** Returns the package name for a file argument, as in `apt-get install ./tool_1.2_amd64.deb`. */
 function packageInFile(name: string, { fs, cwd, anyFile }: Process): string | undefined {
   if (!/\/.*\.deb$/.test(name) || !(anyFile || fs.exists(normalizePath(name, cwd)))) return undefined;
   return /[a-z0-9][a-z0-9+.-]*/.exec(name.slice(name.lastIndexOf('/') + 1).replace(/\.deb$/, ''))?.[0];
 }
 
-/** The server and the release that a system gets its packages from. */
+/** Returns the mirror URL and release name from which a Debian or Ubuntu system gets its packages. */
 export function packageSource(fs: Process['fs']): readonly [site: string, release: string] {
   const text = ['os', 'lsb'].map((kind) => fs.read(`/etc/${kind}-release`) ?? '').join('\n');
   const [system, release = 'bookworm'] = ['ID', '\\w+_CODENAME'].map(
@@ -145,14 +148,17 @@ export function packageSource(fs: Process['fs']): readonly [site: string, releas
   return [system === 'ubuntu' ? 'http://archive.ubuntu.com/ubuntu' : 'http://deb.debian.org/debian', release];
 }
 
-/** Whether a package surely brings others that aren't listed. An image with curl may well have git. */
+/**
+ * Returns true if installing a package certainly pulls in unlisted dependencies. An image with curl may already have
+ * git.
+ */
 const neverAlone = (name: string, process: Process): boolean =>
   /^(?:git|nginx|vim)$/.test(name) &&
   !process.anyFile &&
   !process.hasTool(name) &&
   !(name === 'git' && process.hasTool('curl'));
 
-/** Whether apt goes on without its question: `-y`, `-qq`, or the setting `Assume-Yes`. */
+/** Returns true if apt skips its confirmation prompt, because of `-y`, `-qq` or the setting `Assume-Yes`. */
 function assumesYes(words: readonly string[], { fs }: Process): boolean {
   const folder = '/etc/apt/apt.conf.d';
   const files = ['/etc/apt/apt.conf', ...(fs.isFolder(folder) ? fs.list(folder) : []).map((one) => `${folder}/${one}`)];
@@ -163,7 +169,7 @@ function assumesYes(words: readonly string[], { fs }: Process): boolean {
   );
 }
 
-/** Asks apt's question, unless its words or settings answer it. */
+/** Asks apt's "Do you want to continue?", unless its options or settings assume yes. Returns true to continue. */
 export function* aptGoesOn(process: Process): Run<boolean> {
   if (assumesYes(process.argv.slice(1), process)) return true;
   const answer = yield* readAnswer(process, 'Do you want to continue? [Y/n] ');
@@ -172,7 +178,7 @@ export function* aptGoesOn(process: Process): Run<boolean> {
   return false;
 }
 
-/** `apt-get update` and `apt-get install -y NAME...`: without the first the second finds nothing. */
+/** Simulates `apt-get update` and `apt-get install -y NAME...`. `install` finds no packages until `update` has run. */
 export const apt: Program = function* (process) {
   const words = process.argv.slice(1);
   const quiet = words.some((word) => /^-q+/.test(word));
@@ -213,7 +219,7 @@ export const apt: Program = function* (process) {
     process.stderr(`E: Invalid operation ${action}\n`);
     return 100;
   }
-  // An image that isn't described shows its system in this way.
+  // Running apt shows that an unknown image is Debian, so the image is marked as such.
   if (!isGnu(process)) process.fs.write('/etc/debian_version', '12.11\n');
   const done = quiet ? '' : ' Done';
   process.stdout(
@@ -235,7 +241,7 @@ export const apt: Program = function* (process) {
   process.stdout(
     `Need to get ${fresh.length * 210} kB of archives.\nAfter this operation, ${fresh.length * 640} kB of additional disk space will be used.\n`,
   );
-  // It asks when more comes than was named.
+  // apt asks for confirmation if it installs more packages than were named.
   const isMore = fresh.some((name) => !names.includes(name) || (process.isBuild && neverAlone(name, process)));
   if (isMore && !(yield* aptGoesOn(process))) return 1;
   for (const [index, name] of fresh.entries()) {
@@ -261,7 +267,7 @@ export const apt: Program = function* (process) {
   return 0;
 };
 
-/** `dpkg -i FILE...` */
+/** Installs .deb files for `dpkg -i FILE...`, and returns the exit code. */
 export function installFiles(files: readonly string[], process: Process): number {
   for (const file of files) {
     const name = packageInFile(normalizePath(file, process.cwd), process);
@@ -277,6 +283,6 @@ export function installFiles(files: readonly string[], process: Process): number
   return 0;
 }
 
-/** The packages that apt and dpkg have installed, with their versions. */
+/** Returns the packages that apt and dpkg have installed, with their versions. */
 export const installedPackages = ({ fs }: Process): ReadonlyMap<string, string> =>
   new Map((fs.read(status)?.match(/.+/g) ?? []).map((name) => [name, debianPackage(name)?.version ?? '']));

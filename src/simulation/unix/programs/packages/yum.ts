@@ -6,7 +6,7 @@ import { sleep } from '../../process';
 import { bringFiles } from './package-files';
 import { debianPackage } from './package-lists';
 
-/** Debian's names of packages that Red Hat calls otherwise. */
+/** Maps Red Hat's package names to Debian's, where they differ. */
 const debianNames = new Map(
   Object.entries({
     'bind-utils': 'dnsutils',
@@ -21,13 +21,13 @@ const debianNames = new Map(
   }),
 );
 
-/** The programs and empty folders of web servers. */
+/** The programs and the empty folder that each web server's package installs. */
 const servers = [
   { name: 'nginx', tools: ['nginx'], folder: '/etc/nginx/conf.d' },
   { name: 'httpd', tools: ['httpd', 'apachectl'], folder: '/var/www/html' },
 ];
 
-/** Installs the web servers that a command of `yum` or `dnf` names. */
+/** Installs the web servers named in a `yum` or `dnf` command. */
 export function installServers(process: Process): void {
   const { argv, fs } = process;
   if (!/^(?:\S*\/)?(?:yum|(?:micro)?dnf) (?:.* )?install /.test(argv.join(' '))) return;
@@ -40,7 +40,10 @@ export function installServers(process: Process): void {
   }
 }
 
-/** `yum install -y NAME...`, also as `dnf` and `microdnf`: packages bring the programs that Debian's do. */
+/**
+ * Simulates `yum install -y NAME...`, `dnf` and `microdnf`. A package installs the same programs as its Debian
+ * equivalent.
+ */
 export const yum: Program = function* (process) {
   const { argv, user, sim, stdout, stderr } = process;
   const [action = '', ...names] = argv.slice(1).filter((word) => !word.startsWith('-'));

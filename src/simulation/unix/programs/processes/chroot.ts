@@ -7,13 +7,13 @@ import { call, derive } from '../../run-command';
 import { toolName } from '../../table';
 import { docker } from '../docker';
 
-/** The functions of files that take a path first, and give none. */
+/** The file system methods that take a path as their first argument and don't return a path. */
 const functions = [
   ...['read', 'write', 'isWritten', 'stat', 'change', 'link', 'readLink', 'remove', 'makeFolder', 'isFolder'],
   ...['exists', 'list', 'isMountPoint', 'isReadOnly', 'denies', 'append', 'farBytes'],
 ] as const;
 
-/** The files below a folder, as if that were the root. Devices and the files of processes stay the container's. */
+/** Returns a view of the file system with a folder as its root. /dev and /proc remain the container's. */
 function below(files: Files, root: string): Files {
   const outer = (path: string): string =>
     /^\/(?:dev|proc)\//.test(path) ? path : normalizePath(`.${normalizePath(path, '/')}`, root);
@@ -28,7 +28,10 @@ function below(files: Files, root: string): Files {
   return { ...Object.fromEntries(moved), resolve, writer: files.writer };
 }
 
-/** `chroot FOLDER [COMMAND...]`. It changes the root in a container, where the folder has a machine's system. */
+/**
+ * `chroot FOLDER [COMMAND...]` runs a command. It changes the root only in a container, and only if the folder holds a
+ * machine's root file system.
+ */
 export const chroot: Program = function* (process) {
   const { cwd, fs, outside } = process;
   const [folder = '/', ...words] = readOptions(process.argv.slice(1), { inOrder: true }).operands;

@@ -11,10 +11,10 @@ import { call, derive } from '../../run-command';
 import { startJob } from '../../shell/jobs';
 import { zoneOf } from '../system/time-zone';
 
-/** Where users have their jobs. Alpine has a folder of its own, which the usual one links to. */
+/** The folders of users' crontabs. Alpine has its own, and the usual folder is a link to it. */
 const folders = ['/etc/crontabs', '/var/spool/cron/crontabs'];
 
-/** `crontab FILE`, `-l` and `-r`: keeps a user's jobs. */
+/** `crontab` installs (`FILE`), lists (`-l`) or removes (`-r`) a user's cron jobs. */
 export const crontab: Program = function* (process) {
   const { cwd, fs, stdout, stderr } = process;
   const options = readOptions(process.argv.slice(1), { flags: 'elri', values: 'u' });
@@ -48,7 +48,10 @@ export const shorthands: Readonly<Record<string, string>> = {
 };
 const names = ['sun mon tue wed thu fri sat', '- jan feb mar apr may jun jul aug sep oct nov dec'];
 
-/** Whether a field such as `1-5,30` or `0-59/5` has a number. `least` is the first number of a star. */
+/**
+ * Returns true if a cron field such as `1-5,30` or `0-59/5` includes a number. `least` is the number at which `*`
+ * starts.
+ */
 const has = (field: string, number: number, least = 0): boolean =>
   field
     .toLowerCase()
@@ -60,31 +63,37 @@ const has = (field: string, number: number, least = 0): boolean =>
       return number >= first && number <= last && (number - first) % Number(step) === 0;
     });
 
-/** Whether the five fields of a job mean a time. A sixth one in front has the seconds. */
+/**
+ * Returns true if a cron job's five schedule fields match a time. An optional sixth field at the front holds the
+ * seconds.
+ */
 export function isDue(fields: readonly string[], time: Date): boolean {
   if (fields.length === 6 && !has(fields[0]!, time.getUTCSeconds())) return false;
   const [minute = '', hour = '', day = '', month = '', weekday = ''] = fields.slice(-5);
   const days = [has(day, time.getUTCDate(), 1), has(weekday, time.getUTCDay()) || has(weekday, time.getUTCDay() || 7)];
-  // Where a line names both kinds of days, one of them is enough.
+  // If a line restricts both the day of the month and the weekday, either may match.
   const isDay = day.startsWith('*') || weekday.startsWith('*') ? days.every(Boolean) : days.some(Boolean);
   return (
     isDay && has(minute, time.getUTCMinutes()) && has(hour, time.getUTCHours()) && has(month, time.getUTCMonth() + 1, 1)
   );
 }
 
-/** The variables that `/etc/environment` gives each login. */
+/** Returns the variables that `/etc/environment` sets for each login. */
 const loginVariables = (fs: Process['fs']): [string, string][] =>
   [...(fs.read('/etc/environment') ?? '').matchAll(/^(?:export )?(\w+)=["']?(.*?)["']?$/gm)].map(([, name, value]) => [
     name!,
     value!,
   ]);
 
-/** The jobs that are due at a time, or without one at the start. Debian's cron gives them none of the container's own variables. */
+/**
+ * Yields the cron jobs that are due at `time`, or the `@reboot` jobs if `time` is omitted. Debian's cron doesn't pass
+ * them the container's environment.
+ */
 function* jobsOf(process: Process, own: string | undefined, time?: Date) {
   const { fs } = process;
   const isDebian = isGnu(process);
   const filesIn = (folder: string) => (fs.isFolder(folder) ? fs.list(folder).map((name) => `${folder}/${name}`) : []);
-  // A machine shows the user's real /etc, whose jobs must not run.
+  // A simulated machine exposes the user's real /etc, whose cron jobs must not run.
   const isOwn = !process.outside;
   const ofSystem =
     isDebian && isOwn ? ['/etc/crontab', ...filesIn('/etc/cron.d').filter((path) => /\/[\w-]+$/.test(path))] : [];
@@ -102,27 +111,30 @@ function* jobsOf(process: Process, own: string | undefined, time?: Date) {
         : [path.replace(/.*\//, ''), rest];
       const accounts = fs.read('/etc/passwd')?.split('\n') ?? [];
       const home = isOwn ? accounts.find((one) => one.startsWith(`${user}:`))?.split(':')[5] : (env.get('HOME') ?? '/');
-      // Debian's cron ends a command at a percent sign.
+      // Debian's cron ends a command at an unescaped percent sign.
       const typed = isDebian ? command.replace(/(?<!\\)%.*/, '').replaceAll('\\%', '%') : command;
       if (home) yield { user, typed, cwd: home, env: new Map([['HOME', home], ...env]) };
     }
   }
 }
 
-/** Writes a line to a machine's syslog and journal. */
+/** Writes a line about a cron job to a machine's syslog and journal. */
 function logJob({ fs, hostname, pid, sim }: Process, text: string): void {
   const line = `${logHead(sim.now, hostname)} CRON[${pid}]: ${text}\n`;
   for (const file of ['/var/log/syslog', journalOf('cron'), journalOf('CRON')]) addToLog(fs, file, line);
 }
 
-/** Starts the jobs that are due, each minute. `folder` has the users' jobs; with `tells`, the log names each. It rests while the file `stopped` is there. */
+/**
+ * Returns a daemon that starts the due cron jobs every minute. `folder` holds the users' crontabs, and `tells` logs
+ * each job. It pauses while the file `stopped` exists.
+ */
 export const cronDaemon = (folder?: string, tells = false, stopped?: string): Program =>
   function* (daemon) {
     const { sim, processes } = daemon;
     const minute = 60 * second;
     const quiet = isGnu(daemon) && { stdout: () => {}, stderr: () => {} };
     for (let time: Date | undefined; ; time = new Date(sim.now / 1_000 + zoneOf(daemon, sim.now).minutes * 60_000)) {
-      // A machine has started before it gets its jobs.
+      // A machine has already booted when it gets its jobs, so `@reboot` jobs don't run there.
       for (const { user, typed, cwd, env } of time || !daemon.outside ? jobsOf(daemon, folder, time) : []) {
         if (processes.full || (stopped && daemon.fs.exists(stopped))) break;
         const argv = [env.get('SHELL') ?? '/bin/sh', '-c', typed];
@@ -137,7 +149,10 @@ export const cronDaemon = (folder?: string, tells = false, stopped?: string): Pr
     }
   };
 
-/** BusyBox's `crond` and Debian's `cron`: without `-f` they go on in the background. Debian's drops the output of jobs. */
+/**
+ * Simulates BusyBox's `crond` and Debian's `cron`, which run in the background unless `-f` is given. Debian's discards
+ * the output of jobs.
+ */
 export const cron: Program = (process) => {
   const options = readOptions(process.argv.slice(1), { flags: 'fnbS', values: 'cdlL' });
   const tells = options.value('d') !== undefined || /^\/(?:dev|proc)\//.test(options.value('L') ?? '');
@@ -148,7 +163,10 @@ export const cron: Program = (process) => {
   return 0;
 };
 
-/** `run-parts FOLDER`: runs its programs whose names have no dot, or match `--regex`. `--test` names them, and `--list` other files too. */
+/**
+ * `run-parts FOLDER` runs the folder's executables whose names have no dot, or match `--regex`. `--test` only prints
+ * their names, and `--list` includes non-executable files.
+ */
 export const runParts: Program = function* (process) {
   const long = { arg: 'a', 'exit-on-error': 'e', list: 'l', regex: 'R', reverse: 'r', test: 't', umask: 'u' };
   const { given, has, operands, value } = readOptions(process.argv.slice(1), { flags: 'lt', values: 'aRu', long });

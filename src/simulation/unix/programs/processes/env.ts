@@ -3,7 +3,7 @@ import { readOptions } from '../../options';
 import type { Process, Program } from '../../process';
 import { call, derive } from '../../run-command';
 
-/** The words of `-S`: with quotes, backslashes, `${NAME}` and a remark at the end. */
+/** Splits the value of `env -S` into arguments, handling quotes, backslashes, `${NAME}` and a trailing comment. */
 function split(text: string, env: Process['env']): string[] {
   const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', _: ' ' };
   const plain = (part: string): string =>
@@ -19,7 +19,10 @@ function split(text: string, env: Process['env']): string[] {
   );
 }
 
-/** `env [-i0] [-u NAME] [-C FOLDER] [-S WORDS] [NAME=VALUE...] [COMMAND...]`. */
+/**
+ * `env [-i0] [-u NAME] [-C FOLDER] [-S ARGS] [NAME=VALUE...] [COMMAND...]` runs a command with a changed environment,
+ * or prints the environment.
+ */
 export const environment: Program = function* (process) {
   const fail = (why: string): number => {
     process.stderr(`env: ${why}\n`);
@@ -33,7 +36,7 @@ export const environment: Program = function* (process) {
       inOrder: true,
     });
   let given = process.argv.slice(1);
-  // The words of `-S` take its place, and may be options.
+  // `-S` is replaced by the arguments in its value, which may themselves be options.
   const joined = read(given).value('S');
   const at = given.findIndex((word) => /^-(?:[i0]*S|-s)/.test(word));
   if (joined !== undefined) {

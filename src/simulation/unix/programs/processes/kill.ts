@@ -4,7 +4,10 @@ import type { ProcessEntry } from '../../process-table';
 import { signalNames, signalOf } from '../../signal-names';
 import { toolName } from '../../table';
 
-/** Takes `-9`, `-KILL` and `-s KILL` from the front of the words; undefined when it is no signal. */
+/**
+ * Removes a leading `-9`, `-KILL` or `-s KILL` from the arguments. Returns the signal's number (default 15), or its
+ * name if that is unknown.
+ */
 function takeSignal(words: string[]): number | string {
   const [first = ''] = words;
   if (first === '-s') {
@@ -16,7 +19,10 @@ function takeSignal(words: string[]): number | string {
   return signalOf(name) ?? name;
 }
 
-/** Gives a process a signal, unless it is root's and the sender is another user of a container. 0 only asks whether that is allowed. */
+/**
+ * Sends a signal to a process. Returns false if, in a container, a non-root user signals root's process. Signal 0 only
+ * checks the permission.
+ */
 export function signalled({ user, outside }: Process, entry: ProcessEntry, number: number): boolean {
   const isRoot = (name = '') => /^(?:root|0|)(?::|$)/.test(name);
   if (!outside && !isRoot(user) && isRoot(entry.user)) return false;
@@ -24,7 +30,7 @@ export function signalled({ user, outside }: Process, entry: ProcessEntry, numbe
   return true;
 }
 
-/** The same for several processes; reports each refusal, and gives whether one got the signal. */
+/** Sends a signal to several processes, and reports each refusal. Returns true if at least one received it. */
 function signalAll(process: Process, entries: readonly ProcessEntry[], number: number): boolean {
   const refused = entries.filter((entry) => !signalled(process, entry, number));
   for (const { pid } of refused) process.stderr(`${process.argv[0]}: can't kill pid ${pid}: Operation not permitted\n`);
@@ -41,7 +47,7 @@ function badSignal(process: Process, name: string): number {
   return 1;
 }
 
-/** `kill [-l] [-SIGNAL] PID...`, the program beside the shell's own. */
+/** `kill [-l] [-SIGNAL] PID...` sends a signal. This is the standalone program, not the shell's builtin. */
 export const kill: Program = (process) => {
   const words = process.argv.slice(1);
   if (words[0] === '-l') return listSignals(process);
@@ -65,15 +71,15 @@ export const kill: Program = (process) => {
   return status;
 };
 
-/** The name of a process's program. Servers put a colon behind it: `nginx: master process`. */
+/** Returns a process's program name, without the colon that servers append, as in `nginx: master process`. */
 const programOf = ({ argv }: ProcessEntry): string => toolName(argv[0] ?? '').replace(/:$/, '');
 
-/** Processes of a program, but for the one that asks. */
+/** Returns the processes that run a program, except the calling process. */
 function named({ processes, pid }: Process, name: string): ProcessEntry[] {
   return processes.list().filter((entry) => entry.pid !== pid && programOf(entry) === name);
 }
 
-/** `killall [-SIGNAL] NAME...`. */
+/** `killall [-SIGNAL] NAME...` signals all processes with the given names. */
 export const killall: Program = (process) => {
   const words = process.argv.slice(1);
   if (words[0] === '-l') return listSignals(process);
@@ -91,7 +97,7 @@ export const killall: Program = (process) => {
   return status;
 };
 
-/** `pidof NAME...`. */
+/** `pidof NAME...` prints the PIDs of the processes with the given names. */
 export const pidof: Program = (process) => {
   const options = readOptions(process.argv.slice(1), { flags: 'sx', values: 'o' });
   const found = options.operands.flatMap((name) => named(process, name)).reverse();
@@ -101,7 +107,10 @@ export const pidof: Program = (process) => {
   return 0;
 };
 
-/** Processes that fit a pattern: with `-o` the oldest of them, with `-n` the newest. */
+/**
+ * Returns the processes that match the pattern of `pgrep` or `pkill`: only the oldest with `-o`, only the newest with
+ * `-n`.
+ */
 function matching(process: Process, options: ReturnType<typeof readOptions>): ProcessEntry[] | undefined {
   const [pattern = ''] = options.operands;
   const wrong =
@@ -129,7 +138,7 @@ function matching(process: Process, options: ReturnType<typeof readOptions>): Pr
   return options.has('o') ? found.slice(0, 1) : options.has('n') ? found.slice(-1) : found;
 }
 
-/** `pgrep [-flx] PATTERN`. */
+/** `pgrep [-flx] PATTERN` prints the PIDs of matching processes. */
 export const pgrep: Program = (process) => {
   const options = readOptions(process.argv.slice(1), { flags: 'Acfilaxvonw', values: 'dPsUu' });
   const found = matching(process, options);
@@ -140,7 +149,7 @@ export const pgrep: Program = (process) => {
   return found.length > 0 ? 0 : 1;
 };
 
-/** `pkill [-SIGNAL] [-fx] PATTERN`. */
+/** `pkill [-SIGNAL] [-fx] PATTERN` signals matching processes. */
 export const pkill: Program = (process) => {
   const words = process.argv
     .slice(1)

@@ -1,4 +1,4 @@
-// Programs that containers put in front of their commands, and that packages or downloads bring.
+// Wrappers such as dockerize and wait-for-it, which containers install or download and put in front of their commands.
 import { parseDuration } from '../../../../formats/duration';
 import { fromNanoseconds, second } from '../../../runtime';
 import { optionValue } from '../../option-value';
@@ -11,20 +11,26 @@ import { sudoKeeping } from '../accounts/sudo';
 import { parseUrl } from '../http/http-client';
 import { connect } from '../network/connection';
 
-/** Whether a port opens before a time. One of the container itself may be that of a daemon that isn't simulated. */
+/**
+ * Waits for a port to open, and returns true if it does before `end`. A port on localhost counts as open after at most
+ * 15 seconds, since its daemon may not be simulated.
+ */
 function* opens(process: Process, host: string, port: number, end: number): Run<boolean> {
   const { sim } = process;
   const began = sim.now;
   const isOwn = /^(?:localhost|127\.0\.0\.1)$/.test(host);
   while (sim.now < (isOwn ? Math.min(end, began + 15 * second) : end)) {
     if ((yield* connect(process, host, port, second)).kind === 'open') return true;
-    // A long wait asks more rarely.
+    // Polls less often as the wait gets longer.
     yield sleep(sim, Math.max(second, Math.round((sim.now - began) / 100)));
   }
   return isOwn;
 }
 
-/** `wait-for-it HOST:PORT [-s] [-q] [-t SECONDS] [-- COMMAND...]`. */
+/**
+ * Returns a program for `wait-for-it HOST:PORT [-s] [-q] [-t SECONDS] [-- COMMAND...]`, which waits for a port and then
+ * runs the command.
+ */
 function waitForIt(words: readonly string[]): Program | undefined {
   const own = words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
   const argv = words.slice(own.length + 1);
@@ -48,7 +54,10 @@ function waitForIt(words: readonly string[]): Program | undefined {
   };
 }
 
-/** `dockerize -wait URL... [-timeout DURATION] [COMMAND...]`, for the ports of the URLs; undefined with other options. */
+/**
+ * Returns a program for `dockerize -wait URL... [-timeout DURATION] [COMMAND...]`, which waits for the URLs' ports.
+ * Returns undefined for other options.
+ */
 function dockerize(words: readonly string[]): Program | undefined {
   const argv = [...words];
   const urls: string[] = [];
@@ -73,13 +82,16 @@ function dockerize(words: readonly string[]): Program | undefined {
   };
 }
 
-/** Their names. */
+/** Matches the names of the wrappers dockerize, sudo and wait-for-it. */
 export const launchers = /(?:^|\/)(?:dockerize|sudo|wait-for-it(?:\.sh)?)$/;
 
-/** The program for a command line that begins with one of them; undefined for others, and for what isn't simulated. */
+/**
+ * Returns the program for a command line that starts with dockerize, sudo or wait-for-it. Returns undefined for other
+ * commands and unsimulated options.
+ */
 export function launcherOf([name = '', ...words]: readonly string[]): Program | undefined {
   if (!launchers.test(name)) return undefined;
-  // The simulation tells programs apart by the variables with their versions.
+  // sudo must keep these version variables, because the simulation identifies programs by them.
   if (name.endsWith('sudo')) return (process) => sudoKeeping(process, /^(?:HTTPD|NODE|PYTHON)_VERSION$/);
   return name.endsWith('dockerize') ? dockerize(words) : waitForIt(words);
 }

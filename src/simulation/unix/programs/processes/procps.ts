@@ -7,12 +7,12 @@ import { toolName } from '../../table';
 import { formattedTime } from '../system/date';
 import { loadAverages } from '../system/uptime';
 
-/** A column: its title, its width, which is negative for texts, and what it shows. */
+/** A column of `ps`: its title, its width (negative if left-aligned), and a function that returns a process's value. */
 type Column = readonly [title: string, width: number, text: (entry: ProcessEntry, process: Process) => string];
 
 const two = (value: number): string => String(Math.floor(value)).padStart(2, '0');
 
-/** `05:12`, `01:00:00` or `2-00:00:00`. */
+/** Formats a process's elapsed time as `05:12`, `01:00:00` or `2-00:00:00`. */
 function elapsed({ started }: ProcessEntry, { sim }: Process): string {
   const seconds = Math.floor((sim.now - started) / second);
   const [days, hours] = [Math.floor(seconds / 86_400), Math.floor(seconds / 3_600) % 24];
@@ -67,7 +67,7 @@ const others: Readonly<Record<string, string>> = {
 const tty: Column = ['TTY', -8, () => '?'];
 const time: Column = ['TIME', 8, () => '00:00:00'];
 
-/** What `ps`, `ps -f` and `ps u` show. */
+/** The columns of `ps`, `ps -f` and `ps u`. */
 const forms = {
   short: [columns.pid!, tty, time, ['CMD', -27, name]],
   full: [
@@ -95,7 +95,7 @@ const forms = {
   ],
 } satisfies Readonly<Record<string, readonly Column[]>>;
 
-/** The columns that `-o pid,comm=NAME` wants; a word that is none. */
+/** Parses a column list such as `-o pid,comm=NAME`. Returns the first unknown column name instead, if there is one. */
 function asked(lists: readonly string[]): readonly Column[] | string {
   const found: Column[] = [];
   for (const word of lists.flatMap((list) => list.split(/[\s,]+/)).filter((one) => one !== '')) {
@@ -117,10 +117,10 @@ function lineOf(texts: readonly string[], shown: readonly Column[]): string {
     .join(' ')}\n`;
 }
 
-/** `ps` of procps, as machines and most images have it. */
+/** Runs procps' version of `ps`, which machines and most images have. */
 export function procps(process: Process, all: readonly ProcessEntry[]): number {
   const [, first = '', ...rest] = process.argv;
-  // Letters without a dash are those of BSD.
+  // Option letters without a dash are BSD-style options.
   const bsd = /^[a-zA-Z]+$/.test(first) ? first : '';
   const words = bsd === '' ? process.argv.slice(1) : bsd.endsWith('o') ? ['-o', ...rest] : rest;
   const options = readOptions(words, {
@@ -185,11 +185,11 @@ export function procps(process: Process, all: readonly ProcessEntry[]): number {
   return entries.length > 0 ? 0 : 1;
 }
 
-/** The share of the machine's processors that processes use. */
+/** Returns the percentage of the machine's CPUs that the processes use. */
 export const busyPercent = ({ machine = usualMachine }: Process, entries: readonly ProcessEntry[]): number =>
   Math.min(99.8, 0.3 + entries.reduce((all, entry) => all + percentOf(entry), 0) / machine.cpus);
 
-/** A page of `top`, with the busiest processes first. */
+/** Formats one screen of procps' `top`, with the busiest processes first. */
 export function topPage(process: Process, entries: readonly ProcessEntry[]): string {
   const { sim, machine = usualMachine } = process;
   const total = machine.memory / 1_024 ** 2;

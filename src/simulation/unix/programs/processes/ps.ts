@@ -11,12 +11,12 @@ import { toolName } from '../../table';
 import { keys } from '../../terminal';
 import { procps, topPage } from './procps';
 
-/** `0:00`, minutes and seconds. */
+/** Formats seconds as minutes and seconds, such as `0:00`. */
 function clock(seconds: number): string {
   return `${Math.floor(seconds / 60)}:${String(Math.floor(seconds) % 60).padStart(2, '0')}`;
 }
 
-/** Columns of `ps -o`: title, width and text. */
+/** The columns of BusyBox's `ps -o`, each with its title, width and value function. */
 const columns: Readonly<
   Record<string, readonly [title: string, width: number, text: (entry: ProcessEntry, process: Process) => string]>
 > = {
@@ -41,12 +41,12 @@ function cell(text: string, width: number, last: boolean): string {
   return last ? text : text.padEnd(-width);
 }
 
-/** Owner of a process as a name. */
+/** Returns the name of the user that owns a process. */
 function owner(process: Process, { user }: ProcessEntry): ProcessEntry['user'] {
   return user === '' || user === '0' ? 'root' : (user.split(':')[0] ?? user) || process.user;
 }
 
-/** All processes of the container, with the one that asks. */
+/** Returns all processes of the container, including the calling one. */
 function entriesOf(process: Process): readonly ProcessEntry[] {
   const { processes, pid, argv, user, sim } = process;
   const all = processes.list();
@@ -55,7 +55,7 @@ function entriesOf(process: Process): readonly ProcessEntry[] {
   return [...all, own].sort((a, b) => a.pid - b.pid);
 }
 
-/** `ps` of BusyBox: all processes of the container whatever is asked, with `-o` the columns that are. */
+/** `ps` lists processes. BusyBox's version always lists all of the container's, and only `-o` changes its output. */
 export const ps: Program = (process) => {
   const all = entriesOf(process).map((entry) => ({ ...entry, user: owner(process, entry) }));
   if (isOfPackage(process, 'procps')) return procps(process, all);
@@ -84,8 +84,7 @@ export const ps: Program = (process) => {
   return 0;
 };
 
-/** `top -b [-n N] [-d S]` of BusyBox; without a terminal or with `-b` page after page. */
-/** Waits for the next page; true when `q` or Ctrl-C was typed meanwhile. */
+/** Waits until `top` is due to refresh. Returns true if the user typed `q` or Ctrl-C in the meantime. */
 function* quits({ terminal, sim, stdin }: Process, pause: number): Run<boolean> {
   if (!terminal) {
     yield sleep(sim, pause);
@@ -106,6 +105,7 @@ function* quits({ terminal, sim, stdin }: Process, pause: number): Run<boolean> 
   }
 }
 
+/** `top [-b] [-n N] [-d S]` shows processes. With `-b` or without a terminal, it prints one screen after another. */
 export const top: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'bHm', values: 'nd' });
   if (options.wrong !== undefined) return usage(process, 'top [-bmH] [-n COUNT] [-d SECONDS]', options.wrong);

@@ -4,7 +4,7 @@ import type { Process, Program } from '../../process';
 import { forever, sleep } from '../../process';
 import { duration } from '../duration';
 
-/** Refuses words that aren't durations, or the lack of any. */
+/** Prints sleep's error for invalid or missing durations, and returns the exit code. */
 function refusal(process: Process, wrong: readonly string[]): number {
   if (isGnu(process)) {
     const intervals = wrong.map((word) => `invalid time interval ‘${word}’`).join('\nsleep: ');
@@ -22,7 +22,7 @@ export const sleepProgram: Program = function* (process) {
   const wrong = words.filter((_, at) => parts[at] === undefined);
   if (words.length === 0 || wrong.length > 0) return refusal(process, wrong);
   const total = parts.reduce<number>((sum, part) => sum + part!, 0);
-  // Beyond what the clock can count, it is for ever.
+  // A duration beyond the range of the clock sleeps forever.
   if (process.sim.now + total > Number.MAX_SAFE_INTEGER) yield forever;
   else yield sleep(process.sim, total);
   return 0;

@@ -6,10 +6,10 @@ import { forever, sleep } from '../../process';
 import { toolName } from '../../table';
 import { duration } from '../duration';
 
-/** The load that a process makes on its machine. */
+/** The CPU and memory load that a process puts on its machine. */
 export interface Load {
   readonly cpus: number;
-  /** Bytes. */
+  /** The memory in use, in bytes. */
   readonly memory: number;
 }
 
@@ -32,15 +32,15 @@ function read(words: readonly string[]) {
   return { options, count, memory: count.vm! * bytes(options.value('B') ?? '256M') };
 }
 
-/** Commands with which scripts keep a processor busy. */
+/** Matches the commands that scripts use to keep a CPU busy. */
 const spins =
   /^yes$|^cat \/dev\/(?:zero|urandom)$|^(?:ba|a)?sh -c .*\bwhile (?:true|:) ?; ?do (?:true|:) ?; ?done|^(?:python3? -c|node -e) while ?(?:\((?:true|1)\) ?(?:\{ ?\}|;)|(?:True|1): pass)$/;
 
 const isOfLimit = (word: string): boolean => /^(?:-|\d|[A-Z]+$)/.test(word);
 
-/** The load of `stress`, `stress-ng` and loops that never rest; undefined for all other processes. */
+/** Returns the load caused by `stress`, `stress-ng` or a busy loop. Returns undefined for all other commands. */
 export function loadOf([name = '', ...words]: readonly string[]): Load | undefined {
-  // `timeout` runs its command as a part of itself.
+  // `timeout` runs its command within its own process, so it has that command's load.
   if (toolName(name) === 'timeout') return loadOf(words.slice(words.findIndex((word) => !isOfLimit(word))));
   if (spins.test([toolName(name), ...words].join(' ')) || readsForever(toolName(name), words))
     return { cpus: 1, memory: 0 };
@@ -49,7 +49,7 @@ export function loadOf([name = '', ...words]: readonly string[]): Load | undefin
   return { cpus: count.cpu! + count.vm!, memory };
 }
 
-/** `stress --cpu 2 --vm 1 --vm-bytes 100M --timeout 10s`. */
+/** `stress` and `stress-ng` put load on a machine, as in `stress --cpu 2 --vm 1 --vm-bytes 100M --timeout 10s`. */
 export const stress: Program = function* (process) {
   const { argv, pid, sim, stdout } = process;
   const name = toolName(argv[0]!);

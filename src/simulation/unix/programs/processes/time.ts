@@ -3,7 +3,7 @@ import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
 import { call, derive } from '../../run-command';
 
-/** `time [-p] [-f FORMAT] COMMAND`. */
+/** `time [-p] [-f FORMAT] COMMAND` runs a command and prints how long it took. */
 export const time: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'p', values: 'f', long: { format: 'f' }, inOrder: true });
   const words = [...options.operands];

@@ -9,7 +9,10 @@ import { signalOf } from '../../signal-names';
 import { findProgram } from '../../table';
 import { duration } from '../duration';
 
-/** `timeout [-s SIGNAL] [-k SECONDS] SECONDS COMMAND...`: in BusyBox 128 and the signal's number when time ran out. */
+/**
+ * `timeout [-s SIGNAL] [-k SECONDS] SECONDS COMMAND...` runs a command with a time limit. On a timeout, BusyBox's exits
+ * with 128 plus the signal's number.
+ */
 export const timeout: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'pvf',
@@ -40,7 +43,7 @@ export const timeout: Program = function* (process) {
     return 1;
   }
   const name = words[0]!;
-  // GNU's sends its signal to the jobs of its command, too.
+  // GNU timeout also signals the command's background jobs.
   const hasGroup = isGnu(process) && !options.has('f');
   let group: Running[] = [];
   const joinGroup = (job: Running): void => {
@@ -68,16 +71,16 @@ export const timeout: Program = function* (process) {
     wake?.();
   });
   const { sim } = process;
-  // A limit of 0 is none.
+  // True once the time limit has passed. A limit of 0 means no limit.
   let late = false;
   const send = (signal: number): void => {
-    // The script goes on only when all have the signal.
+    // The script resumes only after all processes have received the signal.
     const resume = wake;
     wake = undefined;
-    // Programs take INT for their group as Ctrl-C. They can't catch KILL and STOP, and CONT wakes them.
+    // Programs treat an INT sent to their group as Ctrl-C. They can't catch KILL or STOP, and CONT wakes them.
     if (hasGroup && ![2, 9, 18, 19, 20].includes(signal)) running.typed(signal, 'sent');
     else running.signal(signal);
-    // Jobs of a script ignore INT and QUIT.
+    // A script's background jobs ignore INT and QUIT.
     if (signal !== 2 && signal !== 3) for (const job of group) if (job.alive) job.signal(signal);
     resume?.();
   };
@@ -91,7 +94,7 @@ export const timeout: Program = function* (process) {
   };
   const timers = limit > 0 ? [sim.after(limit, stop)] : [];
   if (kill !== undefined && limit > 0) timers.push(sim.after(limit + kill, () => send(9)));
-  // The command has the number of this process, so it gets the signals for that.
+  // The command shares this process's PID, so signals for that PID are passed on to it.
   const { handler } = process.signals;
   process.signals.handler = (signal, press) => (!press && running.hears(signal)) || !!handler?.(signal, press);
   try {
@@ -108,6 +111,6 @@ export const timeout: Program = function* (process) {
     process.signals.handler = handler;
     running.end(137);
   }
-  // GNU's says that time ran out, unless it had to kill.
+  // GNU timeout exits with 124 on a timeout, unless it had to send KILL.
   return late && isGnu(process) && code !== 137 && !options.has('p') ? 124 : code;
 };

@@ -5,7 +5,7 @@ import { sleep } from '../../process';
 import { call, derive } from '../../run-command';
 import { dateText } from '../system/date';
 
-/** `watch [-n SECONDS] [-t] COMMAND`: again and again, each time on a clear screen. */
+/** `watch [-n SECONDS] [-t] COMMAND` runs a command repeatedly, clearing the screen each time. */
 export const watch: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'tdex', values: 'n', inOrder: true });
   if (options.wrong !== undefined || options.operands.length === 0)

@@ -5,7 +5,7 @@ import { toolName } from '../../table';
 const pathOf = (process: Process, name: string): string | false =>
   onPath(process, name) ?? (process.hasTool(name) && process.placeOf(name));
 
-/** `which NAME...`: paths of programs; 1 when one is missing. */
+/** `which NAME...` prints the paths of programs. It exits with 1 if one isn't found. */
 export const which: Program = (process) => {
   let status = 0;
   for (const name of process.argv.slice(1).filter((word) => !word.startsWith('-'))) {
@@ -18,7 +18,7 @@ export const which: Program = (process) => {
   return status;
 };
 
-/** `whereis NAME...`: each name with its program's path. The machines have no manual pages. */
+/** `whereis NAME...` prints each name with its program's path. Simulated machines have no manual pages. */
 export const whereis: Program = (process) => {
   for (const name of process.argv.slice(1).filter((word) => !word.startsWith('-'))) {
     const found = pathOf(process, name);

@@ -7,8 +7,8 @@ import { homeOnMachine, moveHome } from '../accounts/sudo';
 import { chroot } from './chroot';
 
 /**
- * A program that runs another one with something of the machine's that isn't simulated. `values`: its options that have a value;
- * the option `U` names another user.
+ * Builds a wrapper such as `nice`, which just runs its command, because its own effect isn't simulated. `values` lists
+ * its options that take a value; `U` sets the user.
  */
 function runs(values = '', long: Readonly<Record<string, string>> = {}): Program {
   return function* (process) {
@@ -19,10 +19,10 @@ function runs(values = '', long: Readonly<Record<string, string>> = {}): Program
   };
 }
 
-/** In a container only root may become another user. */
+/** Returns true if a process may switch user. In a container, only root may. */
 const maySwitch = ({ outside, user }: Process): boolean => outside !== undefined || /^(?:root|0|)(?::|$)/.test(user);
 
-/** `gosu USER COMMAND...`. */
+/** `gosu USER COMMAND...` and `su-exec` run a command as another user. */
 const asUser: Program = function* (process) {
   const [user, ...argv] = process.argv.slice(1);
   if (user === undefined || argv.length === 0) return 1;
@@ -40,7 +40,7 @@ const asUser: Program = function* (process) {
   return yield* call(next, process.argv[0]);
 };
 
-/** `su [-] [USER] [-s SHELL] [-c COMMAND] [ARGUMENTS]`. */
+/** `su [-] [USER] [-s SHELL] [-c COMMAND] [ARGUMENTS]` runs a shell or command as another user. */
 const su: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'lmp',
@@ -49,7 +49,7 @@ const su: Program = function* (process) {
   });
   const [user = 'root', ...words] = options.operands.filter((word) => word !== '-');
   const accounts = process.fs.read('/etc/passwd')?.split('\n') ?? [];
-  // A machine has each user who logs in, and their shell is bash.
+  // On a machine, every user name exists, and the login shell is bash.
   const isMachine = process.outside !== undefined;
   if (user !== 'root' && !isMachine && !process.anyFile && !accounts.some((line) => line.startsWith(`${user}:`))) {
     process.stderr(`su: unknown user ${user}\n`);
@@ -90,7 +90,7 @@ const ofSetpriv = [
   'bounding-set',
 ];
 
-/** Programs that run another one. */
+/** The programs that run another command, by name. */
 export const wrappers = {
   chroot,
   gosu: asUser,

@@ -13,14 +13,14 @@ import { findProgram } from '../../table';
 const unquoted = (text: string): string =>
   text.replace(/"([^"]*)"|'([^']*)'|\\([\s\S])/g, (_, a, b, c) => a ?? b ?? c ?? '');
 
-/** Words of the input: by spaces and line ends, with quotes and backslashes. */
+/** Splits the input of `xargs` into arguments at blanks and newlines, honouring quotes and backslashes. */
 function wordsOf(text: string): string[] {
   const words: string[] = [];
   for (const match of text.matchAll(/(?:"[^"\n]*"|'[^'\n]*'|\\[\s\S]|[^ \t\n"'\\])+/g)) words.push(unquoted(match[0]));
   return words;
 }
 
-/** The quote in a text that has no end in its line. */
+/** Returns the first quote character that isn't closed on its line, if there is one. */
 const openQuote = (text: string): string | undefined =>
   /(?:^|\n)(?:[^\n"'\\]|\\[\s\S]|"[^"\n]*"|'[^'\n]*')*(["'])(?:(?!\1)[^\n])*(?=\n|$)/.exec(text)?.[1];
 
@@ -32,7 +32,7 @@ function groups<Item>(words: readonly Item[], size: number): Item[][] {
   return all;
 }
 
-/** Runs a command; `stop` hears the status of one that can't be started. */
+/** Runs one command for `xargs`. If the command can't be started, calls `stop` with the exit code. */
 function* runOne(process: Process, argv: readonly string[], trace: boolean, stop: (code: number) => void): Run<number> {
   if (trace) process.stderr(`${argv.join(' ')}\n`);
   const child = derive(process, { argv, stdin: noInput, takesPlace: false });
@@ -48,7 +48,10 @@ function* runOne(process: Process, argv: readonly string[], trace: boolean, stop
   return typeof result === 'number' ? result : yield* result;
 }
 
-/** `xargs [-0rti] [-d TEXT] [-n N] [-L N] [-I TEXT] [-P N] [COMMAND [WORD...]]`. */
+/**
+ * `xargs [-0rti] [-d TEXT] [-n N] [-L N] [-I TEXT] [-P N] [COMMAND [ARG...]]` runs a command with arguments read from
+ * stdin.
+ */
 export const xargs: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: '0rtpxoi',
@@ -84,7 +87,7 @@ export const xargs: Program = function* (process) {
     process.stderr(`xargs: invalid number '${options.value('n') ?? options.value('L')}'\n`);
     return 1;
   }
-  /** The items that `-n`, `-L` and `-I` count in a text: words, or lines of words. */
+  /** Splits input into the items that `-n`, `-L` and `-I` count: single arguments, or lines of arguments. */
   const itemsOf = (text: string): string[][] => {
     if (delimiter !== undefined)
       return text.split(delimiter).flatMap((word, at, all) => (word !== '' || at < all.length - 1 ? [[word]] : []));
@@ -102,7 +105,7 @@ export const xargs: Program = function* (process) {
   };
   let [rest, isOver, isEmpty] = ['', false, true];
   let items: string[][] = [];
-  /** The commands for the next whole lines of the input. Without a count, that is all of it. */
+  /** Returns the commands for the next complete lines of input. Without `-n`, `-L` or `-I`, it waits for all input. */
   const next: Next = function* () {
     if (isOver) return undefined;
     if (!input.ended) yield moreInput(input);
@@ -140,16 +143,16 @@ export const xargs: Program = function* (process) {
   return yield* runAll(process, next, atOnce === 0 ? Number.POSITIVE_INFINITY : atOnce, options);
 };
 
-/** Gives more commands, the status for a mistake, or undefined at the end of the input. */
+/** Returns the next commands to run, an exit code after an error, or undefined at the end of the input. */
 type Next = () => Run<string[][] | number | undefined>;
 
-/** Runs commands, some at once; gives the status for all of them. */
+/** Runs the commands of `xargs`, up to `atOnce` in parallel, and returns the overall exit code. */
 function* runAll(process: Process, next: Next, atOnce: number, options: Options): Run {
-  /** The commands under way. Each has the lowest number that was free. */
+  /** The running commands, by slot. Each takes the lowest free slot number. */
   const running = new Map<number, Running>();
   const slotName = options.value('#');
   let status = 0;
-  /** What ends them all early. */
+  /** The exit code of an error that stops `xargs` early. */
   let stopped: number | undefined;
   let wake: (() => void) | undefined;
   const stop = (code: number): void => {

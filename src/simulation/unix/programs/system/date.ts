@@ -17,34 +17,34 @@ const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 const longWeekdays = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 const longMonths = 'January February March April May June July August September October November December'.split(' ');
 
-/** Sunday is 0. */
+/** Returns the day of the week in UTC. Sunday is 0. */
 const weekdayOf = (time: Micros): number => new Date(Math.floor(time / 1_000)).getUTCDay();
 
-/** `Tue Nov 24 14:35:16 UTC 2026`. */
+/** Formats a time as `date` does, such as `Tue Nov 24 14:35:16 UTC 2026`. */
 export function dateText(time: Micros, zone = ' UTC'): string {
   const text = timestamp(time);
   const day = weekdays[weekdayOf(time)];
   return `${day} ${months[Number(text.slice(5, 7)) - 1]} ${text.slice(8, 10).replace(/^0/, ' ')} ${text.slice(11, 19)}${zone} ${text.slice(0, 4)}`;
 }
 
-/** The year that an ISO week belongs to. */
+/** Returns the year that a day's ISO week belongs to. */
 const weekYear = (days: number, weekday: number): string =>
   String(new Date((days - ((weekday + 6) % 7) + 3) * 86_400_000).getUTCFullYear()).padStart(4, '0');
 
-/** Number of the ISO week: that of its Thursday. */
+/** Returns a day's ISO week number, which is determined by that week's Thursday. */
 function isoWeek(days: number, weekday: number): string {
   const thursday = days - ((weekday + 6) % 7) + 3;
   const year = new Date(thursday * 86_400_000).getUTCFullYear();
   return String(Math.floor((thursday - utcTime(year, 0, 1) / 86_400_000) / 7) + 1).padStart(2, '0');
 }
 
-/** `+0530`. */
+/** Formats a time zone's offset, such as `+0530`. */
 function offsetText({ minutes }: Zone, between: string): string {
   const [hour, minute] = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];
   return `${minutes < 0 ? '-' : '+'}${String(hour).padStart(2, '0')}${between}${String(minute).padStart(2, '0')}`;
 }
 
-/** What a letter of a format stands for. */
+/** Returns the value of each `%` letter of a date format, for one point in time. */
 function dateParts(moment: Micros, zone: Zone): Readonly<Record<string, string>> {
   const time = moment + zone.minutes * 60 * second;
   const text = timestamp(time);
@@ -101,7 +101,7 @@ function dateParts(moment: Micros, zone: Zone): Readonly<Record<string, string>>
   };
 }
 
-/** A time in a format such as `%Y-%m-%d`; `%-d` is without zeros, `%3N` has three digits. */
+/** Formats a time with a format such as `%Y-%m-%d`. `%-d` omits leading zeros, and `%3N` prints three digits. */
 export function formattedTime(time: Micros, format: string, zone = utc): string {
   const parts = dateParts(time, zone);
   const whole = format.replace(/%(::?)z/g, (_, colons) => offsetText(zone, ':') + (colons === ':' ? '' : ':00'));
@@ -122,7 +122,10 @@ const isoFormats: Readonly<Record<string, string>> = {
   n: '%Y-%m-%dT%H:%M:%S,%N%:z',
 };
 
-/** Reads a time by the numbers of a format, as BusyBox's `-D` does, and writes it in the usual form. Text behind it is ignored. */
+/**
+ * Parses a time with a numeric format, as BusyBox's `date -D` does, and returns it in the standard form. Trailing text
+ * is ignored.
+ */
 function inForm(text: string, form: string): string | undefined {
   const parts: Record<string, string> = { H: '0', M: '0', S: '0' };
   let rest = text;
@@ -140,28 +143,31 @@ function inForm(text: string, form: string): string | undefined {
   return parts.s ? `@${parts.s}` : `${parts.Y}-${two('m')}-${two('d')} ${two('H')}:${two('M')}:${two('S')}`;
 }
 
-/** Words and times of ISO 8601, which BusyBox doesn't read, and short numbers, which it reads in another way. */
+/**
+ * Matches dates that need GNU date: words and ISO 8601 times, which BusyBox can't parse, and short numbers, which it
+ * parses differently.
+ */
 const isOfGnuAlone = /now|today|tomorrow|yesterday|second|minute|hour|day\b|days|week|month|year|\dT\d|^\d{1,7}$/i;
 
-/** An image whose files aren't all known may have GNU's programs. */
+/** Returns true if `date` is certainly BusyBox's. An image whose files aren't all known may have GNU's. */
 const isOfBusybox = (process: Process): boolean =>
   !isOfPackage(process, 'coreutils') && !process.hasUnlistedFiles && !process.anyFile;
 
-/** A text in the usual form, where it has one of BusyBox's: `[CC]YYMMDDhhmm[.ss]` or `YYYY.MM.DD-hh:mm[:ss]`. */
+/** Converts BusyBox's date formats `[CC]YYMMDDhhmm[.ss]` and `YYYY.MM.DD-hh:mm[:ss]` to the standard form. */
 const fromBusybox = (text: string): string =>
   text
     .replace(/^(\d{4}|\d\d)(\d\d)(\d\d)(\d\d)(\d\d)(?=(?:\.\d\d)?$)/, '$1-$2-$3 $4:$5')
     .replace(/(?<= \d\d:\d\d)\./, ':')
     .replace(/^(\d{4})\.(\d\d?)\.(\d\d?)-/, '$1-$2-$3 ');
 
-/** The time that the text of `-d` means. `TZ="Asia/Tokyo"` in front of it is the zone of that text alone. */
+/** Parses the value of `date -d`. A prefix such as `TZ="Asia/Tokyo"` sets the time zone for that value only. */
 function timeOf(process: Process, text: string, local: (at: Micros) => Zone): Micros | undefined {
   const [own = '', name] = /^\s*TZ="([^"]*)"/.exec(text) ?? [];
   if ((own !== '' || isOfGnuAlone.test(text)) && isOfBusybox(process)) return undefined;
   const { now } = process.sim;
   const plain = isOfBusybox(process) ? fromBusybox(text) : text.slice(own.length);
   const read = (at: Micros) => pointInTime(plain, now, (own === '' ? local(at) : zoneOf(process, at, name)).minutes);
-  // Summer or winter time is that of the day that is meant.
+  // Parses twice, because daylight saving time depends on the parsed day, not on today.
   const about = read(now);
   return about === undefined ? undefined : read(about);
 }
@@ -171,7 +177,7 @@ const long = {
   ...{ 'rfc-email': 'R', 'rfc-2822': 'R', 'rfc-822': 'R', 'rfc-3339': '#' },
 };
 
-/** The format that an option stands for. */
+/** Returns the date format selected by `--rfc-3339`, `-I` or `-R`. */
 function namedFormat({ has, value }: Options): string | undefined {
   const exact = value('#');
   if (exact !== undefined) return exact.startsWith('d') ? '%F' : `%F %T${exact.startsWith('n') ? '.%N' : ''}%:z`;
@@ -179,9 +185,9 @@ function namedFormat({ has, value }: Options): string | undefined {
   return has('R') ? '%a, %d %b %Y %H:%M:%S %z' : undefined;
 }
 
-/** `date [-u] [-R] [-I[SPEC]] [-d TIME] [-r FILE] [+FORMAT]`. */
+/** `date [-u] [-R] [-I[SPEC]] [-d TIME] [-r FILE] [+FORMAT]` prints a date and time. */
 export const date: Program = (process) => {
-  // The rest of a word behind `-I` is its value.
+  // The value of `-I` is attached to it, as in `-Iseconds`.
   const words = process.argv.slice(1).flatMap((word) => {
     const [, before, spec] = /^-([uR]*)I(\w*)$/.exec(word) ?? [];
     return spec === undefined ? [word] : [...(before ? [`-${before}`] : []), `--iso-8601=${spec}`];

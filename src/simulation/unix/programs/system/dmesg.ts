@@ -1,6 +1,9 @@
 import type { Program } from '../../process';
 
-/** Containers may not read the kernel's messages. A machine's root may, and finds none. */
+/**
+ * `dmesg` fails in containers, which may not read the kernel log. For root on a machine it succeeds, but the log is
+ * empty.
+ */
 export const dmesg: Program = ({ outside, stderr, user }) => {
   if (outside && user === 'root') {
     stderr("# The simulation keeps no messages of the kernel: docker inspect shows a container's OOMKilled\n");

@@ -4,14 +4,14 @@ import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
 import { gnuSize, humanSize } from '../human';
 
-/** The bytes in the columns of `free`. */
+/** Returns the values for the columns of `free`, in bytes. */
 export function memoryLines(total: number): readonly number[] {
   const used = Math.floor(total / 16);
   const cached = Math.floor(total / 8);
   return [total, used, total - used - cached, 9_166_848, cached, total - used - 10 * 1_024 ** 2];
 }
 
-/** `free [-bkmgh]`: memory of the machine, whatever the container may have of it. */
+/** `free [-bkmgh]` prints the machine's memory, regardless of the container's limit. */
 export const free: Program = (process) => {
   const options = readOptions(process.argv.slice(1), { flags: 'bkmgth' });
   if (options.wrong !== undefined) return usage(process, 'free [-bkmgh]', options.wrong);

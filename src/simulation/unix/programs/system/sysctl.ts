@@ -2,7 +2,7 @@ import { normalizePath } from '../../files/file-system';
 import { readOptions } from '../../options';
 import type { Process, Program } from '../../process';
 
-/** Settings of a kernel that programs ask for, as a machine has them at first. */
+/** The default values of the kernel settings that programs commonly read. */
 const usual: Readonly<Record<string, string>> = {
   'fs.file-max': '9223372036854775807',
   'fs.inotify.max_user_watches': '65536',
@@ -22,13 +22,13 @@ const usual: Readonly<Record<string, string>> = {
 
 const fileOf = (name: string): string => `/proc/sys/${name.replaceAll('.', '/')}`;
 
-/** The text that a file of `/proc/sys` has at first; undefined for other files. */
+/** Returns the default content of a file in `/proc/sys`, or undefined for other files. */
 export const usualSetting = (path: string): string | undefined =>
   Object.entries(usual)
     .find(([name]) => fileOf(name) === path)?.[1]
     .concat('\n');
 
-/** Keeps a setting in its file, where scripts look for it: nothing heeds it. */
+/** Writes a kernel setting to its file, where scripts can read it. The setting has no effect on the simulation. */
 function set({ fs, stderr }: Process, name: string, value: string): string {
   if (name === 'net.ipv4.ip_forward' && value === '0') stderr('# The simulation forwards packets all the same\n');
   fs.spare?.(fileOf(name));
@@ -36,13 +36,13 @@ function set({ fs, stderr }: Process, name: string, value: string): string {
   return value;
 }
 
-/** The files that `--system` applies, in their order. */
+/** Returns the files that `sysctl --system` applies, in order. */
 function systemFiles({ fs }: Process): string[] {
   const names = fs.isFolder('/etc/sysctl.d') ? fs.list('/etc/sysctl.d').filter((name) => name.endsWith('.conf')) : [];
   return [...names.sort().map((name) => `/etc/sysctl.d/${name}`), '/etc/sysctl.conf'].filter((path) => fs.exists(path));
 }
 
-/** `sysctl [-w] NAME=VALUE`, `sysctl NAME`, `sysctl -a`, `sysctl -p FILE` and `sysctl --system`. */
+/** `sysctl` prints (`NAME`, `-a`), sets (`[-w] NAME=VALUE`) or loads (`-p FILE`, `--system`) kernel settings. */
 export const sysctl: Program = (process) => {
   const { cwd, fs, stdout, stderr } = process;
   const options = readOptions(process.argv.slice(1), {

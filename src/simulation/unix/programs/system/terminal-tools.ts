@@ -23,10 +23,10 @@ const capabilities: Readonly<Record<string, string>> = {
   ...{ sc: '\x1b7', rc: '\x1b8', cuu1: '\x1b[A', cud1: '\n', cr: '\r', el1: '\x1b[1K', bel: '\x07', init: '' },
 };
 
-/** The capabilities that a dumb terminal has. */
+/** Matches the terminfo capabilities that a dumb terminal has. */
 const ofDumb = /^(?:bel|colors|cols|cr|cud1|init|lines|reset)$/;
 
-/** Capabilities with a count, and the letters that end them. */
+/** The terminfo capabilities that take a count, each with the final letter of its escape sequence. */
 const counted = { cuu: 'A', cud: 'B', cuf: 'C', cub: 'D', dl: 'M', ech: 'X' };
 
 function sizeOf({ terminal }: Process): readonly [rows: number, columns: number] {
@@ -34,11 +34,11 @@ function sizeOf({ terminal }: Process): readonly [rows: number, columns: number]
   return [rows || 24, columns || 80];
 }
 
-/** The bits of the local flags in `stty -g`, which is the fourth of its numbers. */
+/** The bits of the terminal's local flags, which are the fourth number in the output of `stty -g`. */
 const [isig, icanon, echo] = [1, 2, 8];
 const savedKeys = `3:1c:7f:15:4:0:1:0:11:13:1a:0:12:f:17:16${':0'.repeat(16)}`;
 
-/** Settings of `stty` that take a value and change nothing here. */
+/** Matches the `stty` settings that take a value and have no effect in the simulation. */
 const withValue = /^(?:-F|--file|[io]speed|line|intr|quit|w?erase|kill|eof|eol2?|start|stop|susp|rprnt|lnext|discard)$/;
 
 const localFlags = ({ raw, byKeys, echo: echoes }: Terminal): number =>
@@ -50,7 +50,7 @@ function setLocalFlags(terminal: Terminal, flags: number): void {
   terminal.echo = (flags & echo) !== 0;
 }
 
-/** The local flags that a word of `stty` sets and clears. */
+/** The local terminal flags that each `stty` argument sets and clears. */
 const modes: Readonly<Record<string, readonly [set: number, cleared: number]>> = {
   ...{ echo: [echo, 0], '-echo': [0, echo], sane: [isig | icanon | echo, 0] },
   ...{ icanon: [icanon, 0], '-icanon': [0, icanon], cbreak: [0, icanon], '-cbreak': [icanon, 0] },
@@ -104,11 +104,11 @@ export const stty: Program = (process) => {
   return 0;
 };
 
-/** `tput [-T TYPE] NAME [NUMBER...]`. Each type but `dumb` is an xterm. */
+/** `tput [-T TYPE] NAME [NUMBER...]` prints a terminal capability. Every type except `dumb` is treated as xterm. */
 export const tput: Program = (process) => {
   const options = readOptions(process.argv.slice(1), { flags: 'x', values: 'T', inOrder: true });
   const [name = '', ...rest] = options.operands;
-  // The user's own system may not set the variable at all, as Windows doesn't.
+  // The user's own system may not set TERM at all. Windows doesn't.
   const type = options.value('T') ?? process.env.get('TERM') ?? (process.outside ? 'xterm' : '');
   if (type === '') {
     process.stderr('tput: No value for $TERM and no -T specified\n');

@@ -15,34 +15,34 @@ const units: Readonly<Record<string, Micros>> = {
   fortnight: 14 * day,
 };
 
-/** Milliseconds since 1970, as `Date.UTC` gives them. That takes a year below 100 for one of the 20th century. */
+/** Returns milliseconds since 1970, like `Date.UTC`, but doesn't treat years below 100 as 19xx. */
 export function utcTime(year: number, month: number, date: number, hour = 0, minute = 0, seconds = 0): number {
   return new Date(0).setUTCFullYear(year, month, date) + ((hour * 60 + minute) * 60 + seconds) * 1_000;
 }
 
-/** The parts of a point in time while it is read. */
+/** The parts of a date and time that have been parsed so far. */
 interface Reading {
   year?: number;
-  /** The month counts from 0. */
+  /** The month, counted from 0, and the day of the month. */
   date?: readonly [month: number, date: number];
-  /** Part of the day that was given, in microseconds. */
+  /** The parsed time of day, in microseconds. */
   clock?: Micros;
-  /** Minutes east of UTC. */
+  /** The time zone's offset, in minutes east of UTC. */
   zone?: number;
-  /** Sunday is 0. `count`: 1 for `next`, -1 for `last`. */
+  /** The requested weekday (Sunday is 0). `count` is 1 for `next` and -1 for `last`. */
   weekday?: { readonly number: number; readonly count: number };
-  /** The time moves by these once it is known. */
+  /** Relative offsets in months and microseconds, applied once the base time is known. */
   months: number;
   later: Micros;
 }
 
-/** `read` gives false when the item isn't valid there. */
+/** A pattern for one item of a date, and its handler. `read` returns false if the item isn't valid at that point. */
 type Rule = readonly [pattern: RegExp, read: (reading: Reading, match: readonly string[]) => boolean];
 
-/** A year of two digits is between 1969 and 2068. */
+/** Parses a year. A two-digit year is between 1969 and 2068. */
 const yearOf = (text: string): number => Number(text) + (text.length !== 2 ? 0 : Number(text) < 69 ? 2000 : 1900);
 
-/** `month` is a number or a name. */
+/** Stores a parsed date, whose `month` is a number or a name. Returns false if a date is already set. */
 function dated(to: Reading, year: string | undefined, month = '', date = ''): boolean {
   if (to.date) return false;
   to.date = [/^\d/.test(month) ? Number(month) - 1 : months.indexOf(month.slice(0, 3)), Number(date)];
@@ -59,7 +59,7 @@ function clocked(to: Reading, hour = '', minute = '0', seconds = '0', fraction =
 
 const micros = (fraction: string): Micros => Number(fraction.padEnd(6, '0').slice(0, 6));
 
-/** `offset` is `+2`, `-0530` or `+05:30`, on top of some `hours` east of UTC. */
+/** Stores a parsed time zone: an `offset` such as `+2`, `-0530` or `+05:30`, added to `hours` east of UTC. */
 function zoned(to: Reading, offset = '+0', hours = 0): boolean {
   if (to.zone !== undefined) return false;
   const [, hour, minute = 0] = /^. ?(\d+?)(?::?(\d\d))?$/.exec(offset)!;
@@ -73,13 +73,13 @@ function shifted(to: Reading, count: number, unit: string): boolean {
   return Number.isInteger(count) || unit.startsWith('sec');
 }
 
-/** Hours east of UTC. */
+/** Time zone abbreviations, with their offsets in hours east of UTC. */
 const zones: Readonly<Record<string, number>> = {
   ...{ z: 0, ut: 0, utc: 0, gmt: 0, wet: 0, west: 1, bst: 1, cet: 1, cest: 2, met: 1, mest: 2, eet: 2, eest: 3 },
   ...{ sast: 2, msk: 3, ist: 5.5, sgt: 8, jst: 9, kst: 9, nzst: 12, nzdt: 13, brt: -3, ast: -4, adt: -3 },
   ...{ est: -5, edt: -4, cst: -6, cdt: -5, mst: -7, mdt: -6, pst: -8, pdt: -7, akst: -9, akdt: -8, hst: -10 },
 };
-/** `second` is always the unit. */
+/** The ordinal words from -1 up. `second` is left out, because it always means the time unit. */
 const ordinals = 'last this first - third fourth fifth sixth seventh eighth ninth tenth eleventh twelfth'.split(' ');
 const countOf = (word = 'this'): number => (word === 'next' ? 1 : ordinals.indexOf(word) - 1);
 
@@ -92,7 +92,7 @@ const offset = '([+-] ?\\d+(?::\\d\\d)?)';
 const clock = '(\\d\\d?):(\\d\\d?)(?::(\\d\\d?)(?:[.,](\\d+))?)?';
 const item = (source: string): RegExp => new RegExp(`^${source}`);
 
-/** Items of a date, each at the beginning of what is left. The first one that fits counts. */
+/** The rules for the items of a date. Each is tried at the start of the remaining text, and the first match wins. */
 const rules: readonly Rule[] = [
   [/^(\d+)-(\d\d?)-(\d\d?)(?:t(?=\d\d?:)|(?!\d))/, (to, [, y, m, d]) => dated(to, y, m, d)],
   [/^(\d{4})\/(\d\d?)\/(\d\d?)\b/, (to, [, y, m, d]) => dated(to, y, m, d)],
@@ -103,7 +103,7 @@ const rules: readonly Rule[] = [
     item(`(?:${clock}|(\\d\\d?)) ?([ap])\\.?m\\b\\.?`),
     (to, [, h, m, s, fraction, alone, half]) => clocked(to, h ?? alone, m, s, fraction, half),
   ],
-  // A number with a sign behind the clock is its zone, also in `10:00 +1 hour`.
+  // A signed number after the time of day is its zone, even in `10:00 +1 hour`.
   [
     item(`${clock}(?: ?${offset})?`),
     (to, [, h, m, s, fraction, zone]) => clocked(to, h, m, s, fraction) && (!zone || zoned(to, zone)),
@@ -128,7 +128,8 @@ const rules: readonly Rule[] = [
       return true;
     },
   ],
-  // A number alone is the year that a date lacks, as `date` and `openssl` print it, or `20240301`, or the clock: `1020`.
+  // A bare number is the date's missing year (as `date` and `openssl` print it), a date (`20240301`) or a time
+  // (`1020`).
   [
     /^\d+/,
     (to, [digits = '']) => {
@@ -143,14 +144,14 @@ const rules: readonly Rule[] = [
 ];
 
 /**
- * A point in time as `date -d` takes it: `@60`, `2026-01-02T03:04:05.1Z`, `yesterday`, `2026-01-31 +1 day`. `zone`: minutes
- * east of UTC, where the text has none.
+ * Parses a time as `date -d` does: `@60`, `2026-01-02T03:04:05.1Z`, `yesterday`, `2026-01-31 +1 day`. `zone` is the
+ * default offset in minutes east of UTC.
  */
 export function pointInTime(text: string, now: Micros, zone = 0): Micros | undefined {
   const [, sign, seconds, fraction = ''] = /^@ *([+-]?)(\d+)(?:[.,](\d+))?$/.exec(text.trim()) ?? [];
   if (seconds) return (sign === '-' ? -1 : 1) * (Number(seconds) * second + micros(fraction));
   const reading: Reading = { months: 0, later: 0 };
-  // An empty text means the beginning of the day.
+  // An empty string means the start of today.
   let rest = text.trim().toLowerCase().replace(/\s+/g, ' ') || '0';
   while (rest !== '') {
     const [pattern, read] = rules.find(([one]) => one.test(rest)) ?? [];
@@ -168,13 +169,13 @@ export function pointInTime(text: string, now: Micros, zone = 0): Micros | undef
     date += ahead + 7 * (wanted.count - (wanted.count > 0 && ahead > 0 ? 1 : 0));
   }
   const clock = reading.clock ?? (given || wanted ? 0 : local - Math.floor(local / day) * day);
-  // The 31st of a short month is in the next one, as GNU's date has it.
+  // As in GNU date, the 31st of a shorter month overflows into the next month.
   const begins = utcTime(year, month + reading.months, date) * 1_000;
   const time = begins + clock + reading.later - (reading.zone ?? zone) * 60 * second;
   return Number.isNaN(new Date(time / 1_000).getTime()) ? undefined : time;
 }
 
-/** `[[CC]YY]MMDDhhmm[.ss]`, as `touch -t` takes it. */
+/** Parses a `touch -t` timestamp, `[[CC]YY]MMDDhhmm[.ss]`. */
 export function stamp(text: string, now: Micros): Micros | undefined {
   const [, year = '', rest = '', seconds = '00'] = /^(\d{2}|\d{4})?(\d{8})(?:\.(\d\d))?$/.exec(text) ?? [];
   if (rest === '') return undefined;

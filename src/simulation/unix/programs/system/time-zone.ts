@@ -2,17 +2,19 @@ import type { Micros } from '../../../runtime';
 import { isOfPackage } from '../../gnu';
 import type { Process } from '../../process';
 
-/** How local time differs from UTC at a moment. */
+/** A time zone's name and its offset from UTC at one point in time. */
 export interface Zone {
-  /** `CET`, or `+08` where the zone has no letters. */
+  /** An abbreviation such as `CET`, or an offset such as `+08` if the zone has none. */
   readonly name: string;
-  /** Minutes east of UTC. */
+  /** The offset in minutes east of UTC. */
   readonly minutes: number;
 }
 
 export const utc: Zone = { name: 'UTC', minutes: 0 };
 
-/** English has letters for a zone where people live in it. */
+/**
+ * The locales to try for a zone's abbreviation. `Intl` knows an abbreviation only in the locales of the zone's region.
+ */
 const languages = ['en-US', 'en-GB', 'en-ZA', 'en-AU', 'en-IN', 'en-NZ', 'ja'];
 
 function partOf(zone: string, time: Micros, language: string, timeZoneName: 'short' | 'longOffset'): string {
@@ -20,7 +22,10 @@ function partOf(zone: string, time: Micros, language: string, timeZoneName: 'sho
   return parts.find(({ type }) => type === 'timeZoneName')?.value ?? '';
 }
 
-/** The zone that TZ gives: `Europe/Berlin`, which Alpine knows only with `tzdata`, or `EST5`. What can't be read is UTC. */
+/**
+ * Returns the time zone named by TZ, such as `EST5` or `Europe/Berlin` (which Alpine knows only with `tzdata`). An
+ * invalid value means UTC.
+ */
 export function zoneOf(process: Process, time: Micros, given = process.env.get('TZ')): Zone {
   const named = given?.replace(/^:/, '') ?? '';
   const [, letters, sign, hours, rest = '0'] = /^([A-Za-z]{3,})([+-]?)(\d\d?)(?::(\d\d))?$/.exec(named) ?? [];

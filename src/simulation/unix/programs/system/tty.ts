@@ -1,7 +1,7 @@
 import type { Program } from '../../process';
 import { onTerminal } from '../../process';
 
-/** `tty`: the terminal's name; 1 without a terminal. */
+/** `tty` prints the terminal's name. It exits with 1 if stdin isn't a terminal. */
 export const tty: Program = (process) => {
   const found = onTerminal(process, 0);
   process.stdout(found ? '/dev/pts/0\n' : 'not a tty\n');

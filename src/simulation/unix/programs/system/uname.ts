@@ -5,7 +5,7 @@ import type { Program } from '../../process';
 
 const build = '#1 SMP PREEMPT_DYNAMIC Debian 6.1.153-1';
 
-/** `uname [-amnrspvo]`. */
+/** `uname [-amnrspvo]` prints the kernel's name, release and architecture, and the host name. */
 export const uname: Program = (process) => {
   const options = readOptions(process.argv.slice(1), { flags: 'amnrspvio', long: { all: 'a' } });
   if (options.wrong !== undefined) return usage(process, 'uname [-amnrspvio]', options.wrong);

@@ -3,7 +3,7 @@ import { second, timestamp } from '../../../runtime';
 import type { Program } from '../../process';
 import type { ProcessEntry } from '../../process-table';
 
-/** The averages of 1, 5 and 15 minutes, which rise from the start of each busy process. */
+/** Formats the load averages over 1, 5 and 15 minutes, which rise from the start of each busy process. */
 export function loadAverages(entries: readonly ProcessEntry[], now: Micros): string {
   const over = (span: Micros): number =>
     entries.reduce(
@@ -13,7 +13,7 @@ export function loadAverages(entries: readonly ProcessEntry[], now: Micros): str
   return [1, 5, 15].map((minutes) => over(minutes * 60 * second).toFixed(2)).join(', ');
 }
 
-/** `uptime`: the container's first process is as old as the answer. */
+/** `uptime` reports the age of the container's first process as the uptime. */
 export const uptime: Program = ({ argv, sim, processes, stdout }) => {
   const started = processes.get(1)?.started ?? sim.now;
   if (argv[1] === '-s' || argv[1] === '--since') {

@@ -4,19 +4,19 @@ import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
 import { given, givenBytes } from '../given';
 
-/** A way to write bytes as letters. */
+/** A binary-to-text encoding, such as Base64. */
 interface Code {
   readonly name: string;
-  /** Bytes and letters in a whole group. */
+  /** The number of bytes in a full group, and the number of characters that encode them. */
   readonly group: readonly [bytes: number, letters: number];
   readonly garbage: RegExp;
-  /** The beginning of a text that can be read. */
+  /** Matches the longest prefix of a text that can be decoded. */
   readonly readable: RegExp;
   encode(bytes: Uint8Array): string;
   decode(text: string): Uint8Array;
 }
 
-/** `NAME [-d] [-w COLUMNS] [FILE]`. */
+/** Builds `base64` or `base32`, which encode or decode with the options `[-d] [-w COLUMNS] [FILE]`. */
 const coder = ({ name, group, garbage, readable, encode, decode }: Code): Program =>
   function* (process) {
     const options = readOptions(process.argv.slice(1), {
@@ -43,7 +43,7 @@ const coder = ({ name, group, garbage, readable, encode, decode }: Code): Progra
     const size = yield* givenBytes(process, file, { unit: group[0] * (width || 1) }, (bytes) => {
       const encoded = encode(bytes);
       if (width === 0) return process.stdout(encoded);
-      // Each write to a file has its cost, so many lines go together.
+      // Writes many lines at once, because each write to a file is expensive.
       let lines = '';
       for (let at = 0; at < encoded.length; at += width) {
         lines += `${encoded.slice(at, at + width)}\n`;
@@ -66,7 +66,7 @@ export const base64 = coder({
 
 const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
-/** Cuts a row of numbers with `from` bits each into numbers with `to` bits. Zeros fill the last one. */
+/** Regroups numbers of `from` bits into numbers of `to` bits. The last one is padded with zeros. */
 function regrouped(numbers: Uint8Array, from: number, to: number): Uint8Array {
   return new Uint8Array(Math.ceil((numbers.length * from) / to)).map((_, at) => {
     let value = 0;

@@ -8,7 +8,7 @@ import { sleep } from '../../process';
 import { textAt } from '../given';
 import { isCut } from './numbers';
 
-/** Changes a text that comes in pieces as `-A`, `-n` and their like ask for. */
+/** Returns a function that applies cat's options, such as `-A` and `-n`, to text that arrives in chunks. */
 function shownWith(letters: string): (text: string) => string {
   if (!/[AETvnbset]/.test(letters)) return (text) => text;
   const [ends, tabs, signs] = [/[AEe]/.test(letters), /[ATt]/.test(letters), /[Avet]/.test(letters)];
@@ -59,10 +59,11 @@ export const cat: Program = function* (process) {
       );
       status = 1;
     } else if (path === '/dev/urandom' || path === '/dev/zero') {
-      // It never ends: whoever reads it does.
+      // The device never ends, so cat runs until its reader exits.
       for (let count = 0; ; count++) {
         process.stdout(content);
-        // Scripts keep a processor busy with random bytes. The simulation would have to do all that work, so it slows down.
+        // Scripts read /dev/urandom to keep a CPU busy. The simulation would really have to do that work, so it slows
+        // the output down.
         const isLoad = path === '/dev/urandom' && count >= 32 && !process.descriptors?.get(1)?.file && !isCut(process);
         yield sleep(process.sim, isLoad ? second : millisecond);
       }

@@ -9,7 +9,7 @@ const table = Int32Array.from({ length: 256 }, (_, byte) => {
 
 const added = (crc: number, byte: number): number => (crc << 8) ^ table[(crc >>> 24) ^ byte]!;
 
-/** The CRC of POSIX. */
+/** `cksum` prints the POSIX CRC and size of files. */
 export const cksum: Program = function* (process) {
   const files = process.argv.slice(1);
   let status = 0;

@@ -8,7 +8,7 @@ import { sizeOf } from '../human';
 
 const countOf = (word: string): number => sizeOf(word) ?? Number(word);
 
-/** `cmp [-ls] [-n COUNT] [-i SKIP[:SKIP]] FILE1 [FILE2 [SKIP1 [SKIP2]]]`. */
+/** `cmp [-ls] [-n COUNT] [-i SKIP[:SKIP]] FILE1 [FILE2 [SKIP1 [SKIP2]]]` compares two files byte by byte. */
 export const cmp: Program = function* (process) {
   const long = { verbose: 'l', bytes: 'n', 'ignore-initial': 'i' };
   const options = readOptions(process.argv.slice(1), { flags: 'bls', values: 'in', long });

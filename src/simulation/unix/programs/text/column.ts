@@ -4,7 +4,7 @@ import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
 import { allGiven } from '../given';
 
-/** Words that fill lines of a width, with tabs between them: down first, or across. */
+/** Lays out words in tab-separated columns that fit `width`, top to bottom or, with `across`, left to right. */
 function filled(words: readonly string[], width: number, across: boolean): string {
   const cell = (Math.floor(Math.max(...words.map((word) => word.length)) / 8) + 1) * 8;
   const perLine = Math.max(1, Math.floor(width / cell));
@@ -22,7 +22,10 @@ function filled(words: readonly string[], width: number, across: boolean): strin
   return text;
 }
 
-/** `column [-t] [-s SIGNS] [-o TEXT] [-N NAMES] [-R COLUMNS] [-c WIDTH] [FILE...]`. */
+/**
+ * `column [-t] [-s CHARS] [-o TEXT] [-N NAMES] [-R COLUMNS] [-c WIDTH] [FILE...]` formats lines as columns or as a
+ * table.
+ */
 export const column: Program = function* (process: Process): Run {
   const options = readOptions(process.argv.slice(1), {
     flags: 'txdeLn',

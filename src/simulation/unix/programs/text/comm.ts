@@ -4,7 +4,10 @@ import type { Program } from '../../process';
 import { given } from '../given';
 import { OrderCheck, orderOptions } from './order-check';
 
-/** `comm [-123] FILE1 FILE2`, in the order of `sort`. BusyBox doesn't check the order. */
+/**
+ * `comm [-123] FILE1 FILE2` compares two sorted files line by line. BusyBox's version doesn't check that they are
+ * sorted.
+ */
 export const comm: Program = function* (process) {
   const long = { ...orderOptions, 'output-delimiter': '|' };
   const options = readOptions(process.argv.slice(1), { flags: '123', values: '|', long });
@@ -31,7 +34,7 @@ export const comm: Program = function* (process) {
     order.hasUnpaired ||= column < 2;
     for (const side of column === 2 ? [0, 1] : [column]) {
       const lines = files[side]!;
-      // The end of a file has its last two lines checked again.
+      // At the end of a file, its last two lines are checked again.
       const at = Math.min(++next[side]!, lines.length - 1);
       if (checks && at > 0 && lines[at - 1]! > lines[at]!) order.warn(side, `file ${side + 1} is not in sorted order`);
     }

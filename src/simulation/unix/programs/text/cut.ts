@@ -8,7 +8,7 @@ import { given } from '../given';
 
 type Range = readonly [from: number, to: number];
 
-/** Reads a list such as `1,3-5,7-`. Throws for any other text. */
+/** Parses a list of ranges such as `1,3-5,7-`. Throws if the list is invalid. */
 function rangesOf(list: string, isField: boolean): Range[] {
   const what = isField ? 'field' : 'byte/character position';
   return list.split(/[, ]/).map((part): Range => {
@@ -22,7 +22,10 @@ function rangesOf(list: string, isField: boolean): Range[] {
   });
 }
 
-/** `cut -f LIST [-d DELIMITER] [-s]`, or `-c` and `-b`: parts of each line, in the order in which they stand. */
+/**
+ * `cut` prints the selected fields (`-f`), characters (`-c`) or bytes (`-b`) of each line, always in their original
+ * order.
+ */
 export const cut: Program = function* (process) {
   const fail = (why: string): number => {
     process.stderr(`cut: ${why}\n${isGnu(process) ? "Try 'cut --help' for more information.\n" : ''}`);

@@ -8,7 +8,10 @@ import { derive } from '../../run-command';
 import { fitsPattern } from '../../shell/expansion/pattern';
 import { textAt } from '../given';
 
-/** An answer of diff without the hunks that only add or remove empty lines. `withBlanks`: lines of blanks are empty, too. */
+/**
+ * Removes the hunks that only add or remove empty lines from diff's output. With `withBlanks`, whitespace-only lines
+ * count as empty.
+ */
 function withoutBlankChanges(answer: string, withBlanks: boolean): string {
   const hunks = answer.split(/^(?=\d|@@|\*{15}$)/m);
   const head = /^[-*]{3} /.test(answer) ? hunks.shift()! : '';
@@ -19,13 +22,13 @@ function withoutBlankChanges(answer: string, withBlanks: boolean): string {
   return kept.length > 0 ? head + kept.join('') : '';
 }
 
-/** Options that change the library's answer afterwards. */
+/** Matches the diff options that are implemented by editing the library's output. */
 const reshaping = /^-[a-zA-Z]*B|^--(?:label=|ignore-blank-lines)/;
 
-/** A file is binary when this many of its first bytes have a NUL. */
+/** A file is binary if this many bytes at its start contain a NUL. */
 const firstBlock = 4_096;
 
-/** Compares two files of which one is binary; undefined for text, and for a file that is missing. */
+/** Compares two files if at least one is binary. Returns undefined if both are text, or if one is missing. */
 function* compareBinary(process: Process, options: readonly string[], ...names: string[]): Run<number | undefined> {
   if (options.some((word) => /^-[a-zA-Z]*a|^--text$/.test(word))) return undefined;
   const missing = hasNew(options) ? '' : undefined;
@@ -44,7 +47,7 @@ function* compareBinary(process: Process, options: readonly string[], ...names: 
 
 const isBrief = (options: readonly string[]): boolean => options.some((word) => /^-[a-zA-Z]*q|^--brief/.test(word));
 
-/** Compares two files, with `-B` and labels. */
+/** Compares two files, adding support for `-B` and `--label`. */
 function* compareFiles(process: Process, options: readonly string[], one: string, other: string): Run {
   const binary = yield* compareBinary(process, options, one, other);
   if (binary !== undefined) return binary;
@@ -64,7 +67,7 @@ function* compareFiles(process: Process, options: readonly string[], one: string
   return status;
 }
 
-/** The library compares two files; it knows neither `-r` nor `-N`. */
+/** Compares two files with the library's diff, which supports neither `-r` nor `-N`. */
 function* byLibrary(process: Process, options: readonly string[], one: string, other: string): Run {
   const plain = options
     .map((word) => (/^-[a-zA-Z]+$/.test(word) ? word.replace(/[arN]/g, '') : word))
@@ -82,7 +85,7 @@ function* byLibrary(process: Process, options: readonly string[], one: string, o
 
 const hasNew = (options: readonly string[]): boolean => options.some((word) => /^-[a-zA-Z]*N|^--new-file$/.test(word));
 
-/** Compares two files or folders; gives 0, 1 where they differ, and 2 for trouble. */
+/** Compares two files or folders. Returns 0 if they are equal, 1 if they differ, and 2 on an error. */
 function* compare(process: Process, options: readonly string[], one: string, other: string): Run {
   const { fs, cwd, stdout } = process;
   const [a, b] = [normalizePath(one, cwd), normalizePath(other, cwd)];
@@ -109,7 +112,7 @@ function* compare(process: Process, options: readonly string[], one: string, oth
   return status;
 }
 
-/** `-U 1`, `-C1` and `--unified=1` in the library's words. */
+/** Rewrites `-U 1`, `-C1` and `--unified=1` as the library's `--around` option. */
 const withLinesAround = (words: readonly string[]): string[] =>
   words
     .flatMap((word, at) => (/^-[a-zA-Z]*[UC]$/.test(word) ? word + (words[at + 1] ?? '') : word))
@@ -119,7 +122,7 @@ const withLinesAround = (words: readonly string[]): string[] =>
       return form ? [`-${others}${/u/i.test(form) ? 'u' : 'c'}`, `--around=${lines}`] : word;
     });
 
-/** `diff`; with `-r` also of folders. */
+/** `diff` compares files, and with `-r` folders. */
 export const diff: Program = function* (process) {
   const given = withLinesAround(process.argv.slice(1))
     .map((word, at, all) => (/^(?:-L|--label)$/.test(all[at - 1] ?? '') ? `--label=${word}` : word))
@@ -127,11 +130,11 @@ export const diff: Program = function* (process) {
     .filter((word) => !/^(?:--color.*|-[xL]|--exclude|--label)$/.test(word));
   const refused = given.find((word) => /^-[a-zA-Z]*[Iy]|^--(?:side-by-side|[\w-]+-format|ignore-matching)/.test(word));
   if (refused) {
-    // Status 1 would say that the files differ.
+    // Exits with 2, because 1 would mean that the files differ.
     process.stderr(`diff: ${refused} isn't simulated\n`);
     return 2;
   }
-  // BusyBox knows the unified form alone.
+  // BusyBox's diff prints only the unified format.
   const words = isOfPackage(process, 'diffutils') ? given : ['-u', ...given];
   const options = words.filter((word) => /^-./.test(word));
   const [one, other] = words.filter((word) => !/^-./.test(word));

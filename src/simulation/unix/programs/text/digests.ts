@@ -16,7 +16,7 @@ import { derive } from '../../run-command';
 
 export const hashes = { md5sum: md5, sha1sum: sha1, sha256sum: sha256, sha512sum: sha512 };
 
-/** The bytes of a file or of the input. Undefined after it was said why there are none. */
+/** Returns the bytes of a file or of stdin. Prints an error and returns undefined if the file can't be read. */
 export function* octetsOf(process: Process, name: string | undefined): Run<LazyBytes | undefined> {
   if (name === undefined || name === '-') return LazyBytes.of(bytesOf(yield* readAll(process)));
   const path = normalizePath(name, process.cwd);
@@ -48,7 +48,7 @@ export function* sumOf(process: Process, name: Name, file: string): Run<string |
   return bytes && bytesToHex(bytes.into(hashes[name].create()).digest());
 }
 
-/** Compares the files that a list names with their digests there. */
+/** Verifies files against the digests in a checksum list, for `-c`. */
 function* check(process: Process, name: Name, file: string, options: Options): Run {
   const list = yield* octetsOf(process, file);
   if (!list) return 1;
@@ -77,7 +77,7 @@ function* check(process: Process, name: Name, file: string, options: Options): R
   let [different, unread] = [0, 0];
   for (const [, expected = '', path = ''] of wanted) {
     const sum = yield* sumOf(process, name, path);
-    // A file of the real network has the digest that its user expects.
+    // The placeholder for a download from the internet matches any digest.
     const isGood = sum === expected.toLowerCase() || sum === bytesToHex(hashes[name](utf8ToBytes(`${assumedText}\n`)));
     if (sum === undefined) unread++;
     else if (!isGood) different++;
@@ -97,7 +97,7 @@ function* check(process: Process, name: Name, file: string, options: Options): R
   return 1;
 }
 
-/** `md5sum`, `sha256sum` and their like: prints the digests of files, or with `-c` checks them. */
+/** Builds a program such as `md5sum` or `sha256sum`, which prints the digests of files, or verifies them with `-c`. */
 const digest = (name: Name): Program =>
   function* (process): Run {
     const options = readOptions(process.argv.slice(1), {
@@ -136,7 +136,7 @@ export const digests = {
   sha1sum: digest('sha1sum'),
   sha256sum: digest('sha256sum'),
   sha512sum: digest('sha512sum'),
-  /** `shasum [-a 1|256|512]`, which scripts for macOS and Linux use. */
+  /** `shasum [-a 1|256|512]` prints SHA digests. Scripts for both macOS and Linux use it. */
   shasum: ((process) => {
     const [bits = '1'] = /(?<= -a ?| --algorithm[ =])(?:256|512)\b/.exec(process.argv.join(' ')) ?? [];
     const argv = process.argv.filter(

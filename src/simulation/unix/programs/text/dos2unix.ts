@@ -5,7 +5,7 @@ import { readOptions, refuse } from '../../options';
 import type { Program } from '../../process';
 import { writeFile } from './tee';
 
-/** `dos2unix` and `unix2dos`: change the ends of lines in files, or from the input to the output. */
+/** `dos2unix` and `unix2dos` convert line endings, in files or from stdin to stdout. */
 export const dos2unix: Program = function* (process) {
   const { argv, cwd, fs } = process;
   const options = readOptions(argv.slice(1), {

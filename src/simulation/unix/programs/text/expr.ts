@@ -1,7 +1,7 @@
 import { Expression, fromBasic } from '../../library/expression';
 import type { Program } from '../../process';
 
-/** Words that don't make an expression, or an operand that is no number. */
+/** An error of `expr`, such as invalid syntax or a non-integer operand. */
 class ExprError extends Error {}
 
 const levels: readonly (readonly string[])[] = [
@@ -20,7 +20,9 @@ function number(text: string): bigint {
   return BigInt(text);
 }
 
-/** `text : expression`: what the group took, or how much fitted from the beginning. */
+/**
+ * Evaluates `text : regex`. Returns the first group's match or, without a group, the length of the match at the start.
+ */
 function matched(text: string, expression: string): string {
   const match = Expression.of(`^(?:${fromBasic(expression.replace(/^\^/, ''))})`).find(text);
   const hasGroup = /\\\(/.test(expression);
@@ -46,7 +48,10 @@ function calculated(operator: string, left: string, right: string): string {
   return String(operator === '/' ? a / b : a % b);
 }
 
-/** `expr EXPRESSION`: 0 when its value is something, 1 when it is 0 or empty, 2 when it can't be read. */
+/**
+ * `expr EXPRESSION` prints an expression's value. It exits with 1 if the value is 0 or empty, and with 2 if the
+ * expression is invalid.
+ */
 export const expr: Program = ({ argv, stdout, stderr }) => {
   const words = argv.slice(1);
   const next = (): string => {

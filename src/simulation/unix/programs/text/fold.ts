@@ -5,7 +5,7 @@ import { textInput } from '../../process';
 import type { Run } from '../../run-command';
 import { given } from '../given';
 
-/** `fold [-bs] [-w WIDTH] [FILE...]`: gives each line as soon as it is full. */
+/** `fold [-bs] [-w WIDTH] [FILE...]` wraps lines, and prints each as soon as it is full. */
 export const fold: Program = function* (process) {
   const words = process.argv.slice(1).map((word) => word.replace(/^-(?=\d)/, '-w'));
   const options = readOptions(words, { flags: 'bs', values: 'w', long: { width: 'w', spaces: 's', bytes: 'b' } });

@@ -9,7 +9,7 @@ import { orderChance, secretChance, uuidText } from '../chance';
 import { backupOptions } from '../files/backups';
 import { given as inputOf } from '../given';
 
-/** `envsubst ['$NAMES']`: variables of the environment in a text. */
+/** `envsubst ['$NAMES']` substitutes environment variables in its input. */
 const envsubst: Program = function* (process) {
   if (process.argv[1] === '--version') {
     process.stdout('envsubst (GNU gettext-runtime) 0.21\n');
@@ -32,7 +32,10 @@ const envsubst: Program = function* (process) {
   return 0;
 };
 
-/** `shuf [-n COUNT] [-i LOW-HIGH | -e WORD...]`: in an order that follows from the time, so that a replay gives it again. */
+/**
+ * `shuf [-n COUNT] [-i LOW-HIGH | -e ARG...]` shuffles lines. The order is seeded with the time, so that a replay
+ * repeats it.
+ */
 const shuf: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'er', values: 'ni', long: { 'head-count': 'n' } });
   if (options.wrong !== undefined) return usage(process, 'shuf [-n COUNT] [-i LOW-HIGH | -e WORD...]', options.wrong);
@@ -68,7 +71,10 @@ const shuf: Program = function* (process) {
   return 0;
 };
 
-/** `install [-d] [-m MODE] [-o OWNER] [-g GROUP] FROM... TO`. */
+/**
+ * `install [-d] [-m MODE] [-o OWNER] [-g GROUP] FROM... TO` copies files or creates folders, and sets their mode and
+ * owner.
+ */
 const install: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'bdDvCps',
@@ -118,7 +124,7 @@ const install: Program = function* (process) {
   return 0;
 };
 
-/** `getconf NAME`: what programs ask a machine for. */
+/** `getconf NAME` prints a system value, such as the page size or the number of CPUs. */
 const getconf: Program = ({ argv: [, name = ''], machine = usualMachine, stdout, stderr }) => {
   const known: Readonly<Record<string, number>> = {
     ...{ ARG_MAX: 2_097_152, LONG_BIT: 64, NAME_MAX: 255, PAGESIZE: 4_096, PAGE_SIZE: 4_096, PATH_MAX: 4_096 },
@@ -131,7 +137,7 @@ const getconf: Program = ({ argv: [, name = ''], machine = usualMachine, stdout,
   return value === undefined ? 2 : 0;
 };
 
-/** Small programs of GNU that scripts on a machine use. */
+/** Small GNU tools that scripts on a machine use. */
 export const gnuTools = {
   bc,
   envsubst,

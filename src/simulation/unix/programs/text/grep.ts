@@ -16,15 +16,18 @@ import { toolName } from '../../table';
 import { decompressed, isCompressed } from '../archives/gzip';
 import { textAt } from '../given';
 
-/** Finds the places in a line that fit, one behind the other. */
+/** Returns the positions of a pattern's matches in a line, in order. */
 type Finder = (line: string) => Iterable<{ readonly start: number; readonly end: number }>;
 
 const wordSign = /\w/;
 
-/** Signs of Perl's expressions that look around or back: only an engine that may never end has them. */
+/**
+ * Matches lookarounds and backreferences in a Perl regex. Only a backtracking engine, which may never finish, supports
+ * them.
+ */
 const lookingAround = /\(\?<?[=!]|\\[1-9]/;
 
-/** Perl's expressions; what stands before `\K` isn't part of the text that fits. */
+/** Returns a finder for a Perl regex (`grep -P`). Text before `\K` isn't part of the match. */
 function perlFinder(given: string, ignoreCase: boolean): Finder {
   const source = given.replaceAll('\\h', '[ \\t]');
   const at = source.indexOf('\\K');
@@ -36,7 +39,7 @@ function perlFinder(given: string, ignoreCase: boolean): Finder {
       Array.from(expression.all(line), ({ end, groups }) => ({ start: end - (groups[group]?.length ?? 0), end }));
   }
   if (endless.test(source)) throw new Error('it may never end');
-  // Each `\K` becomes a group that sees the rest of the line.
+  // Each `\K` becomes a lookahead group that captures the rest of the line.
   const marked = source.replace(/\\K/g, (_, place: number) => `(?=(?<rest${place}>[\\s\\S]*))`);
   const expression = native(marked, ignoreCase ? 'gi' : 'g');
   return (line) =>
@@ -46,7 +49,10 @@ function perlFinder(given: string, ignoreCase: boolean): Finder {
     });
 }
 
-/** GNU's grep passes over a repetition of nothing, and takes a `)` without its `(` for a letter. */
+/**
+ * Repairs a regex as GNU grep does: ignores a quantifier with nothing before it, and treats an unmatched `)` as a
+ * literal.
+ */
 function forgiving(source: string): string {
   let depth = 0;
   return source.replace(/\\.|\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|^[*+?]+|\|[*+?]+|\([*+]*|\)/gs, (one) => {
@@ -56,7 +62,7 @@ function forgiving(source: string): string {
   });
 }
 
-/** Whether a `[` lacks its `]`. */
+/** Returns true if a regex has a `[` without a closing `]`. */
 function hasOpenList(source: string): boolean {
   for (let at = 0; at < source.length; at++) {
     if (source[at] === '\\') at++;
@@ -69,7 +75,7 @@ function hasOpenList(source: string): boolean {
 function finderFor(texts: readonly string[], kind: 'F' | 'E' | 'P' | 'G', options: Options, gnu: boolean): Finder {
   const ignoreCase = options.has('i') || options.has('y');
   const quoted = (text: string) => text.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&');
-  // Long lists of `-f` are mostly plain texts, which need no expression each.
+  // Long `-f` lists are mostly plain strings, which don't each need a regex.
   if (texts.length > 20 && !ignoreCase && texts.every((text) => text !== '' && (kind === 'F' || quoted(text) === text)))
     return withWords(textFinder(texts, options.has('x')), options);
   const finders = texts.map((text): Finder => {
@@ -87,7 +93,10 @@ function finderFor(texts: readonly string[], kind: 'F' | 'E' | 'P' | 'G', option
   return withWords(all, options);
 }
 
-/** Finds many texts by their lengths, or with `isWhole` as whole lines. */
+/**
+ * Returns a finder for many plain strings, which looks up substrings of each length in a set. With `isWhole`, only
+ * whole lines match.
+ */
 function textFinder(texts: readonly string[], isWhole: boolean): Finder {
   const known = new Set(texts);
   if (isWhole) return (line) => (known.has(line) ? [{ start: 0, end: line.length }] : []);
@@ -100,26 +109,26 @@ function textFinder(texts: readonly string[], isWhole: boolean): Finder {
   };
 }
 
-/** With `-w`, only whole words fit. */
+/** Restricts a finder to whole words if `-w` is set. */
 function withWords(all: Finder, options: Options): Finder {
   if (!options.has('w')) return all;
   return (line) =>
     [...all(line)].filter(({ start, end }) => !wordSign.test(line[start - 1] ?? '') && !wordSign.test(line[end] ?? ''));
 }
 
-/** GNU's grep takes a file for binary when this many of its first bytes have a NUL. */
+/** GNU grep treats a file as binary if this many bytes at its start contain a NUL. */
 const firstBlock = 32_768;
 
-/** `zgrep` searches what a file of gzip holds, and other files as they are. */
+/** Decompresses gzip input for `zgrep`. Other input is passed on unchanged. */
 function* unpacked(process: Process, stdin: Input): Run<Input> {
   const bytes = bytesOf(yield* readAll(derive(process, { stdin })));
   return textInput(contentOf(isCompressed(bytes) ? decompressed(bytes) : bytes));
 }
 
-/** Searches one file or the input. */
+/** One grep search through a file or stdin. */
 class Search {
   found = 0;
-  /** A line fits that GNU's grep doesn't show, as the file is binary. */
+  /** True if a line matched, but GNU grep doesn't print it because the file is binary. */
   isHeldBack = false;
   #isBinary = false;
   readonly #before: { readonly line: string; readonly number: number }[] = [];
@@ -131,7 +140,7 @@ class Search {
     private readonly finder: Finder,
     private readonly options: Options,
     private readonly title: string | undefined,
-    /** The search of an earlier file has shown lines. */
+    /** True if the search of an earlier file has already printed lines. */
     private readonly follows: boolean,
   ) {}
 
@@ -149,7 +158,7 @@ class Search {
     this.#last = number;
   }
 
-  /** Looks at a line; false when enough was found. */
+  /** Matches and prints one line. Returns false if the search can stop. */
   #line(line: string, number: number): boolean {
     const { options } = this;
     if (this.#isBinary && (options.has('I') || options.value('!') === 'without-match')) return false;
@@ -205,7 +214,7 @@ class Search {
     return text + line.slice(from);
   }
 
-  /** Reads by lines, as they come. */
+  /** Searches the input line by line, as it arrives. */
   *run(input: Input): Run<void> {
     const { options } = this;
     const isText = options.has('a') || options.has('z') || options.value('!') === 'text' || !isGnu(this.process);
@@ -217,7 +226,7 @@ class Search {
       let from = 0;
       for (let end = text.indexOf(this.#end); end >= 0; end = text.indexOf(this.#end, from)) {
         if (!this.#line(text.slice(from, end), number++)) return;
-        // On the user's machine others get their turn.
+        // On the user's machine, yields regularly so that other processes can run.
         if (this.process.turn && number % 500 === 0) yield this.process.turn();
         from = end + 1;
       }
@@ -238,7 +247,10 @@ const fits = (patterns: readonly string[] | undefined, file: string): boolean =>
 const isIncluded = (file: string, { values }: Options): boolean =>
   (!values.has('+') || fits(values.get('+'), file)) && !fits(values.get('X'), file);
 
-/** Files below a folder, in order, by `--include` and `--exclude`. A folder that the user may not read counts as a file. */
+/**
+ * Yields the files below a folder in order, filtered by `--include` and `--exclude`. An unreadable folder is yielded
+ * like a file.
+ */
 function* below(
   process: Process,
   name: string,
@@ -255,7 +267,10 @@ function* below(
   }
 }
 
-/** `grep [-EFPivcnlLoqswxhHrR] [-A N] [-B N] [-C N] [-m N] [-e PATTERN | -f FILE | PATTERN] [FILE...]`. */
+/**
+ * `grep [-EFPivcnlLoqswxhHrR] [-A N] [-B N] [-C N] [-m N] [-e PATTERN | -f FILE | PATTERN] [FILE...]` prints matching
+ * lines.
+ */
 export const grep: Program = function* (process) {
   const name = toolName(process.argv[0]!);
   const words = process.argv

@@ -26,13 +26,13 @@ const multipliers: Readonly<Record<string, number>> = {
   G: 1_024 ** 3,
 };
 
-/** `10`, `4k`; NaN for what is no number. */
+/** Parses a count such as `10` or `4k`. Returns NaN if it is invalid. */
 function amount(text: string): number {
   const match = /^[-+]?(\d+)([bkKmMG]?)$/.exec(text);
   return match ? Number(match[1]) * (multipliers[match[2]!] ?? 1) : Number.NaN;
 }
 
-/** Reads `-5` as `-n 5`. */
+/** Parses the options of `head` or `tail`, treating `-5` as `-n 5`. */
 function options(process: Process): Options {
   const given = process.argv.slice(1);
   if (/tail$/.test(process.argv[0]!) && /^\+\d+$/.test(given[0] ?? '')) given.unshift('-n');
@@ -46,7 +46,7 @@ function options(process: Process): Options {
   });
 }
 
-/** The content of a file; of a device that never ends, at least so many bytes. */
+/** Returns a file's content. For an endless device, returns at least `least` bytes. */
 function contentOf(process: Process, path: string, least: number): string | undefined {
   if (process.outside?.isReal?.() && /^\/dev\/u?random$/.test(path))
     return textOf(deviceBytes(process, path, Math.max(least, enough)));
@@ -54,33 +54,33 @@ function contentOf(process: Process, path: string, least: number): string | unde
   return content && endless.has(path) ? content.repeat(Math.ceil(least / enough) || 1) : content;
 }
 
-/** A part of a text by its bytes. */
+/** Slices a string by byte offsets. */
 function ofBytes(text: string, start: number, end?: number): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: of these each is a byte
   return /^[\x00-\x7f]*$/.test(text) ? text.slice(start, end) : textOf(bytesOf(text).subarray(start, end));
 }
 
-/** The place behind the first `count` lines of a text. */
+/** Returns the index just after the first `count` lines of a text. */
 function behindFirst(text: string, count: number): number {
   let at = 0;
   for (let line = 0; line < count && at < text.length; line++) at = text.indexOf('\n', at) + 1 || text.length;
   return at;
 }
 
-/** The place where its last `count` lines begin. */
+/** Returns the index at which the last `count` lines of a text start. */
 function beforeLast(text: string, count: number): number {
   let at = text.length;
   for (let line = 0; line < count && at > 0; line++) at = at > 1 ? text.lastIndexOf('\n', at - 2) + 1 : 0;
   return at;
 }
 
-/** The first `count` lines or characters of a text; negative: all but the last ones. */
+/** Returns the first `count` lines or bytes of a text. A negative count returns all but that many at the end. */
 function firstOf(text: string, count: number, bytes: boolean): string {
   if (bytes) return ofBytes(text, 0, count < 0 ? count : Math.min(count, Number.MAX_SAFE_INTEGER));
   return text.slice(0, count < 0 ? beforeLast(text, -count) : behindFirst(text, count));
 }
 
-/** Passes on as much of the input as is wanted, and ends then: so ends who writes it. */
+/** Copies the first `count` lines or bytes of stdin and then returns, which also ends the pipe's writer. */
 function* headOfInput(process: Process, count: number, bytes: boolean): Run<void> {
   let left = count;
   while (left > 0) {
@@ -90,7 +90,7 @@ function* headOfInput(process: Process, count: number, bytes: boolean): Run<void
       process.stdout(part);
       left -= bytes ? byteLength(part) : part.split('\n').length - 1;
       if (left > 0) continue;
-      // The next reader of a file gets the rest. Bytes are read exactly, also from a pipe.
+      // Leaves the rest of a file for its next reader. GNU head also reads exactly `count` bytes from a pipe.
       const { stdin } = process;
       if (stdin instanceof Source && !stdin.isCutShort && (stdin.isFile || (bytes && isGnu(process))))
         stdin.putBack(bytes ? ofBytes(text, byteLength(part)) : text.slice(part.length));
@@ -101,7 +101,7 @@ function* headOfInput(process: Process, count: number, bytes: boolean): Run<void
   }
 }
 
-/** Runs something for each file, with titles where there are many. */
+/** Calls `show` for each file, and prints a `==> name <==` header for each if there are several. */
 function* eachFile(
   process: Process,
   { has, operands }: Options,
@@ -131,7 +131,7 @@ function* eachFile(
   return status;
 }
 
-/** `head [-n N] [-c N] [FILE...]`. */
+/** `head [-n N] [-c N] [FILE...]` prints the first lines or bytes of files. */
 export const head: Program = function* (process) {
   const given = options(process);
   if (given.wrong !== undefined) return usage(process, 'head [OPTIONS] [FILE]...', given.wrong);
@@ -153,13 +153,13 @@ export const head: Program = function* (process) {
   });
 };
 
-/** The last lines or characters; with `+`, those from a place on. */
+/** Returns the last `count` lines or bytes of a text. With `from` (`+N`), returns everything from that position on. */
 function lastOf(text: string, count: number, bytes: boolean, from: boolean): string {
   if (bytes) return from ? ofBytes(text, Math.max(0, count - 1)) : count === 0 ? '' : ofBytes(text, -count);
   return text.slice(from ? behindFirst(text, count - 1) : beforeLast(text, count));
 }
 
-/** Writes what is added to files: for ever, or with `--pid` until that process has ended. */
+/** Prints what is appended to files, for `tail -f`. Runs forever, or with `--pid` until that process has ended. */
 function* follow(process: Process, { operands, has, value }: Options, pause: number): Run<void> {
   const read = (file: string): string => contentOf(process, normalizePath(file, process.cwd), 0) ?? '';
   const seen = new Map(operands.map((file) => [file, read(file).length]));
@@ -174,27 +174,27 @@ function* follow(process: Process, { operands, has, value }: Options, pause: num
       shown = file;
     }
   };
-  // GNU's program hears of each change at once, and BusyBox's looks after each pause.
+  // GNU tail is notified of each change at once. BusyBox's polls after each pause.
   const hears = isGnu(process);
   const paths = operands.map((file) => normalizePath(file, process.cwd));
   try {
     do {
       yield hears ? written(process, paths, pause) : sleep(process.sim, pause);
       show();
-      // It also ends when the reader of its pipe has ended, as `grep -m1` does.
+      // An empty write ends tail if its pipe's reader has exited, as `grep -m1` does.
       if (process.outside && !process.descriptors?.get(1)?.file) process.stdout('');
     } while (value('%') === undefined || process.processes.get(Number(value('%'))));
   } finally {
     try {
-      // The real one would have shown these lines before a signal ended it.
+      // The real tail would have printed these lines before a signal ended it.
       if (hears) show();
     } catch {
-      // Its reader may have ended, too.
+      // The pipe's reader may have exited too.
     }
   }
 }
 
-/** `tail [-n N] [-c N] [-f] [FILE...]`. */
+/** `tail [-n N] [-c N] [-f] [FILE...]` prints the last lines or bytes of files. */
 export const tail: Program = function* (process) {
   const given = options(process);
   if (given.wrong !== undefined) return usage(process, 'tail [OPTIONS] [FILE]...', given.wrong);
@@ -207,7 +207,7 @@ export const tail: Program = function* (process) {
   }
   const status = yield* eachFile(process, given, 0, function* (content) {
     const last = lastOf(content ?? (yield* readAll(process)), count, bytes, text.startsWith('+'));
-    // The end of a pipe is kept until it closes. A file is read from behind.
+    // tail holds a pipe's last lines in memory until it closes. A file is read from its end, which needs no memory.
     if (content === undefined && !text.startsWith('+')) hold(process, last.length);
     process.stdout(last);
   });

@@ -9,7 +9,10 @@ import { formatted } from './printf';
 const hex = (value: number, width: number) => value.toString(16).padStart(width, '0');
 const printable = (byte: number) => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.');
 
-/** `hexdump -e '4/1 "%02x" "\n"'`: each unit prints a number of some bytes some times, until all bytes are used. */
+/**
+ * Prints bytes with a format such as `hexdump -e '4/1 "%02x" "\n"'`. Each unit is COUNT/SIZE and a printf format, and
+ * the units repeat until the input ends.
+ */
 function* byFormat(process: Process, formats: readonly string[], files: readonly string[], span: Span): Run {
   const units = [...formats[0]!.matchAll(/(\d*)\s*(?:\/\s*(\d+))?\s*"((?:\\.|[^"\\])*)"/g)].map(
     ([, count, size, text = '']) => ({
@@ -27,7 +30,7 @@ function* byFormat(process: Process, formats: readonly string[], files: readonly
         for (let turn = 1; turn <= count && (size === 0 || at < bytes.length); turn++, at += size) {
           const number = bytes.slice(at, at + size).reduceRight((all, byte) => all * 256n + BigInt(byte), 0n);
           const word = String(/%[-\d.]*d/.test(text) ? BigInt.asIntN(8 * size, number) : number);
-          // The last of several turns leaves out its blank.
+          // The last of several repetitions omits its trailing space.
           process.stdout(
             formatted(count > 1 && turn === count ? text.replace(/ $/, '') : text, size ? [word] : []).text,
           );
@@ -36,7 +39,7 @@ function* byFormat(process: Process, formats: readonly string[], files: readonly
   return length === undefined ? 1 : 0;
 }
 
-/** `hexdump -C FILE`, and words of two bytes without `-C`. */
+/** `hexdump` prints files as two-byte words in hex, or with `-C` as bytes in hex and ASCII. */
 export const hexdump: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'Cvx', values: 'ens' });
   if (options.wrong !== undefined)

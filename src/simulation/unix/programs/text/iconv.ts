@@ -4,13 +4,13 @@ import type { Program } from '../../process';
 import { allGiven } from '../given';
 import { writeFile } from './tee';
 
-/** The highest code of each encoding. */
+/** The highest code point of each encoding. */
 const highest: Readonly<Record<string, number>> = {
   ...{ ASCII: 0x7f, USASCII: 0x7f, LATIN1: 0xff, ISO88591: 0xff },
   ...{ UTF8: 0x10ffff, UTF16: 0x10ffff, UTF16LE: 0x10ffff, UTF16BE: 0x10ffff },
 };
 
-/** The characters of a file. Half of a surrogate pair stands for each piece that isn't valid. */
+/** Decodes a file's content. Each invalid sequence becomes a lone surrogate. */
 function decoded(content: string, encoding: string): string {
   if (encoding === 'UTF8') return content;
   const bytes = bytesOf(content);
@@ -33,7 +33,7 @@ function encoded(text: string, encoding: string): string {
   );
 }
 
-/** `iconv [-c] [-f FROM] [-t TO] [-o FILE] [FILE...]` between UTF-8, UTF-16, Latin-1 and ASCII. */
+/** `iconv [-c] [-f FROM] [-t TO] [-o FILE] [FILE...]` converts between UTF-8, UTF-16, Latin-1 and ASCII. */
 export const iconv: Program = function* (process) {
   const long = { 'from-code': 'f', 'to-code': 't', output: 'o', silent: 's' };
   const options = readOptions(process.argv.slice(1), { flags: 'cs', values: 'fto', long });

@@ -5,7 +5,10 @@ import { OrderCheck, orderOptions } from './order-check';
 
 type Row = readonly string[];
 
-/** `join [-i] [-a N] [-v N] [-e TEXT] [-o FORMAT] [-t CHAR] [-1 FIELD] [-2 FIELD] FILE1 FILE2`. */
+/**
+ * `join [-i] [-a N] [-v N] [-e TEXT] [-o FORMAT] [-t CHAR] [-1 FIELD] [-2 FIELD] FILE1 FILE2` joins the lines of two
+ * sorted files on a field.
+ */
 export const join: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'i',
@@ -62,7 +65,7 @@ export const join: Program = function* (process) {
     const row = files[side]![next[side]!];
     return row && keyOf(row, side);
   };
-  /** Takes the present line of a file, and checks the one behind it. */
+  /** Consumes a file's current line, and checks that the next one is in order. */
   const take = (side: number): Row => {
     const [key, at] = [keyAt(side)!, ++next[side]!];
     if ((keyAt(side) ?? key) < key) order.warn(side, `${operands[side]}:${at + 1}: is not sorted: ${texts[side]![at]}`);

@@ -4,7 +4,7 @@ import type { Program } from '../../process';
 
 const letters = 'KMGTPE';
 
-/** `1.5K` or `2Ki` as a number; undefined when it is none. */
+/** Parses a number with a unit, such as `1.5K` or `2Ki`. Returns undefined if it is invalid. */
 function sized(text: string, unit: string): number | undefined {
   const [, number, letter = '', binary = ''] = /^(-?\d+(?:\.\d+)?)([KMGTPE]?)(i?)B?$/i.exec(text) ?? [];
   if (number === undefined) return undefined;
@@ -13,14 +13,14 @@ function sized(text: string, unit: string): number | undefined {
   return power === 0 || letter === '' ? Number(number) : Number(number) * base ** power;
 }
 
-/** A number rounded in one of the ways of `--round`. */
+/** Rounds a number with one of the methods of `numfmt --round`. */
 function rounded(value: number, digits: number, way: string): number {
   const size = Number((Math.abs(value) * 10 ** digits).toPrecision(15));
   const grows = way === 'from-zero' || way === (value < 0 ? 'down' : 'up');
   return (Math.sign(value) * (way === 'nearest' ? Math.round : grows ? Math.ceil : Math.floor)(size)) / 10 ** digits;
 }
 
-/** A number with a unit. Without a precision it has one digit behind the point below ten. */
+/** Formats a number with a unit. Without a precision, a value below ten gets one decimal place. */
 function unitText(value: number, unit: string, precision: number | undefined, way: string): string {
   if (unit === 'none')
     return precision === undefined ? String(value) : rounded(value, precision, way).toFixed(precision);
@@ -33,7 +33,10 @@ function unitText(value: number, unit: string, precision: number | undefined, wa
   return power === 0 ? text : `${text}${letters[power - 1]}${unit === 'iec-i' ? 'i' : ''}`;
 }
 
-/** `numfmt [--to=UNIT] [--from=UNIT] [--suffix=TEXT] [--field=LIST] [-d SIGN] [--header[=N]] [--invalid=MODE] [--format=FORMAT] [NUMBER...]`. */
+/**
+ * `numfmt [--to=UNIT] [--from=UNIT] [--suffix=TEXT] [--field=LIST] [-d CHAR] [--header[=N]] [--invalid=MODE]
+ * [--format=FORMAT] [NUMBER...]` converts numbers to and from units.
+ */
 export const numfmt: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'gH',
@@ -78,7 +81,7 @@ export const numfmt: Program = function* (process) {
   const own = precision ?? (options.values.has('>') && !options.values.has('t') ? 0 : undefined);
   let status = 0;
   for (const line of lines) {
-    // One blank parts two fields, and further ones belong to the second.
+    // One blank separates two fields. Further blanks belong to the second field.
     const cells = line.split(sign ?? /(?<=[^ \t])[ \t]/);
     for (const [at, cell] of cells.entries()) {
       if (!isChosen(at + 1)) continue;
@@ -93,7 +96,7 @@ export const numfmt: Program = function* (process) {
       const shown = unitText(value * factor, options.value('t') ?? 'none', own, options.value('r') ?? 'from-zero');
       const filled = flags === '0' ? shown.replace(/[\d.]+/, (number) => number.padStart(Number(width), '0')) : shown;
       const side = flags.includes('-') || width.startsWith('-') ? 'padEnd' : 'padStart';
-      // The columns of a table keep their width.
+      // Pads the result so that a table's columns keep their width.
       const kept = sign === undefined && (at > 0 || /^[ \t]/.test(cell)) ? cell.length : 0;
       cells[at] = before + (filled + suffix)[side](Math.abs(Number(width)) || kept) + behind;
     }
@@ -102,7 +105,7 @@ export const numfmt: Program = function* (process) {
   return status;
 };
 
-/** `factor [NUMBER...]`. */
+/** `factor [NUMBER...]` prints the prime factors of numbers. */
 export const factor: Program = function* (process) {
   const given = process.argv.slice(1);
   for (const word of given.length > 0 ? given : (yield* readAll(process)).split(/\s+/).filter((one) => one !== '')) {

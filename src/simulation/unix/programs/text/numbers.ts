@@ -5,12 +5,12 @@ import type { Process, Program } from '../../process';
 import { sleep } from '../../process';
 import { formatted } from './printf';
 
-/** What is written at once before time goes on. */
+/** The number of lines that `seq` and `yes` write at once before simulated time advances. */
 const burst = 256;
 
-/** `seq [-w] [-s TEXT] [FIRST [STEP]] LAST`. */
+/** `seq [-w] [-s TEXT] [FIRST [STEP]] LAST` prints a sequence of numbers. */
 export const seq: Program = function* (process) {
-  // Negative numbers are no options.
+  // Negative numbers aren't options.
   const words = process.argv.slice(1);
   const dashed = words.findIndex((word) => /^-[\d.]/.test(word));
   const options = readOptions(dashed < 0 ? words : words.slice(0, dashed), {
@@ -59,18 +59,21 @@ export const seq: Program = function* (process) {
   return 0;
 };
 
-/** `yes` hurries for 128 MB at most. */
+/** The most bursts that `yes` writes at full speed, 128 MB in total. */
 const quickBursts = 2_048;
 
-/** Whether one of the next processes of a pipeline ends when it has read enough. */
+/**
+ * Returns true if one of the next three processes in a pipeline exits after reading enough, as `head` and `dd count=`
+ * do.
+ */
 export const isCut = ({ processes, pid }: Process): boolean =>
   [1, 2, 3].some((next) => /^(?:head(?: |$)|dd .*\bcount=)/.test(processes.get(pid + next)?.argv.join(' ') ?? ''));
 
-/** `yes [TEXT...]`: without an end, in bursts; a reader that has enough ends it. */
+/** `yes [TEXT...]` prints a line repeatedly, in bursts, until its reader exits. */
 export const yes: Program = function* (process) {
   const { argv, sim, stdout } = process;
   const line = `${argv.length > 1 ? argv.slice(1).join(' ') : 'y'}\n`;
-  // `yes | head -c 10M` fills a file at once. Other readers would take an endless text, so they get it slowly.
+  // `yes | head -c 10M` fills a file at once. Other readers would consume the output forever, so they get it slowly.
   for (let count = 0; ; count++) {
     const isQuick = count < quickBursts && isCut(process);
     stdout(line.repeat(isQuick && count > 0 ? Math.ceil(65_536 / line.length) : burst));

@@ -13,7 +13,7 @@ const escapes: Readonly<Record<number, string>> = {
   13: '\\r',
 };
 
-/** Widths of numbers by type and bytes, as GNU's sets them. */
+/** GNU od's column widths, by output type, for numbers of 1, 2, 4 and 8 bytes. */
 const widths: Readonly<Record<string, readonly number[]>> = {
   x: [2, 4, 8, 16],
   o: [3, 6, 11, 22],
@@ -35,7 +35,9 @@ function cell(bytes: Uint8Array, type: string): string {
   return unsigned.toString(type === 'x' ? 16 : 8).padStart(width, '0');
 }
 
-/** `od [-cbxdov] [-A RADIX] [-t TYPE] [-N BYTES] [-j BYTES] [-w BYTES] [FILE]`. */
+/**
+ * `od [-cbxdov] [-A RADIX] [-t TYPE] [-N BYTES] [-j BYTES] [-w BYTES] [FILE]` prints bytes in octal or another format.
+ */
 export const od: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'cbxdovsi',
@@ -64,7 +66,7 @@ export const od: Program = function* (process) {
       let cells = '';
       for (let index = 0; index < line.length; index += wide)
         cells += ` ${cell(line.subarray(index, index + wide), type === 'a' ? 'c' : type)}`;
-      // Lines that are alike are told once.
+      // Repeated lines are collapsed into a `*`.
       if (cells === before && !options.has('v')) {
         if (!starred) process.stdout('*\n');
         starred = true;

@@ -1,12 +1,14 @@
 import type { Options } from '../../options';
 import type { Process } from '../../process';
 
-/** The long options of `comm` and `join` that are about the order of their input. */
+/** The long options of `comm` and `join` that control the check for sorted input. */
 export const orderOptions = { 'check-order': 'check', 'nocheck-order': 'nocheck' };
 
-/** Watches the order of two files, as GNU's `comm` and `join` do. */
+/** Checks that two files are sorted, as GNU `comm` and `join` do. */
 export class OrderCheck {
-  /** Without `--check-order`, the order counts only behind a line that has no partner. */
+  /**
+   * True once a line had no match in the other file. Without `--check-order`, the order is checked only from then on.
+   */
   hasUnpaired = false;
   readonly #unsorted = new Set<number>();
 
@@ -15,12 +17,12 @@ export class OrderCheck {
     private readonly options: Options,
   ) {}
 
-  /** Whether `--check-order` has ended the program. */
+  /** True if `--check-order` has found an unsorted line, which ends the program. */
   get hasStopped(): boolean {
     return this.options.has('check') && this.#unsorted.size > 0;
   }
 
-  /** Warns of a line that belongs before the one in front of it, once for each file. */
+  /** Warns that a line is out of order, at most once for each file. */
   warn(side: number, message: string): void {
     const counts = this.options.has('check') || (this.hasUnpaired && !this.options.has('nocheck'));
     if (!counts || this.hasStopped || this.#unsorted.has(side)) return;
@@ -28,7 +30,7 @@ export class OrderCheck {
     this.process.stderr(`${this.process.argv[0]}: ${message}\n`);
   }
 
-  /** Gives the exit code. */
+  /** Returns the exit code, after a final warning if a file wasn't sorted. */
   end(): number {
     if (this.#unsorted.size === 0) return 0;
     if (!this.hasStopped) this.process.stderr(`${this.process.argv[0]}: input is not in sorted order\n`);

@@ -1,7 +1,7 @@
 import type { Program } from '../../process';
 import { given } from '../given';
 
-/** A pager without a keyboard passes everything on. */
+/** `less` and `more` print their whole input, as a pager does without a keyboard. */
 export const pager: Program = function* (process) {
   const names = process.argv.slice(1).filter((word) => !word.startsWith('-'));
   for (const name of names.length > 0 ? names : ['-']) {

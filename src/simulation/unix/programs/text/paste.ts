@@ -4,7 +4,7 @@ import { given } from '../given';
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0: '' };
 
-/** `paste [-s] [-d DELIMITERS] [FILE...]`. Each `-` takes the next line of the input. */
+/** `paste [-s] [-d DELIMITERS] [FILE...]` merges the lines of files. Each `-` takes the next line of stdin. */
 export const paste: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 's',
@@ -20,7 +20,7 @@ export const paste: Program = function* (process) {
       `${cells.map((cell, at) => (at === 0 ? '' : (signs[(at - 1) % signs.length] ?? '')) + cell).join('')}\n`,
     );
   const names = options.operands.length > 0 ? options.operands : ['-'];
-  // The lines of each file, the last one first.
+  // The lines of each file, in reverse order.
   const files: string[][] = [];
   for (const name of names) {
     const earlier = name === '-' ? files[names.indexOf(name)] : undefined;

@@ -6,7 +6,7 @@ import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
 import { writeFile } from './tee';
 
-/** A place of a file that changes. Each line has its sign in front: ` `, `-` or `+`. */
+/** One hunk of a diff. Each line starts with ` `, `-` or `+`. */
 interface Hunk {
   readonly at: number;
   readonly lines: readonly string[];
@@ -18,7 +18,7 @@ interface FileChange {
   readonly hunks: Hunk[];
 }
 
-/** Reads a unified diff; what stands around it is passed over. */
+/** Parses a unified diff, ignoring any text around it. */
 function readDiff(text: string): FileChange[] {
   const files: FileChange[] = [];
   const lines = text.split('\n');
@@ -58,7 +58,7 @@ const turned = ({ from, to, hunks }: FileChange): FileChange => ({
   })),
 });
 
-/** Lines that a hunk has on one side; the last line of a file without a line end has a backslash behind it. */
+/** Returns a hunk's old or new lines. A file's last line ends with a backslash if it has no newline. */
 const side = ({ lines }: Hunk, without: '+' | '-'): string[] =>
   lines.filter((line) => line[0] !== without).map((line) => line.slice(1));
 
@@ -67,7 +67,10 @@ interface Found {
   readonly fuzz: number;
 }
 
-/** The place of a hunk's old lines, close to the expected one; up to two lines around them may differ. */
+/**
+ * Finds a hunk's old lines in a file, as close to the expected position as possible. Up to two context lines at each
+ * end may differ.
+ */
 function placeOf(hunk: Hunk, lines: readonly string[], expected: number): Found | undefined {
   const old = side(hunk, '+');
   const isContext = (line?: string) => line?.startsWith(' ');
@@ -93,7 +96,7 @@ const contentOf = (lines: readonly string[]): string =>
 const linesOf = (text: string): string[] =>
   text === '' ? [] : (text.endsWith('\n') ? text.slice(0, -1) : `${text}\\`).split('\n');
 
-/** Changes one file. Gives whether all of it could be done. */
+/** Applies the hunks for one file. Returns true if all of them applied. */
 function change(process: Process, options: Options, name: string, { from, to, hunks }: FileChange): boolean {
   const { fs, cwd } = process;
   const path = normalizePath(name, cwd);
@@ -123,7 +126,7 @@ function change(process: Process, options: Options, name: string, { from, to, hu
     );
     return false;
   }
-  // Lines that earlier hunks added, and how far the last one stood from where it should.
+  // `added` counts the lines that earlier hunks added. `offset` is the last hunk's distance from its expected position.
   let [added, offset, isExact] = [0, 0, true];
   const failed: Hunk[] = [];
   for (const [index, hunk] of hunks.entries()) {
@@ -141,7 +144,7 @@ function change(process: Process, options: Options, name: string, { from, to, hu
       const far = offset === 0 ? '' : ` (offset ${offset} ${Math.abs(offset) === 1 ? 'line' : 'lines'})`;
       tell(`Hunk #${index + 1} succeeded at ${found.at + 1}${fuzzy}${far}.\n`);
     }
-    // Lines around keep what the file has.
+    // Context lines keep the file's own text.
     let at = found.at;
     for (const line of hunk.lines) {
       if (line[0] === '-') lines.splice(at, 1);
@@ -165,7 +168,7 @@ function change(process: Process, options: Options, name: string, { from, to, hu
   return failed.length === 0;
 }
 
-/** `patch [-pN] [FILE [DIFF]]`: changes files as a unified diff says. */
+/** `patch [-pN] [FILE [DIFF]]` applies a unified diff to files. */
 export const patch: Program = function* (process): Run {
   const options = readOptions(process.argv.slice(1), {
     flags: 'NRbsuflEt!',

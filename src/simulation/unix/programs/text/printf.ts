@@ -3,10 +3,13 @@ import { isGnu } from '../../gnu';
 import type { Program } from '../../process';
 import { ansiQuoted } from '../../shell/trace';
 
-/** An octet of a text; those that make a character together are joined at the end. */
+/** Represents one byte in a string. Bytes that form a UTF-8 character are combined later. */
 const octet = (value: number): string => String.fromCharCode(value < 0x80 ? value : 0xdc00 + value);
 
-/** Escapes of `echo -e` and `printf`: `\n`, `\t`, octal, hexadecimal. `stop` is set after `\c`. */
+/**
+ * Expands the escapes of `echo -e` and `printf`, such as `\n`, `\t`, octal and hexadecimal. `stop` is true if the text
+ * has `\c`.
+ */
 function unescaped(text: string, octalNeedsZero = false): { readonly text: string; readonly stop: boolean } {
   let result = '';
   for (let index = 0; index < text.length; index++) {
@@ -59,7 +62,7 @@ export function padded(text: string, flags: string, width: number): string {
     : text.padStart(width);
 }
 
-/** The number that a word stands for; undefined when it is none. */
+/** Parses an integer argument of printf. Returns undefined if it is invalid. */
 function integer(word: string): bigint | undefined {
   if (/^["']/.test(word)) return BigInt(word.codePointAt(1) ?? 0);
   const text = word.trim();
@@ -71,7 +74,7 @@ function integer(word: string): bigint | undefined {
   return undefined;
 }
 
-/** Halves go to the even digit, as in C. */
+/** Formats a number with a fixed precision, rounding halves to the even digit as C does. */
 function fixed(value: number, precision: number): string {
   const text = value.toFixed(precision);
   const exact = value.toFixed(100);
@@ -96,7 +99,7 @@ export function floating(kind: string, value: number, precision: number): string
   return text.includes('.') ? text.replace(/\.?0+$/, '') : text;
 }
 
-/** A word as a shell reads it again: with backslashes, as bash writes it. */
+/** Quotes a string so that a shell reads it back unchanged, with backslashes as bash's `%q` does. */
 export function shellQuoted(word: string): string {
   if (word === '') return "''";
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these need `$'...'`
@@ -105,8 +108,9 @@ export function shellQuoted(word: string): string {
 }
 
 /**
- * Text of a `printf`, and the words that were no numbers. `takesBeginning`: `1.5G` counts as 1.5, unlike in BusyBox.
- * `timeText` writes the seconds of `%(FORMAT)T`; they are -1 where the word is missing.
+ * Formats as `printf` does, and also returns the arguments that weren't valid numbers. With `takesBeginning`, `1.5G`
+ * counts as 1.5, unlike in BusyBox. `timeText` formats the seconds of `%(FORMAT)T`, which are -1 if the argument is
+ * missing.
  */
 export function formatted(
   format: string,
@@ -118,12 +122,12 @@ export function formatted(
   const bad: string[] = [];
   let wrong: string | undefined;
   const values = words.toReversed();
-  // A format of bash knows `\"`, `\'` and `\?`, unlike `echo -e` and `%b`.
+  // Bash's printf format also expands `\"`, `\'` and `\?`, unlike `echo -e` and `%b`.
   const plain = unescaped(isBash ? format.replace(/\\(["'?])|\\./gs, (all, sign?: string) => sign ?? all) : format);
   let text = '';
   let stop = plain.stop;
   let taken: boolean;
-  /** The length of the format's text behind a `%b` that `\c` has ended. */
+  /** The length of the format text after a `%b` whose `\c` has ended the output. */
   let unwritten = 0;
   do {
     taken = false;
@@ -143,7 +147,7 @@ export function formatted(
         const precision =
           exact === undefined ? undefined : Math.min(widest, exact === '*' ? Number(next() ?? 0) : Number(exact || 0));
         const word = next();
-        // Widths count bytes.
+        // Field widths count bytes, not characters.
         const filled = (text: string): string =>
           padded(text, signs.replace('0', ''), width && width - bytesOf(text).length + text.length);
         if (kind === 's') return filled((word ?? '').slice(0, precision));
@@ -194,10 +198,10 @@ export function formatted(
   return wrong === undefined ? { text, bad } : { text: text.slice(0, text.indexOf('%')), bad, wrong };
 }
 
-/** What `echo` of dash writes: it knows `-n` alone, and escapes always. */
+/** Returns the output of dash's `echo`, which supports only `-n` and always expands escapes. */
 export function echoedByDash(words: readonly string[]): string {
   const isOpen = words[0] === '-n';
-  // It has no `\x` and `\u`.
+  // dash doesn't support the escapes `\x` and `\u`.
   const { text, stop } = unescaped(
     words
       .slice(isOpen ? 1 : 0)
@@ -208,7 +212,7 @@ export function echoedByDash(words: readonly string[]): string {
   return isOpen || stop ? text : `${text}\n`;
 }
 
-/** What `echo` writes. */
+/** Returns the output of `echo` for its arguments. */
 export function echoed(words: readonly string[]): string {
   let rest = words;
   let end = '\n';

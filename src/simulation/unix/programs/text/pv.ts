@@ -4,7 +4,10 @@ import type { Program } from '../../process';
 import { sleep } from '../../process';
 import { call, derive } from '../../run-command';
 
-/** `pv [-q] [-L RATE] [FILE...]`, with which demonstrations type their commands. It shows no progress. */
+/**
+ * `pv [-q] [-L RATE] [FILE...]` copies its input and takes as long as the rate requires, without a progress bar. Demo
+ * scripts use it to imitate typing.
+ */
 export const pv: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'abcefinpqrtW', values: 'LNs', long: { quiet: 'q' } });
   let size = 0;

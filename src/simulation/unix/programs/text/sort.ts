@@ -8,7 +8,7 @@ import { orderChance } from '../chance';
 import { textAt } from '../given';
 import { writeFile } from './tee';
 
-/** Where a key begins or ends: a field, and a character in it; 0 is the end of the field. */
+/** The start or end of a sort key: a field, and a character within it. Character 0 means the end of the field. */
 interface Place {
   readonly field: number;
   readonly character: number;
@@ -17,7 +17,7 @@ interface Place {
 interface Key {
   readonly from: Place;
   readonly to: Place | undefined;
-  /** How this key is ordered: letters of options. */
+  /** The option letters that set this key's ordering. */
   readonly letters: string;
 }
 
@@ -26,7 +26,7 @@ const units = ' KMGTPEZY';
 
 const numberAt = (text: string): number => Number(/^\s*(-?\d*\.?\d+|-?\d+)/.exec(text)?.[1] ?? 0);
 
-/** `1.5K` is more than `900`, whatever the number before the letter. */
+/** Parses a size for `sort -h`, so that `1.5K` sorts after `900`. */
 function humanNumber(text: string): number {
   const [, number = '0', unit = ''] = /^\s*(-?\d*\.?\d+)\s*([KMGTPEZYk]?)/.exec(text) ?? [];
   return Number(number) * 1_024 ** Math.max(0, units.indexOf(unit.toUpperCase() || ' '));
@@ -34,11 +34,17 @@ function humanNumber(text: string): number {
 
 const order = (a: number | string, b: number | string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** The places of signs between the numbers of versions: `~` before the end of the text, letters before all others. */
+/**
+ * Returns the sort rank of a non-digit in a version: `~` before the end of the string, and letters before other
+ * characters.
+ */
 const rank = (sign: string | undefined): number =>
   sign === '~' ? -2 : sign === undefined ? -1 : /[a-z]/i.test(sign) ? sign.charCodeAt(0) : 256 + sign.charCodeAt(0);
 
-/** Versions: numbers within the text count as numbers, and the end of a file's name (`.tar.gz`) only where all else is the same. */
+/**
+ * Compares two strings as versions: runs of digits compare as numbers, and a file suffix such as `.tar.gz` only breaks
+ * ties.
+ */
 export function byVersion(a: string, b: string): number {
   const parts = (text: string) => text.match(/\d+|\D/g) ?? [];
   const isNumber = (part: string | undefined): part is string => part !== undefined && /\d/.test(part);
@@ -58,7 +64,7 @@ export function byVersion(a: string, b: string): number {
   return compared(a.replace(ending, ''), b.replace(ending, '')) || compared(a, b);
 }
 
-/** The number or text by which a key is ordered. */
+/** Returns the number or string that a key is sorted by. */
 function rankOf(text: string, letters: string): number | string {
   const has = (letter: string) => letters.includes(letter);
   if (has('n')) return numberAt(text);
@@ -80,7 +86,7 @@ function readKey(text: string): Key | undefined {
   return { from: { field: Number(field), character: Number(character) }, to, letters: letters + more };
 }
 
-/** The part of a line that a key is about. Without a separator, the blanks before a field belong to it. */
+/** Returns the part of a line that a sort key selects. Without a separator, a field includes its leading blanks. */
 function keyText(line: string, { from, to, letters }: Key, separator: string | undefined): string {
   const fields = separator === undefined ? (line.match(/\s*\S+/g) ?? []) : line.split(separator);
   const startOf = (field: number) =>
@@ -94,7 +100,10 @@ function keyText(line: string, { from, to, letters }: Key, separator: string | u
   return line.slice(start, startOf(to.field) + (to.character === 0 ? last.length : blanks(to.field) + to.character));
 }
 
-/** `sort [-bdfghMnrsuVzcC] [-k KEY]... [-t SEPARATOR] [-o FILE] [FILE...]`, by the numbers of characters, as with LC_ALL=C. */
+/**
+ * `sort [-bdfghMnrsuVzcC] [-k KEY]... [-t SEPARATOR] [-o FILE] [FILE...]` sorts lines by character code, as with
+ * LC_ALL=C.
+ */
 export const sort: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'bdfghinMrRsuVzcCm',
@@ -137,11 +146,11 @@ export const sort: Program = function* (process) {
     text += content === '' || content.endsWith(end) ? content : content + end;
   }
   const lines = text.split(end).slice(0, -1);
-  // `-R`: keys that are alike draw one place.
+  // With `-R`, equal keys get the same random position.
   const next = orderChance(process);
   const places = new Map<string, number>();
   const drawn = (key: string): number => places.get(key) ?? places.set(key, next() % 65_521).get(key)!;
-  // Each key of a line is worked out once. The comparisons take the numbers of lines.
+  // Computes each line's keys only once. The comparison functions take line indexes.
   const comparisons = (keys.length > 0 ? keys : [undefined]).map((key) => {
     const how = key?.letters ?? letters;
     const texts = key ? lines.map((line) => keyText(line, key, separator)) : lines;
@@ -158,7 +167,7 @@ export const sort: Program = function* (process) {
   });
   const byKeys = (a: number, b: number): number => comparisons.reduce((found, compare) => found || compare(a, b), 0);
   const last = options.has('s') || options.has('u') ? 0 : options.has('r') ? -1 : 1;
-  // Lines that are alike are in the order of all their characters.
+  // Lines with equal keys are ordered by their whole text.
   const whole = (a: number, b: number): number => byKeys(a, b) || last * order(lines[a]!, lines[b]!);
   if (options.has('c') || options.has('C')) {
     const wrong = lines.findIndex((_, index) => {

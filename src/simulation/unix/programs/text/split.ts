@@ -13,7 +13,7 @@ const units: Readonly<Record<string, number>> = {
   G: 1_024 ** 3,
 };
 
-/** `aa`, `ab`; or `00`, `01`. */
+/** Returns the suffix of the nth output file: `aa`, `ab` and so on, or `00`, `01` with `digits`. */
 function suffix(index: number, length: number, digits: boolean): string {
   if (digits) return String(index).padStart(length, '0');
   let [text, rest] = ['', index];
@@ -21,7 +21,7 @@ function suffix(index: number, length: number, digits: boolean): string {
   return text;
 }
 
-/** `split [-l LINES | -b BYTES] [-d] [-a LENGTH] [FILE [PREFIX]]`. */
+/** `split [-l LINES | -b BYTES] [-d] [-a LENGTH] [FILE [PREFIX]]` splits a file into pieces. */
 export const split: Program = function* (process) {
   const words = process.argv.slice(1).map((word) => word.replace(/^-(?=\d+$)/, '-l'));
   const options = readOptions(words, {

@@ -2,7 +2,9 @@ import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
 import { given } from '../given';
 
-/** `tac [-s SEPARATOR] [FILE...]`: reverses each file by itself. A last line without an end gets none. */
+/**
+ * `tac [-s SEPARATOR] [FILE...]` prints each file's lines in reverse. It adds no newline to a last line that lacks one.
+ */
 export const tac: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { values: 's', long: { separator: 's' } });
   if (options.wrong !== undefined) return usage(process, 'tac [FILE]...', options.wrong);

@@ -9,7 +9,10 @@ import type { Descriptor } from '../../pipe';
 import type { Process, Program } from '../../process';
 import { screenOf } from '../../shell/redirect';
 
-/** Writes a file from the start or at its end; tells what went wrong. Only a plain file takes `LazyBytes`, and only from its start. */
+/**
+ * Writes or appends to a file. Prints an error and returns false on failure. `LazyBytes` can only overwrite a regular
+ * file.
+ */
 export function writeFile(process: Process, name: string, given: string | LazyBytes, append = false): boolean {
   const path = normalizePath(name, process.cwd);
   const content = typeof given === 'string' ? given : '';
@@ -38,7 +41,7 @@ export function writeFile(process: Process, name: string, given: string | LazyBy
   }
 }
 
-/** `tee [-a] [FILE...]`: passes on what comes as it comes. */
+/** `tee [-a] [FILE...]` copies stdin to stdout and to files as it arrives. */
 export const tee: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'ai', long: { append: 'a' } });
   if (options.wrong !== undefined) return usage(process, 'tee [-ai] [FILE]...', options.wrong);
@@ -61,7 +64,7 @@ export const tee: Program = function* (process) {
       for (const name of files) if (!isOpen(name) && !writeFile(process, name, text, true)) status = 1;
       for (const pipe of pipes) pipe.write?.(text);
       process.stdout(text);
-      // The output of `>(...)` comes behind its own.
+      // The output of a `>(...)` substitution comes after tee's own.
       for (const name of files) if (isOpen(name)) writeFile(process, name, text, true);
     }
     if (process.stdin.ended) {

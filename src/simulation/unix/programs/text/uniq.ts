@@ -5,7 +5,9 @@ import type { Program } from '../../process';
 import { textInput } from '../../process';
 import { given } from '../given';
 
-/** `uniq [-cdDuiz] [-f FIELDS] [-s CHARACTERS] [-w CHARACTERS] [INPUT [OUTPUT]]`. */
+/**
+ * `uniq [-cdDuiz] [-f FIELDS] [-s CHARACTERS] [-w CHARACTERS] [INPUT [OUTPUT]]` merges or reports adjacent equal lines.
+ */
 export const uniq: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'cdDuiz',

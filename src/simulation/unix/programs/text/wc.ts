@@ -9,14 +9,14 @@ import { readOptions, usage } from '../../options';
 import type { Process, Program, Wait } from '../../process';
 import { textAt } from '../given';
 
-/** Counts a text that comes in pieces. */
+/** Counts the lines, words, characters and bytes of a text that arrives in chunks. */
 class Counter {
   #lines = 0;
   #words = 0;
   #characters = 0;
   #bytes = 0;
   #longest = 0;
-  /** Characters of the line that isn't over. */
+  /** The length of the current, unfinished line. */
   #line = 0;
   #inWord = false;
 
@@ -38,11 +38,11 @@ class Counter {
       this.#inWord = index + word.length === text.length;
     }
     if (/\s$/.test(text)) this.#inWord = false;
-    // Characters outside the first plane are two in a JavaScript text.
+    // A character outside the Basic Multilingual Plane takes two code units in a JavaScript string.
     this.#characters += text.length - (text.match(/[\ud800-\udbff](?=[\udc00-\udfff])/g)?.length ?? 0);
   }
 
-  /** Counts what comes until the input ends. */
+  /** Counts stdin until it ends. */
   *addAll({ stdin }: Process): Generator<Wait, void, void> {
     for (;;) {
       const { ended } = stdin;
@@ -63,7 +63,10 @@ class Counter {
   }
 }
 
-/** `wc [-clwmL] [FILE...]` of BusyBox: one number of standard input stands alone, others in columns. */
+/**
+ * `wc [-clwmL] [FILE...]` counts lines, words and bytes. A single count is printed without padding, and several are
+ * aligned in columns.
+ */
 export const wc: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'clwmL',
@@ -75,7 +78,7 @@ export const wc: Program = function* (process) {
   const totals = new Map<string, number>();
   const files = options.operands.length > 0 ? options.operands : ['-'];
   const single = shown.length === 1 && files.length === 1;
-  // GNU's columns are as wide as the size of all files needs, or 7 where that isn't known.
+  // GNU wc's columns are as wide as the total size of the files in digits, or 7 if that size is unknown.
   const sizes = files.map((file) =>
     file === '-' ? undefined : process.fs.stat(normalizePath(file, process.cwd))?.size,
   );
@@ -93,7 +96,7 @@ export const wc: Program = function* (process) {
   let status = 0;
   for (const file of files) {
     const path = normalizePath(file, process.cwd);
-    // A character may lie across two pieces; all else can be counted in each.
+    // `-m` needs the whole file, because a character may span two chunks. The other counts work chunk by chunk.
     const far = file === '-' || options.has('m') ? undefined : process.fs.farBytes?.(path);
     const isFar = far instanceof LazyBytes;
     const content = file === '-' ? undefined : isFar ? '' : textAt(process.fs, path);

@@ -5,7 +5,7 @@ import type { End, Packet } from './packets';
 
 export type Filter = (packet: Packet) => boolean;
 
-/** A filter that can't be read. */
+/** An error in a pcap filter expression. */
 export class FilterError extends Error {}
 
 const unreadable = (): FilterError => new FilterError("can't parse filter expression: syntax error");
@@ -16,7 +16,7 @@ function portOf(word: string): number {
   return Number(port);
 }
 
-/** Tests one end of a packet, as `port 80` or `net 10.0.0.0/8` does. */
+/** Returns a test for a packet's source or destination, such as `port 80` or `net 10.0.0.0/8`. */
 function endTest(kind: string, value: string, addressesOf: (name: string) => readonly string[]): (end: End) => boolean {
   if (kind.startsWith('port')) {
     const [least = 0, most = least] = (kind === 'port' ? [value] : value.split('-')).map(portOf);
@@ -33,7 +33,10 @@ function endTest(kind: string, value: string, addressesOf: (name: string) => rea
   return ({ address }) => addresses.includes(address);
 }
 
-/** Reads pcap's filters of protocols, hosts, networks and ports. `and` and `or` bind alike, from the left. */
+/**
+ * Parses a pcap filter on protocols, hosts, networks and ports. `and` and `or` have equal precedence and group from the
+ * left.
+ */
 export function readFilter(given: string, addressesOf: (name: string) => readonly string[]): Filter {
   const text = given.replace(/\b(?:ip )?proto (?:50|\\?esp)\b/g, 'esp');
   if (/[[<>=]|\b(?:ether|greater|less|proto|vlan|(?:broad|multi)cast)\b/.test(text))
@@ -42,7 +45,7 @@ export function readFilter(given: string, addressesOf: (name: string) => readonl
     );
   const words = [...(text.match(/&&|\|\||[()!]|[^\s()!&|]+/g) ?? [])];
   const take = (pattern: RegExp) => (pattern.test(words[0] ?? '') ? words.shift() : undefined);
-  // A value alone has the words of the one before: `port 80 or 443`.
+  // A bare value reuses the previous qualifiers, as in `port 80 or 443`.
   let before: readonly (string | undefined)[] = [];
   function single(): Filter {
     if (take(/^(?:not|!)$/)) {

@@ -11,7 +11,7 @@ import { FilterError, readFilter } from './filter';
 import { elsewhere, hasPackets, listen, overlayDevices } from './listen';
 import type { End, Packet } from './packets';
 
-/** The name of an address. Asking for it leaves no mark on the simulation. */
+/** Returns the host name of an address. The lookup has no side effects on the simulation. */
 function nameOf({ fs, sandbox }: Process, address: string): string {
   const lines = (fs.read('/etc/hosts') ?? '').split('\n').map((line) => line.split(/\s+/));
   const listed = lines.find(([first]) => first === address)?.[1];
@@ -35,7 +35,10 @@ function lineOf(process: Process, packet: Packet, time: Micros, options: Options
   return when + where + lines + bytes;
 }
 
-/** `tcpdump`: the packets of a container's pings, DNS questions and connections, or those of a node's overlay networks. */
+/**
+ * `tcpdump` prints the packets of a container's pings, DNS queries and connections, or those of a node's overlay
+ * networks.
+ */
 export const tcpdump: Program = function* (process) {
   const { stderr, nodeTap, isInOverlay } = process;
   const fail = (text: string): number => {

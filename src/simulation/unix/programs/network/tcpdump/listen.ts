@@ -7,16 +7,16 @@ import type { Run } from '../../../run-command';
 import type { Packet } from './packets';
 import { packetsOf } from './packets';
 
-/** Time between two packets of one exchange. */
+/** The time between two packets of one exchange. */
 const gap: Micros = 21;
 
 export const elsewhere =
   "the simulation has packets only on a node's own card, on an overlay's br0 and vxlan0, and in containers: docker run --rm --net container:NAME nicolaka/netshoot tcpdump -n";
 
-/** The devices of an overlay's namespace that all packets between nodes pass. */
+/** The devices in an overlay's namespace that all packets between nodes pass through. */
 export const overlayDevices = ['br0', 'vxlan0'];
 
-/** The packets of a container's own network. */
+/** Returns a tap that captures the packets in a container's network namespace. */
 const tapContainer =
   (process: Process): Tap =>
   (hear) =>
@@ -25,7 +25,10 @@ const tapContainer =
       inBatches(process.sim, (all) => hear(all.flatMap((one) => packetsOf(process, one)))),
     );
 
-/** Passes the packets of a device to `show`, until that has counted `most` or a signal comes. Gives their number. */
+/**
+ * Passes a device's packets to `show` until it has accepted `most` of them or a signal arrives. Returns the number
+ * accepted.
+ */
 export function* listen(
   process: Process,
   device: string,
@@ -69,7 +72,7 @@ export function* listen(
   return count;
 }
 
-/** Whether the simulation has packets where a process listens. */
+/** Returns true if the simulation produces packets for the device on which a process wants to capture. */
 export function hasPackets({ nodeTap, isInOverlay, sandbox, outside }: Process, device: string): boolean {
   if (isInOverlay) return overlayDevices.includes(device);
   return nodeTap ? device === 'any' || (device !== 'lo' && cardName.test(device)) : sandbox !== undefined && !outside;

@@ -9,11 +9,14 @@ import { FilterError, readFilter } from './filter';
 import { elsewhere, hasPackets, listen } from './listen';
 import type { Packet } from './packets';
 
-/** The readable bytes of a packet. Points stand for the headers within VXLAN. */
+/** Returns a packet's readable payload. Dots replace the headers inside a VXLAN packet. */
 const payloadOf = ({ data = '', inner, length }: Packet): string =>
   inner?.data ? '.'.repeat(length - inner.length) + inner.data : data;
 
-/** `ngrep [-iqt] [-d DEVICE] [-n COUNT] [-W byline] PATTERN [FILTER]`: shows the packets that have a text, and `#` for each packet. */
+/**
+ * `ngrep [-iqt] [-d DEVICE] [-n COUNT] [-W byline] PATTERN [FILTER]` prints the packets whose payload matches, and a
+ * `#` for every packet.
+ */
 export const ngrep: Program = function* (process) {
   const { stdout, stderr } = process;
   const options = readOptions(process.argv.slice(1), { flags: 'ilpqt', values: 'dnW' });

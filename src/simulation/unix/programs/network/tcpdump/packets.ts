@@ -14,17 +14,17 @@ import { resolverPort } from '../listeners';
 export type Packet = LabPacket;
 export type End = Packet['from'];
 
-/** A packet's text, and whether it goes back to the side that began. */
+/** A packet's content, and whether it is a reply to the side that started the exchange. */
 type Content = Pick<Packet, 'isReply' | 'text' | 'length' | 'data' | 'took'>;
 
-/** The interface that an exchange passes, with its address. */
+/** The interface that an exchange goes through, with its address and MTU. */
 interface Way {
   readonly device: string;
   readonly own: string;
   readonly mtu: number;
 }
 
-/** The interface and address that the routes choose for a peer. */
+/** Returns the interface and source address that the routing table selects for a peer. */
 function wayTo(process: Process, peer: string): Way | undefined {
   const all = interfacesOf(process).filter(({ address }) => address !== '');
   if (peer.startsWith('127.')) return { device: 'lo', own: '127.0.0.1', mtu: 65_535 };
@@ -53,13 +53,16 @@ function ofQuestion({ peer, reply, hasEdns, took }: Extract<Exchange, { kind: 'q
   const records = answers.map(({ type, data }) => ` ${type} ${data}`).join(',');
   const text = `${id}${marks} ${answers.length}/${authority.length}/${reply.edns ? 1 : 0}${records} (${size})`;
   return [
-    // By then iptables has sent it on to the resolver's own port, which tcpdump doesn't take for DNS.
+    // iptables has already redirected the query to the embedded resolver's port, so tcpdump doesn't decode it as DNS.
     { text: peer === '127.0.0.11' ? `UDP, length ${length}` : asks, length },
     ...(reply.silent ? [] : [{ isReply: true, text, length: size, took }]),
   ];
 }
 
-/** The segments of a connection until the server has the request, or those from then on. Only plain HTTP has known bytes. */
+/**
+ * Returns a connection's TCP segments up to the request or, with `isAnswer`, from the response on. Only plain HTTP has
+ * a known payload.
+ */
 function ofConnection(
   process: Pick<Process, 'sim'>,
   { port, request, outcome }: Connection,
@@ -105,7 +108,7 @@ function ofConnection(
   ];
 }
 
-/** The packets of an exchange, as the interfaces of a process's container see them. */
+/** Returns the packets of an exchange, as seen on the interfaces of the process's container. */
 export function packetsOf(process: Process, exchange: Exchange): Packet[] {
   const way = wayTo(process, exchange.peer);
   return way
@@ -113,7 +116,7 @@ export function packetsOf(process: Process, exchange: Exchange): Packet[] {
     : [];
 }
 
-/** The packets of an exchange that begins now. Questions arrive at `dnsPort`. */
+/** Returns the packets of an exchange that starts now. DNS queries are addressed to `dnsPort`. */
 export function packetsOn(way: Way, exchange: Exchange, process: Pick<Process, 'sim'>, dnsPort = 53): Packet[] {
   const { peer, isIncoming = false } = exchange;
   const { now } = process.sim;
