@@ -177,20 +177,160 @@ class Search {
     return true;
   }
 
+  /** Parses one option, test or action, together with its arguments. */
   #primary(): Test {
     const word = this.words[this.#at];
-    const plain = (test: (entry: Entry) => boolean): Test => test;
-    if (word === undefined) return plain(() => true);
+    if (word === undefined) return () => true;
     this.#at++;
     const value = (): string => {
       const next = this.words[this.#at++];
       if (next === undefined) throw new FindError(`missing argument to \`${word}'`);
       return next;
     };
-    const { process } = this;
-    const { sim, fs } = process;
+    const test =
+      this.#option(word, value) ??
+      this.#nameTest(word, value) ??
+      this.#metadataTest(word, value) ??
+      this.#action(word, value);
+    if (test) return test;
+    throw new FindError(/^-/.test(word) ? `unknown predicate \`${word}'` : `paths must precede expression: \`${word}'`);
+  }
+
+  /** Parses an option of the whole search, such as `-maxdepth`, or `-true` or `-false`. */
+  #option(word: string, value: () => string): Test | undefined {
+    switch (word) {
+      case '-maxdepth':
+        this.#deepest = Number(value());
+        return () => true;
+      case '-mindepth':
+        this.#highest = Number(value());
+        return () => true;
+      case '-depth':
+      case '-d':
+        this.#inside = true;
+        return () => true;
+      case '-follow':
+        this.#follow = true;
+        return () => true;
+      case '-regextype':
+        this.#extended = /extended|egrep|awk/.test(value());
+        return () => true;
+      case '-xdev':
+      case '-mount':
+      case '-noleaf':
+      case '-daystart':
+      case '-ignore_readdir_race':
+      case '-true':
+        return () => true;
+      case '-false':
+        return () => false;
+    }
+    return undefined;
+  }
+
+  /** Parses a test of a file's name, path or link target, such as `-name` or `-regex`. */
+  #nameTest(word: string, value: () => string): Test | undefined {
     const own = (name: string) => name.slice(name.lastIndexOf('/') + 1) || name;
     const low = (text: string) => (word.startsWith('-i') ? text.toLowerCase() : text);
+    switch (word) {
+      case '-name':
+      case '-iname': {
+        const pattern = low(value());
+        return ({ name }) => fitsPattern(pattern, low(own(name)));
+      }
+      case '-path':
+      case '-ipath':
+      case '-wholename': {
+        const pattern = low(value());
+        return ({ name }) => fitsPattern(pattern, low(name));
+      }
+      case '-lname': {
+        const pattern = value();
+        return ({ stat }) => stat.target !== undefined && fitsPattern(pattern, stat.target);
+      }
+      case '-regex':
+      case '-iregex': {
+        const given = value();
+        // In the default Emacs syntax, groups and alternatives are written with a backslash.
+        const source = this.#extended
+          ? given
+          : given.replace(/\\([()|{}])|([()|{}])/g, (_, sign, bare) => sign ?? `\\${bare}`);
+        const expression = Expression.of(`^(${source})$`, { ignoreCase: word === '-iregex' });
+        return ({ name }) => expression.test(name);
+      }
+    }
+    return undefined;
+  }
+
+  /** Parses a test of a file's type, size, age, permissions or owner. */
+  #metadataTest(word: string, value: () => string): Test | undefined {
+    const { process } = this;
+    const { sim, fs } = process;
+    switch (word) {
+      case '-type':
+      case '-xtype': {
+        const wanted = value().split(',');
+        const unknown = wanted.find((one) => !/^[fdlcbps]$/.test(one));
+        if (unknown !== undefined) throw new FindError(`Unknown argument to ${word}: ${unknown}`);
+        // `-xtype` tests a link's target, so only a broken link counts as a link.
+        const kindOf = ({ path, stat }: Entry) => ((word === '-xtype' && fs.stat(path)) || stat).kind;
+        return (entry) => wanted.some((one) => kinds[one] === kindOf(entry));
+      }
+      case '-size': {
+        const [, sign = '', count = '', unit = 'b'] = /^([+-]?)(\d+)([ckMGbw]?)$/.exec(value()) ?? [];
+        if (count === '') throw new FindError('invalid -size argument');
+        const size = { c: 1, w: 2, b: 512, k: 1_024, M: 1_048_576, G: 1_073_741_824 }[unit || 'b'] ?? 512;
+        return ({ stat }) => compares(sign, Math.ceil(stat.size / size), Number(count));
+      }
+      case '-empty':
+        return ({ stat, path }) =>
+          stat.kind === 'folder' ? fs.list(path).length === 0 : stat.kind === 'file' && stat.size === 0;
+      case '-mtime':
+      case '-atime':
+      case '-ctime':
+        return this.#age(value(), day);
+      case '-mmin':
+      case '-amin':
+      case '-cmin':
+        return this.#age(value(), minute);
+      case '-newer':
+      case '-newermt':
+      case '-cnewer':
+      case '-anewer': {
+        const text = value();
+        const time =
+          word === '-newermt' ? pointInTime(text, sim.now) : fs.stat(normalizePath(text, process.cwd))?.modified;
+        if (time === undefined) throw new FindError(`‘${text}’: No such file or directory`);
+        return ({ stat }) => stat.modified > time;
+      }
+      case '-perm':
+        return permission(value());
+      case '-user':
+      case '-uid': {
+        const user = value();
+        return ({ stat }) => String(stat.uid) === user || userName(fs, stat.uid) === user;
+      }
+      case '-group':
+      case '-gid': {
+        const group = value();
+        return ({ stat }) => String(stat.gid) === group || groupName(fs, stat.gid) === group;
+      }
+      case '-nouser':
+      case '-nogroup':
+        return () => false;
+      case '-executable':
+        return ({ stat }) => (stat.mode & 0o111) !== 0;
+      case '-readable':
+      case '-writable':
+        return () => true;
+    }
+    return undefined;
+  }
+
+  /** Parses an action, such as `-print` or `-exec`. All but `-prune` turn off the default `-print`. */
+  #action(word: string, value: () => string): Test | undefined {
+    const { process } = this;
+    const { fs } = process;
     const acts = (test: Test): Test => {
       this.#acts = true;
       return test;
@@ -201,126 +341,17 @@ class Search {
         return true;
       });
     switch (word) {
-      case '-maxdepth':
-        this.#deepest = Number(value());
-        return plain(() => true);
-      case '-mindepth':
-        this.#highest = Number(value());
-        return plain(() => true);
-      case '-depth':
-      case '-d':
-        this.#inside = true;
-        return plain(() => true);
-      case '-follow':
-        this.#follow = true;
-        return plain(() => true);
-      case '-regextype':
-        this.#extended = /extended|egrep|awk/.test(value());
-        return plain(() => true);
-      case '-xdev':
-      case '-mount':
-      case '-noleaf':
-      case '-daystart':
-      case '-ignore_readdir_race':
-      case '-true':
-        return plain(() => true);
-      case '-false':
-        return plain(() => false);
-      case '-name':
-      case '-iname': {
-        const pattern = low(value());
-        return plain(({ name }) => fitsPattern(pattern, low(own(name))));
-      }
-      case '-path':
-      case '-ipath':
-      case '-wholename': {
-        const pattern = low(value());
-        return plain(({ name }) => fitsPattern(pattern, low(name)));
-      }
-      case '-lname': {
-        const pattern = value();
-        return plain(({ stat }) => stat.target !== undefined && fitsPattern(pattern, stat.target));
-      }
-      case '-regex':
-      case '-iregex': {
-        const given = value();
-        // In the default Emacs syntax, groups and alternatives are written with a backslash.
-        const source = this.#extended
-          ? given
-          : given.replace(/\\([()|{}])|([()|{}])/g, (_, sign, bare) => sign ?? `\\${bare}`);
-        const expression = Expression.of(`^(${source})$`, { ignoreCase: word === '-iregex' });
-        return plain(({ name }) => expression.test(name));
-      }
-      case '-type':
-      case '-xtype': {
-        const wanted = value().split(',');
-        const unknown = wanted.find((one) => !/^[fdlcbps]$/.test(one));
-        if (unknown !== undefined) throw new FindError(`Unknown argument to ${word}: ${unknown}`);
-        // `-xtype` tests a link's target, so only a broken link counts as a link.
-        const kindOf = ({ path, stat }: Entry) => ((word === '-xtype' && fs.stat(path)) || stat).kind;
-        return plain((entry) => wanted.some((one) => kinds[one] === kindOf(entry)));
-      }
-      case '-size': {
-        const [, sign = '', count = '', unit = 'b'] = /^([+-]?)(\d+)([ckMGbw]?)$/.exec(value()) ?? [];
-        if (count === '') throw new FindError('invalid -size argument');
-        const size = { c: 1, w: 2, b: 512, k: 1_024, M: 1_048_576, G: 1_073_741_824 }[unit || 'b'] ?? 512;
-        return plain(({ stat }) => compares(sign, Math.ceil(stat.size / size), Number(count)));
-      }
-      case '-empty':
-        return plain(({ stat, path }) =>
-          stat.kind === 'folder' ? fs.list(path).length === 0 : stat.kind === 'file' && stat.size === 0,
-        );
-      case '-mtime':
-      case '-atime':
-      case '-ctime':
-        return plain(this.#age(value(), day));
-      case '-mmin':
-      case '-amin':
-      case '-cmin':
-        return plain(this.#age(value(), minute));
-      case '-newer':
-      case '-newermt':
-      case '-cnewer':
-      case '-anewer': {
-        const text = value();
-        const time =
-          word === '-newermt' ? pointInTime(text, sim.now) : fs.stat(normalizePath(text, process.cwd))?.modified;
-        if (time === undefined) throw new FindError(`‘${text}’: No such file or directory`);
-        return plain(({ stat }) => stat.modified > time);
-      }
-      case '-perm':
-        return plain(permission(value()));
-      case '-user':
-      case '-uid': {
-        const user = value();
-        return plain(({ stat }) => String(stat.uid) === user || userName(fs, stat.uid) === user);
-      }
-      case '-group':
-      case '-gid': {
-        const group = value();
-        return plain(({ stat }) => String(stat.gid) === group || groupName(fs, stat.gid) === group);
-      }
-      case '-nouser':
-      case '-nogroup':
-        return plain(() => false);
-      case '-executable':
-        return plain(({ stat }) => (stat.mode & 0o111) !== 0);
-      case '-readable':
-      case '-writable':
-        return plain(() => true);
       case '-prune':
-        return plain(() => {
+        return () => {
+          this.#pruned = true;
+          return true;
+        };
+      case '-quit':
+        return acts(() => {
+          this.#over = true;
           this.#pruned = true;
           return true;
         });
-      case '-quit':
-        return acts(
-          plain(() => {
-            this.#over = true;
-            this.#pruned = true;
-            return true;
-          }),
-        );
       case '-print':
         return says(({ name }) => `${name}\n`);
       case '-print0':
@@ -333,20 +364,18 @@ class Search {
         return says((entry) => `${this.#long(entry)}\n`);
       case '-delete':
         this.#inside = true;
-        return acts(
-          plain(({ name, path, stat }) => {
-            if (stat.kind !== 'folder' || fs.list(path).length === 0) return fs.remove(path);
-            process.stderr(`find: cannot delete ‘${name}’: Directory not empty\n`);
-            this.status = 1;
-            return false;
-          }),
-        );
+        return acts(({ name, path, stat }) => {
+          if (stat.kind !== 'folder' || fs.list(path).length === 0) return fs.remove(path);
+          process.stderr(`find: cannot delete ‘${name}’: Directory not empty\n`);
+          this.status = 1;
+          return false;
+        });
       case '-exec':
       case '-execdir':
       case '-ok':
         return acts(this.#execution(word === '-execdir', word === '-ok' ? asking(process) : undefined));
     }
-    throw new FindError(/^-/.test(word) ? `unknown predicate \`${word}'` : `paths must precede expression: \`${word}'`);
+    return undefined;
   }
 
   /** Returns the test for `-mtime`, `-mmin` and the like, which compares a file's age in whole units. */
