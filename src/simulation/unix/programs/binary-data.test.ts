@@ -33,7 +33,7 @@ it('docker logs replaces invalid UTF-8 with U+FFFD, as a JSON log file does', as
   expect(out).toBe('a\ufffd\n');
 });
 
-it('compose run passes piped input and its end to the command', async () => {
+it('compose run passes piped input to the command, and then closes its stdin', async () => {
   const { out } =
     await run(`echo 'services: {job: {image: alpine}}' > docker-compose.yml; docker pull -q alpine > /dev/null
     printf 'a\\nb\\n' | docker compose run --rm -T job wc -l 2> /dev/null

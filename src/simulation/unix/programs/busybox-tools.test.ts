@@ -5,7 +5,7 @@ const { run } = scriptFolder();
 const inImage = async (image: string, script: string) =>
   (await run(`docker run -q --rm ${image} sh -c '${script}'`)).out;
 
-it("Alpine lacks tar -r, zgrep and printf's lenient numbers, which Debian has", async () => {
+it('Alpine lacks GNU features that Debian has, such as tar -r and zgrep', async () => {
   const script = `cd /tmp; echo a >f; tar cf t f; tar rf t f; echo $?; gzip f; gunzip f; echo $?; printf "%.1f\n" 1.5G
     command -v zgrep`;
   expect(await inImage('alpine', script)).toBe('1\n1\n0.0\n');

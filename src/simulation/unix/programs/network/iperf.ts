@@ -72,7 +72,7 @@ export const iperf: Program = function* (process) {
   process.stderr(
     `${name}: ${found.address} port ${port} answers. The simulation sends no bytes, so there is no rate to measure.\n`,
   );
-  // `-n` and `-k` give an amount of data instead of a duration. A duration of 0 runs forever.
+  // iperf's `-n` and `-k` set an amount of data instead of a duration. A duration of 0 runs forever.
   const seconds = options.has('n') || options.has('k') ? 1 : Number(options.value('t') ?? 10);
   yield seconds > 0 ? sleep(process.sim, Math.ceil(seconds * second)) : (forever as Wait);
   return 0;

@@ -4,7 +4,7 @@ import { emptyFolder } from '../../../../program/sh/testing/empty-folder';
 const { run, runText, printed } = emptyFolder();
 const overlay = `{ docker network create -d overlay --attachable n; docker service create -q --name w --network n --replicas 3 nginx; } >/dev/null`;
 
-it("a pasted docker command after docker exec -it runs on the machine, where netstat shows dockerd's resolver", async () => {
+it('in a pasted session, docker commands after docker exec -it run on the machine, not in the container', async () => {
   const { out } = await runText(`docker network create -d overlay --attachable shop > /dev/null
 docker run -qd --name web --network shop nginx > /dev/null\ndocker exec -it web sh\ncd\necho x | docker secret create s - | wc -c
 docker network inspect <network-name> -f {{.Name}}

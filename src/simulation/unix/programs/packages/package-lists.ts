@@ -103,7 +103,10 @@ const ofDebian: Readonly<Record<string, Package>> = {
   bash: { version: '5.2.15-2+b7', tools: ['bash'] },
 };
 
-/** The programs installed by packages that have no full entry, if their names differ from the package's name. */
+/**
+ * The programs that other well-known packages install. A package that isn't listed installs a program with its own
+ * name.
+ */
 const others: Readonly<Record<string, string>> = {
   apache2: 'apache2 apachectl apache2ctl a2enmod a2ensite a2dissite',
   'apache2-utils': 'ab htpasswd',
