@@ -122,6 +122,7 @@ export class UserFiles {
   /** Paths that were copied to an earlier disk of the machine. The next new mount copies them again. */
   #stale = new Set<string>();
 
+  /** Only files below `folders` are copied. */
   constructor(
     protected readonly files: Files,
     protected readonly folders: readonly string[],

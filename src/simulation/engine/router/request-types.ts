@@ -5,35 +5,84 @@ import { GoTypes } from './go-types';
 
 const requestTypes = {
   ...sharedTypes,
-  'swarm.InitRequest':
-    'ListenAddr string, AdvertiseAddr string, DataPathAddr string, DataPathPort uint32, ForceNewCluster bool, Spec swarm.Spec, AutoLockManagers bool, Availability swarm.NodeAvailability, DefaultAddrPool []string, SubnetSize uint32',
-  'swarm.JoinRequest':
-    'ListenAddr string, AdvertiseAddr string, DataPathAddr string, RemoteAddrs []string, JoinToken string, Availability swarm.NodeAvailability',
+  'swarm.InitRequest': `
+    ListenAddr string,
+    AdvertiseAddr string,
+    DataPathAddr string,
+    DataPathPort uint32,
+    ForceNewCluster bool,
+    Spec swarm.Spec,
+    AutoLockManagers bool,
+    Availability swarm.NodeAvailability,
+    DefaultAddrPool []string,
+    SubnetSize uint32`,
+  'swarm.JoinRequest': `
+    ListenAddr string,
+    AdvertiseAddr string,
+    DataPathAddr string,
+    RemoteAddrs []string,
+    JoinToken string,
+    Availability swarm.NodeAvailability`,
   'swarm.UnlockRequest': 'UnlockKey string',
   'types.NetworkCreateRequest': '...network.CreateOptions, Name string',
   'network.CreateRequest': '...network.CreateOptions, Name string',
-  'network.CreateOptions':
-    'CheckDuplicate bool, Driver string, Scope string, EnableIPv4 *bool, EnableIPv6 bool, IPAM *network.IPAM, Internal bool, Attachable bool, Ingress bool, ConfigOnly bool, ConfigFrom *network.ConfigReference, Options map[string]string, Labels map[string]string',
+  'network.CreateOptions': `
+    CheckDuplicate bool,
+    Driver string,
+    Scope string,
+    EnableIPv4 *bool,
+    EnableIPv6 bool,
+    IPAM *network.IPAM,
+    Internal bool,
+    Attachable bool,
+    Ingress bool,
+    ConfigOnly bool,
+    ConfigFrom *network.ConfigReference,
+    Options map[string]string,
+    Labels map[string]string`,
   'types.NetworkConnect': '...network.ConnectOptions',
   'network.ConnectOptions': 'Container string, EndpointConfig *network.EndpointSettings',
   'types.NetworkDisconnect': '...network.DisconnectOptions',
   'network.DisconnectOptions': 'Container string, Force bool',
   'network.NetworkingConfig': 'EndpointsConfig map[string]*network.EndpointSettings',
   'volume.VolumeCreateBody': 'Driver string, DriverOpts map[string]string, Labels map[string]string, Name string',
-  'volume.CreateOptions':
-    'Driver string, DriverOpts map[string]string, Labels map[string]string, Name string, ClusterVolumeSpec any',
+  'volume.CreateOptions': `
+    Driver string,
+    DriverOpts map[string]string,
+    Labels map[string]string,
+    Name string,
+    ClusterVolumeSpec any`,
   'runconfig.ContainerConfigWrapper': '...container.CreateRequest',
-  'container.CreateRequest':
-    '...container.Config, HostConfig *container.HostConfig, NetworkingConfig *network.NetworkingConfig',
+  'container.CreateRequest': `
+    ...container.Config,
+    HostConfig *container.HostConfig,
+    NetworkingConfig *network.NetworkingConfig`,
   'container.UpdateConfig': '...container.Resources, RestartPolicy container.RestartPolicy',
   'types.ExecConfig': '...container.ExecOptions',
-  'container.ExecOptions':
-    'User string, Privileged bool, Tty bool, ConsoleSize any, AttachStdin bool, AttachStderr bool, AttachStdout bool, Detach bool, DetachKeys string, Env []string, WorkingDir string, Cmd []string',
+  'container.ExecOptions': `
+    User string,
+    Privileged bool,
+    Tty bool,
+    ConsoleSize any,
+    AttachStdin bool,
+    AttachStderr bool,
+    AttachStdout bool,
+    Detach bool,
+    DetachKeys string,
+    Env []string,
+    WorkingDir string,
+    Cmd []string`,
   'types.ExecStartCheck': '...container.ExecStartOptions',
   'container.ExecStartOptions': 'Detach bool, Tty bool, ConsoleSize any',
   'types.AuthConfig': '...registry.AuthConfig',
-  'registry.AuthConfig':
-    'username string, password string, auth string, email string, serveraddress string, identitytoken string, registrytoken string',
+  'registry.AuthConfig': `
+    username string,
+    password string,
+    auth string,
+    email string,
+    serveraddress string,
+    identitytoken string,
+    registrytoken string`,
   struct: '= any',
   'time.Duration': '= int64',
   'fs.FileMode': '= uint32',
@@ -55,8 +104,11 @@ const newerTypes = {
   'swarm.serviceWithLegacy': '...swarm.ServiceSpec, Networks []swarm.NetworkAttachmentConfig',
   'swarm.DNSConfig': 'Nameservers []netip.Addr, Search []string, Options []string',
   'swarm.InitRequest': requestTypes['swarm.InitRequest'].replace('Pool []string', 'Pool []netip.Prefix'),
-  'network.IPAMConfig':
-    'Subnet netip.Prefix, IPRange netip.Prefix, Gateway netip.Addr, AuxiliaryAddresses map[string]netip.Addr',
+  'network.IPAMConfig': `
+    Subnet netip.Prefix,
+    IPRange netip.Prefix,
+    Gateway netip.Addr,
+    AuxiliaryAddresses map[string]netip.Addr`,
   'network.EndpointSettings': sharedTypes['network.EndpointSettings']
     .replace('MacAddress string', 'MacAddress network.HardwareAddr')
     .replace(/(Gateway|Address) string/g, '$1 netip.Addr'),

@@ -43,6 +43,7 @@ export class AssignmentStream {
     else if (this.#held) this.#missed = true;
   }
 
+  /** Sends the complete set of assignments once. Later calls do nothing. */
   begin(): void {
     if (this.#begun || this.#ended) return;
     this.#begun = true;

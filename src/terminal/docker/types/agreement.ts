@@ -25,19 +25,21 @@ type Value<Type> = Type extends `*${infer Of}`
               : unknown;
 
 /** Maps a Go struct's field list, given as a string, to an object type. */
-type Struct<Text, Found = unknown> = Text extends `${infer First}, ${infer Rest}`
+type Struct<Text, Found = unknown> = Text extends `${infer First},${infer Rest}`
   ? Struct<Rest, Found & Field<First>>
   : Found & Field<Text>;
 
-type Field<Text> = Text extends `...${infer Of}`
-  ? Value<Of>
-  : Text extends `${string}(${infer Json}) ${infer Of}`
-    ? { readonly [Key in Json]: Value<Of> }
-    : Text extends `${infer Name}? ${infer Of}`
-      ? { readonly [Key in Name]: Value<Of> }
-      : Text extends `${infer Name} ${infer Of}`
+type Field<Text> = Text extends `\n    ${infer Rest}` | ` ${infer Rest}`
+  ? Field<Rest>
+  : Text extends `...${infer Of}`
+    ? Value<Of>
+    : Text extends `${string}(${infer Json}) ${infer Of}`
+      ? { readonly [Key in Json]: Value<Of> }
+      : Text extends `${infer Name}? ${infer Of}`
         ? { readonly [Key in Name]: Value<Of> }
-        : unknown;
+        : Text extends `${infer Name} ${infer Of}`
+          ? { readonly [Key in Name]: Value<Of> }
+          : unknown;
 
 /** The names of an interface's fields, excluding an index signature such as `[other: string]`. */
 type Known<Shape> = keyof { [Key in keyof Shape as string extends Key ? never : Key]: 0 };
