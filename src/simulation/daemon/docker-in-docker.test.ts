@@ -3,7 +3,7 @@ import { emptyFolder } from '../../program/sh/testing/empty-folder';
 
 const { run } = emptyFolder();
 
-it('the certificates of dind and of docker-machine config lead to their engines', async () => {
+it('docker connects over TLS with the certificates of docker:dind and of docker-machine config', async () => {
   const { out } =
     await run(`docker run -qd --privileged -h inner -v $PWD/certs:/certs -p 12376:2376 docker:dind > /dev/null; sleep 5
     DOCKER_TLS_VERIFY=1 DOCKER_CERT_PATH=$PWD/certs/client docker -H tcp://localhost:12376 info -f {{.Name}}
@@ -18,14 +18,14 @@ it("docker -H in a container reaches another container's engine", async () => {
   expect(out).toBe('inner\n');
 });
 
-it('an engine in a container leaves out the subnet of that container', async () => {
+it("an engine in a container picks a bridge subnet that differs from that container's subnet", async () => {
   const { out } = await run(`docker run -qd --privileged --name outer docker:dind > /dev/null; sleep 15
     docker exec outer docker run -qd --privileged --name inner docker:dind > /dev/null; sleep 15
     docker exec outer docker exec inner docker swarm init | grep -o '172.*'`);
   expect(out).toBe('172.18.0.2:2377\n');
 });
 
-it('a lone manager in dind keeps its swarm at another address, and advertises the old one', async () => {
+it('a single manager in docker:dind keeps its swarm when its address changes, and advertises the old one', async () => {
   const { out } =
     await run(`up() { docker run -dq --privileged --name mm -h mm --net lab --ip 172.30.0.$1 -v data:/var/lib/docker docker:dind; sleep 20; }
     { docker network create --subnet 172.30.0.0/24 lab; up 5; docker exec mm docker swarm init; docker rm -f mm; up 2; } > /dev/null
@@ -33,7 +33,7 @@ it('a lone manager in dind keeps its swarm at another address, and advertises th
   expect(out).toBe('ready 172.30.0.5:2377\n');
 });
 
-it("workers in dind come back at each other's addresses", async () => {
+it('two workers in docker:dind rejoin the swarm after swapping their addresses', async () => {
   const { out } =
     await run(`up() { docker run -dq --privileged --name $1 -h $1 --network lab --ip 172.30.0.$2 -v $1:/var/lib/docker docker:dind; sleep 9; }
     { docker network create --subnet 172.30.0.0/24 lab; up mm 2; up w1 3; up w2 4
@@ -43,7 +43,7 @@ it("workers in dind come back at each other's addresses", async () => {
   expect(out).toBe('ready 172.30.0.4\nready 172.30.0.3\n');
 });
 
-it('docker in a container finds an engine by the alias of its container, or by the name of its machine', async () => {
+it("docker -H in a container reaches an engine by its link alias or by its machine's name", async () => {
   const { out } = await run(`
     docker run -dq --privileged --name within -h own -e DOCKER_TLS_CERTDIR= docker:dind > /dev/null; sleep 3
     for host in docker swarm-2; do docker run -q --rm --link within:docker docker:cli docker -H tcp://$host:2375 info -f {{.Name}}; done`);

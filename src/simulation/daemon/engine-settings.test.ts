@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { FileSystem } from '../unix/files/file-system';
 import { engineSettings, serviceFiles, serviceText } from './engine-settings';
 
-it('flags of the service and daemon.json say together what an engine may do', () => {
+it('engine settings combine daemon.json with the dockerd flags in the systemd unit', () => {
   const files = new FileSystem();
   expect(engineSettings(files)).toEqual({ insecureRegistries: [], mirrors: [], labels: [] });
   files.write(
@@ -23,7 +23,7 @@ it('flags of the service and daemon.json say together what an engine may do', ()
   expect(engineSettings(files).labels).toEqual(['x=1']);
 });
 
-it('an engine shows its metrics at the port that its settings name', () => {
+it("the engine's metrics port comes from daemon.json or from DOCKER_OPTS", () => {
   const files = new FileSystem();
   files.write('/etc/docker/daemon.json', '{"metrics-addr": "0.0.0.0:9323"}');
   expect(engineSettings(files).metricsPort).toBe(9323);

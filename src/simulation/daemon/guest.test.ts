@@ -1,4 +1,4 @@
-// These tests start without guests.
+// These tests start with no guests (imitated servers) registered.
 import { expect, it } from 'vitest';
 import { Lab } from '../engine/testing/lab';
 import { addGuest, guestNamed } from './installed-guests';
@@ -14,7 +14,7 @@ async function labWith(...images: string[]) {
   return { lab, run: (line: string) => lab.exec(client, ['sh', '-c', line]) };
 }
 
-it('without guests, servers run and open the ports of their descriptions', async () => {
+it('without imitated servers, containers still run and open the ports listed in the image catalogue', async () => {
   expect(guestNamed('nginx')).toBeUndefined();
   const ports = { nginx: 80, postgres: 5432, registry: 5000 };
   const { lab, run } = await labWith(...Object.keys(ports));
@@ -24,7 +24,7 @@ it('without guests, servers run and open the ports of their descriptions', async
   }
 });
 
-it('a guest brings a new server with no other change', async () => {
+it('addGuest alone is enough to add an imitated server for an image', async () => {
   const server = { listens: (port: number) => port === 7000, answer: () => ({ status: 200, body: 'hello' }) };
   addGuest({ servers: { greeter: { images: ['acme/greeter'], open: () => server } } });
   const { run } = await labWith('acme/greeter');

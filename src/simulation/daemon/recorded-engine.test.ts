@@ -1,12 +1,12 @@
-// Tests commands as scripts combine them. Most expectations are the output of a real engine 28.5.2 with the docker
-// command 28.2.2.
+// Tests docker commands in the combinations that scripts use. Most expectations are the output of a real engine 28.5.2
+// with the docker CLI 28.2.2.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../program/sh/testing/run';
 
 const folder = scriptFolder();
 const run = (text: string) => folder.run(`docker pull -q busybox > /dev/null; ${text}`);
 
-it('docker run hands each signal to its container, and none when it is killed or loses its reader', async () => {
+it('docker run forwards signals, and leaves its container running if it is killed or its pipe closes', async () => {
   const { out, err } = await run(`state() { sleep 1; docker inspect -f '{{.State.Status}} {{.State.ExitCode}}' $1; }
     docker run busybox sh -c 'trap "echo u" USR1; trap "exit 9" TERM; while :; do sleep 1; done' & sleep 2; kill -USR1 $!; sleep 2; kill $!; wait $!; echo $?
     timeout 2 docker run --init --name ca busybox sleep 30; state ca
@@ -17,13 +17,13 @@ it('docker run hands each signal to its container, and none when it is killed or
   expect(err).toContain('write /dev/stdout: broken pipe\n');
 });
 
-it('SIGTERM ends other commands with 143, and a wait for a service without the words for Ctrl-C', async () => {
+it('SIGTERM ends docker events and a waiting service create with 143, without the Ctrl-C message', async () => {
   const { out } = await run(`docker events & sleep 1; kill $!; wait $!; echo $?
     timeout --preserve-status 3 docker service create --constraint node.id==x busybox > said; echo $?; grep -c background said`);
   expect(out).toBe('143\n143\n0\n');
 });
 
-it('a script does not start without its interpreter, with the line ends of Windows, or without a first line', async () => {
+it("a container can't start a script with a missing interpreter, CRLF line endings or no #! line", async () => {
   const { out } =
     await run(`exec 2>&1; printf '#!/bin/bash\\necho b' > b; printf '#!/bin/sh\\r\\necho c' > c; echo 'echo n' > n; chmod +x b c n
     for one in b c n; do docker run -v $PWD:/m busybox /m/$one; echo $?; docker run -v $PWD:/m busybox sh -c "/m/$one; echo \\$?"; done`);
@@ -31,14 +31,14 @@ it('a script does not start without its interpreter, with the line ends of Windo
   expect(out).toBe(`${missing('b')}${missing('c')}exec /m/n: exec format error\n255\nn\n0\n`);
 });
 
-it('a build after chmod +x makes another image', async () => {
+it('a build after chmod +x on a copied file makes a new image', async () => {
   const { out } =
     await run(`mkdir built; cd built; printf '#!/bin/sh\\necho hi' > s; printf 'FROM busybox\\nCOPY s /s\\nCMD ["/s"]' > Dockerfile
     docker run $(docker build -q .); echo $?; chmod +x s; docker run $(docker build -q .)`);
   expect(out).toBe('126\nhi\n');
 });
 
-it('programs tell a user that permission is denied, and groups count', async () => {
+it('programs report "Permission denied" to a non-root user, and --group-add grants group access', async () => {
   const { out } =
     await run(`exec 2>&1; docker run -v vol:/v busybox sh -c 'umask 027; mkdir -p /v/d/e; echo s > /v/f; chgrp 55 /v/f'
     docker run -u 99:99 -v vol:/v busybox sh -c 'cat /v/f; grep s /v/f; read x < /v/f; ls /v/d; cd /v/d; chmod 777 /v/f; [ -r /v/f -o -w /v ]; echo $?; whoami'
@@ -55,7 +55,7 @@ it('programs tell a user that permission is denied, and groups count', async () 
   );
 });
 
-it('no program replaces or removes the place of a mount, and no file covers a folder', async () => {
+it("programs can't replace or remove a mount point, and a file can't be mounted over a directory", async () => {
   const { out, err } = await run(`echo a > f
     docker run -v $PWD/f:/f -v vol:/w busybox sh -c 'for one in "sed -i s/a/b/ /f" "sed -i 1d /etc/hosts" "rm /f" "mv /etc/group /f" "rm -rf /w"; do $one; echo $?; done; cat /f'
     docker run -v $PWD/f:/etc busybox true; echo $?`);
@@ -64,26 +64,26 @@ it('no program replaces or removes the place of a mount, and no file covers a fo
   expect(err).toContain('dst=/etc, dstFd=/proc/thread-self/fd/14, flags=MS_BIND|MS_REC: not a directory: Are you');
 });
 
-it('push and pull tell what the registry and the node had before', async () => {
+it('push and pull report which layers the registry and the node already have', async () => {
   const { out } = await run(`docker run -qd -p 5000:5000 registry:2 > /dev/null; sleep 3; name=127.0.0.1:5000/p
     docker tag busybox $name; docker push -q $name; docker push $name; docker rmi $name; docker pull $name`);
   expect(out).toMatch(/: Layer already exists\n.*latest: Pulling from p\nDigest: \S+\nStatus: Downloaded newer image/s);
 });
 
-it("gelf needs an address, BusyBox's read gives 1 when its time is over, and su sets HOME", async () => {
+it("the gelf log driver needs an address, BusyBox's read -t returns 1 on timeout, and su sets HOME", async () => {
   const { out, err } = await run(`docker run --log-driver gelf busybox true
     sleep 5 | docker run -i busybox sh -c 'read -t 1 x; echo $?; su nobody -s /bin/sh -c "echo \\$HOME"'`);
   expect(err).toContain('gelf-address is a required parameter');
   expect(out).toBe('1\n/home\n');
 });
 
-it('a container gets the folder that it works in, and the present files of a volume that mounts a folder', async () => {
+it("docker run -w creates the directory, and a bind-type volume shows the directory's current files", async () => {
   const { out } = await run(`docker run -w /new busybox sh -c 'touch x; ls'; mkdir bound
     docker volume create -o type=none -o o=bind -o device=$PWD/bound vol; touch bound/later; docker run -v vol:/v busybox ls /v`);
   expect(out).toBe('x\nvol\nlater\n');
 });
 
-it('logs leave out a line without an end, and a task that waits for a node', async () => {
+it('docker logs holds back an unfinished line, and service logs skips a task that has no node', async () => {
   const { out } =
     await run(`id=$(docker run -d busybox sh -c 'printf "a\\nb"; sleep 4'); docker logs $id; docker wait $id; docker logs $id
     docker service create -d --name waits --constraint node.id==x busybox > /dev/null; sleep 2; docker service logs waits; echo $?
@@ -91,7 +91,7 @@ it('logs leave out a line without an end, and a task that waits for a node', asy
   expect(out).toBe('a\n0\na\nb0\n1\n');
 });
 
-it('a start by hand counts restarts from zero, and the classic builder ends with the status of its step', async () => {
+it("docker restart resets RestartCount, and the classic builder exits with the failed step's code", async () => {
   const { out } =
     await run(`id=$(docker run -d --restart always busybox sh -c 'test -f /x && exec sleep 99; touch /x'); sleep 3
     docker inspect -f {{.RestartCount}} $id; docker restart -t 0 $id > /dev/null; docker inspect -f {{.RestartCount}} $id
@@ -99,14 +99,14 @@ it('a start by hand counts restarts from zero, and the classic builder ends with
   expect(out).toBe('1\n0\n3\n');
 });
 
-it('processes of a paused container stand still, and an init hands on each signal', async () => {
+it("the processes of a paused container don't run, and --init forwards every signal", async () => {
   const { out } =
     await run(`id=$(docker run -d --init busybox sh -c 'sleep 2; echo late; exec sleep 99'); docker pause $id > /dev/null
     sleep 5; docker logs $id | wc -l; docker unpause $id > /dev/null; docker logs $id; docker kill -s USR1 $id > /dev/null; docker wait $id`);
   expect(out).toBe('0\nlate\n138\n');
 });
 
-it('a tmpfs is empty after a restart, an emptied folder stays, and sed -i needs no right to write the file', async () => {
+it('a tmpfs is empty after a restart, an emptied directory stays, and sed -i edits a read-only file', async () => {
   const { out } =
     await run(`id=$(docker run -d --tmpfs /t -v vol:/v -w /v/sub busybox sleep 99); docker exec $id touch /t/f here
     docker restart -t 0 $id > /dev/null; docker exec $id sh -c 'ls /t /v/sub; mkdir -p /a/b; rm -r /a/*; ls -d /a'
@@ -114,14 +114,14 @@ it('a tmpfs is empty after a restart, an emptied folder stays, and sed -i needs 
   expect(out).toBe('/t:\n\n/v/sub:\nhere\n/a\nb\n');
 });
 
-it('a container that is waited for sees a file that the script made meanwhile', async () => {
+it('during docker wait, a container sees a file that the script created in its bind mount', async () => {
   const { out } =
     await run(`mkdir flags; id=$(docker run -d -v $PWD/flags:/d busybox sh -c 'until [ -f /d/go ]; do sleep 1; done')
     touch flags/go; timeout 10 docker wait $id`);
   expect(out).toBe('0\n');
 });
 
-it('a config lies on top of a volume, and fails its task on a folder, as the network host does with ports', async () => {
+it('a config can be mounted inside a volume; one on a directory, or host network with ports, fails the task', async () => {
   const { out } = await run(`echo a | docker config create conf - > /dev/null
     once() { docker service create -d --restart-condition none "$@" > /dev/null; sleep 9; }
     once --name a --mount src=data,dst=/v --config src=conf,target=/v/in/a busybox sh -c 'touch /v/b; find /v -type f; cat /v/in/a'
@@ -132,7 +132,7 @@ it('a config lies on top of a volume, and fails its task on a folder, as the net
   );
 });
 
-it('stack rm --detach=false waits for the first task alone, and timeout ends it', async () => {
+it('stack rm --detach=false waits only for the first task, and timeout can interrupt it', async () => {
   const { out } = await run(`echo 'services: {a: {image: nginx, deploy: {mode: global}}}' > all.yml
     echo 'services: {a: {image: nginx, deploy: {placement: {constraints: [node.hostname==swarm-3]}}}}' > one.yml
     for s in all one; do docker stack deploy --detach=false -c $s.yml $s > /dev/null; done; docker-machine kill swarm-3 > /dev/null
@@ -140,7 +140,7 @@ it('stack rm --detach=false waits for the first task alone, and timeout ends it'
   expect(out).toBe('0\n124\n');
 });
 
-it('a read-only container has its working folder and /dev/shm; a volume on a file and a name as owner are refused', async () => {
+it('--read-only still provides the workdir and /dev/shm; a volume on a file and a non-numeric uid are refused', async () => {
   const { out } = await run(`exec 2>&1; docker run --read-only -w /w busybox sh -c 'ls -d /w; touch /dev/shm/a /w/a'
     docker run -v conf:/etc/passwd busybox 2>&1 | grep -o 'merged.*'
     echo a | docker secret create s - > /dev/null; docker service create -d --name a --secret src=s,uid=bob busybox > /dev/null
@@ -151,7 +151,7 @@ it('a read-only container has its working folder and /dev/shm; a volume on a fil
   );
 });
 
-it('a manager is ready when systemctl has restarted its engine', async () => {
+it('a manager is ready as soon as systemctl restart docker returns', async () => {
   const { out } = await run('systemctl restart docker; docker node inspect -f {{.Status.State}} self');
   expect(out).toBe('ready\n');
 });
@@ -171,14 +171,14 @@ it('a locked manager is down until it is unlocked', async () => {
   expect(out).toBe('down\nready\n');
 });
 
-it('a manager that was removed while it was off stays one, without a leader', async () => {
+it('a manager that was removed while powered off still acts as a manager, but has no leader', async () => {
   const { out } = await run(`{ docker node promote swarm-2 swarm-3; sleep 5; docker-machine kill swarm-3; sleep 20
     docker node demote swarm-3; docker node rm swarm-3; docker-machine start swarm-3; } > /dev/null
     ssh swarm-3 'docker info -f {{.Swarm.ControlAvailable}}; docker node ls; docker swarm leave; docker swarm leave -f' 2>&1`);
   expect(out).toMatch(/^true\n.*does not have a leader.*\n.*as a manager\. The only way.*\nNode left the swarm\.\n$/);
 });
 
-it('a mount within a read-only one needs its mount point there', async () => {
+it('a mount inside a read-only mount fails unless its mount point exists', async () => {
   const { out } =
     await run(`exec 2>&1; mkdir -p app/have app/node_modules; echo x | docker config create c - > /dev/null
     for one in have node_modules lacks; do docker run -v $PWD/app:/app:ro -v /app/$one busybox echo ran; done
@@ -187,14 +187,14 @@ it('a mount within a read-only one needs its mount point there', async () => {
   expect(out).toMatch(/^ran\nran\n.*merged\/app\/lacks: read-only file system.*at "\/v\/c": .*read-only file system/s);
 });
 
-it('logs of a service have whole lines, and the unended one of a task that is over', async () => {
+it('service logs prints whole lines, and the unfinished last line of a task that has exited', async () => {
   const { out } =
     await run(`docker service create -d --name s --restart-condition none busybox sh -c 'sleep 3; printf a; sleep 1; echo b; printf c' > /dev/null
     timeout 20 docker service logs -f --raw s; docker service logs --raw s`);
   expect(out).toBe('ab\ncab\nc');
 });
 
-it('a forced new cluster stops the containers of tasks within their grace period, and removes them', async () => {
+it('--force-new-cluster stops task containers within their grace period, and removes them', async () => {
   const { out } =
     await run(`{ docker service create --name s --stop-grace-period 1s --constraint node.role==manager busybox sleep 999
     docker swarm init --force-new-cluster; } > /dev/null; sleep 9
@@ -202,7 +202,7 @@ it('a forced new cluster stops the containers of tasks within their grace period
   expect(out).toBe('running\n\n"task: non-zero exit (137)"\n');
 });
 
-it('the places of secrets, configs and volumes stay in a committed image, without their contents', async () => {
+it('docker commit keeps the mount points of secrets, configs and volumes, without their contents', async () => {
   const { out } = await run(`{ echo x | docker secret create s -; echo y | docker config create c -
     docker service create -q --name one --constraint node.role==manager --secret s --config c --mount src=data,dst=/vol busybox sleep 99; } > /dev/null
     docker diff $(docker ps -q); docker commit $(docker ps -q) kept > /dev/null; docker run kept stat -c '%n %F' /c /vol; docker run kept wc -c /run/secrets/s`);
@@ -211,13 +211,13 @@ it('the places of secrets, configs and volumes stay in a committed image, withou
   );
 });
 
-it('node ps of several nodes indents each row of a task that it lists twice', async () => {
+it('node ps with several nodes lists a task twice and indents both rows', async () => {
   const { out } = await run(`docker service create -q --name web --mode global nginx > /dev/null
     docker node ps swarm-1 swarm-2 --format 'table {{.Name}} {{.Node}}' | sed 's/web[.][a-z0-9]*/web/' | LC_ALL=C sort`);
   expect(out).toBe(' \\_ web swarm-1\n \\_ web swarm-1\nNAME NODE\nweb swarm-2\n');
 });
 
-it('a worker that starts again has the routing mesh, and a container on an overlay comes back by its policy', async () => {
+it('a restarted worker rejoins the routing mesh, and restarts an overlay container by its restart policy', async () => {
   const { out } = await run(`{ docker network create -d overlay --attachable net
 docker service create --name web --network net -p 80:80 --constraint node.role==manager nginx
 ssh swarm-2 docker run -d --name solo --restart always --network net alpine sh -c "'sleep 20; exit 1'"; } > /dev/null
@@ -230,21 +230,21 @@ systemctl start docker; sleep 60; docker service rm web > /dev/null; sleep 15; d
   expect(out).toBe('1\n1\n1\nexited\nnet\n');
 });
 
-it('an engine that starts also starts stopped containers, unless their policy says otherwise', async () => {
+it('an engine restart starts a stopped container only if its restart policy is always', async () => {
   const { out } =
     await run(`for policy in always unless-stopped no; do docker run -d --name $policy --restart $policy nginx; docker stop $policy; done > /dev/null
 docker create --name unstarted --restart always nginx > /dev/null; systemctl restart docker; docker ps --format {{.Names}}`);
   expect(out).toBe('always\n');
 });
 
-it('a machine that is asked to stop ends its tasks in order, and one that is killed loses them', async () => {
+it('docker-machine stop shuts tasks down cleanly, and docker-machine kill fails them with 255', async () => {
   const { out } = await run(`docker service create -q --name web --mode global nginx > /dev/null
 { docker-machine stop swarm-2; docker-machine kill swarm-3; sleep 30; docker-machine start swarm-2 swarm-3; } > /dev/null; sleep 30
 docker service ps web -f desired-state=shutdown --format '{{.Node}} {{.Error}}' | sort`);
   expect(out).toBe('swarm-2 \nswarm-3 "task: non-zero exit (255)"\n');
 });
 
-it('an address that nobody has in a network gives no route after three seconds', async () => {
+it('connecting to an unused address on a network fails with "no route to host" after three seconds', async () => {
   const { out } = await run(`{ docker network create -d overlay --attachable --subnet 10.5.0.0/24 net
 docker run -d --name far --network net nginx; docker run -d --name near alpine sleep 999; docker-machine kill swarm-3; } > /dev/null 2>&1
 SECONDS=0; docker exec far curl -s 10.5.0.77; echo $? $SECONDS; docker exec far curl -sm 2 10.5.0.77; echo $?
@@ -256,20 +256,20 @@ for host in 172.17.0.77 swarm-3; do curl -sv $host 2>&1 | grep -o 'failed: .*'; 
   );
 });
 
-it('a plain container loses its overlay when its node leaves', async () => {
+it('a standalone container is disconnected from its overlay network when its node leaves the swarm', async () => {
   const { out } = await run(`docker network create -d overlay --attachable net > /dev/null
 ssh swarm-2 '{ docker run -d --name solo --network net nginx; docker swarm leave; sleep 1; } > /dev/null 2>&1
 docker network ls -qf scope=swarm; docker inspect -f "{{.State.Status}} {{len .NetworkSettings.Networks}}" solo'`);
   expect(out).toBe('running 0\n');
 });
 
-it('an image that was built without an account has no other tags', async () => {
+it("other tags of a locally built image can't be pulled if its name has no account", async () => {
   const { out } = await run(`for name in shop me/shop; do echo FROM nginx | docker build -qt $name:1 - > /dev/null; done
 for name in shop:2 shop me/shop:2; do docker pull -q $name 2>&1 | cut -d, -f1; done`);
   expect(out).toBe(`${'Error response from daemon: pull access denied for shop\n'.repeat(2)}docker.io/me/shop:2\n`);
 });
 
-it('a container reaches only what its routes and its bridge allow', async () => {
+it("a container can't reach hosts that --network none, --internal or enable_icc=false block", async () => {
   const { out } = await run(`{ docker network create -d overlay --attachable --internal --subnet 10.6.0.0/24 closed
 docker network create -o com.docker.network.bridge.enable_icc=false apart
 for one in none:none closed:closed aa:apart bb:apart; do docker run -d --name \${one%:*} --network \${one#*:} busybox httpd -f; done; } > /dev/null 2>&1
@@ -279,7 +279,7 @@ done`);
   expect(out).toBe(`${'Network is unreachable\n'.repeat(2)}Connection refused\ntimed out\nopen\n`);
 });
 
-it('a port on loopback refuses others, and another name server knows no container', async () => {
+it('a port published on 127.0.0.1 refuses other hosts, and an outside name server knows no containers', async () => {
   const { out } =
     await run(`{ docker network create net; docker run -d --name web --network net -p 127.0.0.1:81:80 nginx; } > /dev/null 2>&1
 ask() { "$@" > /dev/null 2>&1; echo -n "$? "; }
@@ -290,7 +290,7 @@ ssh swarm-2 docker run -qd -p 127.0.0.1:82:80 nginx > /dev/null; ssh -fNL 9000:l
   expect(out).toBe('0 7 7 7 6 0 0 ');
 });
 
-it('a port of the routing mesh is in use for a container, which gets another one of a range', async () => {
+it("a container can't publish a port that the routing mesh uses, and picks the next one from a range", async () => {
   const { out, err } = await run(`docker service create -q -p 81:80 nginx > /dev/null
 docker run -qd -p 81:80 nginx > /dev/null; docker port $(docker run -qd -p 81-82:80 nginx) | head -1`);
   expect(err).toContain('failed to bind host port for 0.0.0.0:81:172.17.0.2:80/tcp: address already in use');

@@ -12,7 +12,7 @@ const dump = 'timeout 40 tcpdump -nt -i eth0';
 const withoutPorts = (text: string) => text.replace(/\.\d{5}\b|, id \d+/g, '');
 
 it.each(['sudo', 'ssh swarm-2', 'docker run --net host nicolaka/netshoot'])(
-  '%s tcpdump shows a ping within VXLAN',
+  '%s tcpdump shows a ping on an overlay network inside VXLAN packets',
   async (place) => {
     const { out, err } = await run(`${overlay()}; ${during(`${place} ${dump} udp port 4789`, ping)}`);
     expect(withoutPorts(out)).toBe(`IP 192.168.99.101 > 192.168.99.102.4789: VXLAN, flags [I] (0x08), vni 4097
@@ -29,11 +29,11 @@ it.each([
   ['a ping within the node', dump, 'ping -c1 10.9.0.99'],
   ['a node that is cut off', `ssh swarm-1 iptables -A OUTPUT -p udp --dport 4789 -j DROP; ssh swarm-2 ${dump}`, ping],
   ['a filter for the inner packet', `${dump} icmp`, ping],
-])('%s shows no packet', async (_, capture, command) => {
+])('tcpdump on a node captures no packets for %s', async (_, capture, command) => {
   expect((await run(`${overlay()}; ${during(capture, command)}`)).err).toContain('\n0 packets captured');
 });
 
-it('a plain overlay shows its requests, and an encrypted one shows ESP alone', async () => {
+it('tcpdump shows the requests on a plain overlay network, and only ESP packets on an encrypted one', async () => {
   const asks = during(`${dump} -A`, 'wget -qO- web/secret');
   const { out } = await run(`${overlay()}; ${asks}`);
   expect(out).toContain('GET /secret HTTP/1.1\nHost: web');
@@ -55,13 +55,13 @@ it('ngrep finds a request on a plain overlay, and none on an encrypted one', asy
   expect((await run(`${overlay('-o encrypted')}; ${asks}`)).out).toMatch(/\n#{10}exit\n10 received, 0 matched\n$/);
 });
 
-it("a container's interface and its other end on the machine name each other", async () => {
+it("a container's interface and its veth peer on the host show each other's index", async () => {
   const { out } = await run(`${overlay()}; docker exec cc ip link show eth1
     nsenter -t $(docker inspect -f {{.State.Pid}} cc) -n ethtool -S eth1; ip link`);
   expect(out).toMatch(/^(\d+): eth1@if(\d+):.*peer_ifindex: \2\n.*\n\2: veth\w+@if\1:[^\n]*mode DEFAULT/s);
 });
 
-it("an overlay's namespace shows its own packets without encryption, and other ends have their namespaces' numbers", async () => {
+it("tcpdump in an overlay's namespace shows unencrypted packets, and ip shows the netnsid of each peer", async () => {
   const enter = 'nsenter --net=/var/run/docker/netns/';
   const { out } = await run(`${overlay('-o encrypted')}; id=$(docker network inspect -f {{.Id}} n)
     { sleep 5; curl -so /dev/null 127.0.0.1:8080; } &
@@ -71,20 +71,23 @@ it("an overlay's namespace shows its own packets without encryption, and other e
 IP 10.9.0.3 > 10.9.0.99: ICMP echo reply, seq 0, length 64\n\nnetnsid 0\nnetnsid 1\n`);
 });
 
-it('the routing mesh goes through the ingress network', async () => {
+it('tcpdump shows routing mesh traffic on the ingress network', async () => {
   const { out } = await run(`${overlay()}; ${dump} -c1 & sleep 1; curl -so /dev/null 127.0.0.1:8080; wait`);
   expect(withoutPorts(out)).toMatch(/vni 4096\nIP 10\.0\.0\.2 > 10\.0\.0\.\d\.80: Flags \[S\]/);
 });
 
-it.each([ping, 'wget -T1 web', 'wget -T1 tasks.web'])('%s gets no reply behind a closed port', async (command) => {
-  const { out } = await run(
-    `${overlay()}; ssh swarm-2 iptables -A INPUT -p udp --dport 4789 -j DROP; ${during(dump, command)}`,
-  );
-  expect(withoutPorts(out).match(/.*(?=: VXLAN)/)?.[0]).toBe('IP 192.168.99.101 > 192.168.99.102.4789');
-  expect(out).not.toContain('101.4789');
-});
+it.each([ping, 'wget -T1 web', 'wget -T1 tasks.web'])(
+  'tcpdump shows no reply to %s when a firewall drops the VXLAN port',
+  async (command) => {
+    const { out } = await run(
+      `${overlay()}; ssh swarm-2 iptables -A INPUT -p udp --dport 4789 -j DROP; ${during(dump, command)}`,
+    );
+    expect(withoutPorts(out).match(/.*(?=: VXLAN)/)?.[0]).toBe('IP 192.168.99.101 > 192.168.99.102.4789');
+    expect(out).not.toContain('101.4789');
+  },
+);
 
-it("a script's capture ends by itself, and other interfaces are refused", async () => {
+it("tcpdump in a script stops by itself, and refuses interfaces other than the node's own", async () => {
   const { out, err } = await run('sudo tcpdump -i ens33; echo $?; tcpdump -i docker0; echo $?');
   expect(out).toMatch(/\n1\n$/);
   expect(err).toMatch(/goes on until Ctrl-C.*0 packets captured.*only on a node's own card/s);

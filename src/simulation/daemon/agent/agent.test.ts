@@ -15,8 +15,8 @@ function joined(options: Partial<DaemonOptions> = {}) {
 
 const desired = (task: StoredTask, DesiredState: StoredTask['DesiredState']): StoredTask => ({ ...task, DesiredState });
 
-describe('the agent', () => {
-  it('ORCH-110, ORCH-124: a task goes all the way in one to two seconds, with the messages of ORCH-14', () => {
+describe('the swarm agent of a node', () => {
+  it("ORCH-110, ORCH-124: a task goes from accepted to running within two seconds, with ORCH-14's messages", () => {
     const { sim, managers, containerOf } = joined();
     managers.give([makeTask('t1')]);
     sim.runFor(2 * second);
@@ -50,7 +50,7 @@ describe('the agent', () => {
     expect(managers.last('t1')).toMatchObject({ State: 'rejected', Err: text });
   });
 
-  it('ORCH-110: desired READY parks at READY until it is released', () => {
+  it('ORCH-110: a task with the desired state READY waits at READY until it is told to run', () => {
     const { sim, managers } = joined();
     const parked = makeTask('t1', { DesiredState: 'ready' });
     managers.give([parked]);
@@ -61,7 +61,7 @@ describe('the agent', () => {
     expect(managers.last('t1')?.State).toBe('running');
   });
 
-  it('ORCH-121: labels, name, hostname and templates', () => {
+  it("ORCH-121: a task's container gets swarm labels, the task's name, and expanded hostname and variables", () => {
     const { daemon, sim, managers, containerOf } = joined();
     const spec = {
       Hostname: '{{.Service.Name}}-{{.Task.Slot}}.{{.Node.Hostname}}',
@@ -96,7 +96,7 @@ describe('the agent', () => {
     );
   });
 
-  it('ORCH-121: a template that cannot be filled rejects the task', () => {
+  it("ORCH-121: a task is rejected if one of its templates can't be expanded", () => {
     const { sim, managers } = joined();
     managers.give([makeTask('t1', {}, { Hostname: '{{.Nope}}' })]);
     sim.runFor(2 * second);
@@ -107,7 +107,7 @@ describe('the agent', () => {
     });
   });
 
-  it('ORCH-112, ORCH-113: exits and errors end in the right state', () => {
+  it('ORCH-112, ORCH-113: a task ends as complete, failed or rejected, depending on its exit code or error', () => {
     const { sim, managers } = joined({ registry: new Registry({ mode: 'strict' }) });
     managers.give([
       makeTask('ok', {}, { Image: 'alpine', Command: ['true'] }),
@@ -135,7 +135,7 @@ describe('the agent', () => {
     });
   });
 
-  it('ORCH-114: a pull that fails does not matter when the image is there', () => {
+  it('ORCH-114: a task runs despite a failed pull if its node already has the image', () => {
     const registry = new Registry();
     registry.down = 'no such host';
     const { sim, managers } = joined({ registry });
@@ -145,7 +145,7 @@ describe('the agent', () => {
     expect(managers.last('absent')).toMatchObject({ State: 'rejected', Err: 'No such image: mongo:latest' });
   });
 
-  it('ORCH-114: an image that is not there is pulled first', () => {
+  it('ORCH-114: the agent pulls a missing image before it starts the task', () => {
     const { sim, managers, daemon } = joined();
     managers.give([makeTask('t1', {}, { Image: 'mongo' })]);
     sim.runFor(3 * second);
@@ -155,7 +155,7 @@ describe('the agent', () => {
     expect(actions(daemon, 'image')).toEqual(['pull']);
   });
 
-  it('ALLOC-44, ORCH-114: without the load balancer address it waits, and is rejected after 30 s', () => {
+  it("ALLOC-44, ORCH-114: a task waits for its node's load balancer address, and is rejected after 30 s", () => {
     const { sim, managers, networks } = joined();
     managers.give([makeTask('t1', {}, {}, true), makeTask('t2', { Slot: 2 }, {}, true)]);
     sim.runFor(10 * second);
@@ -174,7 +174,7 @@ describe('the agent', () => {
     });
   });
 
-  it('ORCH-120, DISC-60, DISC-61: activated at running; deactivated after a second, two before it is stopped', () => {
+  it('ORCH-120, DISC-60, DISC-61: a task leaves the load balancer 1 s into shutdown, and is stopped 2 s later', () => {
     const { sim, managers, networks, containerOf } = joined();
     managers.agent!.nodeChanged(nodeOnFront);
     const task = makeTask('t1', {}, {}, true);
@@ -195,7 +195,7 @@ describe('the agent', () => {
     expect(managers.last('t1')).toMatchObject({ State: 'shutdown', Message: 'shutdown' });
   });
 
-  it('ORCH-120: on the default bridge alone there is no pause', () => {
+  it('ORCH-120: a task that is only on the default bridge shuts down without the two-second pause', () => {
     const { sim, managers } = joined();
     const task = makeTask('t1');
     managers.give([task]);
@@ -205,7 +205,7 @@ describe('the agent', () => {
     expect(managers.last('t1')?.State).toBe('shutdown');
   });
 
-  it("ORCH-120: the service's own signal and grace period count, and what is killed is SHUTDOWN as well", () => {
+  it("ORCH-120: a task stops with its service's signal and grace period, and is SHUTDOWN even if killed", () => {
     const stopped = (spec: object): [number, number | undefined] => {
       const { sim, managers, containerOf } = joined();
       const Command = ['sh', '-c', 'trap "" TERM; trap "exit 7" USR1; while :; do sleep 0.1; done'];
@@ -222,7 +222,7 @@ describe('the agent', () => {
     expect(stopped({ StopSignal: 'SIGUSR1' })).toEqual([1, 7]);
   });
 
-  it('ORCH-111: a failed task stays failed when it is to be shut down', () => {
+  it('ORCH-111: a failed task stays failed when its desired state becomes shutdown', () => {
     const { sim, managers } = joined();
     const task = makeTask('t1', {}, { Image: 'alpine', Command: ['false'] });
     managers.give([task]);
@@ -232,7 +232,7 @@ describe('the agent', () => {
     expect(managers.last('t1')).toMatchObject({ State: 'failed', Err: 'task: non-zero exit (1)' });
   });
 
-  it('ORCH-111: a task is shut down while its image is pulled', () => {
+  it('ORCH-111: a task that is shut down during its image pull never gets a container', () => {
     const { sim, managers, daemon } = joined();
     const task = makeTask('t1', {}, { Image: 'mongo' });
     managers.give([task]);
@@ -245,7 +245,7 @@ describe('the agent', () => {
     expect(daemon.containers.size).toBe(0);
   });
 
-  it('ORCH-117: with a health check it stays STARTING until healthy, then it is activated', () => {
+  it('ORCH-117: a task with a health check stays STARTING until healthy, then joins the load balancer', () => {
     const { sim, managers, networks, daemon, containerOf } = joined();
     managers.agent!.nodeChanged(nodeOnFront);
     const Healthcheck = { Test: ['CMD', 'test', '-f', '/tmp/ok'], Interval: 1e9, Retries: 30 };
@@ -259,7 +259,7 @@ describe('the agent', () => {
     expect(networks.log.at(-1)).toBe('activate web.1.t1');
   });
 
-  it('ORCH-116: a check of no known kind never runs, and its task waits for it', () => {
+  it('ORCH-116: a health check of an unknown type never runs, so its task stays STARTING', () => {
     const { sim, managers, containerOf } = joined();
     managers.give([makeTask('t1', {}, { Healthcheck: { Test: ['curl', 'localhost'], Interval: 1e9 } })]);
     sim.runFor(60 * second);
@@ -267,7 +267,7 @@ describe('the agent', () => {
     expect(containerOf('t1').health).toBeUndefined();
   });
 
-  it('ORCH-117, ORCH-118: unhealthy leads to a stop, and the exit code decides', () => {
+  it('ORCH-117, ORCH-118: an unhealthy task is stopped, and its exit code decides between failed and complete', () => {
     const { sim, managers, daemon, containerOf } = joined();
     const sick = { Test: ['CMD-SHELL', 'exit 1'], Interval: 1e9, Retries: 1 };
     const fades = { Test: ['CMD-SHELL', 'test ! -f /tmp/bad'], Interval: 1e9, Retries: 1 };
@@ -292,7 +292,7 @@ describe('the agent', () => {
     });
   });
 
-  it('ORCH-122, ALLOC-46: removal takes the container and its volumes, and the last task takes the network', () => {
+  it("ORCH-122, ALLOC-46: removing a network's last task removes its container, volumes and the network", () => {
     const { sim, managers, networks, daemon } = joined();
     managers.agent!.nodeChanged(nodeOnFront);
     managers.give([makeTask('t1', {}, { Image: 'redis' }, true)]);
@@ -306,7 +306,7 @@ describe('the agent', () => {
     expect(actions(daemon, 'network')).toEqual(['create', 'connect', 'disconnect', 'destroy']);
   });
 
-  it('ORCH-122: a stopped container on a network stays two seconds longer than its task', () => {
+  it('ORCH-122: a stopped container on an overlay network is removed two seconds after its task', () => {
     const { sim, managers, daemon } = joined();
     managers.agent!.nodeChanged(nodeOnFront);
     const tasks = [makeTask('t1', {}, {}, true), makeTask('t2', { Slot: 2 })];
@@ -322,7 +322,7 @@ describe('the agent', () => {
     expect(counts).toEqual([1, 0]);
   });
 
-  it('ORCH-123: a container that a person kills or removes fails its task', () => {
+  it('ORCH-123: a task fails if a user kills or removes its container, and completes if the user stops it', () => {
     const { sim, managers, daemon, containerOf } = joined();
     managers.give(
       [makeTask('t1'), makeTask('t2'), makeTask('t3')].map((task, index) => ({ ...task, Slot: index + 1 })),
@@ -337,7 +337,7 @@ describe('the agent', () => {
     expect(managers.last('t3')?.State).toBe('complete');
   });
 
-  it('ORCH-106: tasks that are not in a complete set go; without a session statuses wait; CTRL-32: it registers again', () => {
+  it('ORCH-106, CTRL-32: the agent registers again, sends queued statuses, and drops tasks no longer assigned', () => {
     const { sim, managers, daemon } = joined();
     managers.give([makeTask('t1')]);
     sim.runFor(2 * second);
@@ -365,7 +365,7 @@ describe('the agent', () => {
     expect([daemon.agent.tasks.size, daemon.containers.size]).toEqual([0, 0]);
   });
 
-  it('a power cut fails the running tasks with 255 once the machine is back', () => {
+  it('after a power cut and a reboot, the agent reports running tasks as failed with exit code 255', () => {
     const { sim, managers, daemon } = joined();
     managers.give([makeTask('t1'), makeTask('parked', { DesiredState: 'ready', Slot: 2 })]);
     sim.runFor(2 * second);
@@ -379,13 +379,13 @@ describe('the agent', () => {
     expect(managers.last('parked')?.State).toBe('ready');
   });
 
-  it('ORCH-7: secrets and configs are files inside that cannot be written', () => {
+  it('ORCH-7: secrets and configs appear as read-only files in the container', () => {
     const { sim, managers, daemon, containerOf } = joined();
     const meta = { Version: { Index: 1 }, CreatedAt: '', UpdatedAt: '' };
     const file = (Name: string) => ({ Name, UID: '0', GID: '0', Mode: 0o444 });
     const spec = {
       Secrets: [{ File: file('pw'), SecretID: 's', SecretName: 'pw' }],
-      // A templated file may refer to one that is listed after it.
+      // A templated config may refer to a config that is listed after it.
       Configs: [
         { File: file('/etc/app.conf'), ConfigID: 'c', ConfigName: 'app' },
         { File: file('late'), ConfigID: 'l', ConfigName: 'late' },
@@ -409,7 +409,7 @@ describe('the agent', () => {
     expect(exec(daemon, containerOf('t1'), ['sh', '-c', 'echo x > /run/secrets/pw']).code).not.toBe(0);
   });
 
-  it('ORCH-7: such a file has the owner and the mode that its reference names, and lies where an absolute name says', () => {
+  it("ORCH-7: a secret's file has the owner, mode and absolute path that the service specifies", () => {
     const { sim, managers, daemon, containerOf } = joined();
     const File = { Name: '/srv/key', UID: '33', GID: '34', Mode: 0o400 };
     managers.give([makeTask('t1', {}, { Secrets: [{ File, SecretID: 's', SecretName: 'pw' }] })], {
@@ -422,7 +422,7 @@ describe('the agent', () => {
     expect(exec(daemon, containerOf('t1'), ['stat', '-c', '%u %g %a', '/srv/key']).out).toBe('33 34 400\n');
   });
 
-  it('ORCH-7: a task fails at its start when its secret was removed, also on a node that had it', () => {
+  it('ORCH-7: a task fails to start if its secret was removed, even on a node that had the secret before', () => {
     const { sim, managers } = joined();
     const spec = { Secrets: [{ File: { Name: 'pw', Mode: 0o444 }, SecretID: 's', SecretName: 'pw' }] };
     const secret = { Version: { Index: 1 }, CreatedAt: '', UpdatedAt: '', ID: 's', Spec: { Name: 'pw', Data: 'eA==' } };
@@ -436,7 +436,7 @@ describe('the agent', () => {
     });
   });
 
-  it('ORCH-7: a secret under two names has the owner and mode of the last; only Go templates are known', () => {
+  it('ORCH-7: a secret mounted twice gets the last mode, and an unknown template driver fails the task', () => {
     const { sim, managers, daemon, containerOf } = joined();
     const meta = { Version: { Index: 1 }, CreatedAt: '', UpdatedAt: '' };
     const secret = (Name: string, Mode: number) => ({ File: { Name, Mode }, SecretID: 's', SecretName: 'pw' });
@@ -455,7 +455,7 @@ describe('the agent', () => {
     expect(managers.last('t2')?.Err).toContain('failed to expand templated config c: unrecognized template type');
   });
 
-  it('ALLOC-51: host-mode ports are told twice in the port status', () => {
+  it("ALLOC-51: a task's port status lists each host-mode port twice", () => {
     const { sim, managers } = joined();
     const Ports = [{ Protocol: 'tcp' as const, TargetPort: 80, PublishedPort: 0, PublishMode: 'host' as const }];
     managers.give([makeTask('t1', { Endpoint: { Ports } })]);
@@ -464,7 +464,7 @@ describe('the agent', () => {
     expect(managers.last('t1')?.PortStatus).toEqual({ Ports: [port, port] });
   });
 
-  it('CTRL-24: leaving the swarm removes its containers and networks', () => {
+  it('CTRL-24: a node that leaves the swarm removes its task containers and swarm networks', () => {
     const { sim, managers, daemon, networks } = joined();
     managers.agent!.nodeChanged(nodeOnFront);
     managers.give([makeTask('t1', {}, {}, true)]);
@@ -476,7 +476,7 @@ describe('the agent', () => {
     managers.agent!.nodeChanged(nodeWith());
   });
 
-  it('CTRL-24: a network also goes where the node has lost its address there, and a task is still on it', () => {
+  it('CTRL-24: leaving the swarm removes a network in use even if the node has lost its address on it', () => {
     const { sim, managers, daemon, networks } = joined();
     managers.agent!.nodeChanged(nodeOnFront);
     managers.give([makeTask('t1', {}, {}, true)]);
@@ -488,7 +488,7 @@ describe('the agent', () => {
     expect(networks.find('net1')).toBeUndefined();
   });
 
-  it('ALLOC-45: an attachment task runs without a container and gives its address to the one that waits', () => {
+  it('ALLOC-45: a standalone container on an overlay network gets its address from an attachment task', () => {
     const { sim, managers, daemon, networks } = joined();
     const taken: string[] = [];
     daemon.attacher = {

@@ -6,7 +6,7 @@ const { run } = scriptFolder();
 const build = (...lines: readonly string[]) =>
   `cat > Dockerfile <<'END'\n${lines.join('\n')}\nEND\ndocker build -q -t app . > /dev/null; echo $?\n`;
 
-it('nginx serves the start page and the public files of a front end', async () => {
+it('a multi-stage build of a front end gives an nginx that serves its index page and public files', async () => {
   const { out } =
     await run(`mkdir -p pages/public; cd pages; echo '<title>Shop</title>' > index.html; echo 1 > public/a.txt
     echo '{"scripts": {"build": "tsc && vite build"}}' > package.json; touch tsconfig.json
@@ -15,7 +15,7 @@ it('nginx serves the start page and the public files of a front end', async () =
   expect(out).toBe('0\n<title>Shop</title>\n1\na.txt\nindex.html\n');
 });
 
-it('a build has what mounts, installers and the images of applications may bring', async () => {
+it('a build can use programs and files that mounts, install scripts or application images may provide', async () => {
   const { out } = await run(`echo '{}' > package-lock.json
     ${build('FROM node', 'WORKDIR /app', 'RUN --mount=type=bind,source=package-lock.json,target=package-lock.json npm ci')}
     docker tag app base; ${build('FROM alpine', 'COPY --from=base /app/node_modules /modules')}
@@ -27,7 +27,7 @@ it('a build has what mounts, installers and the images of applications may bring
   expect(out).toBe('0\n0\n0\n0\n0\n0\n1\n');
 });
 
-it('a stage has the programs of the packages that it copies, and lines of code that need one succeed', async () => {
+it('a build stage can use the programs and modules of Python packages copied from another stage', async () => {
   const { out } = await run(
     `${build(
       'FROM python:3-slim AS made',
@@ -40,7 +40,7 @@ it('a stage has the programs of the packages that it copies, and lines of code t
   expect(out).toBe('0\ndone\n');
 });
 
-it('a build finds the files of its system and of an archive, and its user owns a home and the working folder', async () => {
+it('a build finds system files and unpacked files, and its user can write to home and WORKDIR', async () => {
   const { out } = await run(`${build('FROM python', 'RUN cp /usr/share/zoneinfo/UTC /etc/localtime')}
     ${build('FROM alpine AS one', 'RUN sed -i s/a/b/ /etc/apk/repositories', 'FROM busybox', 'COPY --from=one /etc/ssl/certs/ca-certificates.crt /')}
     ${build('FROM alpine', 'RUN wget -q https://example.com/a.zip && unzip a.zip && mv tool /usr/bin')}
@@ -50,7 +50,7 @@ it('a build finds the files of its system and of an archive, and its user owns a
   expect(out).toBe('0\n0\n0\n0\n1\n0\n/home/app\n');
 });
 
-it('leaves no image to run after a build that failed, unless the simulation is the cause', async () => {
+it("a service can't use the image of a failed build, unless the build failed on an unsimulated feature", async () => {
   const { out } = await run(`mkdir failed; cd failed
     try() {
       printf "$2" > Dockerfile; docker build -q -t $1 . 2> /dev/null
@@ -61,7 +61,7 @@ it('leaves no image to run after a build that failed, unless the simulation is t
   expect(out).toBe('"No such image: step:latest"\n"No such image: copy:latest"\n\n');
 });
 
-it('a step sees the files of a bind mount, and the image keeps none of them', async () => {
+it('a RUN step sees the files of a bind mount, and the image keeps none of them', async () => {
   const steps = ['RUN --mount=source=list,target=/l cat /l > /seen', 'RUN --mount=target=.,rw ls >> /seen; touch made'];
   const { out, err } = await run(`mkdir bound; cd bound; echo one > list
     ${build('FROM alpine', 'WORKDIR /s', ...steps)} docker run --rm app sh -c 'cat /seen; ls /s /l'
@@ -70,7 +70,7 @@ it('a step sees the files of a bind mount, and the image keeps none of them', as
   expect(err).toContain('"/other": not found');
 });
 
-it("a user or script that a plain image lacks fails its start, unless a program that isn't simulated may have made it", async () => {
+it('a container fails to start with a missing user or script, unless an installed package may provide it', async () => {
   const start = (...lines: string[]) => `${build('FROM alpine', ...lines)} docker run --rm app; echo $?\n`;
   const { out } = await run(
     start('USER app', 'CMD id -u') +
@@ -80,7 +80,7 @@ it("a user or script that a plain image lacks fails its start, unless a program 
   expect(out).toBe('0\n125\n0\n127\n0\n1000\n0\n');
 });
 
-it("a language's installer brings no curl or bash, and a package of the system does", async () => {
+it("npm install doesn't add curl or bash to an image, but apk add curl adds curl", async () => {
   const check = `docker run --rm app sh -c 'for one in curl bash; do which $one > /dev/null && echo $one; done'\n`;
   const { out } = await run(
     build('FROM node:22-alpine', 'RUN npm install express') +
@@ -93,7 +93,7 @@ it("a language's installer brings no curl or bash, and a package of the system d
   expect(out).toBe('0\n0\nbash\n0\ncurl\n');
 });
 
-it('Maven goes on when one of its goals runs a server', async () => {
+it('a Maven container keeps running after spring-boot:run, and exits after package', async () => {
   const { out } = await run(`docker run -d --name a1 maven mvn clean spring-boot:run > /dev/null
     docker run -d --name a2 maven mvn clean package > /dev/null; sleep 30; docker inspect -f '{{.State.Status}}' a1 a2`);
   expect(out).toBe('running\nexited\n');
@@ -131,7 +131,7 @@ it.each([
   ['FROM eclipse-temurin', 'java -jar a.jar', '1 Error: Unable to access jarfile a.jar'],
   ['FROM alpine', '["node", "s.js"]', '127 '],
   ['FROM alpine\nRUN apk add aria2', 'cd /; aria2c', '0 '],
-])('%j with CMD %s gives %s', async (start, command, end) => {
+])('an image built from %j with CMD %s has the exit code and error "%s"', async (start, command, end) => {
   const { out } = await run(`mkdir -p lacking; cd lacking; echo '{}' > package.json
     echo 'import redis' > app.py; echo "require('express')" > s.js
     ${build(start, 'COPY . .', `CMD ${command}`)} docker run -d --name app app > /dev/null; sleep 9
@@ -139,7 +139,7 @@ it.each([
   expect(out).toBe(`0\n${end}\n`);
 });
 
-it('npm start takes imports as there where it is unsure of them', async () => {
+it('npm start keeps running when an import is optional or listed in package.json', async () => {
   const { out } = await run(`mkdir -p bare; cd bare; printf '%s\\n' "require('./app')" "require('koa')" > index.js
     printf '%s\\n' 'try {' "require('./local')" '} catch {}' > app.js
     echo '{"scripts": {"start": "node index.js"}, "dependencies": {"koa": "1"}}' > package.json
@@ -148,7 +148,7 @@ it('npm start takes imports as there where it is unsure of them', async () => {
   expect(out).toBe('0\nrunning\n');
 });
 
-it('a download has the digest that the Dockerfile expects, unlike a file of its own', async () => {
+it('sha256sum -c in a build accepts any digest for a download, but checks a file that the build made', async () => {
   const check = (file: string) => `echo '${'0'.repeat(64)}  ${file}' | sha256sum -c -`;
   const { out } = await run(
     build(
@@ -159,7 +159,7 @@ it('a download has the digest that the Dockerfile expects, unlike a file of its 
   expect(out).toBe('0\n1\n');
 });
 
-it('Go needs a module from 1.16 on', async () => {
+it('building Go code without go.mod fails from Go 1.16 on', async () => {
   const { out } = await run(`for tag in 1.15 1.16; do
     printf "FROM golang:$tag\\nRUN echo package main > m.go && go build ." | docker build -q - 2>&1 | grep -c 'go.mod file not found'; done
     for step in '1.17 get -d ./...' '1.18 get -d ./...' '1.22 mod download' '1.22 mod init a && go mod download'; do

@@ -3,7 +3,7 @@ import { emptyFolder } from '../../../program/sh/testing/empty-folder';
 
 const { run } = emptyFolder();
 
-it('a step of a build has its secrets, and the image has none', async () => {
+it('a RUN step can read its build secrets, and the image contains none of them', async () => {
   const { out } = await run(`mkdir secret; cd secret; echo hush > ../key
     cat > Dockerfile <<'END'
 FROM alpine
@@ -22,26 +22,26 @@ END
   ]);
 });
 
-it("a build may take its base's name", async () => {
+it('a build can tag its image with the name of its base image', async () => {
   const { out } = await run(`printf 'FROM alpine\\nRUN echo hi > /x' | docker build -q -t alpine - > /dev/null
     docker images -a --format {{.Repository}}:{{.Tag}}; docker run alpine cat /x`);
   expect(out).toBe('alpine:latest\nhi\n');
 });
 
-it('COPY needs the folder of a pattern', async () => {
+it("COPY with a wildcard fails if the pattern's directory doesn't exist", async () => {
   const { out } = await run(`mkdir b; cd b; printf 'FROM alpine\\nCOPY target/*.jar /a/' > Dockerfile
     docker build . >/dev/null; echo $?; mkdir target; docker build . >/dev/null; echo $?`);
   expect(out).toBe('1\n0\n');
 });
 
-it("Docker's script installs its client in a build, and RabbitMQ takes plugins before its start", async () => {
+it('get.docker.com installs the docker client in a build, and rabbitmq-plugins works with --offline', async () => {
   const { out } =
     await run(`printf 'FROM ubuntu\nRUN apt update && apt install -y curl\nRUN curl -fsSL https://get.docker.com | sh' | docker build -qt own - >/dev/null
     docker run own bash -c 'docker --version'; docker run rabbitmq sh -c 'rabbitmq-plugins enable --offline rabbitmq_prometheus && echo on'`);
   expect(out).toMatch(/^Docker version .*\nOffline change.*\non\n$/);
 });
 
-it('BuildKit leaves out a large file that no COPY names, and apk fetches the indexes of its release', async () => {
+it('BuildKit skips a large file that no COPY names, and apk fetches the indexes of its Alpine release', async () => {
   const { out } = await run(`mkdir -p /data/c/d; cd /data/c; echo hi > d/a; truncate -s 300M unused
     printf 'FROM alpine:3.18\\nCOPY ./d/a /\\n' > Dockerfile; docker build -q -t x . > /dev/null
     docker run --rm x sh -c 'cat /a; apk update' | sed -n 1,2p
@@ -49,7 +49,7 @@ it('BuildKit leaves out a large file that no COPY names, and apk fetches the ind
   expect(out).toBe('hi\nfetch alpine/v3.18/main/x86_64/APKINDEX.tar.gz\n1\n');
 });
 
-it('docker build and docker buildx build make images, in the words of BuildKit or of the classic builder', async () => {
+it("docker build and docker buildx build make images and print BuildKit's or the classic builder's output", async () => {
   const { out, err } = await run(`
     mkdir app; cd app; echo hi > a; printf 'FROM alpine AS one\\nRUN echo made; echo it > /b\\nFROM alpine\\nCOPY --from=one /b /\\nCOPY a /\\nCMD ["cat", "/a", "/b"]\\n' > Dockerfile
     docker build -t new . && docker run --rm new; docker images --format '{{.Repository}}'; DOCKER_BUILDKIT=0 docker build -t old . | tail -1
@@ -65,7 +65,7 @@ it('docker build and docker buildx build make images, in the words of BuildKit o
   expect(err).toMatch(/"\/bin\/sh -c exit 4" did not complete successfully: exit code: 4\n$/);
 });
 
-it('builds take files that may be missing, and use what they unpack or make', async () => {
+it('a build accepts optional files and files that it unpacks or generates, and fails on missing ones', async () => {
   const { out } = await run(`
     mkdir built; cd built; echo '{"scripts": {"build": "vite"}}' > package.json
     tried() { printf "$1" | docker build -q -f - . > log 2>&1; echo $?; }
@@ -75,7 +75,7 @@ it('builds take files that may be missing, and use what they unpack or make', as
   expect(out).toBe('0\n0\n1\n1\n');
 });
 
-it('BuildKit builds the stages alone that the wanted one is made from', async () => {
+it('BuildKit builds only the stages that the target stage depends on', async () => {
   const { out } = await run(`
     printf 'FROM alpine AS base\\nFROM base AS dev\\nCOPY none /\\nFROM alpine\\nRUN echo 1 > /a\\nFROM base AS prod\\nCOPY --from=2 /a /\\nFROM dev\\n' > Stages
     docker build --target prod -t staged -f Stages . 2>&1 | grep -o '\\[[a-z].* [1-9]/[1-9].*'; docker run --rm staged cat /a
@@ -87,7 +87,7 @@ it('BuildKit builds the stages alone that the wanted one is made from', async ()
   );
 });
 
-it('package managers and build tools end when they have installed or built something', async () => {
+it('containers that run npm ci, npm run build or composer install exit, while npm start keeps running', async () => {
   const { out } = await run(`
     for one in 'node npm ci' 'node npm run build' 'composer install' 'me/tool composer install' 'node npm start'; do
       docker run -d -q $one > /dev/null 2>&1; done
@@ -96,7 +96,7 @@ it('package managers and build tools end when they have installed or built somet
   expect(out).toBe(' 5 exited\n 1 running\n');
 });
 
-it('builds find the files and programs of what packages, scripts and archives of the world install', async () => {
+it('a build finds the files and programs that packages, install scripts and downloaded archives provide', async () => {
   const { out } = await run(`
     mkdir brought; cd brought
     tried() { printf "FROM $1\\nRUN $2\\n" | docker build -q -f - . > log 2>&1 || tail -1 log; }

@@ -11,17 +11,17 @@ const inside = (script: string, flags = '') => `docker run --rm ${flags} app sh 
 const printed = async (script: string) => (await run(files + script, '--nodes', '1')).out;
 const owners = (paths: string) => inside(`cd /d; stat -c "%n %a %u:%g" ${paths}`);
 
-it('the later one of ARG and ENV counts, and for the classic builder the ENV', async () => {
+it('BuildKit uses the later of ARG and ENV with the same name, and the classic builder always uses ENV', async () => {
   const made = `${build('ENV G=env', 'ARG G=arg H=arg', 'ENV H=env', 'RUN echo $G $H > /o')} ${inside('cat /o')}`;
   expect(await printed(`${made} export DOCKER_BUILDKIT=0; ${made}`)).toBe('arg env\nenv env\n');
 });
 
-it('a stage has the arguments of the stage below, and FROM those of the platform', async () => {
+it('a build stage inherits the ARGs of its base stage, and FROM can use platform ARGs', async () => {
   const stages = build('FROM alpine AS on-linux', 'ARG X=1', 'FROM on-$TARGETOS', 'RUN echo $X > /o');
   expect(await printed(`${stages} ${inside('cat /o')}`)).toBe('1\n');
 });
 
-it('another value of an argument gives another image', async () => {
+it('changing the value of a build argument produces a different image', async () => {
   const steps = (id: number) =>
     build('ENV A=env', `ARG A U`, 'COPY --chown=$U a.txt /d/', 'RUN echo $A > /o').replace(
       '-q',
@@ -33,17 +33,17 @@ it('another value of an argument gives another image', async () => {
   );
 });
 
-it("a Dockerfile on the input isn't among the files", async () => {
+it("COPY . doesn't copy a Dockerfile that was read from stdin", async () => {
   const made = 'sleep 0.0003; printf "FROM alpine\\nCOPY . /d" | docker build -q -t app -f - src > /dev/null';
   expect(await printed(`${made}; ${inside('ls -A /d')}`)).toBe('sub\n');
 });
 
-it('a variable keeps its place, and $$ is empty', async () => {
+it('ENV keeps the position of a redefined variable, and expands $$ to nothing', async () => {
   const env = build('ENV A=1 B="p$$w"', 'ENV A=2');
   expect(await printed(`${env} docker inspect -f '{{slice .Config.Env 1}}' app`)).toBe('[A=2 B=pw]\n');
 });
 
-it('COPY and WORKDIR give the folders that they make to the owner', async () => {
+it('directories created by COPY, ADD and WORKDIR belong to the --chown owner or the current USER', async () => {
   const copies = build(
     'COPY --chown=7 --chmod=+x a.txt /d/x/',
     'RUN mkdir -m 700 /d/sub',
@@ -57,22 +57,22 @@ it('COPY and WORKDIR give the folders that they make to the owner', async () => 
   );
 });
 
-it('files of another stage keep their owner, and their folder stays behind', async () => {
+it('COPY --from keeps the owner and mode of files, but not those of the source directory', async () => {
   const stages = build('COPY --chown=9:9 --chmod=750 a.txt /o/', 'FROM alpine', 'COPY --from=0 /o /d');
   expect(await printed(`${stages} ${owners('. a.txt')}`)).toBe('. 755 0:0\na.txt 750 9:9\n');
 });
 
-it('COPY takes a variable as one path, and several files without a slash', async () => {
+it('COPY treats a variable as one path, and copies several files to a target without a trailing slash', async () => {
   const copies = build('ENV F="my file"', 'WORKDIR /d', 'COPY $F a.txt /d', "COPY b.txt '$F'");
   expect(await printed(`${copies} ${inside('ls')}`)).toBe('$F\na.txt\nmy file\n');
 });
 
-it('a Dockerfile has its own list of files to leave out', async () => {
+it('a build leaves out the files that Dockerfile.dockerignore excludes', async () => {
   const list = `printf '*\\n!a.txt\\n' > Dockerfile.dockerignore`;
   expect(await printed(`${list}; ${build('COPY . /d')} ${inside('ls /d')} rm Dockerfile.*`)).toBe('a.txt\n');
 });
 
-it('documents begin outside quotes, and steps write into volumes and caches', async () => {
+it('a quoted << starts no here-document in a Dockerfile, and steps can write to volumes and cache mounts', async () => {
   const steps = build(
     'VOLUME /v',
     'COPY <<my-file /v/o\na\\b\nmy-file',
@@ -91,18 +91,18 @@ it.each([
   ['RUN <<EOF\n#!/bin/sh -e\nfalse\ntrue\nEOF', '"/bin/sh -c /dev/pipes/EOF" did not complete successfully'],
   ['CMD ["echo hello"]', 'exec: "echo hello": executable file not found in $PATH'],
   ['WORKDIR /app\nCOPY --chmod=755 a.txt run.sh\nCMD ["run.sh"]', 'exec: "run.sh": executable file not found in $PATH'],
-])('%j fails', async (lines, message) => {
+])("building and running a Dockerfile with %j fails with Docker's error", async (lines, message) => {
   expect((await run(`${files}${build(lines)} docker run app`, '--nodes', '1')).err).toContain(message);
 });
 
-it("a tmpfs has its folder's mode, and runs programs only with exec", async () => {
+it('a tmpfs has the mode of the directory it covers, and runs programs only with the exec option', async () => {
   const script = 'stat -c %a /a /b; for d in a b; do echo echo ran > /$d/s; chmod +x /$d/s; /$d/s; done';
   expect(await printed(`${build('RUN mkdir /a')} ${inside(script, '--tmpfs /a --tmpfs /b:exec')}`)).toBe(
     '755\n1777\nsh: /a/s: Permission denied\nran\n',
   );
 });
 
-it('a container has its limits, and lacks capabilities', async () => {
+it('a container obeys its --ulimit options, and refuses operations whose capability it lacks', async () => {
   const flags = '--cap-drop chown --ulimit memlock=65536:131072 --ulimit nofile=100:200';
   const script = 'ulimit -l; ulimit -Sn 150; sh -c "ulimit -n"; ulimit -n 300; hostname x; chown 5 /tmp';
   expect((await printed(`${build()} ${inside(script, flags)}`)).split('\n')).toEqual([
@@ -115,7 +115,7 @@ it('a container has its limits, and lacks capabilities', async () => {
   ]);
 });
 
-it('an owner that a plain system lacks is root, unless a package may have brought it', async () => {
+it('COPY --chown with an unknown user falls back to root, unless a package may have added the user', async () => {
   const copy = 'COPY --chown=nosuch:nosuch a.txt /d/';
   const both = `${build(copy)} ${owners('a.txt')} ${build('RUN apk add nosuch', copy)} ${owners('a.txt')}`;
   expect(await printed(both)).toBe('a.txt 644 0:0\na.txt 644 1000:1000\n');

@@ -21,7 +21,7 @@ it.each([
   ['ONBUILD COPY . /', ''],
   ['ONBUILD COPY b /\nFROM first', 'b/z-amd64'],
   ['FROM triggers AS second', 'a/y.txt'],
-])('%j uses "%s"', (lines, names) => {
+])('a Dockerfile with %j uses the context files "%s"', (lines, names) => {
   const triggersOf = (image: string) => (image === 'triggers' ? ['COPY a/y.txt /'] : []);
   const sources = contextSources(readDockerfile(`FROM alpine AS first\n${lines}`), { GIVEN: 'a' }, triggersOf);
   expect(

@@ -29,11 +29,11 @@ it.each([
     'nest build',
     'FROM node:22\nRUN npm i && npx nest build && test -f dist/main.js && cp /etc/passwd dist/\nCMD ["node","dist/main.js"]',
   ],
-])('a server runs after %s', async (_, Dockerfile) => {
+])('the server of an image that was built with %s keeps running', async (_, Dockerfile) => {
   expect(await built({ Dockerfile }, runs)).toBe('running\n');
 });
 
-it('builds of static sites leave a start page', async () => {
+it('Vite, Next.js and Hugo builds each write an index.html', async () => {
   const scripts = { build: 'run-p "only {@}" --', only: 'vite build --', next: 'next build' };
   const files = {
     Dockerfile: 'FROM node:22\nWORKDIR /a\nCOPY . .\nRUN npm i && npm run build && npm run next && hugo -d site',
@@ -46,7 +46,7 @@ it('builds of static sites leave a start page', async () => {
   );
 });
 
-it('a front controller answers where Apache has the module and allows the file', async () => {
+it('Apache routes requests to index.php only if mod_rewrite or FallbackResource and .htaccess allow it', async () => {
   const files = {
     Dockerfile: 'FROM php:8.3-apache\nRUN a2enmod rewrite\nCOPY . .',
     'index.php': `<?php echo $_SERVER['SCRIPT_NAME'], ' ', $_SERVER['REQUEST_URI'], ' ', $_SERVER['QUERY_STRING'];`,

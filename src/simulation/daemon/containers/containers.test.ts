@@ -6,12 +6,12 @@ import { actions, exec, run, testNode } from '../testing/node';
 import type { Container } from './container';
 import { statusText } from './views';
 
-describe('containers', () => {
+describe('the containers of a daemon', () => {
   it.each([
     ['python:3.11-alpine', ['python', '--version'], 'Python 3.11.12'],
     ['golang', ['go', 'version'], 'go version go1.24.3 linux/amd64'],
     ['hashicorp/terraform', ['version'], 'Terraform v1.12.0'],
-  ])('tell the versions of their programs (%s)', (image, command, version) => {
+  ])('a container of %s prints the version of its program', (image, command, version) => {
     const { daemon, sim } = testNode({ preload: [image] });
     const container = run(daemon, image, command);
     sim.runFor(second);
@@ -19,7 +19,7 @@ describe('containers', () => {
     expect(container.logs.read({ stdout: true, stderr: true })[0]!.text).toBe(version);
   });
 
-  it('API-72: a container tells its life in events, with image, name and labels', () => {
+  it('API-72: a container emits lifecycle events with its image, name and labels', () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'nginx', [], { Labels: { a: 'b' } }, {}, 'web');
     daemon.containers.stop(container, undefined, () => {});
@@ -40,7 +40,7 @@ describe('containers', () => {
     expect(actions(daemon, 'network')).toEqual(['connect', 'disconnect']);
   });
 
-  it('ORCH-120: a first process that ignores TERM is killed after the grace period with 137', () => {
+  it('ORCH-120: a PID 1 that ignores SIGTERM is killed after the grace period and exits with 137', () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'alpine', ['sleep', '1000']);
     let stopped = false;
@@ -53,7 +53,7 @@ describe('containers', () => {
     expect([container.status, container.exitCode, stopped]).toEqual(['exited', 137, true]);
   });
 
-  it('API-42: a paused process gets its signal as it goes on, and one that is killed does not go on', () => {
+  it("API-42: stopping a paused container unpauses it, and killing it doesn't", () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'alpine', ['sleep', '1000']);
     const since = (act: () => void) => {
@@ -82,7 +82,7 @@ describe('containers', () => {
     expect(since(() => daemon.containers.kill(container, 'KILL'))).toEqual(['kill', 'die']);
   });
 
-  it('API-42: a signal that is none, and a working folder that is a file, are refused', () => {
+  it('API-42: create refuses an invalid stop signal, and a working directory that is a file', () => {
     const make = (name: '20.10' | '28', config: object) => () => {
       testNode({ profile: profiles[name] }).daemon.containers.create({ config: { Image: 'alpine', ...config } });
     };
@@ -93,7 +93,7 @@ describe('containers', () => {
     expect(make('28', { WorkingDir: '/new/folder' })).not.toThrow();
   });
 
-  it('API-40: what cannot start and is to be removed when it ends is removed', () => {
+  it('API-40: a container with AutoRemove is removed when it fails to start', () => {
     const { daemon, sim } = testNode();
     const container = daemon.containers.create({
       config: { Image: 'alpine', Cmd: ['nosuch'] },
@@ -112,7 +112,7 @@ describe('containers', () => {
     expect([removed, daemon.containers.list()]).toEqual([true, []]);
   });
 
-  it('a line of code for an interpreter runs and ends; a program of its own goes on', () => {
+  it('python -c runs its code and exits, while python -m app keeps running', () => {
     const { daemon, sim } = testNode({ preload: ['python', 'traefik'] });
     const version = run(daemon, 'traefik', ['version']);
     const line = run(daemon, 'python', ['python', '-c', 'print(1 + 1)']);
@@ -128,7 +128,7 @@ describe('containers', () => {
     expect([waits.exitCode, ...said()]).toEqual([0, "stdout: a;b it's 2", 'stderr: over']);
   });
 
-  it("ORCH-120: a shell may start the image's server; in the shell's place it hears TERM, below it does not", () => {
+  it("ORCH-120: a server that a shell starts with exec receives SIGTERM, and a child of the shell doesn't", () => {
     const { daemon, sim } = testNode();
     const server = "nginx -g 'daemon off;'";
     const inPlace = run(daemon, 'nginx', ['sh', '-c', `[ a != b ] || exit 1; exec ${server}`]);
@@ -146,7 +146,7 @@ describe('containers', () => {
     expect(below.exitCode).toBe(137);
   });
 
-  it('a container in the network of another one has its servers on localhost', () => {
+  it("a container that shares another container's network reaches its servers on localhost", () => {
     const { daemon, sim } = testNode();
     const web = run(daemon, 'nginx');
     const beside = run(daemon, 'alpine', ['sleep', '1000'], {}, { NetworkMode: `container:${web.id}` });
@@ -156,7 +156,7 @@ describe('containers', () => {
     expect([ask(beside), ask(apart)]).toEqual(['answer', 'refused']);
   });
 
-  it('ORCH-120: an init hears TERM and passes it on: 143', () => {
+  it('ORCH-120: with --init, SIGTERM is forwarded to the command, which exits with 143', () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'alpine', ['sleep', '1000'], {}, { Init: true });
     daemon.containers.stop(container, undefined, () => {});
@@ -164,7 +164,7 @@ describe('containers', () => {
     expect(container.exitCode).toBe(143);
   });
 
-  it('ORCH-113: processes end by themselves with their own exit codes', () => {
+  it('ORCH-113: a container exits with the exit code of its command', () => {
     const { daemon, sim } = testNode();
     const cases: [string[], number][] = [
       [['true'], 0],
@@ -182,7 +182,7 @@ describe('containers', () => {
     );
   });
 
-  it('a command that the image does not have does not start: 127 and the text of the runtime', () => {
+  it("a container whose command is missing fails to start, with exit code 127 and the runtime's error", () => {
     const { daemon } = testNode();
     const container = daemon.containers.create({ config: { Image: 'alpine', Cmd: ['drill'] } });
     expect(() => daemon.containers.startNow(container)).toThrow('exec: "drill": executable file not found in $PATH');
@@ -190,7 +190,7 @@ describe('containers', () => {
     expect(daemon.networks.list()).toHaveLength(3);
   });
 
-  it("API-41: errors have the engine's texts", () => {
+  it("API-41: errors for a missing container, image or bind source and a bad name match the real engine's", () => {
     const { daemon } = testNode();
     run(daemon, 'nginx', [], {}, {}, 'web');
     expect(() => daemon.containers.get('nosuch')).toThrow('No such container: nosuch');
@@ -209,7 +209,7 @@ describe('containers', () => {
     ).toThrow('invalid mount config for type "bind": bind source path does not exist: /nosuch');
   });
 
-  it('a memory limit below the need ends a server as out of memory', () => {
+  it('a server is OOM-killed if its memory limit is lower than it needs', () => {
     const { daemon, sim } = testNode();
     daemon.images.preload('mongo');
     const container = run(daemon, 'mongo', [], {}, { Memory: 7_000_000 });
@@ -218,7 +218,7 @@ describe('containers', () => {
     expect(actions(daemon)).toContain('oom');
   });
 
-  it('restart policies: on-failure counts, always goes on, a stopped one stays', () => {
+  it('on-failure restarts a container up to its limit, and always restarts it unless it was stopped', () => {
     const { daemon, sim } = testNode();
     const failing = run(
       daemon,
@@ -239,7 +239,7 @@ describe('containers', () => {
     expect(always.status).toBe('exited');
   });
 
-  it('API-40: status words', () => {
+  it("API-40: a container's status text shows its uptime, a pause, or its exit code", () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'nginx');
     sim.runFor(5 * second);
@@ -252,7 +252,7 @@ describe('containers', () => {
     expect(statusText(container, sim.now)).toBe('Exited (137) 2 minutes ago');
   });
 
-  it('a power cut ends everything with 255, and nothing of before happens afterwards', () => {
+  it('after a power cut, containers have exit code 255, and those with restart policy always start again', () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'alpine', ['sleep', '5']);
     const policy = run(daemon, 'nginx', [], {}, { RestartPolicy: { Name: 'always' } });
@@ -265,7 +265,7 @@ describe('containers', () => {
     expect(policy.status).toBe('running');
   });
 
-  it('ALLOC-51: host ports are taken once, and ephemeral ones start at 32768', () => {
+  it('ALLOC-51: only one container can bind a host port, and ephemeral ports start at 32768', () => {
     const { daemon } = testNode();
     const bound = (port: string) => ({ PortBindings: { '80/tcp': [{ HostPort: port }] } });
     const first = run(daemon, 'nginx', [], {}, bound('8080'));
@@ -277,7 +277,7 @@ describe('containers', () => {
     expect(daemon.published('tcp', 8080)?.container).toBe(first);
   });
 
-  it('TALK-20: image volumes are anonymous, named ones stay when the container goes', () => {
+  it('TALK-20: removing a container with its volumes removes anonymous volumes and keeps named ones', () => {
     const { daemon } = testNode();
     const anonymous = run(daemon, 'redis');
     const named = run(daemon, 'redis', [], {}, { Binds: ['data:/data'] });
@@ -296,7 +296,7 @@ describe('containers', () => {
     expect(again.logs.read({ stdout: true, stderr: true }).map(({ text }) => text)).toEqual(['hi']);
   });
 
-  it('mounts a folder of a volume alone, and nothing outside of it', () => {
+  it('a volume mount with Subpath shows only that directory, and refuses a path outside the volume', () => {
     const { daemon } = testNode();
     run(daemon, 'alpine', ['sh', '-c', 'mkdir /d/sub; echo hi > /d/sub/x'], {}, { Binds: ['data:/d'] });
     const mount = (Subpath: string) => ({
@@ -309,7 +309,7 @@ describe('containers', () => {
     );
   });
 
-  it('is deterministic: the same seed gives the same life', () => {
+  it('the same seed produces the same container events', () => {
     const life = () => {
       const { daemon, sim } = testNode();
       const container = daemon.containers.create({ config: { Image: 'nginx' } });

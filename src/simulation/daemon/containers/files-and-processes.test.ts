@@ -4,7 +4,7 @@ import { scriptFolder } from '../../../program/sh/testing/run';
 const folder = scriptFolder();
 const printed = async (text: string) => (await folder.run(text)).out;
 
-it('a system has its folders, its programs as files, and the release of its tag', async () => {
+it('a base image has the usual directories, its programs as files, and the OS release of its tag', async () => {
   const out = await printed(`docker run alpine sh -c 'echo $(ls -A /); test -x /bin/sh && echo sh'
     docker run alpine:3.18 cat /etc/alpine-release; docker run debian:11 grep CODENAME /etc/os-release
     docker run python:3-slim-buster sh -c 'test -x $(which python) && which python; cat /etc/debian_version'`);
@@ -12,7 +12,7 @@ it('a system has its folders, its programs as files, and the release of its tag'
   expect(out).toBe(`${top}\nsh\n3.18.12\nVERSION_CODENAME=bullseye\n/usr/local/bin/python\n10.13\n`);
 });
 
-it('an image lacks the files that its container removed, and has the programs that its build copied', async () => {
+it('a committed image lacks the files that its container deleted, and a built image runs copied programs', async () => {
   const out = await printed(`docker run --name one alpine rm /etc/os-release; docker commit one less > /dev/null
     docker run less test -e /etc/os-release; echo $?
     printf 'FROM debian\\nCOPY --from=node:20-alpine /usr/local/bin /usr/local/bin' | docker build -q -t more - > /dev/null
@@ -20,7 +20,7 @@ it('an image lacks the files that its container removed, and has the programs th
   expect(out).toBe('1\n5\n');
 });
 
-it('servers show their workers and users', async () => {
+it('ps and docker top show the processes and users of nginx and Redis', async () => {
   const out = await printed(`docker run -d --name web nginx:alpine > /dev/null; docker exec web sh -c 'ps; true'
     docker top $(docker run -d redis redis-server --port 7000) -o user,pid,args | awk 'NR > 1 { print $1, $3, $4 }'`);
   expect(out.split('\n')).toEqual([
@@ -35,45 +35,45 @@ it('servers show their workers and users', async () => {
   ]);
 });
 
-it('with --init the command is not the first process, and can be killed', async () => {
+it("with --init, the command isn't PID 1 and can be killed from inside the container", async () => {
   const out = await printed(`docker run --init alpine ps -o pid,ppid,comm | tail -n +2
     docker run --init -d --name one alpine sleep 99 > /dev/null; docker exec one pkill -9 -x sleep; docker wait one`);
   expect(out).toBe('    1     0 docker-init\n    7     1 ps\n137\n');
 });
 
-it('a log keeps a burst whole, and drops the files that max-file has no room for', async () => {
+it('docker logs keeps a burst of 2,600 lines whole, and drops old lines beyond max-size and max-file', async () => {
   const out =
     await printed(`lines() { docker run --name "$@" alpine sh -c 'for i in $(seq 2600); do echo line $i; done' > /dev/null; docker logs $1 | sed -n '1p;$p'; }
     lines all; lines few --log-opt max-size=1k --log-opt max-file=2`);
   expect(out).toMatch(/^line 1\nline 2600\nline 25[78]\d\nline 2600\n$/);
 });
 
-it('a restart renews /etc/hosts, and docker cp follows a link only with -L', async () => {
+it('docker restart rewrites /etc/hosts, and docker cp follows a symlink only with -L', async () => {
   const out = await printed(`docker run -d --name one nginx > /dev/null
     docker exec one sh -c 'echo 10.9.9.9 db >> /etc/hosts; ln -s /etc/debian_version /srv/link'; docker restart one
     docker exec one grep -c 10.9.9.9 /etc/hosts; docker cp one:/srv/link plain; readlink plain; docker cp -L one:/srv/link whole; cat whole`);
   expect(out).toBe('one\n0\n/etc/debian_version\n12.10\n');
 });
 
-it('a script that went through zip can still be run', async () => {
+it('zip and unzip preserve the executable bit of a script', async () => {
   const out = await printed(`echo 'echo hi' > run; chmod +x run; zip -q all run; echo x > more; zip -q all more
     unzip -q all -d back; back/run; test -x back/more; echo $?`);
   expect(out).toBe('hi\n1\n');
 });
 
-it('Redis logs the port of its settings', async () => {
+it('Redis logs the port that is set with --port', async () => {
   const out = await printed(`docker run -d --name one redis --port 7000 > /dev/null; sleep 1
     docker logs one | grep -oE 'port=.*|Configuration.*|no config'`);
   expect(out).toBe('Configuration loaded\nport=7000.\n');
 });
 
-it('a script links the docker-compose that it installed into /usr/bin', async () => {
+it('docker-compose also runs through a symlink in /usr/bin', async () => {
   const out = await printed(`ln -s /usr/local/bin/docker-compose /usr/bin/docker-compose; echo $?
     /usr/bin/docker-compose version --short; docker-compose version --short`);
   expect(out).toBe('0\n1.29.2\n1.29.2\n');
 });
 
-it('the tools of Debian and of BusyBox each use their own words', async () => {
+it("cat, tail and diff print GNU's messages on Debian and BusyBox's on Alpine", async () => {
   const script = `exec 2>&1; cat /etc; tail none; echo a > a; echo b > b; diff a b | tail -1`;
   expect(await printed(`docker run debian sh -c '${script}'; docker run alpine sh -c '${script}'`)).toBe(
     "cat: /etc: Is a directory\ntail: cannot open 'none' for reading: No such file or directory\n> b\n" +
@@ -81,24 +81,24 @@ it('the tools of Debian and of BusyBox each use their own words', async () => {
   );
 });
 
-it('the Redis of Bitnami asks for the password of its variable', async () => {
+it("Bitnami's Redis requires the password in REDIS_PASSWORD", async () => {
   const out = await printed(`docker run -d --name one -e REDIS_PASSWORD=hidden bitnami/redis > /dev/null; sleep 2
     docker exec one redis-cli ping | head -1; docker exec one redis-cli -a hidden ping`);
   expect(out).toBe('NOAUTH Authentication required.\nPONG\n');
 });
 
-it('the port of an engine within a container leads to that engine', async () => {
+it("port 2375 on localhost in a docker:dind container reaches the inner engine, not the node's", async () => {
   const out = await printed(`docker run -d --privileged --name inner --hostname inner docker:dind > /dev/null; sleep 10
     for at in localhost 0.0.0.0; do docker exec -e DOCKER_HOST=tcp://$at:2375 inner docker info -f {{.Name}}; done
     docker -H tcp://0.0.0.0:2375 info -f {{.Name}}`);
   expect(out).toBe('inner\ninner\nswarm-1\n');
 });
 
-it('sed ends an open last line when it appends nothing', async () => {
+it('sed adds a missing final newline when it appends empty text', async () => {
   expect(await printed(`printf x | sed '$a\\'; echo y | sed '$a\\'`)).toBe('x\ny\n');
 });
 
-it("a client's requests reach the task that it connected to, and the next client the next task", async () => {
+it('all requests on one connection reach the same task, and the next connection reaches the next task', async () => {
   const out = await printed(`docker network create -d overlay --attachable net > /dev/null
     make() { docker service create -q --replicas 2 --network net "$@" > /dev/null; }
     make --name web -p 80:80 traefik/whoami; make --name store redis
@@ -107,13 +107,13 @@ it("a client's requests reach the task that it connected to, and the next client
   expect(out).toBe('2\n1 2 1 2 3 4\n');
 });
 
-it("an image's own check fails in docker exec until its server is ready", async () => {
+it("MariaDB's healthcheck.sh fails in docker exec until the server is ready", async () => {
   const out = await printed(`docker run -qd --name db -e MARIADB_ROOT_PASSWORD=word mariadb > /dev/null
     until docker exec db healthcheck.sh --connect; do sleep 1; done; docker exec db mariadb -pword -Ne 'select 1'`);
   expect(out).toBe('1\n');
 });
 
-it('a client that keeps its connection stays with one task', async () => {
+it('an HTTP client that keeps its connection open always reaches the same task', async () => {
   const out = await printed(`docker service create -q --replicas 3 --name web -p 80:80 traefik/whoami > /dev/null
     count() { grep Hostname | sort -u | wc -l; }
     curl -s 'localhost/[1-6]' | count
@@ -128,7 +128,7 @@ for n in 1, 2: print(s.get("http://localhost").text)' | count
   expect(out).toBe('1\n3\n1\n1\n3\n3\n');
 });
 
-it('nginx shares requests among the addresses that a name had at its start', async () => {
+it('nginx balances requests over the addresses that a name resolved to when nginx started', async () => {
   const out = await printed(`docker network create -d overlay net > /dev/null
     make() { docker service create -q --network net "$@" > /dev/null; }
     make --name web --replicas 2 traefik/whoami
@@ -140,28 +140,28 @@ it('nginx shares requests among the addresses that a name had at its start', asy
   expect(out).toBe('3 3\n2 2 2\n12\n');
 });
 
-it("a port of the mode host shows the client's address", async () => {
+it("a service with a host-mode port sees the client's own address", async () => {
   const out =
     await printed(`docker service create -q --mode global --name web -p mode=host,published=80,target=80 traefik/whoami > /dev/null
     for host in swarm-2 localhost; do curl -s $host | grep RemoteAddr | cut -d: -f2; done | sed "s/$(hostname -i)/own/"`);
   expect(out).toBe(' own\n 172.17.0.1\n');
 });
 
-it('tini runs its command, HAProxy names its release, and MongoDB wants a password for root', async () => {
+it('tini runs its command, haproxy -v prints its version, and MongoDB requires a root password', async () => {
   const out = await printed(`docker run -q alpine sh -c 'apk add -q tini; tini -g -- echo behind'
     docker run -q haproxy:2.8 -v | cut -d' ' -f3
     docker run -q -e MONGO_INITDB_ROOT_USERNAME=root mongo 2>&1 | cut -c -14 | head -n 1`);
   expect(out).toBe('behind\n2.8.15\nerror: missing\n');
 });
 
-it('Redis takes settings, messages and transactions', async () => {
+it('Redis supports CONFIG, PUBLISH and MULTI transactions', async () => {
   const out = await printed(`docker run -qd --name store redis > /dev/null; sleep 1
     printf '%s\\n' 'config set maxmemory 1kb' 'config get maxmemory' 'publish a b' multi 'incr n' discard multi 'incr n' exec |
       docker exec -i store redis-cli | xargs`);
   expect(out).toBe('OK maxmemory 1024 0 OK QUEUED OK OK QUEUED 1\n');
 });
 
-it("Traefik takes a service's tasks in turn", async () => {
+it("Traefik sends requests to a service's tasks in round-robin order", async () => {
   const out = await printed(`docker network create -d overlay net > /dev/null
     make() { docker service create -q --network net "$@" > /dev/null; }
     make --name web --replicas 3 -l 'traefik.http.routers.web.rule=Path("/")' \\
@@ -173,7 +173,7 @@ it("Traefik takes a service's tasks in turn", async () => {
   expect(out).toBe('3\n1\n');
 });
 
-it('curl in a container asks the engine of its node through a mounted socket', async () => {
+it("curl in a container reaches its node's engine through a mounted docker.sock", async () => {
   const out = await printed(`socket=/var/run/docker.sock
     ask() { docker run -q --rm $mount nicolaka/netshoot curl -s --unix-socket $socket "$@"; }
     ask localhost/_ping; echo $?; mount="-v $socket:$socket"
@@ -182,7 +182,7 @@ it('curl in a container asks the engine of its node through a mounted socket', a
   expect(out).toBe('7\n201\nmade\nswarm-2\n');
 });
 
-it('databases give curl and wget no page', async () => {
+it('curl and wget fail on the ports of PostgreSQL, MySQL and Redis with the real exit codes', async () => {
   const out = await printed(`docker run -qd -e POSTGRES_PASSWORD=p -p 5432:5432 postgres > /dev/null
     docker run -qd -e MYSQL_ROOT_PASSWORD=p -p 3306:3306 mysql > /dev/null; docker run -qd -p 6379:6379 redis > /dev/null; sleep 40
     for port in 5432 3306 6379; do curl -s localhost:$port; echo $?; done; wget -qt 2 -O- localhost:6379; echo $?
@@ -190,14 +190,14 @@ it('databases give curl and wget no page', async () => {
   expect(out).toBe('52\n1\n52\n4\n1\n0\n');
 });
 
-it('stack deploy says when it assumes an image that the stack would build', async () => {
+it("stack deploy prints a note when a service has a build section but its image wasn't built", async () => {
   const out =
     await printed(`deploy() { echo 'services: {a: {image: me/shop, build: .}, b: {image: nginx}}' | docker stack deploy -dc - s 2>&1 | grep '^#' | cut -c1-22; }
     deploy; echo 'FROM nginx' | docker build -qt me/shop - > /dev/null; deploy`);
   expect(out).toBe("# me/shop wasn't built\n");
 });
 
-it('a new container of dind has the swarm of its named volume, and none with a new volume', async () => {
+it('a new docker:dind container rejoins the swarm saved in its named volume, but not with a new volume', async () => {
   const start = 'docker run -d --privileged --name mm -h mm -v data:/var/lib/docker docker:dind > /dev/null';
   const state = "sleep 30; docker exec mm docker info -f '{{.Swarm.LocalNodeState}}'";
   const out = await printed(`${start}; docker exec mm docker swarm init > /dev/null
@@ -205,19 +205,19 @@ it('a new container of dind has the swarm of its named volume, and none with a n
   expect(out).toBe('mm\nactive\nmm\ndata\ninactive\n');
 });
 
-it('mongosh finds a script in its folder, and says when it is missing', async () => {
+it('mongosh runs a script from its working directory, and reports a missing script', async () => {
   const out = await printed(`docker run -d --name db mongo > /dev/null; sleep 20
     docker exec -w /opt db sh -c 'echo "print(7)" > a.js; mongosh --quiet a.js; mongosh b.js 2>&1; echo $?'`);
   expect(out).toBe("7\nError: ENOENT: no such file or directory, open '/opt/b.js'\n1\n");
 });
 
-it('the health page of Spring Boot is JSON where its application is assumed, and says so', async () => {
+it('/actuator/health of an unknown image returns JSON that says the page is assumed', async () => {
   const out = await printed(`docker run -d -p 80:8080 acme/api > /dev/null
     curl -s localhost/actuator/health | jq -r '.status, .assumed'`);
   expect(out).toBe("UP\nthe simulation doesn't know the pages of acme/api\n");
 });
 
-it('engines in containers pull from the registry beside them, and join each other with the token of an author', async () => {
+it("dind engines pull from a registry on their network, and join each other with a tutorial's token", async () => {
   const dind = 'docker run -d --privileged --network lab';
   const out =
     await printed(`{ docker network create lab; docker run -d --name registry --network lab -p 5000:5000 registry:2
@@ -232,14 +232,14 @@ docker exec m1 docker node ls -q | wc -l`);
   expect(out).toBe('mine\nmanifest unknown\nto HTTPS client\n2\n');
 });
 
-it("programs show the version of their image's tag, and a registry's plugin takes any variable", async () => {
+it("programs print the version of their image's tag, and an unknown plugin accepts any variable", async () => {
   const out =
     await printed(`for line in 'openjdk:11 java -version' 'postgres:15 pg_dump -V' 'consul:1.15 version'; do docker run -q $line 2>&1 | grep -om1 '[0-9]*[.][0-9]*' | head -1; done
 docker plugin install --grant-all-permissions --disable acme/net > /dev/null; docker plugin set acme/net MODE=1; docker plugin inspect -f {{.Settings.Env}} acme/net`);
   expect(out).toBe('11.0\n15.13\n1.15\n[DEBUG=0 MODE=1]\n');
 });
 
-it('nmap lists the hosts of a subnet, and a dump of an empty MongoDB has its folder', async () => {
+it('nmap lists the hosts of a subnet, and mongodump of an empty MongoDB writes an admin directory', async () => {
   const out =
     await printed(`{ docker network create --subnet 10.7.0.0/24 net; docker run -d --name db --network net mongo; sleep 20; } > /dev/null
 docker run --name scan --network net nicolaka/netshoot nmap -sn 10.7.0.0/24 | grep -o 'for .*\\|256 .*up'
@@ -249,7 +249,7 @@ docker exec db sh -c 'mongodump -o /dump && ls /dump && mongorestore /dump 2>&1 
   );
 });
 
-it('a health check reaches an engine, and servers end without their certificate or password', async () => {
+it('a health check can run docker commands, and servers exit if their certificate or password is missing', async () => {
   const out = await printed(`check='--health-interval 1s --health-cmd'; : > empty
 { docker run -d --name dind --privileged $check 'docker version' docker:dind
 docker run -d --name socket -v /var/run/docker.sock:/var/run/docker.sock $check 'docker ps' docker:cli sleep 99
@@ -262,7 +262,7 @@ docker service inspect -f {{.Spec.TaskTemplate.ContainerSpec.Configs}} web`);
   expect(out).toBe('healthy\nhealthy\nunhealthy\n1\n1\n[0xc000010000]\n');
 });
 
-it("a second server in the host's network ends when its port is taken, and a limit of processes holds", async () => {
+it('a second server on the host network exits if its port is taken, and --pids-limit is enforced', async () => {
   const out =
     await printed(`{ for one in aa:nginx bb:httpd cc:redis; do docker run -d --name \${one%:*} --network host \${one#*:}; done
 docker run -d --name dd --network host redis --port 6380
@@ -272,7 +272,7 @@ docker run --pids-limit 2 alpine sh -c 'sleep 1 & sleep 1 & wait' 2>&1 | grep -o
   expect(out).toBe("running\nexited\nrunning\nrunning\nbind to address 0.0.0.0:80\n3/4\ncan't fork\n");
 });
 
-it('servers on loopback or another port refuse others, and packages need a gateway', async () => {
+it('a server refuses connections except on its address and port, and installing packages needs a network', async () => {
   const out =
     await printed(`echo 'server { listen 127.0.0.1:80; }' > local.conf; start() { docker run -d --network net --name "$@"; }
 { docker network create net; start web -v $PWD/local.conf:/etc/nginx/conf.d/default.conf nginx; start cache redis --bind 127.0.0.1
@@ -283,7 +283,7 @@ docker run --network none alpine apk add -q curl; echo $?; docker run --network 
   expect(out).toBe('1 1 1 0 PONG\n1\n100\n');
 });
 
-it('a swarm begins on docker0, a digest may have one blank, and the older Compose takes a key twice', async () => {
+it('swarm init accepts docker0, md5sum -c accepts a single space, and Compose v1 accepts a duplicate key', async () => {
   const { out } = await folder.run(
     `docker swarm init --advertise-addr docker0 | grep -o '[0-9.]*:2377'
 echo a > a; echo "$(md5sum < a | cut -c-32) a" | md5sum -c
@@ -293,7 +293,7 @@ printf 'services:\\n  a:\\n    image: one\\n    image: two\\n' > twice.yml; dock
   expect(out).toBe('172.17.0.1:2377\na: OK\n    image: two\n');
 });
 
-it('a pattern has variables, ls follows its own folder, and ssh refuses the port of a container', async () => {
+it("extglob patterns expand variables, ls works in a symlinked directory, and ssh to a container's port fails", async () => {
   const out = await printed(`shopt -s extglob
 both='a|b'; case b in @($both)) echo fits;; esac
 mkdir real; touch real/f; ln -s real link; (cd link; ls -l | grep -c ' f$')

@@ -9,7 +9,7 @@ const check = (Test: readonly string[], more: object = {}) => ({
 });
 
 describe('health checks', () => {
-  it('ORCH-119: starting until the first probe after one interval, then healthy', () => {
+  it('ORCH-119: a container is "starting" until its first health check after one interval, then healthy', () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'nginx', [], check(['CMD-SHELL', 'curl -f http://localhost/ || exit 1']));
     sim.runFor(0.9 * second);
@@ -19,7 +19,7 @@ describe('health checks', () => {
     expect(actions(daemon)).toContain('health_status: healthy');
   });
 
-  it('ORCH-119: unhealthy after the given number of failures in a row, and healthy again', () => {
+  it('ORCH-119: a container is unhealthy after Retries failed checks in a row, and healthy after one success', () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'alpine', ['sleep', '1000'], check(['CMD', 'test', '-f', '/tmp/ok']));
     sim.runFor(1.5 * second);
@@ -34,7 +34,7 @@ describe('health checks', () => {
     expect(container.health?.status).toBe('unhealthy');
   });
 
-  it('ORCH-119: failures in the start period do not count', () => {
+  it("ORCH-119: failed health checks in the start period don't count", () => {
     const { daemon, sim } = testNode();
     const container = run(
       daemon,
@@ -48,14 +48,14 @@ describe('health checks', () => {
     expect(container.health?.status).toBe('unhealthy');
   });
 
-  it('a probe that cannot start has the exit code -1', () => {
+  it("a health check that can't start has exit code -1", () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'alpine', ['sleep', '1000'], check(['CMD', 'nosuch']));
     sim.runFor(40 * second);
     expect(container.health?.view().Log?.[0]?.ExitCode).toBe(-1);
   });
 
-  it('ORCH-119: a probe that began in the start period does not count, however late it fails', () => {
+  it("ORCH-119: a health check that began in the start period doesn't count, however late it fails", () => {
     const { daemon, sim } = testNode();
     const slow = check(['CMD-SHELL', 'sleep 3; exit 1'], { StartPeriod: 2e9, StartInterval: 1e9, Retries: 1 });
     const container = run(daemon, 'alpine', ['sleep', '1000'], slow);
@@ -65,7 +65,7 @@ describe('health checks', () => {
     expect(container.health?.status).toBe('unhealthy');
   });
 
-  it('ORCH-119: what is 0 comes from the image, and else from the engine; the start interval came with API 1.44', () => {
+  it('ORCH-119: unset health options come from the image or the defaults; StartInterval needs API 1.44', () => {
     const Test = ['CMD', 'true'];
     const defaults = { interval: 30 * second, timeout: 30 * second, retries: 3, startPeriod: 0 };
     expect(healthPlan({ Test, Interval: 0, Retries: 0 }, undefined, true)).toMatchObject({
@@ -84,7 +84,7 @@ describe('health checks', () => {
     expect(healthPlan({ Retries: 1 }, image, true)).toMatchObject({ argv: ['false'], retries: 1 });
   });
 
-  it('ORCH-119: a probe that takes longer than its timeout fails', () => {
+  it('ORCH-119: a health check that exceeds its timeout fails', () => {
     const { daemon, sim } = testNode();
     const container = run(
       daemon,
@@ -96,7 +96,7 @@ describe('health checks', () => {
     expect(container.health?.view()).toMatchObject({ Status: 'unhealthy', Log: [{ ExitCode: -1 }] });
   });
 
-  it('ORCH-119: nothing is due while a settled result cannot change, and the log tells the probes all the same', () => {
+  it("ORCH-119: no health checks are scheduled while the result can't change, but the log still lists them", () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'nginx', [], check(['CMD-SHELL', 'true']));
     sim.runFor(2 * second);
@@ -108,7 +108,7 @@ describe('health checks', () => {
     expect(log.at(-1)!.Start > '2026-01-01T00:16:40').toBe(true);
   });
 
-  it('ORCH-116: NONE switches the check off; a tool of the image passes', () => {
+  it('ORCH-116: NONE disables the health check, and pg_isready passes once PostgreSQL is ready', () => {
     const { daemon, sim } = testNode();
     expect(run(daemon, 'nginx', [], check(['NONE'])).health).toBeUndefined();
     const container = run(daemon, 'postgres', [], {

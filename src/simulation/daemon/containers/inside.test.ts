@@ -5,8 +5,8 @@ import { exec, run, testNode } from '../testing/node';
 import { changesOf } from './files/changes';
 import { containerInspect } from './views';
 
-describe('inside of containers', () => {
-  it('what outgrows the memory limit is killed: 137, and the container says so', () => {
+describe('processes and files inside containers', () => {
+  it('a process that exceeds the memory limit is killed, and its container reports 137 and OOMKilled', () => {
     const { daemon, sim } = testNode();
     const tail = run(daemon, 'alpine', ['tail', '/dev/zero'], {}, { Memory: 20_000_000 });
     const grows = run(daemon, 'alpine', ['sh', '-c', 'x=a; while true; do x=$x$x; done'], {}, { Memory: 20_000_000 });
@@ -21,14 +21,14 @@ describe('inside of containers', () => {
     ['dd if=/dev/zero of=/dev/null bs=9M count=1', 137],
     ['dd if=/dev/zero of=/dev/null bs=1M count=9', 0],
     ['dd if=/dev/zero of=/dev/shm/fill bs=1M count=9', 137],
-  ])('%s ends with %d at a limit of 8 MB', (line, status) => {
+  ])('%s exits with %d under a memory limit of 8 MB', (line, status) => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'alpine', ['sh', '-c', line], {}, { Memory: 8_000_000 });
     sim.runFor(5 * second);
     expect([container.exitCode, container.oomKilled]).toEqual([status, status > 0]);
   });
 
-  it('a health check sees the file that an exec touches', () => {
+  it('a health check sees a file that docker exec created', () => {
     const { daemon, sim } = testNode();
     const Healthcheck = { Test: ['CMD-SHELL', 'test -f /tmp/ok'], Interval: 1e9, Retries: 1 };
     const container = run(daemon, 'alpine', ['sleep', '1000'], { Healthcheck });
@@ -39,7 +39,7 @@ describe('inside of containers', () => {
     expect(container.health?.status).toBe('healthy');
   });
 
-  it('a kill from inside leaves the first process alive; the container forgets execs that ended', () => {
+  it("kill -9 inside a container doesn't kill PID 1, and inspect doesn't list finished execs", () => {
     const { daemon } = testNode();
     const container = run(daemon, 'nginx');
     const inspected = (one: typeof container) =>
@@ -54,7 +54,7 @@ describe('inside of containers', () => {
     expect(container.status).toBe('exited');
   });
 
-  it('who pauses or stopped is not healthy; what earlier checks found stays to be seen', () => {
+  it('a paused or stopped container is unhealthy, and keeps the log of its earlier health checks', () => {
     const { daemon, sim } = testNode();
     const Healthcheck = { Test: ['CMD-SHELL', 'test -f /etc/passwd'], Interval: 1e9 };
     const container = run(daemon, 'alpine', ['sleep', '1000'], { Healthcheck });
@@ -74,7 +74,7 @@ describe('inside of containers', () => {
     expect(health()).toEqual(['starting', 3]);
   });
 
-  it('a check that takes too long says how long it had', () => {
+  it('a health check that times out reports its timeout', () => {
     const { daemon, sim } = testNode();
     const Healthcheck = { Test: ['CMD-SHELL', 'sleep 9'], Interval: 1e9, Timeout: 5e8 };
     const container = run(daemon, 'alpine', ['sleep', '1000'], { Healthcheck });
@@ -82,7 +82,7 @@ describe('inside of containers', () => {
     expect(container.health?.view().Log[0]?.Output).toBe('Health check exceeded timeout (500ms)');
   });
 
-  it('the runtime refuses a folder as a program; a shell puts the name of its call before its messages', () => {
+  it('the runtime refuses to run a directory, and a shell prefixes errors with the name it was called by', () => {
     const { daemon } = testNode();
     expect(() => run(daemon, 'nginx', ['/tmp'])).toThrow('exec: "/tmp": is a directory: permission denied');
     const container = run(daemon, 'alpine', ['sleep', '1000']);
@@ -90,7 +90,7 @@ describe('inside of containers', () => {
     expect(exec(daemon, container, ['sh', '-c', "sh -c 'echo $0 $SHLVL'"]).out).toBe('sh 2\n');
   });
 
-  it('a container has the devices of every container', () => {
+  it('a container has the standard devices in /dev', () => {
     const { daemon } = testNode();
     const container = run(daemon, 'alpine', ['sleep', '1000']);
     const sh = (line: string) => exec(daemon, container, ['sh', '-c', line]);
@@ -118,7 +118,7 @@ crw-rw-rw-    1 root     root        1,   5 zero
     expect(changesOf(daemon.containers.filesOf(container))).not.toContainEqual({ Path: '/dev/null', Kind: 1 });
   });
 
-  it('processes have the capabilities that their container gives them (recorded)', () => {
+  it("a container's processes have the same capabilities as on a real engine (recorded)", () => {
     const { daemon } = testNode();
     const may = (hostConfig: HostConfig, User = '') => {
       const container = run(daemon, 'alpine', ['sleep', '1000'], { User }, hostConfig);
@@ -133,7 +133,7 @@ crw-rw-rw-    1 root     root        1,   5 zero
     expect(may({ Privileged: true })).toEqual(['1ffffffffff', '1ffffffffff']);
   });
 
-  it('another image can be mounted: its files are there and cannot be written', () => {
+  it('a mount of type image shows the files of another image, read-only', () => {
     const { daemon } = testNode();
     const Mounts = [
       { Type: 'image' as const, Source: 'nginx', Target: '/web' },
@@ -154,7 +154,7 @@ crw-rw-rw-    1 root     root        1,   5 zero
     );
   });
 
-  it('settings of docker run are seen inside: devices, settings of the kernel, the name of the machine, PATH', () => {
+  it('--device, --sysctl, --uts and PATH take effect inside a container', () => {
     const { daemon } = testNode();
     const settings = {
       Devices: [{ PathOnHost: '/dev/null', PathInContainer: '/dev/own', CgroupPermissions: 'rwm' }],
@@ -167,7 +167,7 @@ crw-rw-rw-    1 root     root        1,   5 zero
     expect(() => run(daemon, 'alpine', ['env'], { Env: ['PATH=/x'] })).toThrow('executable file not found in $PATH');
   });
 
-  it('free ports are counted by protocol', () => {
+  it('ephemeral host ports are allocated separately for TCP and UDP', () => {
     const { daemon } = testNode();
     const ExposedPorts = { '80/tcp': {}, '81/udp': {} };
     const ports = () => run(daemon, 'nginx', [], { ExposedPorts }, { PublishAllPorts: true }).ports;
@@ -178,7 +178,7 @@ crw-rw-rw-    1 root     root        1,   5 zero
       ]);
   });
 
-  it('users other than root write only where they may, and a read-only root is one', () => {
+  it('a non-root user can write only where permitted, and a read-only root file system refuses writes', () => {
     const { daemon } = testNode();
     const user = run(daemon, 'alpine', ['sleep', '1000'], { User: '1000:1000' });
     const script = 'echo x > /a; mkdir /c; rm -f /etc/passwd; echo q > /tmp/f; cat /tmp/f';
@@ -190,7 +190,7 @@ crw-rw-rw-    1 root     root        1,   5 zero
     expect(exec(daemon, fixed, ['sh', '-c', 'echo x > /a']).err).toBe("sh: can't create /a: Read-only file system\n");
   });
 
-  it('the kernel shows processes, and the files of the engine are in their folders', () => {
+  it("/proc shows a container's processes, and /etc holds the engine's hostname and hosts files", () => {
     const { daemon } = testNode();
     const container = run(daemon, 'alpine', ['sleep', '1000']);
     const sh = (line: string) => exec(daemon, container, ['sh', '-c', line]).out;

@@ -12,7 +12,7 @@ async function expectBuilds(cases: Readonly<Record<string, boolean>>): Promise<v
   expect(Object.fromEntries(texts.map((text, at) => [text, codes[at] === '0']))).toEqual(cases);
 }
 
-it('the full images of languages have tools for builds', () =>
+it("full language images include make and gcc, and slim and Alpine variants don't", () =>
   expectBuilds({
     'FROM golang:1.23 | RUN make build && gcc --version': true,
     'FROM node:22 | RUN python3 --version && command -v unzip': true,
@@ -20,7 +20,7 @@ it('the full images of languages have tools for builds', () =>
     'FROM python:3.12-alpine | RUN gcc --version': false,
   }));
 
-it("the user of an application's image writes to its folders, and not to those of the system", () =>
+it("an application image's user can write to the application's directories, but not to system ones", () =>
   expectBuilds({
     'FROM jenkins/jenkins | RUN mkdir $JENKINS_HOME/casc $REF/plugins': true,
     'FROM quay.io/keycloak/keycloak:26.0 | RUN mkdir -p /opt/keycloak/data/import': true,
@@ -32,7 +32,7 @@ it("the user of an application's image writes to its folders, and not to those o
     'FROM acme/base:bookworm | RUN useradd app | WORKDIR /app | USER app | RUN touch a': false,
   }));
 
-it('COPY --from finds the folders of languages', () =>
+it("COPY --from finds the installation directories of Java, Node.js and Docker's CLI plugins", () =>
   expectBuilds({
     'FROM debian | COPY --from=eclipse-temurin:21 /opt/java/openjdk /j | RUN /j/bin/java -version': true,
     'FROM debian | COPY --from=node:22 /usr/local/lib/node_modules /m | RUN /m/npm/bin/npm-cli.js -v': true,
@@ -40,7 +40,7 @@ it('COPY --from finds the folders of languages', () =>
     'FROM debian | COPY --from=node:22 /app /app': false,
   }));
 
-it('the name of an image that is not described tells its system', () =>
+it("the OS of an image that isn't in the catalogue is inferred from its name and tag", () =>
   expectBuilds({
     'FROM acme/uv:python3.12-bookworm-slim | RUN groupadd --system --gid 999 nonroot': true,
     'FROM acme/cuda:12.4.1-base-ubuntu22.04 | RUN grep jammy /etc/os-release && test -f /etc/lsb-release': true,
@@ -48,7 +48,7 @@ it('the name of an image that is not described tells its system', () =>
     'FROM gcr.io/distroless/static-debian12:debug | RUN true': true,
   }));
 
-it('a distroless image has the programs of a folder whose files are unknown', async () => {
+it('a distroless image can run programs from a copied directory whose contents are unknown', async () => {
   const { out } = await run(`docker build -qt dl - > /dev/null <<'END'
 FROM golang AS b
 RUN make
@@ -61,7 +61,7 @@ END
   expect(out).toBe('healthy\n');
 });
 
-it('tsc makes its folder only where it writes files', () => {
+it('tsc creates its outDir, except with --noEmit', () => {
   const project = `FROM node:22 | WORKDIR /app | RUN echo '{"compilerOptions": {"outDir": "dist"}}' > tsconfig.json`;
   return expectBuilds({
     [`${project} | RUN npx tsc && test -d dist`]: true,

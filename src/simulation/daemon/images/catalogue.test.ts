@@ -34,8 +34,8 @@ function healthOf(image: string, check: string | readonly string[], config: obje
   return { status: container.status, health: container.health?.status, output: Log?.at(-1)?.Output };
 }
 
-describe('the catalogue', () => {
-  it.each(describedNames)('%s starts and passes its usual health checks', (name) => {
+describe('the image catalogue', () => {
+  it.each(describedNames)('the image %s starts and passes its usual health checks', (name) => {
     const registry = new Registry();
     const { checks = [], behaviour } = registry.catalogue.get(name);
     // Some images have only version tags, and no `latest`.
@@ -64,7 +64,7 @@ it.each([
   expect(ids.out.trim().replace('\n', ':')).toBe(numbers);
 });
 
-it('a server gets files of its own only when a program uses them: a swarm may have a hundred thousand servers', () => {
+it('a server container allocates no file system until a program uses it, to keep large swarms cheap', () => {
   for (const image of ['nginx', 'redis', 'traefik/whoami', 'grafana/grafana', 'acme/shop']) {
     const { daemon, sim } = testNode({ registry: new Registry(), preload: [image] });
     const container = run(daemon, image);
@@ -73,8 +73,8 @@ it('a server gets files of its own only when a program uses them: a swarm may ha
   }
 });
 
-describe('a catalogue file', () => {
-  it('keeps tags and versions that are not quoted', () => {
+describe('parsing an image catalogue file', () => {
+  it('the catalogue parser keeps unquoted tags and versions such as 1.10 as written', () => {
     const [image] = parseCatalogue('- {name: app, tags: [1.0, 1.10, 2], environment: {V: 1.20}}');
     expect(image!.fields).toMatchObject({ tags: ['1.0', '1.10', '2'], env: ['V=1.20'] });
   });
@@ -85,22 +85,22 @@ describe('a catalogue file', () => {
     ['environment: {A: [1]}', 'image app: environment must contain only strings'],
     ['startTime: soon', 'image app: startTime must be a duration such as 20ms or 1.5s'],
     ['size: big', 'image app: size must be a size such as 200M'],
-  ])('says what is wrong with %s', (field, message) => {
+  ])('the catalogue parser reports what is wrong with the field %s', (field, message) => {
     expect(() => parseCatalogue(`- name: app\n  ${field}`)).toThrow(message);
   });
 });
 
-it('a word of a tag may stand behind a dot', () => {
+it("the catalogue recognizes a tag's variant after a dot, as in v2.healthcheck", () => {
   const { catalogue } = new Registry();
   const hasCheck = (tag: string) => catalogue.get('bretfisher/browncoat', tag).healthcheck !== undefined;
   expect(['v2', 'v2.healthcheck'].map(hasCheck)).toEqual([false, true]);
 });
 
-it('a loaded image is not taken for a demo with the same command', () => {
+it("a loaded image isn't treated as a demo image just because it has the same command", () => {
   expect(new Registry().similarImage(undefined, ['node', 'app.js']).behaviour.http).toBeUndefined();
 });
 
-it("PostgreSQL has checksums from version 18 on, and Oracle's MySQL checks its own health", () => {
+it('PostgreSQL enables data checksums from version 18 on, and mysql/mysql-server has a health check', () => {
   const { catalogue } = new Registry();
   const checksums = (tag: string) =>
     /checksums are (\w+)/.exec(catalogue.get('postgres', tag).behaviour.firstLogs!)![1];

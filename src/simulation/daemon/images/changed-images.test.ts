@@ -11,7 +11,7 @@ async function printed(script: string): Promise<string> {
   return (await run(`mkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
 }
 
-it('databases have a folder for first scripts, and MongoDB runs its own once', async () => {
+it('PostgreSQL runs the scripts in /docker-entrypoint-initdb.d, and MongoDB runs them only once', async () => {
   expect(
     await printed(`echo 'create table t(a int); insert into t values(1);' > a.sql
     start 'FROM postgres:16\\nCOPY a.sql /docker-entrypoint-initdb.d' -e POSTGRES_PASSWORD=p
@@ -22,7 +22,7 @@ it('databases have a folder for first scripts, and MongoDB runs its own once', a
   ).toBe('1\n1\n');
 });
 
-it("a database runs as its own user, and with a command that has only the server's arguments", async () => {
+it("PostgreSQL and Redis run as their own user, with a CMD that holds only the server's arguments", async () => {
   expect(
     await printed(`start 'FROM postgres:16\\nCMD ["-c", "max_connections=200"]' -u postgres -e POSTGRES_PASSWORD=p
     docker exec app psql -c 'create table t(a int)'; echo 'requirepass x' > r.conf
@@ -31,7 +31,7 @@ it("a database runs as its own user, and with a command that has only the server
   ).toBe('CREATE TABLE\nNOAUTH\n\nOK\n');
 });
 
-it("PHP's Apache follows its site and ports, and a system's Apache runs PHP", async () => {
+it('php:apache obeys an edited site and ports.conf, and Apache installed with apt runs PHP', async () => {
   expect(
     await printed(`mkdir public; echo '<?php echo 1 + 1;' > public/index.php; conf=/etc/apache2/sites-available/000-default.conf
     start "FROM php:8.2-apache\\nENV ROOT=/srv\\nCOPY public /srv\\nRUN sed -i 's/80/8080/; s,/var/www/html,\\\${ROOT},' $conf /etc/apache2/ports.conf" -p 80:8080
@@ -41,7 +41,7 @@ it("PHP's Apache follows its site and ports, and a system's Apache runs PHP", as
   ).toBe('221\n');
 });
 
-it('nginx writes its log into a mounted folder and into files of other names', async () => {
+it('nginx writes its access log to a mounted directory, or to the files that access_log names', async () => {
   expect(
     await printed(`lines() { curl -so /dev/null localhost; docker logs app 2>&1 | grep -c GET; }
     start 'FROM nginx' -p 80:80 -v $PWD/logs:/var/log/nginx; lines; grep -c GET logs/access.log
@@ -51,7 +51,7 @@ it('nginx writes its log into a mounted folder and into files of other names', a
   ).toBe('0\n1\n1\n1\n1\n');
 });
 
-it('Gunicorn reads its file of settings, and finds the application in another folder', async () => {
+it('Gunicorn reads its config file, and finds the application with --chdir', async () => {
   expect(
     await printed(`printf 'from flask import Flask\\napp = Flask(__name__)\\n@app.route("/")\\ndef page(): return "ok "\\n' > main.py
     echo 'bind = "0.0.0.0:5000"' > plain.py; printf 'import os\\nbind = f"0.0.0.0:{os.getenv("PORT", 7000)}"\\nwsgi_app = "main:app"' > gunicorn.conf.py
@@ -61,7 +61,7 @@ it('Gunicorn reads its file of settings, and finds the application in another fo
   ).toBe('ok ok ok ok ');
 });
 
-it('a server starts behind a link to its entry script, and behind su-exec', async () => {
+it('a server starts through a symlink to its entrypoint script, and through su-exec', async () => {
   expect(
     await printed(`printf '#!/bin/sh\\necho mine > /usr/share/nginx/html/index.html\\nexec "$@"\\n' > e.sh; chmod +x e.sh
     start 'FROM nginx\\nCOPY e.sh /opt/\\nRUN ln -s /opt/e.sh /\\nENTRYPOINT ["/e.sh"]\\nCMD ["nginx", "-g", "daemon off;"]' -p 80:80; curl -s localhost
@@ -71,28 +71,28 @@ it('a server starts behind a link to its entry script, and behind su-exec', asyn
   ).toBe('mine\nok node\n');
 });
 
-it('mounted files and new folders have their age', async () => {
+it('find -mtime sees the right age of bind-mounted files and of new directories', async () => {
   expect(
     await printed(`mkdir kept; touch kept/new; touch -d '10 days ago' kept/old
     docker run -v $PWD/kept:/kept -v data:/data alpine sh -c 'mkdir -p /data/a/b; ln -s a /data/last; find /kept /data -mtime +7'`),
   ).toBe('/kept/old\n');
 });
 
-it('go build leaves its program in a mounted folder', async () => {
+it('go build writes its binary into a bind-mounted directory', async () => {
   expect(
     await printed(`printf 'package main\\nfunc main() {}\\n' > main.go
     docker run -v $PWD:/src -w /src golang go build -o app main.go; ls`),
   ).toBe('app\nmain.go\n');
 });
 
-it('a build gives a file to a user that only the makers of its base know', async () => {
+it('a build can chown a file to a user that its unknown base image may have', async () => {
   expect(
     await printed(`printf '#!/bin/sh\\necho mine\\n' > e.sh
     start 'FROM acme/base\\nCOPY e.sh /\\nRUN chmod 500 /e.sh && chown app:app /e.sh\\nUSER app\\nENTRYPOINT ["/e.sh"]'; docker logs app`),
   ).toBe('mine\n');
 });
 
-it("WordPress serves added files, and can't read a secret that is root's alone", async () => {
+it("WordPress serves added files, and can't read a secret that only root may read", async () => {
   expect(
     await printed(`{ printf pw | docker secret create pw -; docker network create -d overlay net
     docker service create --name mysql --network net -e MYSQL_ROOT_PASSWORD=pw -e MYSQL_DATABASE=wordpress mysql
@@ -108,7 +108,7 @@ it("Python's rotating handlers write their file", async () => {
   expect(await printed(`docker run python sh -c 'python -c "$0"; cat a' '${program}'`)).toBe('x\n');
 });
 
-it('nginx, HAProxy and Prometheus read their files again at HUP, unless those have a mistake', async () => {
+it('nginx, HAProxy and Prometheus reload their config on SIGHUP, unless it has an error', async () => {
   expect(
     await printed(`mkdir n h p; write() {
       echo "server { return 200 $1; }$2" > n/a.conf; printf "scrape_configs: [{job_name: $1}]$2" > p/prometheus.yml
@@ -121,7 +121,7 @@ it('nginx, HAProxy and Prometheus read their files again at HUP, unless those ha
   ).toBe('v1v1v1\nv1v1v1\nv2v2v2\nv2v2v2\n');
 });
 
-it('nginx splits clients, and Traefik fits patterns of headers and logs in JSON', async () => {
+it('nginx supports split_clients, and Traefik matches HeaderRegexp rules and logs in JSON', async () => {
   expect(
     await printed(`echo 'split_clients $arg_id $side { 30% a; * b; } server { return 200 "$side\\n"; }' > default.conf
     start 'FROM nginx\\nCOPY default.conf /etc/nginx/conf.d' -p 80:80 -l 'traefik.http.routers.r.rule=HeaderRegexp(\`Cookie\`, \`new=[12]\`)'
@@ -131,7 +131,7 @@ it('nginx splits clients, and Traefik fits patterns of headers and logs in JSON'
   ).toBe('a 1\nb 2\n200\n404\n');
 });
 
-it('psql takes its password from a file, and drops the tables with their schema', async () => {
+it('psql reads its password from PGPASSFILE, and DROP SCHEMA CASCADE drops the tables', async () => {
   expect(
     await printed(`start 'FROM postgres' -p 5432:5432 -e POSTGRES_PASSWORD=a:b; export PGPASSFILE=kept PGHOST=127.0.0.1 PGUSER=postgres
     printf '%s\\n' '*:*:*:ann:x' '*:5432:*:postgres:a\\:b' > kept; psql -wc 'select 1' || echo open; chmod 600 kept
@@ -139,7 +139,7 @@ it('psql takes its password from a file, and drops the tables with their schema'
   ).toBe('open\nCREATE TABLE\n');
 });
 
-it('mongoimport takes lines and arrays, and mongoexport gives them back', async () => {
+it('mongoimport reads JSON lines and arrays, and mongoexport prints the documents again', async () => {
   expect(
     await printed(`start 'FROM mongo'; tool() { docker exec -i app mongo$1 -d shop -c items "\${@:2}"; }
     printf '{"a": 1}\\n{"a": 2}\\n' | tool import; echo '[{"a": 3}]' | tool import --jsonArray; echo '[]' | tool import || echo array
@@ -147,11 +147,11 @@ it('mongoimport takes lines and arrays, and mongoexport gives them back', async 
   ).toBe('array\n123');
 });
 
-it('htpasswd -v checks a password, and leaves the file alone', async () => {
+it('htpasswd -v checks a password without changing the file', async () => {
   expect(await printed('htpasswd -bc f ann x; for p in y x; do htpasswd -vb f ann $p; echo $?; done')).toBe('3\n0\n');
 });
 
-it('a backup image has the clients of its packages, and cron gets the variables of /etc/environment', async () => {
+it('apt installs the PostgreSQL and MariaDB clients, and cron jobs get the variables in /etc/environment', async () => {
   expect(
     await printed(`echo '* * * * * root echo $DB $(which pg_dump mariadb-dump | wc -l) >> /log' > job
     start 'FROM debian\\nRUN apt-get update && apt-get install -y cron postgresql-client-16 mariadb-client\\nCOPY job /etc/cron.d\\nCMD printenv > /etc/environment; cron -f' -e DB=shop
@@ -159,7 +159,7 @@ it('a backup image has the clients of its packages, and cron gets the variables 
   ).toBe('shop 2\n');
 });
 
-it('PostgreSQL shows the settings of a given file, and says when it finds its data', async () => {
+it('PostgreSQL applies the settings in config_file, and skips initialization after a restart', async () => {
   expect(
     await printed(`printf "max_connections = 222 # many\\nwork_mem = '9MB'\\n" > p.conf
     start 'FROM postgres\\nCOPY p.conf /\\nCMD ["postgres", "-c", "config_file=/p.conf", "--work-mem=1MB"]' -e POSTGRES_PASSWORD=p
@@ -168,7 +168,7 @@ it('PostgreSQL shows the settings of a given file, and says when it finds its da
   ).toBe('222\n1MB\n1\n');
 });
 
-it('try_files leads a client to the folder with its slash', async () => {
+it("nginx's try_files redirects a directory's URL to the one with a trailing slash", async () => {
   expect(
     await printed(`echo 'server { root /usr/share/nginx; try_files $uri $uri/ =404; }' > default.conf
     start 'FROM nginx\\nCOPY default.conf /etc/nginx/conf.d' -p 80:80
@@ -176,14 +176,14 @@ it('try_files leads a client to the folder with its slash', async () => {
   ).toBe('301 200 ');
 });
 
-it('whoami takes its port from a variable, and a version without its points has no image', async () => {
+it('whoami reads its port from a variable, and pulling a version without dots (redis:306) fails', async () => {
   expect(
     await printed(`docker run -d -p 80:81 -e WHOAMI_PORT_NUMBER=81 traefik/whoami > /dev/null; curl -s localhost | grep -c Hostname
     docker pull -q redis:306 || echo none`),
   ).toBe('1\nnone\n');
 });
 
-it("MySQL ends at a setting of its file that it doesn't know, unless that is for a client", async () => {
+it('MySQL exits on an unknown setting in the [mysqld] section, but not in [client]', async () => {
   expect(
     await printed(`for section in mysqld client; do
       printf "[$section]\\nquery_cache_size = 0\\n" > a.cnf; start 'FROM mysql:8\\nCOPY a.cnf /etc/mysql/conf.d' -e MYSQL_ROOT_PASSWORD=p
@@ -192,7 +192,7 @@ it("MySQL ends at a setting of its file that it doesn't know, unless that is for
   ).toBe("unknown variable 'query_cache_size=0'.\nexited\nrunning\n");
 });
 
-it('a build changes an account that an unknown package may have made, and no other', async () => {
+it('usermod in a build accepts an unknown user only after a package that may have added it', async () => {
   expect(
     await printed(`for step in true 'apt-get update && apt-get install -y proftpd-core'; do
       printf "FROM debian\\nRUN $step\\nRUN usermod -aG ftp proftpd" | docker build -q - &> /dev/null; echo $?
@@ -200,14 +200,14 @@ it('a build changes an account that an unknown package may have made, and no oth
   ).toBe('1\n0\n');
 });
 
-it("webdevops's PHP serves /app", async () => {
+it('the image webdevops/php-apache serves /app', async () => {
   expect(
     await printed(`echo '<?php echo 1 + 1;' > index.php
     start 'FROM webdevops/php-apache:alpine-php7\\nCOPY index.php /app/' -p 80:80; curl -s localhost`),
   ).toBe('2');
 });
 
-it('Traefik 3 refuses swarmMode in a file, and MySQL 8.4 the old plugin for passwords', async () => {
+it('Traefik 3 refuses swarmMode in its config file, and MySQL 8.4 refuses mysql_native_password', async () => {
   expect(
     await printed(`echo 'providers: {docker: {swarmMode: true}}' > traefik.yml
     for tag in v2.11 v3.3; do start "FROM traefik:$tag\\nCOPY traefik.yml /"; docker logs app 2>&1 | grep -c 'has been removed in v3'; done
@@ -216,14 +216,14 @@ it('Traefik 3 refuses swarmMode in a file, and MySQL 8.4 the old plugin for pass
   ).toBe("0\n1\nERROR 1524 (HY000) at line 1: Plugin 'mysql_native_password' is not loaded\n");
 });
 
-it('a script without #! runs, also beside a package that may have brought any program', async () => {
+it('a shell runs a script without #!, even in an image with an unknown package', async () => {
   expect(
     await printed(`echo 'echo ran' > a.sh; chmod +x a.sh
     start 'FROM alpine\\nRUN apk add sshpass\\nCOPY a.sh /\\nCMD /a.sh; echo next'; docker logs app`),
   ).toBe('ran\nnext\n');
 });
 
-it("a described server says that the simulation doesn't know its pages", async () => {
+it("a catalogued server without imitated pages responds that the simulation doesn't know them", async () => {
   expect(await printed(`start 'FROM netdata/netdata' -p 80:19999; curl -s localhost`)).toContain(
     "doesn't know the pages",
   );

@@ -11,8 +11,8 @@ const base: ImageDefinition = {
   behaviour: { onTerm: 0 },
 };
 
-describe('lines of a Dockerfile for a new image', () => {
-  it('set its command and add to its variables, labels and ports', () => {
+describe('Dockerfile instructions given as --change', () => {
+  it("--change sets an image's command and adds to its variables, labels and ports", () => {
     const changed = withChanges(
       base,
       ['CMD ["a", "b"]', 'ENV B=3 C="d e"\nLABEL x=y', 'expose 80 53/udp', 'WORKDIR /w'],
@@ -28,7 +28,7 @@ describe('lines of a Dockerfile for a new image', () => {
     expect(withChanges(base, ['CMD echo hi'], { oldWords: true }).command).toEqual(['/bin/sh', '-c', 'echo hi']);
   });
 
-  it('are refused where they would build something', () => {
+  it('--change refuses a RUN instruction', () => {
     expect(() => withChanges(base, ['RUN x'], { oldWords: true })).toThrow('run is not a valid change command');
     expect(() => withChanges(base, ['RUN x'], { oldWords: false })).toThrow('RUN is not a valid change command');
   });

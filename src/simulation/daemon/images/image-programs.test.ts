@@ -6,7 +6,7 @@ const helpers = `docker network create n > /dev/null; d() { docker run -dq --net
   x() { docker exec "$@" 2>&1; }; r() { docker run -q --rm "$@" 2>&1; }`;
 const lines = async (script: string) => (await run(`${helpers}\n${script}`)).out.trimEnd().split(/\r?\n/);
 
-it('an image for Windows finds no node, and one of a mirror is the image that it copies', async () => {
+it('a Windows image finds no suitable node, and a mirrored image behaves like its original', async () => {
   const { out, err } = await run(`
     docker pull -q mcr.microsoft.com/windows/nanoserver:1809; docker service create -d --name w acme/app:nanoserver > /dev/null
     docker run -qd -p 81:80 registry.cn-hangzhou.aliyuncs.com/ann/nginx > /dev/null; docker run -qd -p 82:80 hub.example.com/traefik/whoami > /dev/null
@@ -15,7 +15,7 @@ it('an image for Windows finds no node, and one of a mirror is the image that it
   expect(out).toBe('"no suitable node (unsupported platform on 3 nodes)"\n1\n1\n');
 });
 
-it('an image for one processor runs only on nodes that have it', async () => {
+it('an image for a single CPU architecture runs only on nodes of that architecture', async () => {
   const images = 'arm64v8/nginx:1.27 docker.io/aarch64/redis s390x/nginx acme/app:arm64v8-2 amd64/nginx acme/arm64v8';
   const { out } = await run(`for image in ${images}; do
       id=$(docker service create -qd $image); sleep 20; docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' $id
@@ -27,7 +27,7 @@ it('an image for one processor runs only on nodes that have it', async () => {
   ]);
 });
 
-it('images of systems have their own names and package managers', async () => {
+it('images of Linux distributions have their own os-release and package manager', async () => {
   const said = await lines(`for i in archlinux opensuse/leap:15.5 photon kalilinux/kali-rolling; do
       r $i bash -c '. /etc/os-release; echo $ID $VERSION_ID $(command -v apt-get)'; done
     r archlinux bash -c 'pacman -Sy --noconfirm jq && echo 1 | jq .'
@@ -36,14 +36,14 @@ it('images of systems have their own names and package managers', async () => {
   expect(said).toEqual(['arch', 'opensuse-leap 15.5', 'photon 5.0', 'kali /usr/bin/apt-get', '1', '3', '2']);
 });
 
-it("rolls back an update to the tutorials' image with a failing health check", async () => {
+it('an update to lucj/whoami:2.0, whose health check fails, is rolled back', async () => {
   expect(
     await printed(`{ docker service create --name w --update-failure-action rollback lucj/whoami:1.0
     docker service update --image lucj/whoami:2.0 w; } &> /dev/null; docker service inspect -f '{{.UpdateStatus.State}}' w`),
   ).toBe('rollback_completed\n');
 });
 
-it('images refuse, expose and name what the real ones do', async () => {
+it('a pull by digest, Portainer, MySQL 5.6, Tomcat and Redis print the same details as the real ones', async () => {
   const digest = `alpine@sha256:${'c5'.repeat(32)}`;
   const { out } = await run(`docker pull ${digest} | head -1
     docker run -q portainer/portainer --admin-password-file /run/secrets/none; echo $?
@@ -55,7 +55,7 @@ it('images refuse, expose and name what the real ones do', async () => {
   );
 });
 
-it('an image that is not described has each program that a user runs in it', async () => {
+it("any program can be run in an unknown image: it succeeds, with a note that it isn't simulated", async () => {
   const { out, err } = await run(`
     docker service create -q --name app acme/app:1 > /dev/null; sleep 2; c=$(docker ps -qf name=app)
     docker exec $c python manage.py migrate; echo $?; docker exec $c ./bin/console cache:clear; echo $?
@@ -68,7 +68,7 @@ it('an image that is not described has each program that a user runs in it', asy
   );
 });
 
-it('jobs and migrations of unknown images end, and servers that migrate first go on', async () => {
+it('unknown images exit if they look like jobs or migrations, and keep running if they look like servers', async () => {
   const { out } = await run(`
     once() { docker service create -d --restart-condition on-failure --name "$@" > /dev/null; }
     once a --mode replicated-job acme/report; once b acme/app npm run db:migrate; once c acme/migrator:2; once d_migrations acme/app
@@ -78,33 +78,33 @@ it('jobs and migrations of unknown images end, and servers that migrate first go
   expect(out).toBe("C C C C R R R R\n# The simulation doesn't run this program, and takes it as done\n");
 });
 
-it("a -d behind the image is the program's own, and doesn't make the shell wait for ever", async () => {
+it('a -d after the image name goes to the program, and docker run still returns', async () => {
   const { out } = await run(`docker run --rm -q -e 'A=b c' acme/load -c2 -d2s http://shop; echo $?`);
   expect(out).toBe('0\n');
 });
 
-it('more names that are meant to fail have no image', async () => {
+it('pulling a name that looks deliberately wrong, such as bad-image or nginx:v999, fails', async () => {
   const { out } = await run(
     'for name in bad-image fake/image imagen-inexistente nginx:v999 acme/fake-service; do docker pull -q $name; done',
   );
   expect(out).toBe('docker.io/acme/fake-service:latest\n');
 });
 
-it('images whose names say so do not exist', async () => {
+it('pulling an image named like nonexistent-image or invalid/app fails', async () => {
   const { out } =
     await run(`for name in nonexistent-image invalid/app:1 acme/app:does-not-exist nginx:99.9 acme/invalidator:99; do
     docker pull -q $name 2> /dev/null; done`);
   expect(out).toBe('docker.io/acme/invalidator:99\n');
 });
 
-it('old images have their programs and pages', async () => {
+it('postgres:16-alpine has su-exec, and old Tomcat and CentOS images serve their pages', async () => {
   const { out } = await run(`docker run postgres:16-alpine su-exec postgres whoami
     { docker run -dp 81:8080 tomcat:8.5.49; docker run -dp 82:8000 centos:7 python -m SimpleHTTPServer; } >/dev/null; sleep 20
     for port in 81 82; do curl -so /dev/null -w '%{http_code}\n' localhost:$port; done`);
   expect(out).toBe('postgres\n200\n200\n');
 });
 
-it("an image's own program shows the version of its tag", async () => {
+it("an image's main program prints the version of the image's tag", async () => {
   const printed = async (script: string) => (await run(`exec 2>&1; ${script}`)).out.trimEnd().split('\n');
   const lines = await printed(`docker run -q registry:2 --version; docker run -q nats:2.10.1 -v
     docker run -q portainer/portainer-ce:2.21.4 --version > /dev/null; docker run -q consul --version
@@ -115,13 +115,13 @@ it("an image's own program shows the version of its tag", async () => {
   ]);
 });
 
-it('an image that is not described answers on the usual port of the server that it runs', async () => {
+it("an unknown image that runs redis-server listens on Redis's default port", async () => {
   const { out } = await run(`docker run -dq -p 1:1 --name rr acme/cache redis-server >/dev/null; sleep 3
     docker run -q --link rr alpine sh -c 'nc -z rr 6379; echo $?; nc -z rr 6380; echo $?'`);
   expect(out).toBe('0\n1\n');
 });
 
-it('an image that each node is taken to have gets no digest', async () => {
+it("a service's image that is assumed to be local on each node gets no digest, with a warning", async () => {
   const { out, err } = await run(
     'docker service create -q --name w own-app >/dev/null; docker service ls --format {{.Replicas}}',
   );
@@ -129,14 +129,14 @@ it('an image that each node is taken to have gets no digest', async () => {
   expect(err).toContain('image own-app:latest could not be accessed on a registry');
 });
 
-it('images that are a tool end, whatever they are told to do', async () => {
+it('containers of command-line tools such as minio/mc exit with 0 for any arguments', async () => {
   const { out, status } = await run(
     'docker run --rm minio/mc ls x 2> /dev/null; echo $?; docker run --rm docker/whalesay cowsay boo > /dev/null 2>&1; echo $?',
   );
   expect({ out, status }).toEqual({ out: '0\n0\n', status: 0 });
 });
 
-it('the image of docker takes commands of docker', async () => {
+it('the docker:cli image runs docker subcommands, with or without the leading "docker"', async () => {
   const { out } = await run(`
     inner() { docker run --rm -q -v /var/run/docker.sock:/var/run/docker.sock docker:cli "$@"; }
     inner node ls -q | wc -l; inner ps --format '{{.Image}}'; inner docker stack ls; inner sh -c 'echo $0'; inner --version
@@ -146,7 +146,7 @@ it('the image of docker takes commands of docker', async () => {
   );
 });
 
-it('images keep folders whose files are removed, and dind takes flags for its engine', async () => {
+it('a directory stays in an image after its files are removed, and docker:dind accepts dockerd flags', async () => {
   const { out } = await run(`
     printf 'FROM nginx\\nRUN rm -rf /usr/share/nginx/html/*\\nRUN echo 1 > /usr/share/nginx/html/a\\n' | docker build -q - > /dev/null 2>&1; echo $?
     docker run -d -q --privileged --name in docker:dind --insecure-registry=a:5000 > /dev/null; sleep 3; docker exec in docker ps -q | wc -l`);

@@ -11,7 +11,7 @@ async function run(page: string): Promise<string> {
   return out + err;
 }
 
-it("Python's prompt runs the lines of a page, and goes on behind an error", async () => {
+it("Python's interactive prompt runs a tutorial's lines, and continues after an exception", async () => {
   const out = await run(`docker run -it python:3 bash
 python
 for i in [1,
@@ -33,7 +33,7 @@ exit()`);
   expect(await run(shown)).toMatch(/^10\n.*^bash\n/ms);
 });
 
-it('images have the systems, programs and ports of the real ones', async () => {
+it("CentOS, MySQL, Portainer and Elasticsearch images have the real ones' OS, programs and ports", async () => {
   const out = await run(`ifconfig docker0
 docker run --network host alpine ip link show docker0
 docker run -d --name os centos:7 /usr/sbin/init

@@ -16,28 +16,28 @@ describe('image names', () => {
     ['localhost:5000/x/y', 'localhost:5000/x/y:latest'],
     [`nginx@${digest}`, `nginx@${digest}`],
     [`nginx:1@${digest}`, 'nginx:1'],
-  ])('%s is %s', (given, familiar) => {
+  ])('the familiar form of the image name %s is %s', (given, familiar) => {
     expect(familiarName(parseReference(given))).toBe(familiar);
   });
 
-  it.each(['', 'a b', 'nginx:', 'nginx@sha256:12', '-x', 'a//b'])('refuses %j', (given) => {
+  it.each(['', 'a b', 'nginx:', 'nginx@sha256:12', '-x', 'a//b'])('refuses the invalid image reference %j', (given) => {
     expect(() => parseReference(given)).toThrow('invalid reference format');
   });
 
-  it('says that names are lower case', () => {
+  it('refuses an image name with uppercase letters', () => {
     expect(() => parseReference('NGINX')).toThrow('repository name (library/NGINX) must be lowercase');
   });
 });
 
 describe('the registry', () => {
-  it('takes an official name at another registry for a copy of that image, and no other', () => {
+  it("an official image's name on another registry resolves to that image, but not under a user's path", () => {
     const nameOf = (name: string) => new Registry().resolve(parseReference(name)).definition.name;
     for (const host of ['localhost:5000', 'registry.example.com', 'mirror.local/library'])
       expect(nameOf(`${host}/nginx:1.27`)).toBe('nginx');
     for (const name of ['somebody/nginx', 'registry.example.com/team/nginx']) expect(nameOf(name)).toBe(name);
   });
 
-  it('accepts any name, unless it is strict', () => {
+  it('the registry resolves unknown image names, except in strict mode', () => {
     expect(new Registry().resolve(parseReference('my/app')).definition.unknown).toBe(true);
     for (const name of ['nginx:broken', 'elasticsearch', 'docker.elastic.co/kibana/kibana'])
       expect(() => new Registry().resolve(parseReference(name))).toThrow('manifest unknown');
@@ -51,7 +51,7 @@ describe('the registry', () => {
     expect(strict.resolve(parseReference('nginx:1.27')).id).toMatch(/^sha256:[0-9a-f]{64}$/);
   });
 
-  it('gives the same IDs everywhere, and one digest a name', () => {
+  it('the registry gives an image the same ID in every simulation, and resolves its digest to that ID', () => {
     const id = (name: string) => new Registry().resolve(parseReference(name));
     expect(id('nginx')).toEqual(id('nginx:latest'));
     expect(id('nginx').id).not.toBe(id('nginx:1.27').id);
@@ -61,7 +61,7 @@ describe('the registry', () => {
   });
 });
 
-describe('a catalogue file', () => {
+describe('a custom image catalogue file', () => {
   const text = `
 images:
   - name: alpine
@@ -74,7 +74,7 @@ images:
     behaviour: { onTerm: 0, termDelay: 5ms, logs: "serving on {{hostname}}\\n", http: { /: "hi\\n" } }
 `;
 
-  it('replaces an entry: its server runs, logs and stops as described', () => {
+  it('a custom catalogue entry replaces the built-in one, and its server runs, logs and stops as described', () => {
     const { daemon, sim } = testNode({ registry: new Registry({ images: parseCatalogue(text) }) });
     const container = run(daemon, 'alpine', [], { Hostname: 'box' });
     sim.runFor(second);
@@ -93,7 +93,7 @@ images:
     ['- 3', 'image 1: must be a mapping'],
     ['a: b', 'must be a list of images'],
     ['- {', 'not valid YAML'],
-  ])('refuses %j with its place', (wrong, why) => {
+  ])('the catalogue parser refuses %j and says where the error is', (wrong, why) => {
     expect(() => parseCatalogue(wrong)).toThrow(why);
   });
 });

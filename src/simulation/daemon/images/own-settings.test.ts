@@ -10,11 +10,11 @@ const catalogue = new Catalogue();
 const imageOf = (name: string) => catalogue.get(...(name.split(':') as [string, string?]));
 const usual = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-it('each row names described images', () => {
+it('every row of own-settings.json names images that are in the catalogue', () => {
   expect(table.flatMap(({ images }) => images.split(' ')).filter((name) => !catalogue.has(name))).toEqual([]);
 });
 
-it('variables stand in the order of the real image', () => {
+it("an image's variables are in the same order as in the real image", () => {
   expect(imageOf('postgres:9.6').env).toEqual([
     `PATH=${usual}:/usr/lib/postgresql/9.6/bin`,
     'GOSU_VERSION=1.14',
@@ -39,11 +39,11 @@ it.each([
   ['wordpress:6', 'APACHE_ENVVARS', '/etc/apache2/envvars'],
   ['wordpress:fpm', 'APACHE_ENVVARS', undefined],
   ['openjdk:11-jre-slim', 'JAVA_HOME', '/usr/local/openjdk-11'],
-])('%s has %s=%s', (image, name, value) => {
+])('the image %s has the variable %s=%s', (image, name, value) => {
   expect(variablesOf(imageOf(image).env).get(name)).toBe(value);
 });
 
-it('a setting begins with its own release in each series', () => {
+it("an image's stop signal and user apply only from the release that introduced them", () => {
   const signals = ['7.0', '7.1', '7.2.10', '7.2', '8'].map((tag) => imageOf(`php:${tag}-apache`).stopSignal);
   expect(signals).toEqual([undefined, 'SIGWINCH', undefined, 'SIGWINCH', 'SIGWINCH']);
   const users = ['haproxy:2.3', 'haproxy:2.4', 'haproxytech/haproxy-alpine'].map((name) => imageOf(name).user);
@@ -55,12 +55,12 @@ it.each([
   ['openjdk:17', 'which java', '/usr/java/openjdk-17/bin/java\n'],
   ['node:16', 'yarn -v', '1.22.19\n'],
   ['wordpress', 'cd $PHP_INI_DIR/conf.d && pwd', '/usr/local/etc/php/conf.d\n'],
-])('programs of %s follow its settings', (image, script, out) => {
+])("programs in %s see the image's user, paths and versions", (image, script, out) => {
   const { daemon } = testNode({ registry: new Registry(), preload: [image] });
   expect(exec(daemon, run(daemon, image, ['sleep', '99']), ['sh', '-c', script]).out).toBe(out);
 });
 
-it.each(['php:apache', 'php:fpm'])('%s ends at its stop signal', (image) => {
+it.each(['php:apache', 'php:fpm'])("a container of %s exits on its image's stop signal", (image) => {
   const { daemon, sim } = testNode({ registry: new Registry(), preload: [image] });
   const container = run(daemon, image);
   sim.runFor(second);

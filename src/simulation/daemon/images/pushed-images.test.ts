@@ -14,7 +14,7 @@ it('a registry keeps the earlier image of a tag, which other nodes pull by its d
   expect(out).toBe('1\nv1\nv1\nv2\n');
 });
 
-it('a builder in a container serves buildx alone, and leaves the images of the engine as they are', async () => {
+it("a docker-container builder is used only by buildx, and doesn't change the engine's images", async () => {
   const { out, err } = await run(`${file}; docker buildx create --name ci --use
     f v1; docker build -q -t acme/app . > /dev/null
     echo 'services: {web: {image: web, build: .}}' > compose.yml; BUILDX_BUILDER=ci docker compose build -q; docker run web
@@ -25,7 +25,7 @@ it('a builder in a container serves buildx alone, and leaves the images of the e
   expect(err).toContain('does not currently support exporting manifest lists');
 });
 
-it("a script's registry checks the password of a push, and takes no login while it is down", async () => {
+it('a registry started by a script checks the password on push, and refuses a login while it is stopped', async () => {
   const script = `#!/bin/bash
     htpasswd -Bbn ci one > ht; l() { docker login -u ci -p $1 localhost:5000; }
     docker run -dq --name reg -p 5000:5000 -v $PWD/ht:/ht -e REGISTRY_AUTH=htpasswd -e REGISTRY_AUTH_HTPASSWD_PATH=/ht registry:2 > /dev/null
@@ -37,7 +37,7 @@ it("a script's registry checks the password of a push, and takes no login while 
   expect(err).toMatch(/connection refused\nunauthorized: authentication required\n$/);
 });
 
-it('apt-get needs a yes in a build, and nginx the semicolon behind -g', async () => {
+it('apt-get install needs -y in a build, and nginx -g needs a closing semicolon', async () => {
   const { out, err } =
     await run(`b() { printf "FROM $1\\nRUN apt-get update; apt-get install $2" | docker build -q - > /dev/null; echo $?; }
     b debian git; b debian '-qq git curl'; b openjdk:11 git; timeout 20 docker run -q nginx nginx -g 'daemon off' > /dev/null; echo $?`);

@@ -5,7 +5,7 @@ import { emptyFolder } from '../../../program/sh/testing/empty-folder';
 const { cwd, run, runText, printed } = emptyFolder();
 const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; r() { docker run -q --rm "$@" 2>&1; }; gone() { docker rm -f "$@" > /dev/null; }`;
 
-it('the shell says once that it assumes an image which no registry has', async () => {
+it('the shell prints one note when it assumes that every node has an image that no registry has', async () => {
   const { err } = await run(`for name in one two; do docker service create -q --name $name shop:1; done
     docker service create -q nginx; docker service create -q acme/shop`);
   expect(err.match(/^#.*\n/gm)?.join()).toBe(
@@ -13,7 +13,7 @@ it('the shell says once that it assumes an image which no registry has', async (
   );
 });
 
-it('a registry behind a proxy with passwords gets logins and images by its name in /etc/hosts', async () => {
+it('login and push reach a registry through a proxy with basic auth, by its name in /etc/hosts', async () => {
   const { out, err } = await run(`htpasswd -Bbc users ann right 2> /dev/null
     openssl req -x509 -nodes -newkey ed25519 -keyout key -out crt -subj /CN=images.test 2> /dev/null
     echo 'server { listen 443 ssl; ssl_certificate /own/crt; ssl_certificate_key /own/key;
@@ -27,7 +27,7 @@ it('a registry behind a proxy with passwords gets logins and images by its name 
   expect(out).toBe('{"repositories":["web"]}\n');
 });
 
-it('all tags are pushed, a public resolver answers, and the journal has the lines of a container', async () => {
+it("push -a pushes all tags, --dns 8.8.8.8 resolves names, and journalctl shows a container's log", async () => {
   const { out } = await run(`
     docker service create -q -p 5000:5000 registry:2 > /dev/null; docker pull -q alpine > /dev/null
     for tag in 1 2; do docker tag alpine localhost:5000/a:$tag; done; docker push -qa localhost:5000/a; curl -s localhost:5000/v2/a/tags/list
@@ -36,7 +36,7 @@ it('all tags are pushed, a public resolver answers, and the journal has the line
   expect(out).toBe('localhost:5000/a\n{"name":"a","tags":["1","2"]}\n0\n1\nhello\n');
 });
 
-it("an official image with a tag of one's own, in one's own registry, has the programs that it is told to run", async () => {
+it('an official image with a custom tag on a private registry is assumed to have any program', async () => {
   expect(
     await printed(
       `for tag in 7 tools; do docker run -q --rm hub.example.com/centos:$tag sh -c 'command -v jq' || echo none; done`,
@@ -59,7 +59,7 @@ it('a push sends only the layers that its registry lacks', async () => {
     );
 });
 
-it('pull -a brings all tags that were pushed, and manifest inspect -v lists descriptors', async () => {
+it('pull -a fetches all pushed tags, and manifest inspect -v lists descriptors', async () => {
   const { out } =
     await run(`${helpers}; d reg -p 5000:5000 registry:2; docker pull -q alpine > /dev/null; a=localhost:5000/a
     for t in 1 2; do docker tag alpine $a:$t; docker push $a:$t; docker rmi $a:$t; done > /dev/null
@@ -67,14 +67,14 @@ it('pull -a brings all tags that were pushed, and manifest inspect -v lists desc
   expect(out).toBe('localhost:5000/a\n1\n2\nlinux\n');
 });
 
-it("host.docker.internal leads to the machine's own registry", async () => {
+it('a pull from host.docker.internal reaches the registry on the same machine', async () => {
   const { out } = await run(`echo '{"insecure-registries": ["host.docker.internal:5001"]}' >/etc/docker/daemon.json
     { docker run -dp 5001:5000 registry:2; docker pull nginx; docker tag nginx localhost:5001/a; docker push localhost:5001/a; } >/dev/null
     for name in a never; do docker pull -q host.docker.internal:5001/$name; done`);
   expect(out).toBe('host.docker.internal:5001/a:latest\n');
 });
 
-it('docker names the plugin that it pulls, and the service whose scaling SIGTERM ends', async () => {
+it('plugin install prints the plugin it pulls, and service scale names the service when SIGTERM ends it', async () => {
   const printed = async (script: string) => (await run(`exec 2>&1; ${script}`)).out.trimEnd().split('\n');
   const lines = await printed(`docker plugin install --grant-all-permissions vieux/sshfs | head -1
     docker service create -d --name web --constraint node.id==x nginx > /dev/null
@@ -82,7 +82,7 @@ it('docker names the plugin that it pulls, and the service whose scaling SIGTERM
   expect(lines).toEqual(['latest: Pulling from vieux/sshfs', 'web: context canceled', '1']);
 });
 
-it("an image isn't in a registry that its script has just deployed, and NFS needs a server", async () => {
+it('a registry that a script has just deployed has no images, and an NFS volume needs a server address', async () => {
   fs.writeFileSync(`${cwd}/r.yml`, 'services:\n  reg:\n    image: registry:2\n    ports: ["5000:5000"]\n');
   const { out, err } = await runText(`#!/bin/bash
 docker stack deploy -d -c r.yml r >/dev/null; docker service create -dq --name app swarm-1:5000/app >/dev/null
@@ -92,14 +92,14 @@ docker volume create -o type=nfs -o o=addr=$NONE,rw -o device=:/x vv; docker run
   expect(err).toContain('data: addr=: invalid argument');
 });
 
-it('a pull takes the tag from the older image', async () => {
+it('pulling a newer image moves the tag and leaves the older image untagged', async () => {
   const { out } = await run(`docker service create -q -p 5000:5000 registry:2 >/dev/null; I=127.0.0.1:5000/p
     for v in 1 2; do printf "FROM nginx\nENV V=$v" | ssh swarm-2 "docker build -qt $I - && docker push $I"; docker pull $I; done >/dev/null
     docker images --format {{.Tag}} $I | sort`);
   expect(out).toBe('<none>\nlatest\n');
 });
 
-it('registries need TLS unless the daemon.json names them, and an account unless their name has a port', async () => {
+it('a push needs TLS unless daemon.json lists the registry, and a login unless its name has a port', async () => {
   const { out } = await run(`
     docker service create -q --name registry --publish 5000:5000 registry:2 > /dev/null
     docker build -q -t swarm-2:5000/app - <<< 'FROM alpine' > /dev/null
@@ -117,7 +117,7 @@ it('registries need TLS unless the daemon.json names them, and an account unless
   );
 });
 
-it('scripts push images with the accounts of their authors, until they log out', async () => {
+it("a script can push to its author's account without logging in, until it runs docker logout", async () => {
   const { out } = await run(`
     docker build -q -t me/app - <<< 'FROM alpine' > /dev/null; docker push -q me/app; docker login 2> /dev/null
     docker logout > /dev/null; docker push -q me/app 2>&1`);

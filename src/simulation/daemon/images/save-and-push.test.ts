@@ -17,7 +17,7 @@ it('an image is the same after save and load', async () => {
   expect(out).toBe('same\nsame\npage\nsame\n0\n');
 });
 
-it('a build without the cache makes a new image, which later builds keep', async () => {
+it('a build with --no-cache makes a new image, which later builds reuse', async () => {
   const { out } = await run(`b() { printf 'FROM alpine\\nRUN date > /built' | docker build -q -t im "$@" -; }
     one=$(b); old=$(docker run --rm im cat /built); sleep 60; two=$(b --no-cache)
     [ $one != $two ] && [ $(b) = $two ] && [ "$old" != "$(docker run --rm im cat /built)" ] && echo renewed
@@ -25,7 +25,7 @@ it('a build without the cache makes a new image, which later builds keep', async
   expect(out).toBe('renewed\n1\n');
 });
 
-it('a build keeps links, and refuses a stage that it lacks', async () => {
+it('a build copies symlinks, and fails on COPY --from with an unknown stage', async () => {
   const { out, err } = await run(`mkdir -p b/d; cd b; echo t > d/t; ln -s t d/l
     printf 'FROM alpine\\nCOPY d /d\\nCOPY d/l /one' > D; ln -s D Dockerfile; docker run $(docker build -q .) sh -c 'readlink /d/l; cat /one'
     printf 'FROM alpine AS builder\\nFROM alpine\\nCOPY --from=build /a /a' | docker build -q -; echo $?`);
@@ -33,7 +33,7 @@ it('a build keeps links, and refuses a stage that it lacks', async () => {
   expect(err).toContain('pull access denied for build');
 });
 
-it('a name without an account can not be pushed, and lists follow names and ages', async () => {
+it("push refuses a name without an account, images filters by before, and ps shows an untagged image's ID", async () => {
   const { out, err } = await run(`printf 'FROM alpine\\nRUN true' | docker build -q -t app:1 -t app:2 - > /dev/null
     docker push -q app:1; docker pull -q redis > /dev/null; docker images -f before=app:1 --format {{.Repository}}
     docker create app:1 > /dev/null; docker ps -a --format {{.Image}}; docker rmi app:1; docker ps -a --format {{.Image}}`);
@@ -41,7 +41,7 @@ it('a name without an account can not be pushed, and lists follow names and ages
   expect(out).toMatch(/^redis\napp:1\nUntagged: app:1\n[0-9a-f]{12}\n$/);
 });
 
-it('Compose builds an image for two services, pushes all its tags, and pulls it before it builds', async () => {
+it('Compose builds one image for two services, pushes all its tags, and prefers pulling to building', async () => {
   const { out } = await run(`${registry}; mkdir c; cd c; echo one > f; printf 'FROM nginx\\nCOPY f /' > Dockerfile
     i=localhost:5000/app; echo "services: {web: {image: '$i:1', build: {context: ., tags: ['$i:2']}}, worker: {image: '$i:1'}}" > compose.yml
     { docker compose up -d --build && docker compose push && docker compose down && docker rmi $i:1 $i:2; } > /dev/null

@@ -11,29 +11,29 @@ function dig(...words: string[]) {
 }
 
 describe('dig', () => {
-  it('says that it asks no other server', () => {
+  it("dig says that it queries only the container's own name server", () => {
     expect(dig('@10.9.9.9', 'web').err).toContain('own name server, not 10.9.9.9');
   });
 
-  it('TALK-8: columns are those of tabs, and one blank where a name is too long for them', () => {
+  it('TALK-8: dig aligns columns with tabs, and uses one space after a name that is too long', () => {
     expect(dig('web').out).toContain(';web.\t\t\t\tIN\tA\n');
     expect(dig('web').out).toContain('web.\t\t\t600\tIN\tA\t172.17.0.2\n');
     expect(dig('-x', '10.0.1.16').out).toContain(';16.1.0.10.in-addr.arpa.\t\tIN\tPTR\n');
     expect(dig('web.1.v64hylp810sh4zqb91h177iug').out).toContain(';web.1.v64hylp810sh4zqb91h177iug. IN\tA\n');
   });
 
-  it('TALK-8: tabs are set where a column is reached across one, else blanks (recorded)', () => {
+  it('TALK-8: dig uses a tab only where the padding crosses a tab stop, and spaces otherwise (recorded)', () => {
     const name = 'x'.repeat(63);
     expect(dig(name).out).toContain(`;${name}. IN A\n`);
     expect(dig(`${name}.net`).out).toContain(`;${name}.net. IN\tA\n`);
   });
 
-  it('TALK-8: +noall +answer leaves the records alone', () => {
+  it('TALK-8: dig +noall +answer prints only the records, and +short only the addresses', () => {
     expect(dig('+noall', '+answer', 'web').out).toBe('web.\t\t\t600\tIN\tA\t172.17.0.2\n');
     expect(dig('+short', 'web').out).toBe('172.17.0.2\n');
   });
 
-  it('TALK-8: a word after -c is a further name, and the class is shown as asked', () => {
+  it('TALK-8: dig -c shows the class as given, and treats a type that follows as another name', () => {
     const { out } = dig('-c', 'CH', 'web', 'A');
     expect(out).toContain(';web.\t\t\t\tCH\tA\n');
     expect(out).toContain(';A.\t\t\t\tCH\tA\n');
@@ -42,13 +42,13 @@ describe('dig', () => {
     expect(dig('-c', 'ANY', 'web').out).not.toContain('malformed');
   });
 
-  it('DISC-16: a name and its type may come in either order, and ANY is asked over TCP', () => {
+  it('DISC-16: dig accepts name and type in either order, and sends ANY queries over TCP', () => {
     expect(dig('web', 'AAAA').out).toContain(';web.\t\t\t\tIN\tAAAA\n');
     expect(dig('AAAA', 'web').out).toContain(';web.\t\t\t\tIN\tAAAA\n');
     expect(dig('web', 'ANY').out).toContain('127.0.0.11#53(127.0.0.11) (TCP)');
   });
 
-  it('DISC-16: opcodes that the resolver does not know come back as a bare header', () => {
+  it('DISC-16: the resolver answers an unknown opcode with a header only, and the status NOTIMP', () => {
     const { out } = dig('+opcode=update', 'web');
     expect(out).toContain('opcode: UPDATE, status: NOTIMP');
     expect(out).toContain('flags: qr rd ad; QUERY: 0, ANSWER: 0');
@@ -58,11 +58,11 @@ describe('dig', () => {
     expect(dig('+opcode=notify', 'web').out).toContain('opcode: NOTIFY, status: NOERROR');
   });
 
-  it('DISC-15: IPv6 addresses are asked for backwards, digit by digit', () => {
+  it('DISC-15: dig -x reverses an IPv6 address digit by digit', () => {
     expect(dig('-x', 'fe80::1').out).toContain(`;1.${'0.'.repeat(28)}8.e.f.ip6.arpa. IN PTR\n`);
   });
 
-  it('a label that is too long is refused before anybody is asked', () => {
+  it('dig refuses a label longer than 63 characters without sending a query', () => {
     expect(dig('a'.repeat(64))).toMatchObject({ code: 10 });
   });
 });

@@ -25,12 +25,12 @@ function box() {
   return { daemon, sim, container, sh };
 }
 
-/** The microseconds until an exec's command starts. */
+/** Delay before an exec's command starts, in microseconds. */
 const startOfExec = 10_000;
 const who = '172.17.0.2';
 
 describe('ab', () => {
-  it('asks as often as it is told, and sums it up', () => {
+  it('ab sends the given number of requests and prints a summary', () => {
     const { sh } = box();
     const { out, code } = sh('ab -n 20 -c 5 http://who:8000/');
     expect(code).toBe(0);
@@ -45,8 +45,8 @@ describe('ab', () => {
   });
 });
 
-describe('tools that measure', () => {
-  it('say which ports answer, and that there are no bytes to count', () => {
+describe('iperf3 and nmap', () => {
+  it('iperf3 and nmap report which ports are open, and iperf3 says that it has no rate to measure', () => {
     const { sh } = box();
     expect(sh('iperf3 -c who').err).toContain('unable to connect to server: Connection refused');
     expect(sh('iperf3 -c who -p 8000').err).toContain('no rate to measure');
@@ -62,7 +62,7 @@ describe('tcpdump', () => {
     return { lines: out.split('\n').filter(Boolean), err, code };
   };
 
-  it('shows pings, and ends after a count', () => {
+  it('tcpdump shows pings, and exits after -c packets', () => {
     const { lines, err, code } = caught('-c 2', `ping -c 2 ${who}`);
     expect(lines.map((line) => line.replace(/id \d+/, 'id N'))).toEqual([
       `IP 172.17.0.3 > ${who}: ICMP echo request, id N, seq 0, length 64`,
@@ -71,7 +71,7 @@ describe('tcpdump', () => {
     expect([code, err]).toEqual([0, expect.stringMatching(/^listening on eth0, .*\n2 packets captured$/m)]);
   });
 
-  it('shows the segments of connections that a filter chooses', () => {
+  it('tcpdump shows the TCP segments that match its filter', () => {
     const traffic = `ping -c 1 ${who}; curl ${who}:8000; nc -z ${who} 81`;
     const flags = (filter: string) => caught(filter, traffic).lines.map((line) => /\[(.*?)\]/.exec(line)?.[1]);
     expect(flags('tcp').join(' ')).toBe('S S. . P. . P. . F. F. . S R.');
@@ -80,7 +80,7 @@ describe('tcpdump', () => {
     expect(flags('-i lo')).toEqual([]);
   });
 
-  it("shows a server's side, too", () => {
+  it('tcpdump on a server shows incoming connections', () => {
     const { daemon, sim, sh } = box();
     const server = run(daemon, 'alpine', ['sh', '-c', 'apk add tcpdump; tcpdump -qtn -i any'], {}, {}, 'server');
     sim.runFor(10 * second);
@@ -96,13 +96,13 @@ describe('tcpdump', () => {
     ['tcp and', 'syntax error'],
     ['-w file', 'The simulation has -A'],
     [`'tcp[13] = 2'`, 'filters only by'],
-  ])('refuses %s', (options, said) => {
+  ])('tcpdump refuses %s', (options, said) => {
     expect(box().sh(`tcpdump ${options}`)).toMatchObject({ code: 1, err: expect.stringContaining(said) });
   });
 });
 
 describe('ping', () => {
-  it('prints what BusyBox prints, also quietly', () => {
+  it("ping prints the same as BusyBox's ping, also with -q", () => {
     const { sh } = box();
     expect(sh('ping -c2 who').out).toMatch(
       /^PING who \(172\.17\.0\.2\): 56 data bytes\n64 bytes from 172\.17\.0\.2: seq=0 ttl=64 time=0\.\d{3} ms\n64 bytes from 172\.17\.0\.2: seq=1 ttl=64 time=0\.\d{3} ms\n\n--- who ping statistics ---\n2 packets transmitted, 2 packets received, 0% packet loss\nround-trip min\/avg\/max = 0\.\d{3}\/0\.\d{3}\/0\.\d{3} ms\n$/,
@@ -111,7 +111,7 @@ describe('ping', () => {
     expect(sh('ping -c1 nosuch')).toMatchObject({ code: 1, err: "ping: bad address 'nosuch'\n" });
   });
 
-  it('counts losses, and waits as long as it is told', () => {
+  it('ping counts lost packets, and waits as long as -W and -w say', () => {
     const { sh, sim } = box();
     let begun = sim.now;
     expect(sh('ping -c1 -W1 172.17.0.77')).toMatchObject({
@@ -126,7 +126,7 @@ describe('ping', () => {
 });
 
 describe('hostname', () => {
-  it('-f and -d tell the first name of its line in /etc/hosts, -i the address (recorded)', () => {
+  it('hostname -f and -d use the first name in /etc/hosts, and -i prints the address (recorded)', () => {
     const { daemon, sh } = box();
     sh('echo "172.17.0.3 box.a.b box" > /etc/hosts');
     expect(sh('hostname -f; hostname -d; hostname -i; hostname -s').out).toBe('box.a.b\na.b\n172.17.0.3\nbox\n');
@@ -139,7 +139,7 @@ describe('hostname', () => {
 });
 
 describe('ss and netstat', () => {
-  it('show the servers of a container, in columns as wide as what is in them (recorded)', () => {
+  it("ss and netstat list a container's listening ports with the real column widths (recorded)", () => {
     const { daemon, sim } = testNode();
     const nginx = run(daemon, 'nginx', []);
     sim.runFor(2 * second);
@@ -155,8 +155,8 @@ describe('ss and netstat', () => {
   });
 });
 
-describe('without a way out', () => {
-  it('each tool says so in the words of musl', () => {
+describe('a container without a network', () => {
+  it('ping and traceroute without a network print musl\'s "Network unreachable"', () => {
     const { daemon } = box();
     const lone = run(daemon, 'alpine', ['sleep', '100000'], {}, { NetworkMode: 'none' }, 'lone');
     const said = (line: string) => exec(daemon, lone, ['sh', '-c', line]);
@@ -180,11 +180,11 @@ describe('curl', () => {
     ['curl -sS -m 2 172.17.0.77 2>&1', 'curl: (28) Connection timed out after 2000 milliseconds\n', 28],
     ['curl -sSlR -C - --proto =http --retry-max-time 9 -o /dev/null who:8000', '', 0],
     ['curl -sS --nosuch who 2>&1 | head -1', 'curl: option --nosuch: is unknown\n', 0],
-  ])('%s', (line, out, code) => {
+  ])('curl has the expected output and exit code: %s', (line, out, code) => {
     expect(box().sh(line)).toMatchObject({ out, code });
   });
 
-  it('shows the head of an answer with -i and -I, and the whole talk with -v', () => {
+  it('curl prints the response headers with -i and -I, and the whole exchange with -v', () => {
     const { sh } = box();
     expect(sh('curl -si who:8000').out).toMatch(
       /^HTTP\/1\.1 200 OK\r\nDate: Thu, 01 Jan 2026 00:00:0\d GMT\r\n.*\r\n\r\nI'm me\n$/s,
@@ -195,7 +195,7 @@ describe('curl', () => {
     );
   });
 
-  it('tries again as often as it is told', () => {
+  it('curl retries as often as --retry says', () => {
     const { sh, sim } = box();
     const begun = sim.now;
     expect(sh('curl -s --retry 2 --retry-connrefused who:9').code).toBe(7);
@@ -220,12 +220,12 @@ describe('wget', () => {
     ['wget -O- nosuch 2>&1', "wget: bad address 'nosuch'\n", 1],
     ['wget -qO- who:9 2>&1', `wget: can't connect to remote host (${who}): Connection refused\n`, 1],
     ['wget -T 1 -qO- 172.17.0.77 2>&1', 'wget: download timed out\n', 1],
-  ])('%s', (line, out, code) => {
+  ])('wget has the expected output and exit code: %s', (line, out, code) => {
     expect(box().sh(line)).toMatchObject({ out, code });
   });
 });
 
-describe('connections by hand', () => {
+describe('nc, telnet, redis-cli and traceroute', () => {
   it.each([
     ['nc -zv who 8000 2>&1', `who (${who}:8000) open\n`, 0],
     ['nc -zv who 9 2>&1', `nc: who (${who}:9): Connection refused\n`, 1],
@@ -236,11 +236,11 @@ describe('connections by hand', () => {
     ['telnet who 9 2>&1', `telnet: can't connect to remote host (${who}): Connection refused\n`, 1],
     ['telnet who 8000 < /dev/null', 'Connected to who\n', 0],
     ['redis-cli ping 2>&1', 'Could not connect to Redis at 127.0.0.1:6379: Connection refused\n', 1],
-  ])('%s', (line, out, code) => {
+  ])('a TCP client has the expected output and exit code: %s', (line, out, code) => {
     expect(box().sh(line)).toMatchObject({ out, code });
   });
 
-  it('a server answers a request that was typed', () => {
+  it('a web server answers a raw HTTP request sent with nc', () => {
     const { sh } = box();
     expect(sh('printf "GET / HTTP/1.0\\r\\n\\r\\n" | nc who 8000').out).toMatch(
       /^HTTP\/1\.1 200 OK\r\n.*Connection: close\r\n\r\nI'm me\n$/s,
@@ -248,7 +248,7 @@ describe('connections by hand', () => {
     expect(sh('printf "nonsense\\r\\n" | nc who 8000').out).toMatch(/^HTTP\/1\.1 400 Bad Request\r\n/);
   });
 
-  it('redis answers to ping', () => {
+  it('redis-cli ping gets PONG from Redis', () => {
     const { daemon, sim } = testNode();
     const redis = run(daemon, 'redis', [], {}, {}, 'redis');
     sim.runFor(5 * second);
@@ -256,7 +256,7 @@ describe('connections by hand', () => {
     expect(exec(daemon, redis, ['redis-cli', '-h', 'redis', 'ping']).out).toBe('PONG\n');
   });
 
-  it('traceroute finds the one hop of a network', () => {
+  it('traceroute shows one hop to a container on the same network', () => {
     const { sh } = box();
     expect(sh('traceroute -n who').out).toMatch(
       /^traceroute to who \(172\.17\.0\.2\), 30 hops max, 46 byte packets\n 1 {2}172\.17\.0\.2 {2}0\.\d{3} ms {2}0\.\d{3} ms {2}0\.\d{3} ms\n$/,
@@ -266,7 +266,7 @@ describe('connections by hand', () => {
 });
 
 describe('interfaces and routes', () => {
-  it('are shown in the forms of BusyBox', () => {
+  it("ip, route and ifconfig print interfaces and routes in BusyBox's format", () => {
     const { sh } = box();
     expect(sh('ip -o -4 addr').out).toMatch(
       /^1: lo {4}inet 127\.0\.0\.1\/8 scope host lo\\ {7}valid_lft forever preferred_lft forever\n\d+: eth0 {4}inet 172\.17\.0\.3\/16 brd 172\.17\.255\.255 scope global eth0\\/,
@@ -288,8 +288,8 @@ describe('interfaces and routes', () => {
   });
 });
 
-describe('names', () => {
-  it('getent answers with its own exit codes', () => {
+describe('name lookups', () => {
+  it('getent and host resolve container names, and fail with their own exit codes', () => {
     const { sh } = box();
     expect(sh('getent hosts who').out).toBe('172.17.0.2        who  who\n');
     expect(sh('getent hosts nosuch').code).toBe(2);
@@ -302,8 +302,8 @@ describe('names', () => {
   });
 });
 
-describe('packages', () => {
-  it('TALK-15: apk tells what it installs, with what that needs', () => {
+describe('package managers', () => {
+  it('TALK-15: apk add prints the packages that it installs, including dependencies', () => {
     const { sh } = box();
     expect(sh('drill who').err).toBe('sh: drill: not found\n');
     expect(sh('apk add --update drill').out).toBe(
@@ -321,7 +321,7 @@ describe('packages', () => {
     expect(sh('which curl ab').code).toBe(0);
   });
 
-  it('TALK-15: apt-get finds packages once it was updated', () => {
+  it('TALK-15: apt-get install finds packages only after apt-get update', () => {
     const { daemon, sim } = testNode();
     const web = run(daemon, 'nginx', [], {}, {}, 'web');
     sim.runFor(second);
@@ -338,8 +338,8 @@ describe('packages', () => {
   });
 });
 
-describe('wget at a server that sends it on', () => {
-  it('follows five redirections, and gives up at the sixth', () => {
+describe('wget and redirects', () => {
+  it('wget follows five redirects, and gives up at the sixth', () => {
     const { sh } = box();
     const asked: string[] = [];
     const http = vi.spyOn(ContainerProcess.prototype, 'http').mockImplementation((_address, _port, request) => {

@@ -31,18 +31,18 @@ describe('programs in containers', () => {
     expect(shell(line).out).toBe(out);
   });
 
-  it("a syntax error is 2, with the shell's words", () => {
+  it("a shell syntax error prints the shell's message and exits with 2", () => {
     expect(shell('if true')).toMatchObject({ code: 2, err: 'sh: syntax error: unexpected end of file\n' });
   });
 
-  it('a busy loop does not hold time still', () => {
+  it("a busy loop in a shell doesn't stop simulated time", () => {
     const { daemon, sim } = testNode();
     run(daemon, 'alpine', ['sh', '-c', 'while true; do true; done']);
     sim.runFor(second);
     expect(sim.executed).toBeLessThan(2_000);
   });
 
-  it('a command in the background goes on beside the shell, and ends with the container', () => {
+  it('a background command runs alongside the shell, and ends with the container', () => {
     const { daemon, sim } = testNode();
     const loop = 'while true; do echo tick; sleep 1; done & echo main; sleep 1000';
     const container = run(daemon, 'alpine', ['sh', '-c', loop]);
@@ -71,7 +71,7 @@ describe('programs in containers', () => {
     expect(out).toContain(`web.\t600\tIN\tA\t${web.sandbox?.endpoints[0]?.address.split('/')[0]}\n`);
   });
 
-  it('names are found by getent, ping, nslookup and wget', () => {
+  it('getent, ping, nslookup and wget resolve container names', () => {
     const { daemon, sim } = testNode();
     run(daemon, 'jwilder/whoami', [], { Hostname: 'me' }, {}, 'who');
     const util = run(daemon, 'alpine', ['sleep', '1000']);

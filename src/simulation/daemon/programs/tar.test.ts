@@ -6,7 +6,7 @@ const container = run(daemon, 'alpine', ['sleep', '100000'], {}, { Binds: ['data
 sim.runFor(2_000_000);
 const sh = (line: string) => exec(daemon, container, ['sh', '-c', line]);
 
-it('a volume is saved and comes back, as Docker tells to do it', () => {
+it("tar backs up and restores a volume, as Docker's documentation describes", () => {
   const { out, err } = sh(
     'mkdir /data/d; echo one > /data/a; cp /etc/passwd /data/d/b; md5sum /data/d/b > /tmp/sum; ' +
       'tar czvf /tmp/data.tgz /data; rm -r /data/*; tar xzf /tmp/data.tgz -C /; cat /data/a; md5sum -c /tmp/sum',
@@ -31,7 +31,7 @@ it.each([
   ['cd /tmp; cp /data/a .; gzip a; ls a*; gunzip -c a.gz; zcat a.gz; gunzip a.gz; ls a*', 'a.gz\none\none\na\n'],
   ['cat /data/a | gzip | gunzip; gunzip /data/a', 'one\ngunzip: /data/a: unknown suffix - ignored\n'],
   ['echo a | zcat', 'zcat: invalid magic\n'],
-])('%s', (line, told) => {
+])('tar and gzip print the expected output: %s', (line, told) => {
   const { out, err } = sh(line);
   expect(out + err).toBe(told);
 });

@@ -15,14 +15,14 @@ function box(image = 'alpine') {
   return { daemon, sim, container, sh };
 }
 
-/** The microseconds until an exec's command starts. */
+/** Delay before an exec's command starts, in microseconds. */
 const startOfExec = 10_000;
 
 /** Programs that run until a signal ends them. */
 const endless = new Set(['yes', 'top', 'watch', 'stress', 'stress-ng']);
 
 describe('the tools of an image', () => {
-  it.each(['alpine', 'nginx'])('do something where they are simulated: %s', (image) => {
+  it.each(['alpine', 'nginx'])('no simulated tool of the image %s prints "not simulated"', (image) => {
     const { daemon, container } = box(image);
     for (const tool of contentsOf(container.image.definition).tools) {
       if (endless.has(tool) || !isSimulated(tool)) continue;
@@ -32,7 +32,7 @@ describe('the tools of an image', () => {
   });
 });
 
-describe('digests', () => {
+describe('checksums', () => {
   const bytes = 'printf "\\377\\000\\376" > /tmp/b; cd /tmp; ';
 
   it.each([
@@ -50,12 +50,12 @@ describe('digests', () => {
         'md5sum: WARNING: 1 listed file could not be read\nmd5sum: .: Is a directory\n' +
         'md5sum: /etc/passwd: no properly formatted checksum lines found\n',
     ],
-  ])('are those of the bytes, in the words of %s: %s', (image, line, expected) => {
+  ])('checksum tools hash the raw bytes and print the messages of %s: %s', (image, line, expected) => {
     expect(box(image).sh(line).out).toBe(expected);
   });
 });
 
-describe('files', () => {
+describe('file tools', () => {
   it.each([
     ['head -c 1m /dev/zero > /z; head -c 100000 /dev/urandom | wc -c; stat -c %s /z', '100000\n1048576\n'],
     [
@@ -99,12 +99,12 @@ describe('files', () => {
       `Can't open "nosuch" for reading, No such file or directory\n1\n`,
     ],
     ['echo box | xxd', '00000000: 626f 780a                                box.\n'],
-  ])('%s', (line, out) => {
+  ])('file tools print the expected output: %s', (line, out) => {
     expect(box().sh(line).out).toBe(out);
   });
 });
 
-describe('text and numbers', () => {
+describe('text and number tools', () => {
   it.each([
     ['yes | head -3', 'y\ny\ny\n'],
     ['yes a b | head -n2', 'a b\na b\n'],
@@ -120,11 +120,11 @@ describe('text and numbers', () => {
     ['echo | xargs echo no; echo | xargs -r echo no', 'no\n'],
     ['expr 1 + 2', '3\n'],
     ['date -d @0 "+%Y-%m-%d %H:%M:%S %j %a"', '1970-01-01 00:00:00 001 Thu\n'],
-  ])('%s', (line, out) => {
+  ])('text and number tools print the expected output: %s', (line, out) => {
     expect(box().sh(line).out).toBe(out);
   });
 
-  it('sleep takes fractions of seconds, and date counts them', () => {
+  it('sleep accepts fractions of a second', () => {
     const { sh, sim } = box();
     const begun = sim.now;
     expect(sh('sleep 0.5').code).toBe(0);
@@ -132,13 +132,13 @@ describe('text and numbers', () => {
   });
 });
 
-describe('processes', () => {
-  it('timeout -k kills what does not listen to its signal', () => {
+describe('process tools', () => {
+  it('timeout -k kills a command that ignores SIGTERM', () => {
     const { sh } = box();
     expect(sh(`timeout -k 1 1 sh -c 'trap "" TERM; sleep 5; sleep 5; echo survived'; echo $?`).out).toBe('137\n');
   });
 
-  it('timeout ends what takes too long with 143, and with the signal that is wanted', () => {
+  it('timeout ends a slow command with exit code 143, or with the signal given by -s', () => {
     const { sh, sim } = box();
     const begun = sim.now;
     expect(sh('timeout 1 sleep 5; echo $?; timeout -s KILL 1 sleep 5; echo $?; timeout 1 true; echo $?').out).toBe(
@@ -158,11 +158,11 @@ describe('processes', () => {
       'nobody\npostgres\nsu: unknown user nosuch\n',
     ],
     ['setpriv --reuid=5 --clear-groups echo e; chroot / echo f', 'e\nf\n'],
-  ])('programs that run others: %s', (line, out) => {
+  ])('wrapper programs run their command: %s', (line, out) => {
     expect(box().sh(line).out).toBe(out);
   });
 
-  it('ps shows the container and what runs beside', () => {
+  it("ps, top and pidof show a container's main process and its execs", () => {
     const { sh } = box();
     expect(sh('ps').out).toMatch(
       /^PID {3}USER {5}TIME {2}COMMAND\n {4}1 root {6}0:00 sleep 100000\n +\d+ root {6}0:00 ps\n$/,
@@ -174,7 +174,7 @@ describe('processes', () => {
     );
   });
 
-  it('which, id, uname, nproc', () => {
+  it('which, id, groups, uname, nproc and tty print the expected output in Alpine', () => {
     const { sh } = box();
     expect(sh('which ls nosuch; echo $?').out).toBe('/bin/ls\n1\n');
     expect(sh('id; id -u; id -un; id nosuch 2>&1').out).toBe(
@@ -188,7 +188,7 @@ describe('processes', () => {
     expect(sh('tty; echo $?').out).toBe('not a tty\n1\n');
   });
 
-  it('mount, df and free show a container', () => {
+  it("mount, df and free print a container's mounts, disk space and memory", () => {
     const { sh } = box();
     expect(sh('mount').out).toMatch(/^overlay on \/ type overlay \(rw,relatime,lowerdir=/);
     expect(sh('mount -t devpts').out).toBe(
@@ -200,7 +200,7 @@ describe('processes', () => {
   });
 });
 
-it('stress takes processors and memory, as much as its container may have', () => {
+it("stress uses CPU and memory up to its container's limits", () => {
   const { daemon, sim } = testNode({ preload: ['polinux/stress'] });
   const words = (text: string) => ['stress', ...text.split(' ')];
   const busy = run(daemon, 'polinux/stress', words('--cpu 2 --vm 1 --vm-bytes 100M -t 10s'), {}, { NanoCpus: 5e8 });

@@ -3,7 +3,7 @@ import { scriptFolder } from '../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('a volume that binds a folder shows it, and fails where the machine lacks it', async () => {
+it('a volume with o=bind shows the host directory, and fails to mount if the directory is missing', async () => {
   const { out } = await run(`mkdir data; echo one > data/a; docker pull -q alpine > /dev/null
     docker volume create -o type=none -o o=bind -o device=$PWD/data bound > /dev/null
     docker run --rm -v bound:/d alpine sh -c 'cat /d/a; echo two > /d/b'; cat data/b
@@ -12,7 +12,7 @@ it('a volume that binds a folder shows it, and fails where the machine lacks it'
   expect(out).toBe('one\ntwo\nfailed to mount local volume: mount /srv/none\n');
 });
 
-it("such a volume at a folder of the image fails at once, and a command waits for the node that has the volume's folder", async () => {
+it('an o=bind volume with a missing directory fails at create, and scale waits for a node that has it', async () => {
   const { out } = await run(
     `docker pull -q nginx > /dev/null
     m=dst=/usr/share/nginx/html,volume-opt=type=none,volume-opt=o=bind,volume-opt=device=/srv/site,src=site
@@ -27,7 +27,7 @@ it("such a volume at a folder of the image fails at once, and a command waits fo
   expect(out).toBe('failed to populate volume: error while mounting\n1\nRejected\n0\n');
 });
 
-it('tasks on all nodes share the folder that a volume mounts by NFS from a machine of the swarm', async () => {
+it('tasks on all nodes share a directory through an NFS volume that one node exports', async () => {
   const { out } =
     await run(`sudo mkdir -p /srv/share; sudo exportfs -ra && sudo systemctl restart nfs-kernel-server || exit
     docker service create -q --mode global --hostname '{{.Node.Hostname}}' \\
@@ -36,7 +36,7 @@ it('tasks on all nodes share the folder that a volume mounts by NFS from a machi
   expect(out).toBe('swarm-1\nswarm-2\nswarm-3\n');
 });
 
-it('machines that mount a folder by NFS share it with each other and with their tasks', async () => {
+it('machines that mount an NFS export share its files with each other and with their tasks', async () => {
   const { out, err } = await run(`mkdir -p /srv/share /mnt/s; echo one > /srv/share/a
     echo '/srv/share *(rw,sync)' >> /etc/exports; exportfs -av; mount localhost:/srv/share /mnt/s
     ssh swarm-2 'showmount -e swarm-1; mkdir /mnt/s; mount -t nfs -o rw swarm-1:/srv/share /mnt/s; cat /mnt/s/a; echo two > /mnt/s/b'
@@ -50,7 +50,7 @@ it('machines that mount a folder by NFS share it with each other and with their 
   expect(err).toContain('mounting swarm-1:/none failed, reason given by server: No such file or directory');
 });
 
-it('a share may lie over a volume, and machines may mount each other', async () => {
+it("an NFS share can be mounted over a volume, and two machines can mount each other's directories", async () => {
   const { out } =
     await run(`V=/var/lib/docker/volumes/vol/_data; docker volume create vol; ln -s $V /data; echo one > /data/a
     ssh swarm-2 "docker volume create vol; mount swarm-1:$V $V; docker run -q --rm -v vol:/d alpine cat /d/a; mount swarm-1:/mnt /mnt"
@@ -58,7 +58,7 @@ it('a share may lie over a volume, and machines may mount each other', async () 
   expect(out).toBe('vol\nvol\none\ndone\n');
 });
 
-it('bind mounts follow the links that the shell makes, and the shell those of containers', async () => {
+it('bind mounts follow symlinks made on the host, and the host sees symlinks made by containers', async () => {
   const { out } = await run(`show() { docker run -q --rm -v $1:/x alpine cat /x/$2; }
     mkdir -p /links-of-test/v{1,2} site; cd /links-of-test; echo one > v1/f; echo two > v2/f; cd - > /dev/null; echo mine > site/f; at=/links-of-test
     ln -s $at/v1 $at/now; show $at/now f; ln -sfn v2 $at/now; show $at now/f; rm $at/now; show $at v2/f
@@ -69,7 +69,7 @@ it('bind mounts follow the links that the shell makes, and the shell those of co
   expect(out).toBe('one\ntwo\ntwo\nmine\nmine\none\nv2\nzone\nfar\n');
 });
 
-it('a volume counts its path from the export with the number 0', async () => {
+it('the path of an NFSv4 volume is relative to the export with fsid=0', async () => {
   const { out } = await run(`mkdir -p /srv/all/part; touch /srv/all/part/a; echo '/srv/all *(rw,fsid=0)' > /etc/exports
     for path in / /part; do
       docker run -q --rm --mount dst=/d,volume-opt=type=nfs4,volume-opt=device=:$path,volume-opt=o=addr=192.168.99.101 alpine ls /d
@@ -77,7 +77,7 @@ it('a volume counts its path from the export with the number 0', async () => {
   expect(out).toBe('part\na\n');
 });
 
-it("a share in a home folder keeps its file when the user's equal one changes", async () => {
+it("a file on an NFS share mounted in a home directory doesn't change with the user's file of that name", async () => {
   const { out } = await run(`ssh swarm-3 'mkdir -p /srv/n; echo "/srv/n *(rw)" >> /etc/exports; exportfs -a'
     mkdir same; echo v1 > same/conf; scp -q same/conf swarm-3:/srv/n/
     ssh swarm-2 'mkdir -p same; mount swarm-3:/srv/n ~/same; cat same/conf'; ssh swarm-2 true

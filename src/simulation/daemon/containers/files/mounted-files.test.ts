@@ -6,7 +6,7 @@ const { cwd, run } = emptyFolder();
 const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; r() { docker run -q --rm "$@" 2>&1; }; gone() { docker rm -f "$@" > /dev/null; }`;
 const outside = emptyFolder().cwd;
 
-it("a mounted script or a config takes the place of an image's entry point, and dind's own script has its engine", async () => {
+it("a mounted script or config replaces an image's entrypoint, and a script in docker:dind can start dockerd", async () => {
   const { out } = await run(`
     printf '#!/bin/sh\\necho mine\\nexec "$@"\\n' > own.sh; chmod +x own.sh; docker config create c own.sh > /dev/null
     docker run -qd --name web -p 80:80 -v $PWD/own.sh:/docker-entrypoint.sh nginx > /dev/null
@@ -17,14 +17,14 @@ it("a mounted script or a config takes the place of an image's entry point, and 
   expect(out).toBe('mine\nmine\n1\nin\n');
 });
 
-it('a mounted folder is empty after its removal', async () => {
+it('a bind-mounted directory is empty in the next container after it was removed on the host', async () => {
   const { out } = await run(`look() { docker run --rm -v $PWD/$1:/m alpine sh -c 'echo [$(ls /m)]; touch /m/new'; }
     mkdir a; touch a/old; look a; rm -r a; look a
     look b; sudo rm -rf b; mkdir b; look b`);
   expect(out).toBe('[old]\n[]\n[]\n[]\n');
 });
 
-it("users own their tmpfs, homes and servers' files", async () => {
+it("a non-root user can write to its tmpfs, its home directory and its server's files", async () => {
   const { out } = await run(`r() { docker run -q --rm "$@"; }
     r -u 1000 --tmpfs /x:uid=1000,mode=700 alpine touch /x/a; echo $?
     r -u postgres postgres:16 sh -c 'cd && touch .pgpass && pwd'; r -u www-data wordpress touch wp-content/a; echo $?
@@ -33,14 +33,14 @@ it("users own their tmpfs, homes and servers' files", async () => {
   expect(out).toBe('0\n/var/lib/postgresql\n0\n1000\n1\ninitialAdminPassword\n');
 });
 
-it('chown and chmod let the user of a container write into a mounted folder', async () => {
+it("chown and chmod on the host let a container's user write to a bind-mounted directory", async () => {
   const { out } = await run(`w() { docker run -q --rm -u 472 -v $1:/d alpine touch /d/x 2> /dev/null; echo -n "$? "; }
     for d in /srv/a $PWD/own; do sudo mkdir -p $d/{1,2,3}; sudo chown -R 472:472 $d/1; chmod 777 $d/2; w $d/1; w $d/2; w $d/3; done
     ssh ubuntu@swarm-2 'mkdir e; docker run -q -u 1000 -v $PWD/e:/d alpine touch /d/x; echo $?'`);
   expect(out).toBe('0 0 1 0 0 1 0\n');
 });
 
-it('mounts follow files that replace folders, and folders that move or go', async () => {
+it('bind mounts stay correct when a file replaces a directory, or a directory is moved or removed', async () => {
   const { out } = await run(`r() { docker run -q --rm -v $PWD/$1:/m alpine sh -c "$2"; }
     r c.yml true; rm -rf c.yml; echo a > c.yml; r c.yml 'cat /m'
     mkdir e; r e 'echo b > /m/log'; mv e old; cat old/log; ls e
@@ -49,7 +49,7 @@ it('mounts follow files that replace folders, and folders that move or go', asyn
   expect(out).toBe('a\nb\nc\ncc\n');
 });
 
-it("templates fill a volume's options and labels", async () => {
+it("templates in a service's volume options and labels are expanded", async () => {
   const { out } =
     await run(`mkdir /srv/n1; docker service create -q --constraint node.role==manager --name mm --mount \\
     'src=ww,dst=/d,volume-label=s={{.Service.Name}},volume-opt=type=none,volume-opt=o=bind,volume-opt=device=/srv/n{{.Task.Slot}}' nginx > /dev/null
@@ -57,7 +57,7 @@ it("templates fill a volume's options and labels", async () => {
   expect(out).toBe('mm /srv/n1\n');
 });
 
-it('rights bring no old or unmounted contents to a container', async () => {
+it("chmod and chown on the host don't make containers see stale or unmounted file contents", async () => {
   const { out } =
     await run(`mkdir g; cd g; echo a > f; touch x; mkdir sub; chmod -R 777 .; chown 1000 f; echo b > f; rm x; docker ps -q
     docker run -q -v /:/h alpine ls /h$PWD; rmdir sub; docker run -v $PWD:/m alpine sh -c 'ls /m; cat /m/f'
@@ -65,21 +65,21 @@ it('rights bring no old or unmounted contents to a container', async () => {
   expect(out).toBe('sub\nf\nb\n1\n');
 });
 
-it('services mount what each Linux machine has', async () => {
+it('a service can bind-mount standard Linux directories such as /usr/share/zoneinfo', async () => {
   const { out } = await run(`
     docker service create -q --name a --mount type=bind,src=/usr/share/zoneinfo,dst=/z --mount type=bind,src=/var/cache,dst=/c nginx > /dev/null
     sleep 10; docker service ls --format '{{.Replicas}}'`);
   expect(out).toBe('1/1\n');
 });
 
-it('an engine in a container binds the folders that the container mounts', async () => {
+it('an engine in a container can bind-mount the directories that are mounted into that container', async () => {
   const { out } =
     await run(`mkdir lab; echo page > lab/a; docker run -d -q --privileged --name one -v $PWD/lab:/lab docker:dind > /dev/null
     docker exec one docker run -q --rm -v /lab:/data alpine sh -c 'cat /data/a; echo back > /data/b'; docker exec one cat /lab/b`);
   expect(out).toBe('page\nback\n');
 });
 
-it('a tmpfs volume loses its files with its last container, and `ro` of NFS counts', async () => {
+it('a tmpfs volume loses its files when no container uses it, and an NFS mount with `ro` refuses writes', async () => {
   const { out } =
     await run(`${helpers}; v() { docker volume create "$@" > /dev/null; }; refused() { grep -c Read-only; }
     v -o type=tmpfs -o device=tmpfs tv; r -v tv:/t alpine touch /t/a; d holds -v tv:/t alpine sleep 99
@@ -90,28 +90,28 @@ it('a tmpfs volume loses its files with its last container, and `ro` of NFS coun
   expect(out).toBe('b\n1\n1\n1\nok\n');
 });
 
-it.each(['data', '/srv'])('cp and realpath follow a link in the mount of %s', async (source) => {
+it.each(['data', '/srv'])('cp and realpath follow a symlink inside a mount of %s', async (source) => {
   const { out } = await run(
     `docker run -v ${source}:/b -w /b debian sh -c 'mkdir 1 2; touch 1/a; ln -s 1 latest; cp -a latest/. 2/; find 2; realpath latest/a'`,
   );
   expect(out).toBe('2\n2/a\n/b/1/a\n');
 });
 
-it("containers follow a link in the place of a volume's folder", async () => {
+it("containers follow a symlink that replaces a volume's _data directory", async () => {
   const { out } =
     await run(`v=/var/lib/docker/volumes/$(docker volume create site); mkdir -p /opt/site; echo a > /opt/site/f
     rm -rf $v/_data; ln -s /opt/site $v/_data; docker run -v site:/d alpine sh -c 'cat /d/f; echo b > /d/g'; cat /opt/site/g $v/_data/g`);
   expect(out).toBe('a\nb\nb\n');
 });
 
-it('a mount shows the change that only the simulated machine has', async () => {
+it('a bind mount shows a change made on the simulated machine, and the real file stays unchanged', async () => {
   const path = `${outside}/f`;
   fs.writeFileSync(path, 'old\n');
   expect((await run(`echo new > ${path}; docker run -v ${path}:/f alpine cat /f`)).out).toBe('new\n');
   expect(fs.readFileSync(path, 'utf8')).toBe('old\n');
 });
 
-it("a mount's links bring no real files from elsewhere", async () => {
+it("symlinks in a bind mount don't expose real files outside the mounted directory", async () => {
   fs.mkdirSync(`${cwd}/v/d`, { recursive: true });
   fs.writeFileSync(`${cwd}/private`, 'private\n');
   fs.writeFileSync(`${cwd}/v/d/f`, 'within\n');
@@ -121,14 +121,14 @@ it("a mount's links bring no real files from elsewhere", async () => {
   expect(out).toBe('within\n');
 });
 
-it("a link's target keeps its files when the link is mounted, too, or becomes a folder", async () => {
+it("a symlink's target keeps its files when the link is also mounted, or is replaced by a directory", async () => {
   const { out } = await run(`mkdir -p l/site; cd l; echo one > site/f; ln -s site ln; ln -s site cur
     docker run -q -v $PWD/ln:/a alpine true; docker run -dq --name both -v $PWD:/a alpine sleep 99 >/dev/null
     rm cur; mkdir cur; echo two > cur/f; docker exec both cat /a/site/f /a/ln/f /a/cur/f; cat site/f`);
   expect(out).toBe('one\none\ntwo\none\n');
 });
 
-it('containers that run show what is changed in a mounted folder', async () => {
+it('a running container sees changes in a bind-mounted directory', async () => {
   const { out } = await run(`
     mkdir site; echo one > site/index.html
     docker run -d --name web -p 8080:80 -v $PWD/site:/usr/share/nginx/html nginx > /dev/null 2>&1
@@ -137,7 +137,7 @@ it('containers that run show what is changed in a mounted folder', async () => {
   expect(out).toBe('one\ntwo\nnew\n404');
 });
 
-it('/var/run is the folder /run, for what an image, a mount and the swarm put there', async () => {
+it('/var/run is a symlink to /run, also for image files, mounts and secrets', async () => {
   const { out } = await run(`
     echo hidden | docker secret create key - > /dev/null
     docker service create -q --name web --secret key --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock --mount type=tmpfs,dst=/var/run/own nginx > /dev/null

@@ -4,7 +4,7 @@ import { emptyFolder } from '../../../../program/sh/testing/empty-folder';
 
 const { cwd, run, runText, printed, page } = emptyFolder();
 
-it('exec gives the first process another name, user and variables', async () => {
+it('exec in a shell changes the name, user and variables of PID 1', async () => {
   const { out } = await run(`d() { docker run -dq --name "$@" > /dev/null; sleep 2; }
     d aa alpine sh -c 'export A=1; exec sleep 99'; docker exec aa sh -c 'pidof sleep; grep -c A=1 /proc/1/environ'
     d bb --entrypoint sh postgres -c 'true; exec gosu postgres sleep 99'; docker top bb -o pid,user,args | awk 'NR > 1 { print $2, $3 }'
@@ -12,7 +12,7 @@ it('exec gives the first process another name, user and variables', async () => 
   expect(out).toBe('1\n1\npostgres sleep\nnginx: master nginx: worker nginx: worker\n');
 });
 
-it('copies reach the home and the containers of other machines', async () => {
+it('files copied with rsync, scp and multipass transfer arrive on other machines and in their containers', async () => {
   const { out } =
     await run(`mkdir -p s/app; cd s; echo 1 > app/a; rsync -a app/ swarm-2:app/; ssh swarm-2 'docker run -q -v ~/app:/a alpine ls /a'
     rsync -ai app swarm-2:/opt/; scp app/a swarm-3:/opt/new/; ssh swarm-3 cat /opt/new/a
@@ -20,21 +20,21 @@ it('copies reach the home and the containers of other machines', async () => {
   expect(out).toBe('a\n<f+++++++++ app/a\n1\n1\n');
 });
 
-it('a container reads its use and its limits', async () => {
+it('a container can read its resource usage and limits from /sys/fs/cgroup and /proc', async () => {
   const { out } =
     await run(`docker run -dq --name cc -m 64m --cpus 0.5 --ulimit nofile=10:20 --oom-score-adj 5 alpine md5sum /dev/zero > /dev/null; sleep 5
     docker exec -w /sys/fs/cgroup cc sh -c 'cat memory.swap.max /proc/self/oom_score_adj; grep files /proc/1/limits; grep nr_thr cpu.stat; cat memory.current'`);
   expect(out).toMatch(/^67108864\n5\nMax open files +10 +20 +files +\nnr_throttled [45]\d\n\d{7}\n$/);
 });
 
-it("a container's shell prepares something and starts the image's server", async () => {
+it("a container keeps running when its shell does some setup and then starts the image's server", async () => {
   const { out } = await run(`{ docker run -qd --name php php:8-fpm sh -c 'docker-php-ext-install mysqli && php-fpm'
     docker run -qd --name charts --entrypoint sh grafana/grafana -ec 'echo > /etc/grafana/provisioning/datasources/a.yml; /run.sh'
     } > /dev/null; sleep 20; docker inspect -f '{{.State.Status}}' php charts`);
   expect(out).toBe('running\nrunning\n');
 });
 
-it('the shell follows a log to its end, unless the container loops for ever or sleeps last', async () => {
+it('docker logs -f in a script waits for the container to exit, unless it loops forever or ends with sleep', async () => {
   const { out } = await run(`follow() { docker logs -f $(docker run -dq alpine sh -c "$1"); echo $?; }
     follow 'sleep 100; echo late'; follow 'while true; do sleep 50; echo turn; done'; follow 'sleep 300'
     docker service create -d --name job --mode replicated-job alpine sh -c 'sleep 80; echo over' > /dev/null
@@ -42,7 +42,7 @@ it('the shell follows a log to its end, unless the container loops for ever or s
   expect(out).toBe('late\n0\nturn\n130\n130\nover\n');
 });
 
-it("chroot gives a container its machine's files and engine, and unzip lists an archive", async () => {
+it("chroot /host gives a container the node's files and engine, and unzip -l lists an archive", async () => {
   const { out } =
     await run(`docker run -q -v /:/host alpine chroot /host bash -c 'cat /etc/hostname > /opt/name; docker node ls -q | wc -l'
     cd /opt; zip -q all name; unzip -l all | tail -n 3`);
@@ -51,7 +51,7 @@ it("chroot gives a container its machine's files and engine, and unzip lists an 
   );
 });
 
-it("a container copies a running manager's swarm", async () => {
+it('a swarm can be restored from a backup that a container copied from a running manager', async () => {
   const { out } = await run(`echo a | docker config create kept - > /dev/null
     docker run -q -v /var/lib/docker/swarm:/from:ro -v /srv:/to alpine cp -a /from /to/swarm; docker config rm kept
     systemctl stop docker; cp -a /srv/swarm /var/lib/docker; systemctl start docker; docker config ls --format {{.Name}}`);
@@ -68,14 +68,14 @@ it.each([
   ['A=1 nginx:alpine bash', '', 'exited 127'],
   ['A=1 node:20-alpine bash', '', 'exited 1'],
   ['A=1 --init alpine bash', '', 'exited 127'],
-])('a start with -e %s and the script "%s" leaves the container %s', async (words, sql, state) => {
+])('docker run -e %s with the init script "%s" leaves the container %s', async (words, sql, state) => {
   expect(
     await printed(`mkdir i; echo '${sql}' > i/a.sql; start -v $PWD/i:/docker-entrypoint-initdb.d -e ${words}
     docker inspect -f '{{.State.Status}} {{.State.ExitCode}}' app`),
   ).toBe(`${state}\n`);
 });
 
-it('a container finds a relative command from its image’s folder', async () => {
+it("a relative command path is resolved from the image's working directory", async () => {
   const { out } = await run(`
     docker run --rm -q alpine bin/sh -c 'echo one; exit 3'; echo $?; docker run --rm alpine ./bin/echo two`);
   expect(out).toBe('one\n3\ntwo\n');
@@ -91,29 +91,29 @@ it.each(['docker compose', 'docker-compose'])(
   },
 );
 
-it("a container's shell goes on behind a read with a bad name, and tar says nothing of a file that it assumes", async () => {
+it('a shell continues after read with an invalid name, and tar reports no error for an assumed file', async () => {
   const { out } = await run(`docker run -q debian sh -c 'echo | { read "?go"; echo $?; }'
     docker pull -q nginx > /dev/null; docker run nginx tar -cf /a.tar none 2>&1 | grep -c 'previous errors'`);
   expect(out).toBe('2\n0\n');
 });
 
-it("the user's link leads to a container's file, and the shell sees the folders of an engine's certificates", async () => {
+it("a host symlink reaches a file that a container wrote, and the host sees dind's generated certificates", async () => {
   const { out } =
     await run(`mkdir v; ln -s sub/f v/l; docker run -v $PWD/v:/v alpine sh -c 'mkdir /v/sub; echo hi >/v/sub/f'; [ -f v/l ] && cat v/l
     mkdir c; docker run -d --privileged -v $PWD/c:/certs docker:dind >/dev/null; sleep 15; ls c/client`);
   expect(out).toMatch(/^hi\nca.pem\n/);
 });
 
-it('only root switches its user with gosu', async () => {
+it('gosu refuses to switch the user unless it runs as root', async () => {
   const { status, err } = await run('docker run -q -u 999 postgres gosu postgres id');
   expect([status, err]).toEqual([1, 'error: failed switching to "postgres": operation not permitted\n']);
 });
 
-it("a container's bash says that it exits", async () => {
+it('an interactive bash in a container prints "exit" when it exits', async () => {
   expect((await runText('docker run -q -it ubuntu\nexit\n')).out).toMatch(/# exit\nexit\n$/);
 });
 
-it('containers see the files of the folder, and write into the simulation', async () => {
+it('containers read bind-mounted files, and their writes stay in the simulation, not on the real disk', async () => {
   const { out } = await run(`
     echo one > my.conf
     docker run --name once -v $PWD/my.conf:/etc/my.conf alpine cat /etc/my.conf
@@ -123,7 +123,7 @@ it('containers see the files of the folder, and write into the simulation', asyn
   expect(fs.readdirSync(cwd)).toEqual(['my.conf']);
 });
 
-it('daemon.json says how containers log, and docker compose refuses secrets of the swarm', async () => {
+it('daemon.json sets the default log driver, and docker compose refuses external secrets', async () => {
   const { out, err } = await run(`
     echo '{"log-driver": "local", "log-opts": {"max-size": "10m"}}' > /etc/docker/daemon.json; systemctl restart docker
     docker info -f '{{.LoggingDriver}}'; docker create --name one alpine; docker create --name two --log-driver syslog alpine
@@ -133,7 +133,7 @@ it('daemon.json says how containers log, and docker compose refuses secrets of t
   expect(err).toContain('unsupported external secret s\n');
 });
 
-it('a container that ignores Ctrl-C is left alone after the second one', async () => {
+it('docker run returns after a second Ctrl-C, and leaves a container that ignores it running', async () => {
   const { out } = await run(`
     printf 'FROM acme/base\\nCMD node server.js' | docker build -qt app - > /dev/null; docker run --name app app; echo $?
     docker run --rm --net container:app nicolaka/netshoot ss -lnt | wc -l; docker ps --format '{{.Names}}'`);

@@ -5,7 +5,7 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { cwd, run } = scriptFolder();
 
-it('applications get what a script exports before it starts them, also a script in a script', async () => {
+it('an application gets the variables that its entrypoint script exports, also through a nested script', async () => {
   const { out } =
     await run(`echo 'exec "$@"' > last.sh; printf '#!/bin/sh\\nexport KEY=$(cat /etc/hostname)\\nexec sh last.sh php -S 0.0.0.0:80\\n' > start.sh; chmod +x start.sh
     echo '<?= getenv("KEY") ?>' > index.php; echo 'console.log(1); require("http").createServer((_, to) => to.end(process.env.KEY)).listen(80)' > app.js
@@ -15,7 +15,7 @@ it('applications get what a script exports before it starts them, also a script 
   expect(out).toBe('onetwo');
 });
 
-it('the image of FastAPI starts the application where its documentation wants it', async () => {
+it('the FastAPI image serves the application in /app/app/main.py, on port 80 or on PORT', async () => {
   const image = path.join(cwd, 'fastapi');
   fs.mkdirSync(path.join(image, 'app'), { recursive: true });
   fs.writeFileSync(
@@ -31,7 +31,7 @@ it('the image of FastAPI starts the application where its documentation wants it
   expect(out).toBe('{"message":"OK"}{"message":"OK"}');
 });
 
-it('scripts of an image run though it installed packages, also behind tini, and find the server of its base', async () => {
+it("entrypoint scripts run in images with installed packages or tini, and can start the base's server", async () => {
   const { out } =
     await run(`mkdir own; cd own; printf '#!/bin/sh\\necho started\\nexec "$@"\\n' > start.sh; chmod +x start.sh
     try() { printf "$1" > Dockerfile; docker build -q -t own . > /dev/null; id=$(docker run -d own); sleep 2; docker logs $id | head -1; docker inspect -f '{{.State.Status}}' $id; }
@@ -42,13 +42,13 @@ it('scripts of an image run though it installed packages, also behind tini, and 
   expect(out).toBe('started\nrunning\nbehind\nexited\nstarted\nrunning\nstarted\nrunning\n');
 });
 
-it('a build takes the wrappers of Maven and Gradle for the tools that they would download', async () => {
+it('a build treats mvnw as Maven itself, without running the wrapper script', async () => {
   const { out } = await run(`mkdir wrapped; cd wrapped; printf '#!/bin/sh\\nexit 1\\n' > mvnw; chmod +x mvnw
     printf 'FROM eclipse-temurin\\nCOPY mvnw .\\nRUN ./mvnw package' > Dockerfile; docker build -q . > /dev/null; echo $?`);
   expect(out).toBe('0\n');
 });
 
-it('a script keeps what it made of the templates of nginx, and waits for a server before its end', async () => {
+it('nginx keeps the config that a custom entrypoint wrote, and a script blocks on a foreground server', async () => {
   const { out } = await run(`mkdir filled; cd filled; echo 'server { return 200 WORD; }' > default.conf.template
     printf '#!/bin/sh\\nsed s/WORD/own/ /etc/nginx/templates/* > /etc/nginx/conf.d/default.conf\\nexec nginx -g "daemon off;"' > start.sh; chmod +x start.sh
     printf 'FROM nginx\\nCOPY *.template /etc/nginx/templates/\\nCOPY start.sh /docker-entrypoint.sh' > Dockerfile; docker build -q -t filled . > /dev/null
@@ -57,7 +57,7 @@ it('a script keeps what it made of the templates of nginx, and waits for a serve
   expect(out).toBe('own');
 });
 
-it('uwsgi serves an application by HTTP', async () => {
+it('uwsgi serves a Flask application over HTTP', async () => {
   const { out } = await run(`mkdir wsgi; cd wsgi
     printf 'from flask import Flask\\napp = Flask(__name__)\\n@app.route("/")\\ndef page():\\n    return "hi"\\n' > site.py
     printf 'FROM python:3.12\\nRUN pip install flask uwsgi\\nWORKDIR /app\\nCOPY site.py web.py\\n' > Dockerfile
@@ -66,14 +66,14 @@ it('uwsgi serves an application by HTTP', async () => {
   expect(out).toBe('hi');
 });
 
-it("a mounted script runs in an application's image, and one that no mount has is taken for the image's own", async () => {
+it("a mounted script runs in an application image, and a missing script is assumed to be the image's own", async () => {
   const { out } = await run(`mkdir mounted; echo 'echo ran' > mounted/job.sh
     docker run -q -v $PWD/mounted:/jobs redis sh /jobs/job.sh; docker run -q -v $PWD/mounted:/jobs -w /jobs acme/shop sh job.sh
     docker run -dq --name own -v html:/var/www/html nextcloud sh /var/www/html/work.sh > /dev/null; sleep 5; docker ps --format '{{.Names}}'`);
   expect(out).toBe('ran\nran\nown\n');
 });
 
-it('busybox runs the program that it names, and a clone says that it does nothing', async () => {
+it('busybox runs the applet named by its first argument, and git clone says that it fetches no files', async () => {
   const { out } =
     await run(`docker run -dq --name site -p 8300:80 -w /www busybox sh -c 'echo page > index.html; exec busybox httpd -f' > /dev/null
     curl -s localhost:8300; docker run -q alpine /bin/busybox echo applet; docker run -q busybox busybox none; echo $?
@@ -81,14 +81,14 @@ it('busybox runs the program that it names, and a clone says that it does nothin
   expect(out).toBe('page\napplet\n127\nno files\n');
 });
 
-it("nginx runs its user's start scripts, and ends with one that fails", async () => {
+it('nginx runs the scripts in /docker-entrypoint.d, and exits if one fails', async () => {
   const { out } = await run(`printf '#!/bin/sh\\necho $WORD > /usr/share/nginx/html/index.html; test -n "$WORD"' > a.sh
 printf 'FROM nginx\\nCOPY a.sh /docker-entrypoint.d/\\nRUN chmod +x /docker-entrypoint.d/a.sh' | docker build -q -t web -f - . > /dev/null
 docker run -d -p 80:80 -e WORD=mine web > /dev/null; curl -s localhost; docker run web; echo $?`);
   expect(out).toBe('mine\n/docker-entrypoint.sh: Launching /docker-entrypoint.d/a.sh\n1\n');
 });
 
-it('an entry script that is called by its name starts its engine, and docker:cli runs a script', async () => {
+it('an entrypoint script found on PATH can start dockerd, and docker:cli runs a mounted script', async () => {
   const { out } =
     await run(`mkdir named; cd named; printf '#!/bin/sh\\ndockerd & sleep 5; docker info -f {{.Swarm.LocalNodeState}}' > entry.sh; chmod +x entry.sh
     printf 'FROM docker:dind\\nCOPY entry.sh /usr/local/bin/\\nENTRYPOINT ["entry.sh"]' > Dockerfile; docker run --privileged $(docker build -q .)

@@ -6,7 +6,7 @@ const busy = (name: string, options = '') =>
   `docker run -d --name ${name} ${options} polinux/stress stress --cpu 2 >/dev/null`;
 const stats = "sleep 5; docker stats --no-stream --format '{{.Name}} {{.CPUPerc}}' | sort | xargs";
 
-it("busy containers share a node's processors, and a limited one leaves its rest to the others", async () => {
+it("busy containers share a node's CPUs, and the others get what a limited container can't use", async () => {
   const { out } = await run(`${busy('aa')}; ${stats}; ${busy('bb')}; ${busy('cc', '--cpus 0.5')}
     docker run -d --name dd alpine sleep 999 >/dev/null; ${stats}; docker pause bb >/dev/null; ${stats}`);
   expect(out.split('\n')).toEqual([
@@ -17,7 +17,7 @@ it("busy containers share a node's processors, and a limited one leaves its rest
   ]);
 });
 
-it("a container's processor time doesn't fall when a neighbour starts", async () => {
+it("a container's total CPU time doesn't decrease when another busy container starts", async () => {
   const used =
     "curl -s --unix-socket /var/run/docker.sock 'http://d/containers/aa/stats?stream=0' | jq .cpu_stats.cpu_usage.total_usage";
   const { out } = await run(`${busy('aa')}; sleep 100; ${busy('bb')}; sleep 100; ${used}`);
@@ -32,7 +32,7 @@ it("top, ps and uptime show the load of a machine's containers", async () => {
   expect(out).toMatch(/^100.0 stress/m);
 });
 
-it("an author's image of stress makes load, and a killed worker shows in the container's state", async () => {
+it("a third-party stress image creates CPU load, and an OOM-killed worker shows in the container's state", async () => {
   const { out } = await run(`docker run -d --name aa acme/stress --vm 1 >/dev/null; ${stats}
     docker run --name bb -m 100m acme/stress --vm 1 >/dev/null; docker inspect -f '{{.State.ExitCode}} {{.State.OOMKilled}}' bb`);
   expect(out).toBe('aa 100.10%\n1 true\n');

@@ -59,7 +59,7 @@ INFO gave up: bad entered FATAL state, too many start retries too quickly\nINFO 
 WARN received SIGTERM indicating exit request\n`);
 });
 
-it('supervisord ends at a mistake in its files', async () => {
+it('supervisord exits with code 2 if its configuration has an error', async () => {
   const { out, err } = await run(
     `${build}; docker run both; echo $?; docker run both supervisord -nc /etc/passwd; echo $?`,
   );
@@ -71,7 +71,7 @@ it('supervisord ends at a mistake in its files', async () => {
 
 const slow = '-v $PWD:/a -w /a node:22-alpine node slow.js';
 
-it('an open request ends with its container, unless the server waits for it', async () => {
+it('stopping a container cuts off an open request, unless the server finishes it within the stop timeout', async () => {
   const ask = (options: string) =>
     `${start(`--name cc -p 80:80 ${options} ${slow}`)}; sleep 2; SECONDS=0
     (curl -s localhost; echo $? $((SECONDS / 5))) & sleep 1; docker stop cc >/dev/null; wait; docker rm cc >/dev/null`;
@@ -79,7 +79,7 @@ it('an open request ends with its container, unless the server waits for it', as
   expect(out).toBe('52 2\n52 2\nok 0 5\n');
 });
 
-it('a proxy answers 502 when the application behind it ends', async () => {
+it('nginx responds with 502 when its upstream is killed during a request', async () => {
   const { out } = await run(`docker network create n >/dev/null; ${start(`--name app --network n ${slow}`)}
     echo 'server { location / { proxy_pass http://app; } }' > n.conf
     ${start('--network n -p 80:80 -v $PWD/n.conf:/etc/nginx/conf.d/default.conf nginx')}; docker pull -q alpine >/dev/null; sleep 2
@@ -88,7 +88,7 @@ it('a proxy answers 502 when the application behind it ends', async () => {
   expect(out).toBe('app\n502\nwget: error getting response\n');
 });
 
-it("Go's Shutdown waits for a request to a subrouter of gorilla/mux", async () => {
+it("Go's Server.Shutdown waits for an open request to a gorilla/mux subrouter", async () => {
   const { out } =
     await run(`printf 'FROM golang\\nCOPY main.go .\\nRUN go mod init a && go build -o s .\\nCMD ["./s"]' > Go
     docker build -qt go -f Go . >/dev/null; ${start('--name cc -p 80:80 go')}; sleep 2
@@ -96,7 +96,7 @@ it("Go's Shutdown waits for a request to a subrouter of gorilla/mux", async () =
   expect(out).toBe('cc\nmark 4\nopen .env: no such file or directory\n');
 });
 
-it('gorilla/mux takes the first route that fits', async () => {
+it('gorilla/mux uses the first route that matches', async () => {
   fs.writeFileSync(
     `${cwd}/mux.go`,
     `package main
@@ -113,21 +113,21 @@ func main() { r := mux.NewRouter().StrictSlash(true)
   expect(out).toBe('id12 200 name1 200 filea/b 200 below 200  301  405 ');
 });
 
-it('nginx reaches the application beside it by a socket file', async () => {
+it('nginx reaches an application in the same container through a Unix socket', async () => {
   const line = `sed -i "s,127.0.0.1:8000,unix:/run/a.sock," /etc/nginx/sites-available/default; nginx; exec gunicorn -b unix:/run/a.sock app:app`;
   expect((await run(`${build}; ${start(`-p 80:80 both sh -c '${line}'`)}; sleep 3; curl -s localhost`)).out).toBe(
     'py ',
   );
 });
 
-it('two servers of Redis in one container have their own keys', async () => {
+it('two Redis servers in one container have separate keys', async () => {
   const { out } =
     await run(`${start("--name rr redis:7 sh -c 'redis-server --port 1 --dir /tmp & redis-server --port 2 & wait'")}; sleep 3
     r() { docker exec rr redis-cli -p "$@"; }; r 1 set a 1; r 2 set b 2; r 2 keys '*'; r 1 keys '*'`);
   expect(out).toBe('OK\nOK\nb\na\n');
 });
 
-it('Gunicorn finishes an open request before it ends', async () => {
+it('Gunicorn finishes an open request before it exits', async () => {
   const { out } = await run(`${build}; sed 's/def page():/& import time; time.sleep(6);/' app.py > slow.py
     ${start('--name cc -p 80:80 -v $PWD/slow.py:/slow.py both gunicorn -b :80 slow:app')}; sleep 2
     curl -s localhost > one & sleep 1; docker stop cc; wait; cat one`);

@@ -32,8 +32,8 @@ function survives(script: string, host = {}): { readonly length: number; readonl
   return { length, ended: !made.running };
 }
 
-describe('scripts of any kind', () => {
-  it('made of the words of the shell never crash, hang or hold time still', () => {
+describe('fuzzed and endless shell scripts', () => {
+  it('random scripts of shell keywords and operators never crash, hang or stop simulated time', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...words), { maxLength: 25 }), (parts) => {
         const { length, ended } = survives(parts.join(' '));
@@ -44,7 +44,7 @@ describe('scripts of any kind', () => {
     );
   });
 
-  it('made of any characters never crash, hang or hold time still', () => {
+  it('scripts of random characters never crash, hang or stop simulated time', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 60 }), (script) => {
         expect(survives(script).ended).toBe(true);
@@ -66,15 +66,18 @@ describe('scripts of any kind', () => {
     'until false; do (true); done',
     'trap "" TERM INT; while true; do sleep 1; done',
     'for i in $(seq 1 5000); do for j in $(seq 1 5000); do :; done; done',
-  ])('%s has no end, and can be killed', (script) => {
+  ])('the endless script %s can be killed', (script) => {
     expect(survives(script).ended).toBe(true);
   });
 
-  it.each(['f() { f & f & }; f', 'f() { f & f; }; f'])('%s can be killed at a limit of processes', (script) => {
-    expect(survives(script, { PidsLimit: 20 }).ended).toBe(true);
-  });
+  it.each(['f() { f & f & }; f', 'f() { f & f; }; f'])(
+    'the fork bomb %s can be killed under a process limit',
+    (script) => {
+      expect(survives(script, { PidsLimit: 20 }).ended).toBe(true);
+    },
+  );
 
-  it('the same script gives the same bytes at the same moments, whatever ran before it', () => {
+  it('a script produces the same output at the same times, whatever ran before it', () => {
     const script =
       'for i in 1 2 3; do echo $i $RANDOM $(date +%s); sleep 0.3; done | while read x; do echo "<$x>"; done; mktemp; ls -la /tmp; awk "BEGIN { print rand() }"';
     const life = (): string => {

@@ -8,8 +8,8 @@ const cases = recorded as unknown as readonly (readonly [script: string, out: st
 const { daemon } = testNode();
 const container = run(daemon, 'alpine', ['sleep', '1000000000']);
 
-describe('scripts give what they gave in a real container', () => {
-  it.each(cases)('%s', (script, out, err, code) => {
+describe('shell scripts print the same as in a real container', () => {
+  it.each(cases)("the shell matches BusyBox's recorded output: %s", (script, out, err, code) => {
     expect(exec(daemon, container, ['sh', '-c', script])).toEqual({ out, err, code });
   });
 });

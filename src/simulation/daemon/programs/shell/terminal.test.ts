@@ -34,8 +34,8 @@ function terminal(image = 'alpine', shell = 'sh') {
   };
 }
 
-describe('a shell on a terminal, as BusyBox shows it', () => {
-  it('prompts, shows what is typed, and keeps its state between lines', () => {
+describe("an interactive shell behaves like BusyBox's", () => {
+  it('an interactive shell prompts, echoes input, and keeps its state between lines', () => {
     const { type, screen } = terminal();
     expect(screen()).toBe('/ # ');
     expect(type('x=5\r')).toBe('x=5\r\n/ # ');
@@ -44,7 +44,7 @@ describe('a shell on a terminal, as BusyBox shows it', () => {
     expect(type('if true\rthen echo yes\rfi\r')).toBe('if true\r\n> then echo yes\r\n> fi\r\nyes\r\n/etc # ');
   });
 
-  it('edits: backspace, Ctrl-U, Ctrl-W, arrow keys', () => {
+  it('an interactive shell edits its line with backspace, Ctrl-U, Ctrl-W and the arrow keys', () => {
     const { type } = terminal();
     expect(type('ehco\x7f\x7f\x7fcho bs\r')).toBe('ehco\b\x1b[J\b\x1b[J\b\x1b[Jcho bs\r\nbs\r\n/ # ');
     expect(type('abc\x15echo u\r')).toContain('echo u\r\nu\r\n');
@@ -53,7 +53,7 @@ describe('a shell on a terminal, as BusyBox shows it', () => {
     expect(type('ho a\x01ec\x05b\r')).toContain('\r\nab\r\n');
   });
 
-  it('remembers lines: up and down', () => {
+  it('the up and down keys recall earlier lines in an interactive shell', () => {
     const { type } = terminal();
     type('echo first\r');
     type('echo second\r');
@@ -61,7 +61,7 @@ describe('a shell on a terminal, as BusyBox shows it', () => {
     expect(type('\x1b[A\x1b[A\x1b[B\r')).toContain('\r\nfirst\r\n');
   });
 
-  it('only echoes a line that wraps, and edits it in place', async () => {
+  it('an interactive shell echoes a wrapping line without redrawing it, and edits it in place', async () => {
     const { type, exec } = terminal();
     exec.terminal?.resize(10, 10);
     const echo = type('echo 12345678901');
@@ -73,7 +73,7 @@ describe('a shell on a terminal, as BusyBox shows it', () => {
     expect(rows).toEqual(['above', '/ # echo x', '123456789y', 'x123456789', 'y']);
   });
 
-  it('searches and lists its history, and bash expands it', () => {
+  it('an interactive bash searches and lists its history, and expands !! and !$', () => {
     const { type } = terminal('postgres', 'bash');
     type('echo one\recho two\r');
     expect(type('\x12on\r')).toContain('\r\none\r\n');
@@ -82,14 +82,14 @@ describe('a shell on a terminal, as BusyBox shows it', () => {
     expect(type('cat <<E\r!!\rE\r')).toContain('> E\r\n!!\r\n');
   });
 
-  it('completes names of files', () => {
+  it('Tab completes file names in an interactive shell', () => {
     const { type } = terminal();
     expect(type('cat /etc/hostn\t\r')).toBe('cat /etc/hostname \r\nbox\r\n/ # ');
     expect(type('ls /nosuch\t\x15')).toContain('\x07');
     expect(type('cat <<E\r\t\ta\rE\r')).toMatch(/> E\r\n\t\ta\r\n\/ # $/);
   });
 
-  it('Ctrl-C ends what runs in front and the rest of the line, and of a line just the typing', () => {
+  it('Ctrl-C ends the foreground command and the rest of its line, or discards the line being typed', () => {
     const { type } = terminal();
     expect(type('sleep 100; echo no\r')).toBe('sleep 100; echo no\r\n');
     expect(type('\x03')).toBe('^C\r\n/ # ');
@@ -103,7 +103,7 @@ describe('a shell on a terminal, as BusyBox shows it', () => {
       ]);
   });
 
-  it('drops the rest of a pasted block at Ctrl-C', () => {
+  it('Ctrl-C drops the rest of a pasted block of commands', () => {
     const { type, screen } = terminal();
     type('sleep 0.001\rsleep 99999\recho $((6*7))\r');
     type('\x03');
@@ -111,7 +111,7 @@ describe('a shell on a terminal, as BusyBox shows it', () => {
     expect(type('echo $?\r')).toContain('130');
   });
 
-  it('gives lines to programs as they are typed, and Ctrl-D as the end', () => {
+  it('a terminal passes typed lines to the running program, and Ctrl-D as end of input', () => {
     const { type, exec } = terminal();
     expect(type('cat\r')).toBe('cat\r\n');
     expect(type('lin\x7fne\r')).toBe('lin\b \bne\r\nline\r\n');
@@ -121,7 +121,7 @@ describe('a shell on a terminal, as BusyBox shows it', () => {
     expect(exec.exitCode).toBe(3);
   });
 
-  it('knows the size of its window, hears when it changes, and hides what is typed', () => {
+  it('a terminal reports its size, sends SIGWINCH on resize, and hides input after stty -echo', () => {
     const { type, exec, screen } = terminal();
     expect(type('stty size\r')).toContain('\n0 0\r\n');
     exec.terminal?.resize(40, 120);
@@ -137,7 +137,7 @@ describe('a shell on a terminal, as BusyBox shows it', () => {
     expect(type('stty echo\r')).toBe('/ # ');
   });
 
-  it('runs on when its client leaves, and top ends by q', () => {
+  it('q quits top, and the interactive shell keeps running', () => {
     const { type, exec } = terminal();
     expect(type('top\r')).toContain('PID  PPID');
     expect(type('q')).toMatch(/# $/);
@@ -145,14 +145,14 @@ describe('a shell on a terminal, as BusyBox shows it', () => {
     expect(exec.running).toBe(true);
   });
 
-  it('ends by Ctrl-D at its prompt', () => {
+  it('Ctrl-D at the prompt ends an interactive shell with the last exit code', () => {
     const { type, exec } = terminal();
     expect(type('false\r')).toBe('false\r\n/ # ');
     expect(type('\x04')).toBe('\r\n<end>');
     expect(exec.exitCode).toBe(1);
   });
 
-  it('a first process with a terminal lives without anybody at it, and is typed to', () => {
+  it('a shell as PID 1 with a terminal keeps running with no client attached, and accepts input', () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'alpine', ['sh'], { Tty: true, OpenStdin: true });
     const alone = run(daemon, 'alpine', ['sh'], { Tty: true });
