@@ -57,8 +57,8 @@ export class FileCopies {
   }
 
   /**
-   * Returns true if the machine has changed its copy of a path. A user's folder never counts, since it may have new
-   * files by now.
+   * Returns true if the machine has changed its copy of a user's file. Returns false for a user's folder, which may
+   * have new files by now.
    */
   isChanged(path: string): boolean {
     return this.get(path) !== folderPrint && !hasPrint(this.files, path, this.get(path));
@@ -77,8 +77,8 @@ export class FileCopies {
   }
 
   /**
-   * Returns true if a path can be overwritten without loss: it holds the last copy, an empty folder of the user's, or
-   * nothing yet.
+   * Returns true if a path can be overwritten without losing data: it holds the unchanged copy of a user's file, an
+   * empty folder that the user sent, or nothing.
    */
   isUntouched(path: string): boolean {
     const [link, kind] = [this.files.readLink(path), this.files.stat(path, true)?.kind];
@@ -92,8 +92,8 @@ export class FileCopies {
   }
 
   /**
-   * Adapts a file that has grown to this machine's copy. Another client may already have sent some of its new lines, or
-   * different ones.
+   * Adapts an append to a user's file so that it matches this machine's copy. Another client may already have sent some
+   * of the appended lines, or different ones.
    */
   adaptToMachine(path: string, file: UserFile): UserFile {
     const print = withoutMode(this.#prints.get(path));

@@ -50,7 +50,7 @@ export interface DaemonOptions {
   readonly profile: Profile;
   readonly hostname: string;
   readonly address: string;
-  /** True if the machine has NAT; see `LabAddNode`. */
+  /** True for a VirtualBox machine with a NAT interface; see `LabAddNode`. */
   readonly hasNat?: boolean;
   /** The machine's architecture. The default is `amd64`. */
   readonly architecture?: Architecture;
@@ -71,7 +71,7 @@ export interface DaemonOptions {
   readonly preload?: readonly string[];
   /** Folders and files that exist on the machine besides the usual ones. */
   readonly hostPaths?: readonly string[];
-  /** Called before anything on the machine changes without a request. */
+  /** Called before the machine's state changes by itself, rather than through a client's request. */
   readonly changing?: () => void;
   /** Called when the machine's host name or additional addresses change. */
   readonly renamed?: (hostname: string, moreAddresses: readonly string[]) => void;

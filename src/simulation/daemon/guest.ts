@@ -1,4 +1,5 @@
-// The interface between the daemon and its guests, the imitations of other software in src/imitations/guests.
+// The interface between the daemon and its guests: the imitations of other software, such as nginx or Redis, in
+// src/imitations/guests.
 import type { TlsAnswer, Trouble } from '../../api';
 import type { Micros, Simulation } from '../runtime';
 import type { GuestPrograms, HttpOutcome, HttpRequest, Process, Program, Wait } from '../unix';
@@ -25,7 +26,7 @@ export interface Guest extends GuestPrograms {
   titles?(program: string, argv: readonly string[], container: Container): Titles | undefined;
   /** Fills in the placeholders of an image's log or page. Returns undefined for other products' texts. */
   fill?(text: string, container: Container, process: Process): string | undefined;
-  /** Returns true if a starting container skips the files in its image's `writes`. */
+  /** Returns true if a starting container must not create the files listed in its image's `writes`. */
   skipsWrites?(container: Container): boolean;
   /** Creates the servers that packages install on a machine. `http` sends requests from that machine. */
   onMachine?(
@@ -42,8 +43,8 @@ export interface GuestServer {
   /** Images that run this server although their descriptions don't name it. */
   readonly images?: readonly string[];
   /**
-   * Creates the server, or returns undefined while its settings can't be read. A `site` is created on the first
-   * request.
+   * Creates the server, or returns undefined while its settings can't be read. For an image's web server (`site`), this
+   * is called on the first request.
    */
   open(host: GuestHost, state?: unknown): Server | undefined;
   /** Returns true if the server has background work, and so must be created at the start. */
@@ -115,13 +116,16 @@ export interface Server {
   readonly mayChange?: boolean;
   /** True if the server delays its answers, so a client gets none if the container exits meanwhile. */
   readonly waits?: boolean;
-  /** A page path. If the image's description has this page, the description answers instead of the server. */
+  /**
+   * The path of a page that the image's description may override: if the description has this page, it answers instead
+   * of the server.
+   */
   readonly yieldsTo?: string;
   /** The state of an image's `server` for storage, as plain JSON. It is passed back to `open`. */
   readonly state?: unknown;
   /**
-   * Returns clients' data that isn't in any file, for a stored swarm. `recall` restores it, and must tolerate arbitrary
-   * texts.
+   * Returns the data that the server holds only in memory, so that it can be saved with the swarm. `recall` restores
+   * it, and must tolerate arbitrary strings.
    */
   memory?(): Memory;
   recall?(memory: Memory): void;
@@ -134,7 +138,10 @@ export interface Server {
   answer(port: number, request: HttpRequest): HttpReply;
   /** Lists the servers that a proxy's configuration passes requests to. */
   backends?(): readonly Backend[];
-  /** Reads the services' labels once, and returns a lookup of the routes that the proxy makes of them. */
+  /**
+   * Reads the services' labels once, and returns a function that looks up the route that the proxy derives from a
+   * label.
+   */
   labelRoutes?(): (service: string, label: string) => LabelRoute | undefined;
   /** Answers a database client. Returns undefined for an unsupported protocol. */
   query?(port: number, query: DatabaseQuery): HttpReply | undefined;
@@ -160,15 +167,18 @@ export interface Backend {
   readonly port?: number | undefined;
   /** The file that names the server, with the line if it is known. */
   readonly declaredAt?: string;
-  /** The addresses that the proxy has kept for the host, and its setting that would look the host up again. */
+  /**
+   * The addresses that the proxy has cached for the host, and the proxy setting that would make it resolve the host
+   * again.
+   */
   readonly kept?: { readonly addresses: readonly string[]; readonly setting: string } | undefined;
-  /** The cause of failing requests that the proxy's own choice of address brings about. */
+  /** The reason why requests fail, if the cause is the address that the proxy itself chose. */
   readonly trouble?: Trouble | undefined;
-  /** The error with which the proxy refuses to pass requests on. */
+  /** The error with which the proxy refuses to forward requests. */
   readonly error?: string | undefined;
 }
 
-/** The route that a proxy makes of a service's label. It has no backends if the proxy answers itself. */
+/** The route that a proxy derives from a service's label. It has no backends if the proxy answers by itself. */
 export type LabelRoute =
   | { readonly backends: readonly Backend[] }
   /** The error in the proxy's log. */
@@ -180,7 +190,7 @@ export interface HttpReply {
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body: string;
-  /** See `HttpAnswer.spellings`. */
+  /** Header names as the server spells them; see `HttpAnswer.spellings`. */
   readonly spellings?: readonly string[] | undefined;
   readonly raw?: string;
   readonly tls?: TlsAnswer | undefined;
@@ -256,7 +266,10 @@ export interface Titles {
 export interface Applications {
   /** Returns true if an interpreter gets its code on the command line or from stdin. */
   endsSoon(argv: readonly string[]): boolean;
-  /** Returns true if an interpreter runs the command line as it is, even as a main process. */
+  /**
+   * Returns true if a simulated interpreter runs the command directly, even as a main process: `python` without
+   * arguments, or a line of Perl.
+   */
   isInterpreted(argv: readonly string[]): boolean;
   isFileServer(argv: readonly string[]): boolean;
   installs(argv: readonly string[]): boolean;

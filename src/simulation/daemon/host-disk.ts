@@ -66,7 +66,7 @@ const identity = new Map([
 const common: ReadonlyMap<string, string> = new Map([
   ...folders.map((path) => [`${path}/`, ''] as const),
   ...emptyFiles.map((path) => [path, ''] as const),
-  // These exist because containers mount the host's `docker` commands.
+  // The `docker` and `docker-compose` binaries exist on the host so that containers can bind-mount them.
   ...['/usr/bin', '/usr/local/bin'].flatMap((at) =>
     ['docker', 'docker-compose'].map((name) => [`${at}/${name}`, programFile] as const),
   ),
@@ -80,8 +80,8 @@ const common: ReadonlyMap<string, string> = new Map([
 const links: ReadonlyMap<string, string> = new Map([['/lib/systemd', '/usr/lib/systemd']]);
 
 /**
- * Paths that count as written from the start, since a shell on the machine has its own programs and homes but not
- * these.
+ * Paths that count as written from the start, so that a shell on the machine receives them. A shell brings its own
+ * programs and home folders, but not these.
  */
 const firstWritten: ReadonlySet<string> = new Set([
   ...['/etc/hosts', '/etc/resolv.conf', '/var/log/auth.log', '/var/log/syslog'],
@@ -103,7 +103,7 @@ const nodeFiles = [
 ];
 const wal = raftLogFile.slice(swarmFolder.length + 1);
 const managerFiles = ['raft/snap-v3-encrypted/', wal];
-/** The file that holds the first line of the raft log that the engine last wrote. */
+/** The file in which the engine records the first line of the raft log that it last wrote. */
 const ownLog = '/run/docker/swarm.sum';
 
 export const volumeFolder = (name: string): string => `/var/lib/docker/volumes/${name}/_data`;
@@ -129,13 +129,13 @@ export class HostDisk {
   readonly #written = new Map<string, number>();
   /** The paths that containers removed, with the sequence number of the removal. */
   readonly #removed = new Map<string, number>();
-  /** The paths that shells wrote, each with its sequence number and shell. */
+  /** The paths that shells wrote, each with the write's sequence number and the shell's ID. */
   readonly #shellWrites = new Map<string, readonly [number: number, shell: string]>();
   /** The last sequence number. The paths in `firstWritten` have number 1. */
   #count = 1;
-  /** The path that `give` is writing, which needn't be reported back to its caller. */
+  /** The path that `give` is currently writing. That write needn't be reported back to the client that sent it. */
   #giving: string | undefined;
-  /** The disk's mark; see `LabDiskMark`. */
+  /** A text that identifies this disk in the current history; see `LabDiskMark`. */
   mark: string | undefined;
   /** Called when a command renames the machine, adds addresses or reloads its engine. */
   onName: () => void = () => {};
@@ -171,7 +171,7 @@ export class HostDisk {
    */
   renew(root: string): boolean {
     const own = folders.filter((path) => path.startsWith(`${root}/`));
-    // These three don't count: volumes and container logs appear as long as the engine has them, and the swarm folder
+    // Ignore three subfolders: `volumes` and `containers` exist as long as the engine has volumes or logs, and `swarm`
     // is checked separately.
     const isThere = (path: string) => !/\/(?:containers|swarm|volumes)$/.test(path) && this.files.exists(path);
     if (this.files.readLink(root) !== undefined || own.some(isThere)) return false;
@@ -335,7 +335,8 @@ export class HostDisk {
     if (path === mountTable) this.#mountShares();
     // A user's own write is recorded only if the path was written before, for example by a container.
     if (path === this.#giving && !this.#written.has(path) && !firstWritten.has(path)) return;
-    // Volumes keep these folders in existence, but they mustn't reappear for a user who has moved them.
+    // Mounted volumes keep /var/lib/docker and its `volumes` folder in existence, but these mustn't reappear after a
+    // user has moved them.
     if (path === this.#giving && /^\/var\/lib\/docker(?:\/volumes)?$/.test(path)) return;
     this.#written.delete(path);
     this.#written.set(path, ++this.#count);
@@ -347,8 +348,8 @@ export class HostDisk {
     const files: Record<string, LabFiles[string]> = {};
     const since = number > this.#count ? 0 : number;
     for (const { target } of this.#shares) this.#walk(target);
-    // A shell keeps no copy of a file that equals the user's own, so all shares except Vagrant's are sent in full each
-    // time.
+    // A shell keeps no copy of a file that equals the user's own file, so all shares except Vagrant's are sent in full
+    // each time.
     const ofVagrant = readShares(this.files.read(mountTable)).filter(({ device }) => device === 'vagrant');
     const isKnown = (path: string): boolean =>
       ofVagrant.some(({ target }) => isAtOrBelow(path, target)) &&
@@ -401,8 +402,8 @@ export class HostDisk {
   }
 
   /**
-   * Finds the files that machines wrote in a synced folder, which a stored swarm doesn't record, by their fingerprints.
-   * They count as written from the start.
+   * Compares fingerprints to find the files that machines wrote in a synced folder, since a stored swarm doesn't record
+   * those writes. The files then count as written from the start.
    */
   #recoverSyncedWrites(source: string): void {
     const paths = new Set(Object.keys(this.copies.at(source)));

@@ -1,5 +1,5 @@
-// The guests installed in this thread. Without guests, a server only logs and serves the texts in its image's
-// description.
+// The guests (imitated software) installed in this thread. Without guests, a server only logs and serves the fixed
+// texts in its image's description.
 import type { Applications, Guest, GuestServer } from './guest';
 import type { Behaviour, ImageDefinition } from './images/definition';
 
@@ -13,7 +13,7 @@ export function addGuest(guest: Guest): void {
   installedApplications ??= guest.applications;
 }
 
-/** Asks each guest in turn, and returns the first answer. */
+/** Calls `ask` for each guest (imitated product) in turn, and returns the first defined result. */
 export function askGuests<Answer>(ask: (guest: Guest) => Answer | undefined): Answer | undefined {
   for (const guest of guests) {
     const answer = ask(guest);
@@ -28,7 +28,7 @@ export const guestOf = ({ site, server }: Behaviour): GuestServer | undefined =>
 
 export const applications = (): Applications | undefined => installedApplications;
 
-/** Gives an image the server of the guest that lists that image, if there is one. */
+/** Attaches an imitated server to an image, if a guest lists that image as one that it runs. */
 export function withGuest(image: ImageDefinition): ImageDefinition {
   const [site] = [...servers].find(([, { images }]) => images?.includes(image.name)) ?? [];
   return site ? { ...image, behaviour: { site, ...image.behaviour } } : image;

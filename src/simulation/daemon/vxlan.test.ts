@@ -24,11 +24,15 @@ IP 10.9.0.3 > 10.9.0.99: ICMP echo reply, seq 0, length 64\n\n`);
 );
 
 it.each([
-  ['a third node', `ssh swarm-3 ${dump}`, ping],
+  ['a ping between two other nodes', `ssh swarm-3 ${dump}`, ping],
   ["a ping that the node's own balancer answers", dump, 'ping -c1 web'],
   ['a ping within the node', dump, 'ping -c1 10.9.0.99'],
-  ['a node that is cut off', `ssh swarm-1 iptables -A OUTPUT -p udp --dport 4789 -j DROP; ssh swarm-2 ${dump}`, ping],
-  ['a filter for the inner packet', `${dump} icmp`, ping],
+  [
+    "a ping that the sender's firewall drops",
+    `ssh swarm-1 iptables -A OUTPUT -p udp --dport 4789 -j DROP; ssh swarm-2 ${dump}`,
+    ping,
+  ],
+  ['a filter that matches only the inner packet', `${dump} icmp`, ping],
 ])('tcpdump on a node captures no packets for %s', async (_, capture, command) => {
   expect((await run(`${overlay()}; ${during(capture, command)}`)).err).toContain('\n0 packets captured');
 });

@@ -84,8 +84,8 @@ export class Wire {
   isService: (name: string) => boolean = () => false;
 
   /**
-   * Restores the not yet loaded owner of an address from storage, searching these networks or all. Returns false if
-   * nothing was restored.
+   * Loads the owner of an address from storage if it isn't loaded yet, searching these networks or all. Returns false
+   * if nothing was loaded.
    */
   wake: (address: string, networkIDs?: readonly string[]) => boolean = () => false;
 

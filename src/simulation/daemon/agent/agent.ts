@@ -240,7 +240,7 @@ export class TaskAgent implements Agent, AgentContext {
     this.#session = undefined;
     this.#pending = false;
     this.#join = undefined;
-    // A dropped task may release its network while its container is still on it.
+    // Copy the IDs first: a dropped task may release its network while its container is still connected.
     const networkIDs = [...this.#networkUses.keys()];
     for (const controller of [...this.#tasks.values()]) controller.drop();
     this.#tasks.clear();
@@ -336,7 +336,8 @@ export class TaskAgent implements Agent, AgentContext {
     this.#stopWaiting?.();
     this.#stopWaiting = dispatcher.awaitManager(nodeID, () => {
       this.#stopWaiting = undefined;
-      // Each back-off is about as long as all earlier ones together, and the manager returns at a random point in one.
+      // Approximates the skipped retries: each back-off is about as long as all earlier ones together, and the manager
+      // comes back at a random point within the current one.
       const pause = Math.min(longestBackOff, Math.max(this.#backOff, sim.now - since));
       this.after(this.random.integer(0, pause), () => this.#register());
     });

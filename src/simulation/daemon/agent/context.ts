@@ -23,7 +23,7 @@ export interface AgentContext {
   /** Creates a network on the node if necessary, and counts one more task that uses it (ALLOC-46). */
   useNetwork(network: SwarmNetwork): void;
   releaseNetwork(networkID: string): void;
-  /** In a copy of a real swarm, returns the outcome that such a task had in the original. */
+  /** In a simulated copy of a real swarm, returns the outcome that a task like this one had in the real swarm. */
   precedent(task: StoredTask): Precedent | undefined;
   createContainer(task: StoredTask): Container;
   /** Called when the network attachment of a standalone container is ready (ALLOC-45). */

@@ -3,7 +3,7 @@ import { descriptionLabel } from '../../../api';
 import type { Outcome } from '../../swarm/precedent';
 import type { CreateRequest } from '../containers/create';
 
-/** The program that runs in place of one that isn't simulated. Its log says nothing about the real one. */
+/** The placeholder command that replaces an unsimulated program. Its log reveals nothing about the real program. */
 export const standIn = '/usr/local/bin/stand-in';
 
 /** Changes the container of a copied swarm's task so that the task has the same outcome as in the original. */
@@ -35,8 +35,8 @@ export function withOutcome(request: CreateRequest, outcome: Outcome | undefined
 }
 
 /**
- * Returns a health check with the same timing that always passes. An image whose check is a custom program may lack
- * `true`.
+ * Returns a health check with the same timing that always passes. If the original check is a custom program, the image
+ * may lack `true`, so the check is disabled instead.
  */
 function passingHealthCheck(check: HealthConfig | undefined): HealthConfig {
   const [kind, program = ''] = check?.Test ?? [];

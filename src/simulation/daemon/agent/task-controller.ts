@@ -32,7 +32,9 @@ const noPorts: { Ports?: readonly PortConfig[] } = {};
 /** The stored state of a task on its node. Absent fields are empty or false. */
 export interface StoredAgentTask {
   readonly ID: string;
-  /** The task, if the managers have a different version of it or none. */
+  /**
+   * The task as the agent knows it. Stored only if the managers have a different version, or no longer have the task.
+   */
   readonly Task?: StoredTask;
   /** The task's status, if it hasn't been reported to the managers yet. */
   readonly Status?: TaskStatus;
@@ -414,14 +416,14 @@ export class TaskController {
     }
   }
 
-  /** Detaches the task from its container. The managers learn of that when they next send the task. */
+  /** Detaches the task from its container. The managers find out only after they next send the task to this node. */
   giveUpContainer(): void {
     this.#container = undefined;
     this.#started = false;
     this.#pendingExitCode = undefined;
   }
 
-  /** Stops a container that was started, and removes it once the task has ended with its exit code. */
+  /** Stops the task's container if it was started, and removes it after the task has recorded the exit code. */
   endContainer(): void {
     const container = this.#container;
     if (!container || container.status === 'created' || this.#stopping) return;

@@ -103,7 +103,7 @@ function makeBinding(task: StoredTask, serviceID: string): ServiceBinding {
   // An object without a prototype is a hash table. Otherwise each network ID would create a hidden class.
   const networks: Record<string, { virtualIP?: string; aliases: readonly string[] }> = Object.create(null);
   for (const { Network, Aliases } of task.NetworksAttachments ?? []) {
-    // A service has no DNS names on a node-local network (recorded).
+    // A service has no DNS names on a node-local network (as recorded from a real engine).
     if (isNodeLocal(Network)) continue;
     const address = virtual.get(Network.ID)?.split('/')[0];
     networks[Network.ID] = { ...(address ? { virtualIP: address } : {}), aliases: Aliases ?? [] };
@@ -162,8 +162,8 @@ function filesOf(
   const files = new Map<string, TaskFile>();
   const env = new Map((spec.Env ?? []).map((pair) => [pair.split('=')[0]!, pair.slice(pair.indexOf('=') + 1)]));
   const functions = {
-    // The engine expands the task's variables before it renders these files. That is how a template can get the node's
-    // name.
+    // The engine expands the task's variables before it renders secrets and configs, so their templates can get the
+    // node's name through a variable.
     env: (name: string) => expand(env.get(name) ?? '', context),
     // A template refers to other secrets and configs by their file names in this task, and gets their unexpanded
     // content.

@@ -20,7 +20,7 @@ export interface Source {
   readonly guessed: ReadonlySet<string>;
 }
 
-/** Folders of libraries, whose files the catalogue doesn't list. */
+/** Matches the system's library folders, whose files the image catalogue doesn't list. */
 const libraryFolder =
   /^\/(?:lib(?:64)?|usr\/(?:local\/)?(?:include|lib|lib64|libexec|share)|opt\/(?:java|yarn[^/]*))(?:\/|$)/;
 
@@ -83,7 +83,7 @@ export function addAssumedFiles(
     }
     const place = normalizePath(to.target, to.workingDir);
     const isFolder = /(?:^|\/)\.?$/.test(to.target) || to.files.isFolder(place);
-    // A build's output is either a folder of pages or modules, or a program.
+    // Guess from the name whether the missing build output is a folder (of pages or modules) or a program.
     if (
       /^(?:build|cli-plugins|dist|include|libexec|node_modules|out|public|publish|site-packages|target|\.venv|venv|_site|www|static)?$/.test(
         tool,

@@ -121,8 +121,8 @@ export class Build {
       } catch (error) {
         const message = messageOf(error);
         const code = (error as { exitCode?: number }).exitCode;
-        // The tags are the user's own, so no registry has them. If the build failed only at a limit of the simulation,
-        // the images are still assumed to exist.
+        // After a failed build, its tags must not be pullable from a registry. But if the build failed only on a
+        // feature that isn't simulated, the images are still assumed to exist.
         if (!/\bsimulated\b/.test(message))
           for (const name of this.request.names)
             this.daemon.images.registry.noteLocalName(familiarName(parseReference(name)));

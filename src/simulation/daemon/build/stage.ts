@@ -88,8 +88,8 @@ export function variablesIn({ args, image }: Stage, isBuildKit: boolean): Map<st
 }
 
 /**
- * Replaces unknown names in an owner with root, as BuildKit does. Only a plain base system without packages is sure to
- * lack a name.
+ * Replaces unknown user and group names in an owner with root, as BuildKit does. This applies only to a plain base
+ * image without packages, since other images may have the name.
  */
 export function knownOwner(owner: string | undefined, { base, guessed }: Stage, files: FileSystem) {
   if (!owner || guessed.size > 0 || base.steps || !/^(?:alpine|busybox|debian)(?::|$)/.test(base.name)) return owner;
@@ -106,8 +106,8 @@ export function ownerOf(owner: string | undefined, files: FileSystem): FileFacts
 }
 
 /**
- * Gives the image its recorded ID during a replay, since later requests refer to it and a shared journal has different
- * files and arguments.
+ * During a replay, gives the built image the ID recorded in the journal. Later requests refer to that ID, and a journal
+ * that was shared has different files and arguments, which would produce another ID.
  */
 export function useRecordedId(stage: Stage, purpose: string, sim: Simulation): void {
   const { given } = sim.random;

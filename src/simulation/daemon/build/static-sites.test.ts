@@ -21,7 +21,7 @@ it.each([
     COPY --from=b /jre /jre\nRUN touch /app.jar\nCMD java -jar /app.jar`,
   ],
   [
-    'two wrappers',
+    'tini and su-exec as its entrypoint',
     `FROM node:22-alpine\nRUN npm i -g pm2 && apk add tini su-exec
     ENTRYPOINT ["tini","--","su-exec","node"]\nCMD ["pm2-runtime","server.js"]`,
   ],

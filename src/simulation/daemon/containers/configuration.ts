@@ -82,7 +82,7 @@ export function mergeArgv(given: ContainerConfig, definition: ImageDefinition): 
   return argv;
 }
 
-/** A single empty string means no entrypoint. */
+/** Normalises an entrypoint: a single empty string means no entrypoint. */
 function entrypointOf(words: readonly string[]): readonly string[] {
   return words.length === 1 && words[0] === '' ? [] : words;
 }

@@ -277,12 +277,15 @@ export class Container {
     return this.#logs;
   }
 
-  /** The shell's foreground server, or else its newest server. */
+  /** The server that the container's shell runs in the foreground, or else the last server that the shell started. */
   get shellServer(): StartedServer | undefined {
     return this.shellServers?.at(-1);
   }
 
-  /** The web server of `shellServer`, or else the container's own. It is created on the first request after a start. */
+  /**
+   * The imitated web server of `shellServer`, or else of the main process. It is created on the first request after a
+   * start.
+   */
   get site(): Server | undefined {
     return this.shellServer ? this.shellServer.site : this.#site;
   }
@@ -292,7 +295,10 @@ export class Container {
     else this.#site = site;
   }
 
-  /** Records an opened server. The foreground server gets its state back from a stored swarm. */
+  /**
+   * Records a newly created imitated server. If it is the foreground server and the swarm was restored, its saved state
+   * is loaded.
+   */
   setServer(site: Server | undefined, started: StartedServer | undefined): void {
     (started ?? this).site = site;
     if (!site || site !== this.site || this.siteMemory === undefined) return;
@@ -300,7 +306,10 @@ export class Container {
     this.siteMemory = undefined;
   }
 
-  /** Returns a server's process. A foreground server uses the main process, which gets the server's variables. */
+  /**
+   * Returns the process in which a server runs. A foreground server runs in the main process, and its variables are
+   * added to that process.
+   */
   serverProcess(server = this.shellServer): Process | undefined {
     const first = this.running?.process;
     if (!first || !server || server.process) return server?.process ?? first;

@@ -18,7 +18,7 @@ export interface ContainerContext {
   readonly profile: Profile;
   readonly hostname: string;
   readonly machineName: string;
-  /** True if the machine has NAT; see `LabAddNode`. */
+  /** True for a VirtualBox machine with a NAT interface; see `LabAddNode`. */
   readonly hasNat: boolean;
   readonly architecture: Architecture;
   readonly cpus: number;
@@ -37,7 +37,7 @@ export interface ContainerContext {
   readonly logDrivers: ReadonlySet<string>;
   /** The containers whose health checks are forced to fail. */
   readonly unhealthy: Set<string>;
-  /** Called before anything on the machine changes without a request. */
+  /** Called before the machine's state changes by itself, rather than through a client's request. */
   changing(): void;
   /** Sets a timer that a power cut cancels. */
   after(delay: Micros, run: () => void): { cancel(): void };

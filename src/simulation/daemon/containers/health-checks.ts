@@ -72,7 +72,7 @@ export function watchHealth(
       context.healthChanged(container, status);
     },
   };
-  // With mounts or a dependency on other services, the result may change at any time.
+  // If the container has mounts or depends on other services, its health may change at any time.
   const settled = plan.settled && container.mounts.length === 0 && !container.definition.behaviour.needs;
   container.health = new HealthMonitor({ ...plan, settled }, monitored, stored, container.health?.state.log);
 }
@@ -136,14 +136,15 @@ function probe(
     return nothingToStop;
   }
   const running = new Running(program, process, (exitCode) => {
-    // A failure is doubtful if the check looks for something specific to the image, and nothing that it surely needs is
-    // missing.
+    // A failed check may be a gap in the simulation if it looks for something specific to the image, and no tool,
+    // server or host is known to be missing.
     const isDoubtful =
       exitCode !== 0 &&
       !notes.failed &&
       !unknownHost.test(output) &&
       (notes.guessed || looksInside.test(argv.join(' ')));
-    // Simulated database clients support few queries and report that, which doesn't fail the check.
+    // The simulated database clients report an error for queries that they don't support. That error doesn't fail the
+    // check.
     const passes =
       ((isDoubtful && (notes.guessed || isAssumed(container))) ||
         (exitCode !== 0 && output.includes('this server has no data'))) &&

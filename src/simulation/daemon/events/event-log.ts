@@ -127,7 +127,10 @@ export class EventLog {
       .map(message);
   }
 
-  /** Subscribes to new events, without a guarantee for repeating ones. Returns a function that unsubscribes. */
+  /**
+   * Subscribes to new events. Repeating events may be left out; `follow` includes them. Returns a function that
+   * unsubscribes.
+   */
   subscribe(listener: (event: EventMessage) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

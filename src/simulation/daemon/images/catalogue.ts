@@ -127,7 +127,10 @@ function extended(image: ImageDefinition, { fields, behaviour }: Description): I
   return facts ? { ...result, facts } : result;
 }
 
-/** Maps a catalogue image to its form without its own settings, from which the images that are `like` it start. */
+/**
+ * Maps a catalogue image to a version without its rows of own-settings.json. Images that are `like` it inherit from
+ * that version.
+ */
 const shared = new WeakMap<ImageDefinition, ImageDefinition>();
 
 /** The known images: the built-in entries and those that a user added. */
@@ -190,7 +193,7 @@ export class Catalogue {
         ? isAnother
           ? defaultImage
           : (before ?? assumedImage(repository, tag))
-        : // The tag is the image's own version, not its parent's.
+        : // The tag names this image's version, not its parent's, so the parent's variables aren't adapted to it.
           { ...parentAt(parentTag), env: parentAt(like.split(':')[1]).env ?? [] };
     let image = adaptedToTag(extended(base, description), repository, tag);
     for (const variant of variantsOf(description, tag)) image = extended(image, variant);

@@ -17,7 +17,7 @@ function requestError(why: string, reference: Reference, what: string): string {
   return `failed to do request: Head "https://${host}/v2/${path}/${what}": ${reason}`;
 }
 
-/** Returns a pull error in the words of containerd, which contacts the registry for newer engines. */
+/** Returns a pull error as containerd words it. In newer engines, containerd contacts the registry. */
 export function containerdPullError(error: DaemonError, reference: Reference, isDown: boolean): DaemonError {
   const { name } = placeOf(reference);
   const version = reference.digest ?? reference.tag ?? 'latest';

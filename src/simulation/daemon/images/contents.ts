@@ -107,6 +107,7 @@ export function resolvedIn(definition: ImageDefinition, path: string): string {
   return links ? new FileSystem({ links }).resolve(path) : path;
 }
 
+/** Returns the path of a program in an image. */
 export function placeOf(name: string, definition: ImageDefinition): string {
   return `${homeOf(name, definition) ?? folderOf(name, definition.base)}/${name}`;
 }

@@ -36,7 +36,9 @@ export interface Behaviour {
   /** The time from the start until the server answers on its ports. */
   readonly readyAfter?: Micros;
   readonly listens?: readonly number[];
-  /** True if the server also answers on the ports that its stack uses, and an application among its files is run. */
+  /**
+   * True if the server also answers on any port that its stack uses, and if application code among its files is run.
+   */
   readonly anyPort?: boolean;
   /** Hosts, with an optional port, that must answer. Otherwise the server returns 503 and its health checks fail. */
   readonly needs?: readonly string[];
@@ -55,7 +57,7 @@ export interface Behaviour {
   readonly server?: string;
 }
 
-/** Variables without which an image ends right after its start. */
+/** Environment variables that an image requires. Without them, its container exits right after starting. */
 export interface Requirement {
   /** At least one of these variables must be set. `NAME_FILE` counts too, and `NAME=VALUE` requires that value. */
   readonly any: readonly string[];
@@ -63,7 +65,7 @@ export interface Requirement {
   readonly exitCode: number;
 }
 
-/** Settings with which an image's own program ends right after its start. */
+/** Settings that an image's program rejects. With one of them, its container exits right after starting. */
 export interface Refusal {
   /** Variables that must not be set. */
   readonly variables?: readonly string[];
@@ -75,14 +77,17 @@ export interface Refusal {
   readonly except?: readonly string[];
   /** Variables that name a host which must resolve. `{{host}}` in `log` is the host that doesn't. */
   readonly hosts?: readonly string[];
-  /** Settings that name a file which must exist, unless the variable `unless` lets the entrypoint script create it. */
+  /**
+   * Settings that name a file which must exist, unless the variable named in `unless` lets the entrypoint script create
+   * it.
+   */
   readonly files?: readonly string[];
-  /** Folders where nothing may be mounted while the variable `unless` has the image's default value. */
+  /** Folders where nothing may be mounted while the variable named in `unless` has the image's default value. */
   readonly mounts?: readonly string[];
   readonly unless?: string;
   /**
-   * The data folder, which must be writable unless the variable `unless` is set: `PATH`, or `SETTING=PATH` if a flag or
-   * variable can override it.
+   * The data folder, which must be writable unless the variable named in `unless` is set. Written as `PATH`, or as
+   * `SETTING=PATH` if a flag or variable can override it.
    */
   readonly folder?: string;
   /** Known settings of the program. Near misspellings of these are rejected, and other names are accepted. */
@@ -126,8 +131,8 @@ export interface ImageDefinition {
    */
   readonly subcommands?: boolean | string;
   /**
-   * True if the default command is a shell with a script that only the real image has. That command counts as the
-   * server.
+   * True if the default command is a shell that runs a script which only the real image has. That command is treated as
+   * the image's server.
    */
   readonly scripted?: boolean;
   readonly env?: readonly string[];
@@ -165,7 +170,10 @@ export interface ImageDefinition {
   readonly links?: Readonly<Record<string, string>>;
   /** The programs on the image's PATH in addition to those of its base system. */
   readonly tools?: readonly string[];
-  /** The output of some tools while the server is ready, and of command lines such as `vault version|-v`. */
+  /**
+   * The fixed output of some tools while the server is ready, and of command lines such as `vault version|-v`, keyed by
+   * tool or command line.
+   */
   readonly outputs?: Readonly<Record<string, string>>;
   /**
    * True if the image's programs are unknown, so any program that its containers are configured to run is assumed to
@@ -196,7 +204,7 @@ export interface ImageDefinition {
   readonly madeFromTag?: string;
   /** Set for an image made in the simulation: the behaviour of the servers that it inherited, by program name. */
   readonly servers?: Readonly<Record<string, Behaviour>>;
-  /** True if the build left nothing to guess except the contents of packages and libraries. */
+  /** True if the simulation knows all files of a built image, except the contents of packages and libraries. */
   readonly complete?: boolean;
   /** A key of the build's inputs. A build with the same key reuses this image. */
   readonly buildKey?: string;

@@ -321,7 +321,10 @@ function behaviourOf(fields: Fields, place: string): Partial<Behaviour> {
   };
 }
 
-/** Returns an image's HTTP responses by path, with a page that has its title for all other paths. */
+/**
+ * Returns an image's HTTP responses by path. If the description has a `title`, all other paths get a page with that
+ * title.
+ */
 function pagesOf(read: FieldReader): Pick<Behaviour, 'http'> {
   const { http } = read.optional('answers', read.map, 'http');
   const { title } = read.optional('title', read.text, 'title');

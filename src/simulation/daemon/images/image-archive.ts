@@ -42,7 +42,10 @@ function file(name: string, data: Uint8Array | LazyBytes, mode = 0o644): TarEntr
   return { name, kind: 'file', mode, time: 0, data };
 }
 
-/** Returns empty files for an image's programs that have no file, since an archive identifies a program by its name. */
+/**
+ * Returns an empty tar entry for each of an image's programs that has no file. An archive records a program only by its
+ * file name.
+ */
 export function programFiles(definition: ImageDefinition): TarEntry[] {
   const { tools, files } = contentsOf(definition);
   return [...tools]

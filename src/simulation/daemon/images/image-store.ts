@@ -79,7 +79,7 @@ const namesPort = /^[^/]+:\d+\//;
 export class ImageStore {
   /** Images whose last pull failed because it had no login. */
   readonly refusedLogins = new Set<string>();
-  /** The IDs of the steps in BuildKit's cache. They decide whether a removal also takes an image's parent. */
+  /** The IDs of the steps in BuildKit's cache. They decide whether removing an image also removes its parent. */
   readonly cachedSteps = new Set<string>();
   readonly #images = new Map<string, LocalImage>();
   readonly #names = new Map<string, LocalImage>();
@@ -137,7 +137,8 @@ export class ImageStore {
   fromStored({ names: _, commit, ...image }: StoredImage): LocalImage {
     if (!commit) return { ...image };
     const there = this.#images.get(commit.parent.id);
-    // A removed parent has no tags, so it differs from an image with the same ID that was added again later.
+    // Compare the tags too: a parent image that was removed has none, unlike an image with the same ID that was added
+    // again later.
     const same = there?.tags.join() === commit.parent.tags.join();
     const parent = there && same ? there : this.fromStored(commit.parent);
     return { ...image, commit: { ...commit, parent } };
@@ -223,8 +224,8 @@ export class ImageStore {
   }
 
   /**
-   * Returns true if a registry has an image under one of its digests. A new registry in the cluster doesn't, and
-   * containerd gives even unpushed names a digest.
+   * Returns true if a registry has the image under this digest. Having a digest doesn't prove that: a new registry in
+   * the cluster is empty, and containerd gives a digest even to images that were never pushed.
    */
   isInRegistry({ tags }: LocalImage, pinned: Reference): boolean {
     try {

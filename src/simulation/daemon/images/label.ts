@@ -24,7 +24,7 @@ export function describedBy(labels: Labels | null | undefined, image: ImageDefin
         image,
       );
     } catch {
-      // The error was already reported when the stack file was read.
+      // Ignore the invalid label: its error was already reported when the stack file was read.
     }
     known.set(text, result);
   }

@@ -47,8 +47,8 @@ export const isRegistryAnswer = (outcome: HttpOutcome | undefined): boolean =>
 export const basicLogin = (account: string): string => `Basic ${toBase64(new TextEncoder().encode(account))}`;
 
 /**
- * Returns a placeholder image name for a whole registry. If its pulls fail and the registry doesn't answer, logins fail
- * too.
+ * Returns a placeholder image name that stands for a whole registry. A pull fault on this name also makes logins fail
+ * while the registry doesn't answer.
  */
 export const loginImage = (server: string): string => `${server.replace(/^https?:\/\/|\/.*$/g, '')}/v2:latest`;
 

@@ -79,7 +79,7 @@ function failingByTag(image: ImageDefinition, tag = ''): ImageDefinition {
 function isMisspelt(repository: string, popular: readonly string[]): boolean {
   const [, first, rest] = /^([a-z]{5,})(\/[^/]+|)$/.exec(repository) ?? [];
   if (first === undefined) return false;
-  // The first letter must match, so that `jruby` isn't taken for a typo.
+  // The first letter must match, so that `jruby` isn't treated as a typo.
   const alike = popular.filter((name) => name[0] === first[0] && name.replace(/^[a-z]+/, '') === rest);
   return closest(repository, alike, 1) !== undefined;
 }
@@ -102,7 +102,10 @@ export class Registry {
   /** The error text for every pull of an image, by familiar `repository:tag`. */
   readonly failures = new Map<string, string>();
 
-  /** The image names that were assigned in the cluster, each with the image pushed under it to an outside registry. */
+  /**
+   * The image names that users tagged in the cluster, each with the image that was pushed under it to an outside
+   * registry, or null.
+   */
   readonly #given = new Map<string, PushedImage | null>();
   /** All pushed images, by `repository@digest`. */
   readonly #pushed = new Map<string, PushedImage>();
@@ -137,8 +140,8 @@ export class Registry {
   }
 
   /**
-   * Returns true if a digest belongs to the image that was assumed before a user built it. A real image without an
-   * account in its name has no digest.
+   * Returns true if a digest belongs to the placeholder image that was assumed for a name before a user built it. With
+   * real Docker, an image without an account in its name would have no digest.
    */
   wasAssumed(reference: Reference): boolean {
     const name = familiarName(reference);
@@ -179,7 +182,8 @@ export class Registry {
     if (repository === 'sha256' && /^[a-f0-9]{64}$/.test(tag ?? '')) return undefined;
     if (tag === 'latest' && isElastic.test(repository)) return undefined;
     const newest = this.catalogue.find(repository, tag);
-    // A bare digest may be any version, so only settings that all versions reject are rejected.
+    // A reference with only a digest may be any version, so the image rejects only the settings that all its versions
+    // reject.
     const listed =
       newest?.refuses && tag === undefined
         ? { ...newest, refuses: newest.refuses.filter(({ from }) => !from) }

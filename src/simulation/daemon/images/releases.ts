@@ -1,6 +1,6 @@
 import type { ImageDefinition } from './definition';
 
-/** Returns the numbers of a version. Omitted numbers mean the newest. */
+/** Returns the numbers in a version. Comparisons treat omitted numbers as the newest release. */
 const numbersOf = (version: string) => version.match(/\d+/g)?.map(Number) ?? [];
 
 /**

@@ -21,7 +21,7 @@ function takeLock({ folder }: Lock, container: Container, { cwd }: Process): boo
   const locks = holders.get(files) ?? new Map();
   holders.set(files, locks);
   const { container: other = container, since } = locks.get(path) ?? {};
-  // A powered-off machine hasn't marked its containers as exited yet.
+  // `isUp` isn't enough: a powered-off machine hasn't marked its containers as exited yet.
   const runs = other.isUp && other.status !== 'restarting' && other.heldExit === undefined;
   if (other !== container && runs && other.startedAt === since) return false;
   locks.set(path, { container, since: container.startedAt });

@@ -65,7 +65,8 @@ function jsonLog(container: Container): string {
 const shown = new WeakMap<Containers, Set<string>>();
 
 /**
- * Returns an engine's current log files, with null for deleted ones. Returns none until the first call with `wants`.
+ * Returns an engine's current log files, with null for deleted ones. The result is empty until the first call in which
+ * `wants` is true.
  */
 export function logFiles(containers: Containers, wants: boolean): Record<string, LabFile | null> {
   const paths = shown.get(containers) ?? (wants ? new Set<string>() : undefined);

@@ -67,14 +67,15 @@ export function deliver(
   if (unsent) return fail(unsent, 'no answer: large packets of the request get lost', 'stalled');
   const outcome = answer(request);
   if (outcome.kind !== 'answer') return outcome;
-  // A server's certificates fill a whole packet. A port check reads no response.
+  // Estimate the response's size: TLS certificates fill a whole packet, and a port check or HEAD request needs only a
+  // small one.
   const hasCertificates = request.tls !== undefined || request.method === tlsHello;
   const isBrief = request.isProbe || request.method === 'HEAD';
   const lost = tunnel?.drops('back', () =>
     hasCertificates ? Number.POSITIVE_INFINITY : isBrief ? tcpHeaders : sizeOf(outcome),
   );
   if (lost) return fail(lost, 'no answer: large packets of the answer get lost', 'stalled', [...outcome.hops]);
-  // Web servers close idle connections themselves, long before IPVS does.
+  // The load balancer's idle timeout doesn't affect web servers, which close idle connections long before IPVS does.
   if (outcome.raw !== undefined || request.isSurvey) noteTroubles(expiry);
   return service === undefined ? outcome : { ...outcome, backend, hasOthers: route.hasOthers };
 }
@@ -87,8 +88,8 @@ export const absent = (host: string, after?: Micros): HttpOutcome => ({
 });
 
 /**
- * Returns the outcome of connecting to an unused address on a container's network. An address that the container has
- * used before hangs longer.
+ * Returns the outcome of connecting to an unused address on a container's network. The attempt hangs longer if the
+ * container has used the address before.
  */
 export function absentFrom(
   { sandbox }: Container,

@@ -14,7 +14,10 @@ export function linkVariables(container: Container): readonly (readonly [string,
   return variables.get(container) ?? [];
 }
 
-/** Returns the variables of one link: the linked container's address, ports, name and own variables. */
+/**
+ * Returns the environment variables that one `--link` provides: the linked container's address, ports, name and own
+ * variables.
+ */
 export function variablesOf(container: Container, alias: string, other: Container, address: string) {
   const prefix = alias.toUpperCase().replaceAll('-', '_');
   const ports = Object.keys(other.config.ExposedPorts ?? {})

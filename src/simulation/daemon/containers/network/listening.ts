@@ -25,7 +25,7 @@ interface ListeningServer {
   readonly isSure: boolean;
 }
 
-/** Programs that run beside applications and serve no pages. */
+/** Matches programs that run beside applications and serve no pages. */
 const helpers = /^(?:celery|r?syslogd|sshd|syslog-ng)$/;
 
 export const isReady = (
@@ -34,7 +34,10 @@ export const isReady = (
   now: Micros,
 ): boolean => !isLockedOut && now >= startedAt + (behaviour?.readyAfter ?? 0);
 
-/** True if a container runs nginx with its image's settings. The image's description then saves parsing them. */
+/**
+ * Returns true if a container runs nginx with the image's default configuration. The catalogue's fixed answers are then
+ * used, which saves parsing the configuration.
+ */
 export const isStockNginx = ({ definition, given, site, mounts, task }: Container): boolean =>
   definition.name === 'nginx' &&
   !(site || definition.steps || given.Cmd?.length || given.Entrypoint?.length || task?.files || mounts.length > 0);

@@ -37,8 +37,8 @@ export function proxyOf(container: Container, node: string): SocketProxy | undef
 }
 
 /**
- * Returns the response of a socket proxy or of an engine's TCP port. A client that can reach the engine replaces the
- * body.
+ * Returns the response of a Docker socket proxy or of an engine's TCP port. The body is a placeholder, which a client
+ * with access to the engine replaces.
  */
 export function proxyAnswer(proxy: SocketProxy, { method, path }: HttpRequest, hops: readonly string[]): HttpOutcome {
   if (!proxyPasses(proxy, method, path))

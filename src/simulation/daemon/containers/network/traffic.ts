@@ -110,7 +110,7 @@ export class Traffic {
         this.#deliver(route, container, target, port, sent, hops),
       );
     }
-    // Captures still see the attempt, since the address may be on an unreachable node.
+    // Packet captures still show the connection attempt, since the address may be on an unreachable node.
     this.#tunnelled(this.#crossing(container, host), { port, request }, () => absent(host));
     const near = endpointFor(container, host);
     if (!near && container.sandbox && !onHost && !container.sandbox.defaultRoute)
@@ -150,8 +150,8 @@ export class Traffic {
   }
 
   /**
-   * Explains an unused address in an overlay's subnet, unless a proxy sent the request: a proxy usually has an ended
-   * task's address.
+   * Returns the diagnosis that an overlay's subnet hides an outside address. Requests from a proxy usually get none,
+   * since a proxy more likely has the stale address of an ended task.
    */
   #explainHiddenAddress(
     networkID: string,
@@ -188,8 +188,8 @@ export class Traffic {
   }
 
   /**
-   * Returns true if an address without a container is in a bridge's or overlay's subnet and belongs to no gateway or
-   * load balancer. An overlay's subnet also hides machines.
+   * Returns true if an address that no container has is unused: it is in a bridge's or overlay's subnet, and belongs to
+   * no gateway or load balancer. A machine's address within an overlay's subnet is hidden, so it counts as unused too.
    */
   #isFree(networkID: string, address: string): boolean {
     const { networks, wire } = this.context;
@@ -490,7 +490,7 @@ export class Traffic {
       hops: way,
       secure,
     });
-    // Metrics in a user's description replace the exporter's own.
+    // If a user's image description defines the metrics page, that page replaces the imitated exporter's.
     const isDescribed = site?.yieldsTo !== undefined && behaviour.http?.[site.yieldsTo] !== undefined;
     if ((site && !isDescribed) || guestNamed(behaviour.server)) {
       const asked =

@@ -1,4 +1,4 @@
-// Arguments that make a program print its version or help, and exit.
+// Classifies a container's command: short-lived, a build job, a server's one-off subcommand or a simulated program.
 
 import type { Program } from '../../../unix';
 import { isSimulated, toolName } from '../../../unix';
@@ -8,6 +8,7 @@ import { serverHelper } from '../../images/catalogue/programs';
 import type { Behaviour, ImageDefinition } from '../../images/definition';
 import { applications, askGuests } from '../../installed-guests';
 
+/** Arguments that make a program print its version or help, and exit. */
 export const infoArguments = new Set(['--version', '--help', 'version']);
 /** Returns true if a command runs one line of code or prints its version or help, and so exits instead of serving. */
 export function isShortLived([name = '', first = '', ...others]: readonly string[]): boolean {
@@ -70,14 +71,14 @@ export function isAdminCommand(
   if (unknown || servers || behaviour.runsFor !== undefined) return false;
   const argv = all.filter((word, at) => at === 0 || word !== entrypoint?.[at]);
   if (argv.slice(1).some((word) => /^(?:agent|run|serve|server|start)$/.test(word))) return false;
-  // A word after a flag may be the flag's value.
+  // An argument after a flag may be the flag's value rather than a subcommand.
   return argv.some(
     (word, at) =>
       adminSubcommands.test(word) && (at < 2 || word.startsWith('--') || (at === 2 && !/^-/.test(argv[1]!))),
   );
 }
 
-/** Words that are an image's own subcommand at least as often as the Unix program of that name. */
+/** Command names that are an image's own subcommand at least as often as they are the Unix program of that name. */
 export const ambiguousCommands = new Set([
   'cron',
   'host',

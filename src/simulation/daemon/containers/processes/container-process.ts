@@ -62,7 +62,7 @@ export interface ProbeNotes {
   readonly log: NonNullable<HttpRequest['check']>['log'];
 }
 
-/** Package managers that the system assumed for unknown images doesn't have. */
+/** Package managers that Alpine, the system assumed for unknown images, doesn't have. */
 const otherPackageManagers = new Set(['apt', 'apt-get', 'dpkg', 'dnf', 'microdnf', 'yum']);
 export class ContainerProcess implements Process {
   private folder: string | undefined;
@@ -196,7 +196,8 @@ export class ContainerProcess implements Process {
     const { container, host } = this;
     if (container.processes) return container.processes;
     const signalOf = (pid: number) => (number: number) => {
-      // Signals to workers are ignored, since a server would replace them. Only PID 1 is immune to SIGKILL.
+      // Signals to a server's workers are ignored, since the server would just replace them. Only PID 1 is immune to
+      // SIGKILL.
       if (pid > this.commandPid) return;
       if (pid > 1 && number === 9) container.running?.end(137);
       else host.signalFirst(container, number);

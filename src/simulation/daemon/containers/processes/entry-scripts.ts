@@ -80,13 +80,13 @@ export function unwrapped(definition: ImageDefinition, argv: readonly string[]):
   if (first.startsWith('-') && usual.length === 0) return [];
   const { subcommands } = definition;
   const isTool = contentsOf(definition).tools.has(toolName(first));
-  // `consul agent` already names the program that the script would put before `agent`.
+  // In a command such as `consul agent`, drop `consul`: the entrypoint script would put it before `agent` anyway.
   if (subcommands === true && isTool && usual.length > 0 && rest[1] === usual[0]) return rest.slice(1);
   const isOwn =
     subcommands &&
     !(typeof subcommands === 'string' && first.includes('/')) &&
     (!isTool || ambiguousCommands.has(first) || (typeof subcommands === 'string' && commandsAndTools.has(first)));
-  // Consul's command begins with `agent`, which is one of its subcommands.
+  // The image's default command may start with a subcommand rather than a program, as Consul's `agent` does.
   const isOther =
     isOwn &&
     !/^-(?!-?v(?:ersion)?$)/.test(first) &&

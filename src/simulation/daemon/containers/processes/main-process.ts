@@ -106,7 +106,7 @@ function runsUnknownFile(container: Container): boolean {
   if (definition.anyTool) return file === words[1];
   if (!file.startsWith('/') || usualFolders.some((folder) => file.startsWith(`${folder}/`))) return false;
   if (contentsOf(definition).files.has(file) || lacksFile(container, file)) return false;
-  // A misspelt name of the image's own script isn't taken for an unknown script.
+  // A misspelt name of the image's own script isn't treated as an unknown script.
   const own = [...(definition.entrypoint ?? []), ...(definition.command ?? [])];
   return hasUnlistedFiles(definition) && !own.includes(file) && closest(file, own) === undefined;
 }
@@ -122,9 +122,7 @@ function isOwnScript(command: string, image: ImageDefinition): boolean {
   return typeof content === 'string' && /^(?:#!.*\b(?:ba|da|a)?sh\b|(?!#!|\x7fELF|#assumed))/.test(content);
 }
 
-/**
- * Returns true if a word names the image's own program, or its script after `tini --`, which usually runs that program.
- */
+/** Returns true if `name` is the image's main program, or the script after `tini --` that usually runs that program. */
 function isOwnProgram(name: string, usual: string, { entrypoint = [], servers }: ImageDefinition): boolean {
   if (toolName(name) === toolName(usual) || serverAliases.get(usual) === name) return true;
   if (formerNames.get(usual) === toolName(name)) return true;
@@ -151,11 +149,11 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
     isOwnScript(name, definition) ||
     isHelperOf(definition, name) ||
     (definition.servers && launcherOf(wanted)) ||
-    // A whole command line given as the program's name, as in `CMD ["npm start"]`.
+    // Catches a whole command line that is given as the program's name, as in `CMD ["npm start"]`.
     (definition.servers && /^[^/\s]+\s/.test(name))
   )
     return { kind: 'program', argv: wanted };
-  // These build tools leave their results in a mounted folder.
+  // These build tools really run, because they may write their results to a mounted folder.
   const leavesFiles =
     /^(?:go|gradle|mvn|npm|pnpm|yarn)$/.test(name) &&
     (contentsOf(definition).tools.has(name) ||
@@ -208,8 +206,8 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
 }
 
 /**
- * Returns true for a task in a slot above 10. Its application starts only on the first request, because starting is
- * slow.
+ * Returns true for a task in a slot above 10. Such a task starts its application only on the first request, because
+ * starting is slow.
  */
 export const isOneOfMany = ({ name, task }: Container): boolean =>
   task !== undefined && Number(name.split('.')[1]) > 10;
@@ -225,14 +223,15 @@ export function serverOf(definition: ImageDefinition, argv: readonly string[]): 
   const [name] = unwrapped(definition, argv);
   if (name === undefined) return usual === '' ? undefined : exitsAtOnce;
   const isOwn = isOwnProgram(name, usual, definition) && !isSimulatedProgram(usual, definition);
-  // The image's default command is a prompt that exits at once, which doesn't apply when it is given a program.
+  // An interpreter's image exits at once by default, but that behaviour doesn't apply when the interpreter is given a
+  // program.
   if (argv.length > 1 && prompts.test(toolName(name)) && definition.behaviour.runsFor !== undefined) return undefined;
   if (!isOwn || isShortLived(argv) || (definition.behaviour.runsFor !== undefined && isJob(argv, definition)))
     return undefined;
   return isAdminCommand(argv, definition) ? adminCommand : definition.behaviour;
 }
 
-/** Wraps a restored program so that it starts over with the next event. */
+/** Wraps a restored program so that it starts from the beginning at the simulation's next event. */
 export function restartedProgram(program: Program): Program {
   return (process) => startAgain(program, process);
 }
@@ -244,8 +243,8 @@ function* startAgain(program: Program, process: Process): Generator<Wait, number
 }
 
 /**
- * Returns true if the image's entrypoint script runs, which requires variables. A server started without it is assumed
- * to have its data already.
+ * Returns true if the container runs the image's entrypoint script, which checks for required variables. A server
+ * started without that script is assumed to have its data already.
  */
 export function runsOwnEntrypoint({ definition, argv }: Container): boolean {
   const script = definition.entrypointRunsArguments ? definition.entrypoint?.[0] : undefined;
@@ -264,7 +263,7 @@ export function programOf(
   const name = process.argv[0] ?? '';
   const file = onPath(process, name) ?? name;
   const refusal = file.includes('/') ? kernelRefusal(process, normalizePath(file, process.cwd), isWrapped) : undefined;
-  // The container has already started when the kernel refuses the file.
+  // When the kernel refuses to execute the file, the container has already started, so the error goes to its log.
   if (refusal !== undefined)
     return ({ stderr }) => {
       stderr(`exec ${file}: ${refusal}\n`);

@@ -83,7 +83,7 @@ function* assumeFinished({ sim, stderr }: Process): Generator<Wait, number, void
   return 0;
 }
 
-/** Returns the guest that may run a container's own application. */
+/** Returns the imitated language runtimes, if they should run the application in this container. */
 export const applicationIn = (container: Container, { anyPort, site }: Behaviour): Applications | undefined =>
   anyPort && !site && !isOneOfMany(container) ? applications() : undefined;
 
@@ -110,7 +110,7 @@ function* runBackgroundWork(container: Container, name: string, process: Process
   yield* site.work!();
 }
 
-/** Notes that a container's server is imitated, or that its program's code doesn't really run. */
+/** Adds a note that a container's server is only imitated, or that its program's code doesn't really run. */
 function noteStandIn(container: Container, { site, server }: Behaviour, process: Process): void {
   noteUnchecked(process.sim, 'program', `of the image ${container.definition.name}`);
   if (!writesOnMachine(container.mounts) || guestNamed(site)?.writesRealFiles) return;
@@ -149,7 +149,7 @@ function* startUp(host: GuestHost, behaviour: Behaviour): Run<number | undefined
   const start = { behaviour, isNew: !guest?.hasData?.(process), byEntryScript: isOwn && runsOwnEntrypoint(container) };
   let failure = failedStart(host, start);
   if (!failure && isOwn && unknownServer(container.definition, process)) {
-    // The application's database may come up while the application starts.
+    // Check again after the start-up time, since the application's database may come up meanwhile.
     yield sleep(process.sim, Math.max(0, (behaviour.readyAfter ?? 0) - millisecond));
     const lost = unknownServer(container.definition, process);
     failure = lost && { after: 0, said: lost.log, code: lost.exitCode };

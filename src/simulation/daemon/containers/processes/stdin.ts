@@ -15,7 +15,7 @@ export class StdinHub {
     return input;
   }
 
-  /** Queues further input for the container's next run. */
+  /** Holds back further input until the container's next start. */
   expect(containerID: string): void {
     this.#early.set(containerID, new TypedInput());
   }

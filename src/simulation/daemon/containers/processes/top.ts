@@ -143,7 +143,7 @@ function columnsFor(words: readonly string[]): readonly Column[] {
         throw new TopError('error: unsupported option (BSD syntax)');
       format = formats[isBsd ? letter : `-${letter}`] ?? format;
       if (!(isBsd ? bsdValueOptions : valueOptions).includes(letter)) continue;
-      // The option's value is the rest of the word, or else the next word.
+      // The option's value is the rest of this argument, or else the next argument.
       const value = letters.slice(at + 1) || (words[++index] ?? '');
       if (letter === 'o') chosen.push(...columnsOf(value));
       break;

@@ -22,7 +22,8 @@ export function doesUnknownWork(container: Container): boolean {
 }
 
 /**
- * Returns true if a running container will probably exit by itself: it is a job's, or its script only sleeps briefly.
+ * Returns true if a running container will probably exit by itself: it belongs to a job, or its script only sleeps
+ * briefly.
  */
 export function isAboutToExit(container: Container): boolean {
   const { argv, processes, running, task } = container;

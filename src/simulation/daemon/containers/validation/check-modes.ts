@@ -1,7 +1,10 @@
 import type { ContainerConfig, HostConfig } from '../../../../api';
 import { DaemonError, invalid } from '../../../../api/errors';
 
-/** Throws for unknown or conflicting modes. The engine checks these while parsing the request, before any lookup. */
+/**
+ * Throws for unknown or conflicting modes (network, UTS, isolation) and I/O limits. The engine checks these while parsing the
+ * request, before any lookup.
+ */
 export function checkModes(config: ContainerConfig, hostConfig: HostConfig, old: boolean): void {
   checkNetworkMode(config, hostConfig, old);
   if (hostConfig.UTSMode === 'host' && config.Hostname) throw invalid('conflicting options: hostname and the UTS mode');

@@ -2,7 +2,7 @@ import type { Mount, Profile } from '../../../../api';
 import { goQuote } from '../../../../formats/template/literals';
 import { normalizePath } from '../../../unix/files/file-system';
 
-// A mount's mode may contain at most one word from each group.
+// A mount's mode may contain at most one option from each group.
 const modeGroups = [
   ['ro', 'rw'],
   ['z', 'Z'],

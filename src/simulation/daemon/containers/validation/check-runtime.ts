@@ -32,7 +32,7 @@ export function checkRuntime({ hostConfig, given }: Container, profile: Profile)
   const error =
     sysctlError(hostConfig, profile) ??
     ulimitError(hostConfig, profile) ??
-    // A container's merged `config` is built on first use, and would cost each task over a kilobyte.
+    // Read `given`, not the merged `config`, which is built on first use and would cost each task over a kilobyte.
     (given.Hostname && new TextEncoder().encode(given.Hostname).length > longestHostname
       ? runtimeError('sethostname: invalid argument', profile)
       : undefined);

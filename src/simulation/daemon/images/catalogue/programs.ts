@@ -19,8 +19,8 @@ export const usualPorts: Readonly<Record<string, number>> = {
 };
 
 /**
- * The ports of well-known servers, for an unknown image whose command names such a server. Its default command is the
- * image's name.
+ * The ports of well-known servers by program name, used for an unknown image whose command is such a server. An unknown
+ * image's default command is its own name.
  */
 export const serverPorts: ReadonlyMap<string, number> = new Map(
   Object.entries({

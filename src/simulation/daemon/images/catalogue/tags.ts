@@ -104,7 +104,7 @@ export function resolveTag(repository: string, given: string, like: string | und
   return server ? `${server}-${given}` : (lastVersions.get(`${repository}:${given}`) ?? given);
 }
 
-/** The words in the tags of official images. All other tags name a version. */
+/** The non-numeric parts of official images' tags, such as `alpine`. All other tags name a version. */
 export const tagWords = new Set(
   (
     'alpha alpine apache beta bionic bookworm builder bullseye buster centos cli cross current debian dev devel dind edge enterprise ' +
