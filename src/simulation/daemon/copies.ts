@@ -68,7 +68,10 @@ export class FileCopies {
     return Object.fromEntries([...this.#prints].filter(([tracked]) => isAtOrBelow(tracked, path)));
   }
 
-  /** Records the version that the machine has received. Null forgets everything at and below the path. */
+  /**
+   * Records the version of a user's file that the machine has received. A null file drops the records at and below the
+   * path.
+   */
   record(path: string, file: UserFile): void {
     const print = printOf(file);
     if (print !== undefined) this.#prints.set(path, print);

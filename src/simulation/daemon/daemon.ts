@@ -115,7 +115,7 @@ export class Daemon implements WireNode {
   readonly unhealthy = new Set<string>();
   /** The factor by which this machine is slower to pull, create, start, stop and exec. */
   slowness = 1;
-  /** Set by the cluster while the node is in a swarm. */
+  /** Attaches standalone containers to swarm networks. The cluster sets it while the node is in a swarm. */
   attacher: NetworkAttacher | undefined;
   readonly attachments = new Attachments(this);
   /** The engine's labels. */

@@ -74,7 +74,7 @@ function flagsOf(files: ServiceFiles): string {
   return (
     flagFiles
       .concat(dropIns(files))
-      // A machine's original files have no relevant flags.
+      // Read only files that a user changed: the original ones have no relevant flags.
       .filter((path) => files.isWritten(path))
       .map((path) => (files.read(path) ?? '').replace(/^\s*#.*$/gm, ''))
       .join('\n')

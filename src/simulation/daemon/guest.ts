@@ -181,7 +181,7 @@ export interface Backend {
 /** The route that a proxy derives from a service's label. It has no backends if the proxy answers by itself. */
 export type LabelRoute =
   | { readonly backends: readonly Backend[] }
-  /** The error in the proxy's log. */
+  /** The error that the proxy logs for the label. */
   | { readonly error: string }
   | { readonly ignored: 'not enabled' | 'no access' };
 
@@ -262,7 +262,7 @@ export interface Titles {
   readonly user?: string;
 }
 
-/** Runs the user's own programs, and the tools that build them. */
+/** The imitated language runtimes, which run a user's own programs and the tools that build them. */
 export interface Applications {
   /** Returns true if an interpreter gets its code on the command line or from stdin. */
   endsSoon(argv: readonly string[]): boolean;

@@ -224,7 +224,7 @@ export class HostDisk {
   #mountShares(): void {
     const serverOf = (address: string, source: string): FileSystem => {
       const server = this.diskAt(address);
-      // A server doesn't re-export folders that it mounts itself, which prevents lookup cycles.
+      // An NFS server doesn't re-export folders that it has mounted itself, which prevents lookup cycles.
       return server && !server.#shares.some(({ target }) => overlap(target, source)) ? server.files : new FileSystem();
     };
     const shares = readShares(this.files.read(mountTable))
@@ -316,7 +316,7 @@ export class HostDisk {
     return own.length < file.known ? text : own + text.slice(file.known);
   }
 
-  /** Returns a path and its parents as far as they are missing, outermost first. */
+  /** Returns those of a path and its parent folders that don't exist, outermost first. */
   #missing(path: string): readonly string[] {
     return path === '' || this.files.exists(path) ? [] : [...this.#missing(path.replace(/\/[^/]*$/, '')), path];
   }
@@ -343,7 +343,7 @@ export class HostDisk {
     if (!this.files.exists(path)) this.#removed.set(path, this.#count);
   }
 
-  /** Returns the files written after a sequence number from an earlier call. */
+  /** Returns the files that were written after `number`, a sequence number that an earlier call returned. */
   writtenSince(number: number, shell?: string): LabWrittenFiles {
     const files: Record<string, LabFiles[string]> = {};
     const since = number > this.#count ? 0 : number;
@@ -360,7 +360,7 @@ export class HostDisk {
     const synced = (since < 1 && shell !== undefined && this.files.read(syncedFile)?.match(/^\/[^/\n].*/gm)) || [];
     for (const source of synced) this.#recoverSyncedWrites(source);
     const paths = new Set<string>();
-    // The volumes of a restored swarm have files whose writes weren't recorded.
+    // A first call lists all files in volumes, since a restored swarm has no record of their writes.
     if (since < 1) for (const { target } of this.#mounts) if (isInVolume(target)) this.#walk(target, paths);
     if (since < 1) for (const path of firstWritten) files[path] = this.#toLabFile(path);
     for (const [path, at] of this.#written) if (at > since) paths.add(path);
@@ -392,8 +392,8 @@ export class HostDisk {
   }
 
   /**
-   * Returns true if a shell's view of a path may have changed since `since`, because it wrote there or removed a parent
-   * folder.
+   * Returns true if a shell's view of a path may have changed after the sequence number `since`, because a shell wrote
+   * there or a parent folder was removed.
    */
   #isReplaced(path: string, since: number): boolean {
     for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/')))

@@ -26,8 +26,8 @@ function machineAddress(asker: RegistryClient, host: string, port: number): stri
     isLoopback(name) || name === 'host.docker.internal' ? asker.address : asker.wire.addressOf(name);
   const address = addressOf(given);
   if (isPlain || given === host || address === undefined) return address ?? (isPlain ? undefined : addressOf(host));
-  // For a secure registry, the /etc/hosts entry counts only if a simulated registry answers there over TLS, possibly
-  // through a proxy.
+  // For a registry that requires TLS, use the /etc/hosts entry only if a simulated registry answers there over TLS,
+  // possibly through a proxy.
   const outcome = asker.containers.httpToNode(address, port, pingRequest(host, port), asker.hostname);
   return isRegistryAnswer(outcome) && outcome.kind === 'answer' && outcome.secure ? address : addressOf(host);
 }
@@ -39,7 +39,7 @@ function requestFromOuterContainer(
   port: number,
   request: HttpRequest,
 ): HttpOutcome | undefined {
-  // Names with dots are outside registries, which most pulls use.
+  // Host names with dots belong to outside registries, which most pulls use, so they aren't looked up here.
   if (!/^(?:[\w-]+|[\d.]+)$/.test(host)) return undefined;
   const process = asker.wire.outerContainer(asker.address, asker.hostname)?.serverProcess();
   const [address] = process ? hostAddresses(process, host) : [];

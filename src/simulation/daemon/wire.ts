@@ -117,7 +117,7 @@ export class Wire {
     );
   }
 
-  /** Returns true for the first address of a network that machines are in. */
+  /** Returns true if an address is the router of a subnet that has machines: the address that ends in `.1`. */
   isRouter(address: string): boolean {
     const network = address.slice(0, address.lastIndexOf('.') + 1);
     return address === `${network}1` && [...this.#nodes.keys()].some((nodeAddress) => nodeAddress.startsWith(network));

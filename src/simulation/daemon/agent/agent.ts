@@ -99,12 +99,15 @@ export class TaskAgent implements Agent, AgentContext {
   /** The latest status of each task that hasn't been reported to the managers yet. */
   readonly #unreported = new Map<string, TaskStatus>();
   readonly #loadBalancers = new Map<string, string>();
-  /** The list from which `#loadBalancers` was built. */
+  /** The load balancer addresses as the managers last sent them, from which `#loadBalancers` was built. */
   #attached: readonly NodeLoadBalancer[] = [];
   readonly #addressListeners = new Set<() => void>();
   /** Networks that are on this node, with the number of tasks that use them. */
   readonly #networkUses = new Map<string, number>();
-  /** The version and load balancer address with which each network was last joined, so that a repeat is skipped. */
+  /**
+   * The network version and load balancer address with which the node last joined each network, so that it doesn't join
+   * again needlessly.
+   */
   readonly #joinedNetworks = new Map<string, { readonly network: SwarmNetwork; readonly loadBalancer: string }>();
   readonly #secrets = new Map<string, Secret>();
   readonly #configs = new Map<string, Config>();
@@ -360,7 +363,7 @@ export class TaskAgent implements Agent, AgentContext {
   nodeChanged(node: StoredNode): void {
     this.#host.changing();
     const attached = node.Attachments ?? noAttachments;
-    // A node may be on many networks, but usually only one is added or removed.
+    // Process only the difference: a node may be on many networks, but usually only one is added or removed.
     const { went, came } = listDifference(this.#attached, attached);
     this.#attached = attached;
     let changed = false;
@@ -383,7 +386,7 @@ export class TaskAgent implements Agent, AgentContext {
       this.#secrets.clear();
       this.#configs.clear();
     }
-    // An updated task arrives with all of its secrets and configs that still exist.
+    // Drop the secrets and configs of updated tasks, since the managers resend those that still exist.
     for (const { Spec } of this.#secrets.size + this.#configs.size > 0 ? update : []) {
       for (const { SecretID } of Spec.ContainerSpec?.Secrets ?? []) this.#secrets.delete(SecretID);
       for (const { ConfigID } of Spec.ContainerSpec?.Configs ?? []) this.#configs.delete(ConfigID);

@@ -347,7 +347,7 @@ export class TaskController {
         this.#release();
       });
     };
-    // In these states the agent must first cancel an operation: prepare, start or the wait for the exit.
+    // While a task is preparing, starting or running, the agent must first cancel its pending operation.
     const busy = this.#state === 'preparing' || this.#state === 'starting' || this.#state === 'running';
     if (busy && !atOnce) this.context.after(retryDelay, shutDown);
     else shutDown();

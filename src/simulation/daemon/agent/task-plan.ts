@@ -100,7 +100,8 @@ function serviceBinding(task: StoredTask): ServiceBinding | undefined {
 
 function makeBinding(task: StoredTask, serviceID: string): ServiceBinding {
   const virtual = new Map((task.Endpoint?.VirtualIPs ?? []).map(({ NetworkID, Addr }) => [NetworkID, Addr]));
-  // An object without a prototype is a hash table. Otherwise each network ID would create a hidden class.
+  // V8 stores an object without a prototype as a hash table. With a plain object, each network ID would create a hidden
+  // class.
   const networks: Record<string, { virtualIP?: string; aliases: readonly string[] }> = Object.create(null);
   for (const { Network, Aliases } of task.NetworksAttachments ?? []) {
     // A service has no DNS names on a node-local network (as recorded from a real engine).

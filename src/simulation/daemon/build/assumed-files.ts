@@ -60,7 +60,7 @@ export function addAssumedFiles(
     readonly stage: Stage;
   },
 ): void {
-  // Unknown files may add any program to a distroless image.
+  // If files with unknown content are copied into a distroless image, assume that it may have any program.
   if (missing.length > 0 && to.source && isDistroless(to.stage.image.madeFrom))
     to.stage.image = { ...to.stage.image, anyTool: true };
   for (const path of missing) {

@@ -98,8 +98,8 @@ export class Build {
     const text = this.#context.read(normalizePath(dockerfile));
     if (text === undefined) throw new DaemonError('system', `Cannot locate specified Dockerfile: ${dockerfile}`);
     if (text.trim() === '') throw new DaemonError('system', `the Dockerfile (${dockerfile}) cannot be empty`);
-    // Clients always send the Dockerfile and the ignore file. If those are ignored, they are hidden from the
-    // instructions.
+    // Clients always send the Dockerfile and the ignore file. If the ignore list matches them, they are hidden from
+    // COPY and ADD.
     const own = `${dockerfile}.dockerignore`;
     const list = this.request.neededOnly && this.#context.exists(normalizePath(own)) ? own : '.dockerignore';
     const ignored = new IgnoreList(this.#context.read(normalizePath(list)) ?? '');
@@ -483,7 +483,7 @@ export class Build {
       (/^\d+$/.test(name) ? this.#stages.slice(0, -1)[Number(name)] : undefined);
     if (stage) return { files: filesOf(stage.image), image: stage.image, id: stage.id, guessed: stage.guessed };
     const { images } = this.daemon;
-    // The simulated registry assumes an image for any name, which would hide a misspelt stage name.
+    // Catch misspelt stage names here: the simulated registry would otherwise assume an image for any name.
     const names = this.#stages.flatMap((earlier) => earlier.name || []);
     const isAlike = /^build[\w-]*$/.test(name) || closest(name, names, 1) !== undefined;
     if (isAlike && !images.find(name) && !images.registry.catalogue.has(name))

@@ -119,7 +119,7 @@ const quoted = (word: string) => `"${word.replace(/["$\\]/g, '\\$&')}"`;
  */
 export function expandedText({ name, text, line }: Instruction, variables: ReadonlyMap<string, string>): string {
   if (['ADD', 'COPY', 'VOLUME'].includes(name)) {
-    // Paths are split at spaces even inside quotes.
+    // Outside the JSON form, the paths of ADD, COPY and VOLUME are split at spaces, even inside quotes.
     const paths = jsonWords(text) ?? text.replace(/(<<-?)\s+/g, '$1').split(/\s+/);
     return JSON.stringify(paths.map((path) => expandWord(path, variables)));
   }

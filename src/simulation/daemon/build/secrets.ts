@@ -2,8 +2,8 @@ import { isAtOrBelow } from '../../../formats/paths';
 import type { TarEntry } from '../../unix/archive/tar';
 
 /**
- * The folder of the context archive that carries a build's secrets, hidden from instructions. Only clients that detect
- * a simulated engine send it; without it the builder can't know which secrets the user has.
+ * The folder in the build context's archive that carries secrets, hidden from instructions. Only clients that detect a
+ * simulated engine send this folder; without it, the builder can't know which secrets the user has.
  */
 const folder = '.dockerfile.secrets';
 

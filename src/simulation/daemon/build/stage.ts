@@ -45,7 +45,9 @@ export interface Stage {
   readonly guessed: Set<string>;
   readonly args: Map<string, string>;
   hasCommand: boolean;
-  /** True if the base, or a stage that was copied from, may have files and users that the simulation lacks. */
+  /**
+   * True if the base image, or a stage that this one copied from, may have files and users that the simulation lacks.
+   */
   hasGaps: boolean;
 }
 

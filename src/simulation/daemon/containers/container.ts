@@ -75,13 +75,13 @@ export interface PublishedPort {
 }
 
 export interface TaskFile {
-  /** The ID of the secret or config. Earlier releases didn't store it. */
+  /** The ID of the secret or config. Absent in swarms that earlier releases saved. */
   readonly id?: string;
   readonly content: string;
   readonly facts: FileFacts;
 }
 
-/** The network details of its last run that a stopped container still shows. */
+/** The network details that a stopped container still shows from its last run. */
 export interface LastRun {
   readonly sandboxID: string;
   readonly networks: readonly {
@@ -90,7 +90,7 @@ export interface LastRun {
     readonly aliases: readonly string[];
     /** The address that the swarm assigned, or empty. */
     readonly address: string;
-    /** The container's DNS names on the network. Absent in older files. */
+    /** The container's DNS names on the network. Absent in swarms that earlier releases saved. */
     readonly dnsNames?: readonly string[];
   }[];
 }
@@ -156,7 +156,10 @@ export class Container {
   shellServers: readonly StartedServer[] | undefined;
   /** The server that answers on the container's ports, if the main process does more than return fixed texts. */
   server: Server | undefined;
-  /** The traffic router of the container's node, which its server uses regardless of where a request came from. */
+  /**
+   * The traffic router of the container's node. The container's server sends its own requests through it, wherever the
+   * incoming request came from.
+   */
   home: Traffic | undefined = undefined;
   listeners: Map<number, Listener> | undefined = undefined;
   /** True while the server waits for the lock on its data and isn't listening. */
@@ -195,7 +198,7 @@ export class Container {
   processes: ProcessTable | undefined = undefined;
   /** Stops forwarding the container's log to a log server. */
   sentLogs: (() => void) | undefined = undefined;
-  /** The stored state of the container's server, kept until that server is opened again. */
+  /** The saved state of the container's imitated server, kept until that server is created again. */
   siteMemory: Memory | undefined = undefined;
   #site: Server | undefined;
   #logs: LogBuffer | undefined;
@@ -363,7 +366,7 @@ export class Container {
     const exits = this.#exits;
     this.#exits = undefined;
     if (!exits) return;
-    // A listener may unsubscribe other listeners.
+    // Iterate over a copy and check each listener, since one listener may unsubscribe others.
     for (const listener of [...exits]) if (exits.includes(listener)) listener(this.exitCode);
   }
 

@@ -35,7 +35,7 @@ import { updateContainer } from './update';
 export interface Counters {
   readonly nextPid: number;
   readonly nextPort: number;
-  /** The next UDP port. Absent in older files, where it equals `nextPort`. */
+  /** The next UDP port. Absent in swarms that earlier releases saved, where it equals `nextPort`. */
   readonly nextUdpPort?: number;
 }
 
@@ -361,7 +361,8 @@ export class Containers implements StartHost {
     if (!container.isUp) throw new DaemonError('not modified', 'container already stopped');
     const grace =
       timeout ?? (container.given.StopTimeout === undefined ? 10 * second : container.given.StopTimeout * second);
-    // Even with a zero grace period, a process that exits at once beats the SIGKILL.
+    // Wait at least 5 ms, so that a process which exits at once on the stop signal isn't killed, even with a zero grace
+    // period.
     const killing = this.context.after(Math.max(grace, 5 * millisecond), () => {
       if (container.isUp) this.#signal(container, 9);
     });
@@ -570,7 +571,7 @@ export class Containers implements StartHost {
 
   takePid(): number {
     const pid = this.#nextPid;
-    // The skipped PIDs are for the container's shim and first children.
+    // Skip some host PIDs, leaving room for the container's shim and first child processes.
     this.#nextPid += this.#random.integer(64, 123);
     return pid;
   }

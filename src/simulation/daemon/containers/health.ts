@@ -37,7 +37,10 @@ interface IdleProbes {
   readonly since: Micros;
   readonly period: Micros;
   readonly result: ProbeResult;
-  /** The time of the probe before the series. Absent in older files, where it equals `since`. */
+  /**
+   * The time of the health check before the series. Absent in swarms that earlier releases saved, where it equals
+   * `since`.
+   */
   readonly began?: Micros;
 }
 
@@ -114,7 +117,7 @@ function isLocalArgv([name, ...rest]: readonly string[]): boolean {
 /** Returns true if a check's result depends only on the container's files and state. */
 function isSettled(argv: readonly string[], line: string | undefined): boolean {
   if (line === undefined) return isLocalArgv(argv);
-  // This quick test rules out most command lines without parsing them.
+  // Fast path: a line with variables, substitutions, background jobs or a loop is ruled out without parsing it.
   if (/[$`&(]|\bwhile\b/.test(line.replace(/&&|[12]?>&[12]/g, ''))) return false;
   try {
     return isLocalScript(parseShell(line));
@@ -237,7 +240,7 @@ export class HealthMonitor {
     this.#schedule(asleep.period - (passed % asleep.period));
   }
 
-  /** Returns `State.Health` for an inspect (API-41). */
+  /** Returns `State.Health` for a container's inspect response (API-41). */
   view(): NonNullable<ContainerState['Health']> {
     this.#fillLog();
     return { Status: this.status, FailingStreak: this.streak, Log: [...this.#log] };

@@ -44,8 +44,8 @@ export function taskPorts({ task }: Container) {
 }
 
 /**
- * Returns the `HostConfig` of an inspect in the engine's field order: the given values, zero values, and the defaults
- * of the engine or the swarm's agent.
+ * Returns the `HostConfig` of an inspect response in the engine's field order: the given values, zero values, and the
+ * defaults of the engine or the swarm's agent.
  */
 export function hostConfigView(container: Container, profile: Profile): HostConfig {
   const { kernelMemory, showsMore, leanAnswers } = profile;
@@ -128,7 +128,7 @@ export function hostConfigView(container: Container, profile: Profile): HostConf
   };
 }
 
-/** Returns the `NetworkMode` of an inspect. Newer engines show `bridge` instead of `default`. */
+/** Returns the `NetworkMode` of an inspect response. Newer engines show `bridge` instead of `default`. */
 export function shownNetworkMode(given: HostConfig, { showsMore }: Profile): string {
   const mode = networkMode(given);
   return showsMore && mode === 'default' ? 'bridge' : mode;

@@ -150,7 +150,8 @@ function cpu(container: Container, at: Micros, { profile, cpus }: StatsHost) {
       usage_in_kernelmode: kernel,
       usage_in_usermode: total - kernel,
     },
-    // Counted from the machine's boot, which is assumed to be a day before the container was created.
+    // The system's CPU time counts from the machine's boot, which is assumed to be a day before the container was
+    // created.
     system_cpu_usage: (at - container.created + 86_400 * second) * cpus * nanoseconds,
     online_cpus: cpus,
     throttling_data: throttling(container, use, cpus),

@@ -13,7 +13,7 @@ export function checkUser(user: string, container: Container, files: () => FileS
   const { definition } = container;
   const { anyTool, name: image } = definition;
   const [name = '', group = ''] = user.split(':');
-  // Packages add their own users, and new Ubuntu releases have the user `ubuntu`.
+  // The list of users may be incomplete: packages add their own, and new Ubuntu releases have the user `ubuntu`.
   const complete = definition.complete && name !== 'ubuntu' && !contentsOf(definition).tools.has(hasPackages);
   if (anyTool && !complete) return;
   if (

@@ -194,7 +194,7 @@ export function containerSummary(
   now: Micros,
   options: {
     readonly size: boolean;
-    /** The machine's architecture, if the image's manifest is to be shown. */
+    /** The machine's architecture. Set only if the response should include the image's manifest. */
     readonly manifest?: Architecture | undefined;
     readonly health?: boolean;
     readonly profile: Profile;
@@ -274,7 +274,10 @@ function ownLayer({ id }: Container): string {
   return layerIdOf(`sha256:${id}`);
 }
 
-/** Returns the storage fields of an inspect. Containerd's snapshots show no folders. */
+/**
+ * Returns the storage fields of a container's inspect response. With containerd's image store, they list no layer
+ * folders.
+ */
 function storageOf(
   container: Container,
   { containerdStore, showsMore }: Profile,
@@ -335,7 +338,7 @@ export function containerInspect(
     readonly shortIdAlias: boolean;
     /** True to omit the fields that only clients before API 1.52 get. */
     readonly isPlain: boolean;
-    /** The machine's architecture, if the image's manifest is to be shown. */
+    /** The machine's architecture. Set only if the response should include the image's manifest. */
     readonly manifest?: Architecture | undefined;
     readonly profile: Profile;
     readonly size?: boolean;

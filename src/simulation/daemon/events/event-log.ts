@@ -36,7 +36,7 @@ function message({ type, action, id, shared, own, time }: LocalEvent): EventMess
 
 /** Events that repeat at a fixed interval, such as those of health checks. */
 export interface RepeatingEvents {
-  /** The start of the interval before the first repetition. */
+  /** The time from which repetitions are counted. The first one occurs one `period` later. */
   readonly since: Micros;
   readonly period: Micros;
   /** Returns the events of one repetition. */

@@ -218,7 +218,7 @@ export class Catalogue {
     if (isBare && variantsOf(description, given).length === 0) return undefined;
     const tag = resolveTag(repository, given, description.like);
     const described = withBuildTools(this.describe(description, repository, tag), tag);
-    // Tags such as `v2` are the image's own versions, not those of the server on which it is based.
+    // A tag such as `v2` is this image's own version, not the version of the server that it is based on.
     const image =
       description.like?.includes(':') && /^v\d/.test(tag)
         ? described

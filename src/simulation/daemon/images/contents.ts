@@ -66,7 +66,8 @@ const known = new WeakMap<ImageDefinition, Contents>();
 export function contentsOf(definition: ImageDefinition): Contents {
   let contents = known.get(definition);
   if (!contents) {
-    // An image built in the simulation has known programs, and its first command may be a script among its files.
+    // A catalogue image is assumed to have its first command as a program. An image built in the simulation isn't: its
+    // programs are known, and that command may be a script among its files.
     const own = definition.servers ? [] : [...(definition.entrypoint ?? []), ...(definition.command ?? [])].slice(0, 1);
     // The image's command must exist if its entrypoint script runs it.
     if (!definition.servers && definition.entrypointRunsArguments && !definition.subcommands)

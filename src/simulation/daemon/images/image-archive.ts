@@ -115,7 +115,8 @@ function configurationOf(
 ): Uint8Array {
   const { created, madeFromTag, size, anyTool, complete, steps } = definition;
   const rootfs = { type: 'layers', diff_ids: layers };
-  // An image made in the simulation records its base, from which it gets its servers.
+  // An image built or committed in the simulation records its base image, from which it gets its imitated servers when
+  // it is loaded.
   const made = definition.servers && {
     [baseKey]: definition.madeFrom ?? definition.name,
     [systemKey]: definition.base,
@@ -145,7 +146,7 @@ function legacyLayout(images: readonly ImageToSave[], architecture: Architecture
       add(folder(id));
       add(file(`${id}/VERSION`, bytesOf('1.0')));
       add(file(`${id}/json`, json({ id, ...(index > 0 && { parent: folders[index - 1] }), os: 'linux' })));
-      // All files that the simulation knows go into the last layer.
+      // The last layer gets all of the image's simulated files, and the other layers are empty.
       if (index === folders.length - 1) add(file(`${id}/layer.tar`, layerOf(image.definition)));
       else if (!entries.has(`${id}/layer.tar`)) add(file(`${id}/layer.tar`, writeTar([])));
     }
@@ -177,10 +178,10 @@ function ociLayout(images: readonly ImageToSave[], architecture: Architecture, c
     const unpacked = layersOf(image).map(({ digest }) => digest);
     // Containerd keeps layers compressed, so their digests differ.
     const layers = containerdStore ? unpacked.map((digest) => derivedDigest(digest, 5)) : unpacked;
-    // All files that the simulation knows go into the last layer.
+    // The last layer gets all of the image's simulated files, and the other layers are empty.
     for (const [index, layer] of layers.entries()) {
       blobs.set(layer, writeTar([]));
-      // Each layer also gets a legacy configuration.
+      // The classic image store also saves a legacy configuration file for each layer.
       const old = (digest: string) => derivedDigest(digest, 9);
       const parent = index > 0 ? { parent: old(layers[index - 1]!).slice(7) } : {};
       if (!containerdStore) blobs.set(old(layer), json({ id: old(layer).slice(7), ...parent, os: 'linux' }));
@@ -248,7 +249,7 @@ export function withFiles(definition: ImageDefinition, entries: readonly TarEntr
     size += data.length;
     const program = kind === 'folder' ? undefined : inBinaries.exec(name)?.[1];
     if (program !== undefined) tools.add(program);
-    // Binaries can't run in the simulation, so only their names are kept, and it chooses their paths itself.
+    // Binaries can't run in the simulation, so only their names are kept. The simulation chooses their paths itself.
     const isScript = kind === 'file' && data.length < longestText && asText(data).startsWith('#!');
     if (program === undefined ? systemPaths.test(name) : !isScript) continue;
     if (kind === 'link') links[path] = target;

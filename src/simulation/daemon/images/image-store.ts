@@ -334,8 +334,8 @@ export class ImageStore {
       const there = this.#images.get(this.#idOf(manifest));
       const fresh = !there || (variant !== undefined && !there.variants?.includes(variant));
       const end = () => {
-        // A pull by digest, such as a task's, adds no tag. The manifest may carry the name of an earlier request, so it
-        // is replaced.
+        // A pull by digest, such as a task's, adds no tag. The manifest may carry the reference of an earlier request,
+        // so this request's reference replaces it.
         const image = this.#addPulled(this.#containerd ? manifest : { ...manifest, reference });
         if (variant && !image.variants?.includes(variant)) image.variants = [...(image.variants ?? []), variant];
         this.#events.emit('image', 'pull', familiarName(reference), { name: reference.repository });

@@ -94,14 +94,15 @@ export function withoutInit(argv: readonly string[], image: ImageDefinition): re
   const { servers } = image;
   const name = toolName(argv[0] ?? '');
   if (!servers || servers[name]) return argv;
-  // The wrapper stays for simulated programs, which must run as its user. Servers ignore their user.
+  // Keep `gosu` or `su-exec` before a simulated program, which must run as the named user. Imitated servers ignore
+  // their user.
   if (/^(?:gosu|su-exec)$/.test(name) && argv.length > 2 && !isBaseTool(toolName(argv[2]!), image))
     return withoutInit(argv.slice(2), image);
   if (!/^(?:tini|dumb-init)$/.test(name)) return argv;
   const at = argv.findIndex((word, at) => at > 0 && !word.startsWith('-'));
   if (at < 0) return argv;
   const rest = withoutInit(argv.slice(at), image);
-  // The image's own script must also run as the user that `gosu` names.
+  // Keep `gosu` before one of the image's own scripts too, since the script must run as the named user.
   const file = `/${toolName(rest[0]!)}`;
   const isScript = rest.length < argv.length - at && Object.keys(image.files ?? {}).some((path) => path.endsWith(file));
   return isScript ? argv.slice(at) : rest;

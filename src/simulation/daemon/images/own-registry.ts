@@ -66,7 +66,7 @@ export function logInToClusterRegistry(
   const outcome = registries.ask(host, port, httpRequest('/v2/', { headers }));
   if (outcome && outcome.kind !== 'answer' && failure) throw new DaemonError('system', failure);
   if (outcome?.kind !== 'answer') return;
-  // A proxy in front of the registry may reject the account itself.
+  // A proxy in front of the registry may reject the login itself, so a ping also checks whether a registry is there.
   if (!isRegistryAnswer(outcome) && !isRegistryAnswer(registries.ask(host, port, pingRequest(host, port)))) return;
   if (!registries.mayBePlain(host, port) && !outcome.secure) throw needsTls(place);
   if (outcome.status !== 401) return;

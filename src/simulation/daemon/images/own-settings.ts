@@ -51,7 +51,7 @@ function variablesWith({ env }: ImageDefinition, { byRelease = {}, environment =
   for (const pair of environment) {
     const [name = '', text = `$${name}`] = pair.split(/=(.*)/);
     const length = lengths[/\{\{(\w+)/.exec(text)?.[1] ?? ''] ?? 0;
-    // A tag such as `5` doesn't give the full version.
+    // Skip a variable that needs more version numbers than the tag has, as with the tag `5`.
     if (numbers.length < length) continue;
     const value = text.replace(/\{\{\w+\}\}/, numbers.slice(0, length).join('.'));
     set(

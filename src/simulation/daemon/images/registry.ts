@@ -52,7 +52,7 @@ function mayBeTag(repository: string, tag: string): boolean {
 
 /** Returns true if a tag looks like an upstream tag of the image, unlike a user's own `nginx:v1` or `httpd:1.0`. */
 function isUsualTag(repository: string, tag: string, listed: readonly string[]): boolean {
-  // The catalogue lists only some versions.
+  // Don't require a version tag to be in the catalogue, which lists only some versions.
   if (/^\d/.test(tag)) return mayBeTag(repository, tag);
   const start = (text: string) => text.split(/[-_.]/)[0]!;
   return tagWords.has(start(tag)) || listed.some((listedTag) => start(listedTag) === start(tag));
@@ -63,7 +63,8 @@ const meantToFail =
   /non-?exist|not-?exist|inexist|no-?such|^(?:bad|broken|fake|wrong)[/_-]image\b|(?:^|[/:_-])invalid(?:$|[/:_-])/;
 
 /**
- * Makes an unknown image fail after its start if its tag says so. Scripts try a rollback with `acme/app:1.6-broken`.
+ * Makes an unknown image's container fail after starting if its tag suggests so, as in `acme/app:1.6-broken`. Scripts
+ * use such tags to test rollbacks.
  */
 function failingByTag(image: ImageDefinition, tag = ''): ImageDefinition {
   if (!/^(?:v?[\d.]*-|start-)?(?:bad|broken|buggy|crash(?:ing)?|fail(?:ing|ure)?|faulty)(?:-v?[\d.]+)?$/.test(tag))
@@ -168,7 +169,8 @@ export class Registry {
   known(reference: Reference): Manifest | undefined {
     const name = familiarName(reference);
     const given = this.#pushed.get(`${reference.repository}@${reference.digest}`) ?? this.#given.get(name);
-    // A service may still have the digest of the image that was assumed before the first push.
+    // Return the pushed image, unless a service still asks for the digest of the image that was assumed before the
+    // first push.
     if (given && reference.digest !== identity('manifest', name)) return { ...given, reference };
     if (given === null) return undefined;
     const found = this.#manifests.get(name);
@@ -178,7 +180,7 @@ export class Registry {
       if (manifest) return manifest;
     }
     const { repository, tag } = reference;
-    // An image ID refers only to a local image.
+    // An image ID can refer only to a local image, never to one in a registry.
     if (repository === 'sha256' && /^[a-f0-9]{64}$/.test(tag ?? '')) return undefined;
     if (tag === 'latest' && isElastic.test(repository)) return undefined;
     const newest = this.catalogue.find(repository, tag);

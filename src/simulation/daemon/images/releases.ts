@@ -19,7 +19,7 @@ export const versionIn = (tag: string): string | undefined => /^v?(\d+(?:\.\d+)*
 export function releaseOf({ releases }: ImageDefinition, tag: string): string | undefined {
   const given = versionIn(tag);
   if (given === undefined) return releases?.at(-1);
-  // A series that isn't listed gets its first release, `.0`.
+  // For a version series that the catalogue doesn't list, assume its first release: `1.2` means `1.2.0`.
   const guessed = /^\d+\.\d+$/.test(given) && releases?.at(-1)?.split('.').length === 3 ? `${given}.0` : given;
   return releases?.findLast((release) => `${release}.`.startsWith(`${given}.`)) ?? guessed;
 }

@@ -70,7 +70,7 @@ export function planContainerdRemoval(
     return { tags: image.tags, whole: true };
   }
   const { repository, tag, digest } = parseReference(name);
-  // A digest stands for all tags of its repository.
+  // Removing an image by digest removes all of its tags in that repository.
   const tags =
     digest !== undefined && tag === undefined
       ? image.tags.filter((imageTag) => parseReference(imageTag).repository === repository)

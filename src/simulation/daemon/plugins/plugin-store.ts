@@ -150,7 +150,10 @@ function configAndSettings(Config: PluginConfig): Pick<ManagedPlugin, 'Config' |
   };
 }
 
-/** The variables of a registry's plugin are unknown, so any variable is accepted. */
+/**
+ * Adds the variable that a setting names to a plugin's configuration. The variables of a plugin from a registry are
+ * unknown, so any variable is accepted.
+ */
 function withAssumed({ Config, PluginReference }: ManagedPlugin, text: string): PluginConfig {
   const Name = /^[A-Z][A-Z\d_]*(?==)/.exec(text)?.[0];
   if (!PluginReference || Name === undefined) return Config;

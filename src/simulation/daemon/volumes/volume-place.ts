@@ -25,7 +25,7 @@ export interface Disks {
  */
 export function placeOf({ name, options, files: own }: Volume, { hostFiles, wire }: Disks): DiskFolder {
   const folder = volumeFolder(name);
-  // The machine may have mounted another machine's folder over the volume's.
+  // The machine may have mounted an NFS share over the volume's folder.
   if (readShares(hostFiles.read(mountTable)).some(({ target }) => overlap(target, folder)))
     return { files: hostFiles, source: folder };
   // A user may have replaced the volume's folder with a link.

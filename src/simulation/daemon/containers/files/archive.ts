@@ -152,7 +152,7 @@ export function writeArchive(
   },
 ): void {
   const folder = files.resolve(normalizePath(path));
-  // The kernel's mounts hide any files that the engine writes to these folders.
+  // Files copied to /dev, /proc or /sys would be hidden by the kernel's mounts, so nothing is written.
   if (['/dev', '/proc', '/sys'].includes(folder)) return;
   const { mode } = statPath(container, files, meansFolder(path) ? path : folder, options.reference);
   if (mode < folderBit) throw new DaemonError('system', 'extraction point is not a directory');
@@ -173,7 +173,7 @@ export function writeArchive(
     if (folder !== '/' && place !== folder && !place.startsWith(`${folder}/`))
       throw new DaemonError('system', `"${entry.name}" is outside of "${folder}"`);
     const isMounted = nameFiles.includes(place) || container.mounts.some(({ target }) => target === place);
-    // The engine removes a file before it writes the new one.
+    // The engine removes an existing file before writing the new one, which fails for a mounted file.
     if (isMounted && entry.kind !== 'folder' && !files.isFolder(place))
       throw unpackError(new Error(`RemoveAll ${nameOf(place)}: device or resource busy`), options.profile);
     const there = options.keepKinds ? files.stat(place, true) : undefined;

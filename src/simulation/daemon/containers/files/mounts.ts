@@ -269,7 +269,8 @@ export function mountedFiles(
         const { files, source } = place(point);
         return { target, files, source: source + part, readOnly };
       }
-      // Looked up on each access: a share that the host mounts over a volume's folder also reaches running containers.
+      // The volume's location is looked up on each access, so a share that the host later mounts over its folder also
+      // reaches running containers.
       return {
         target,
         get files() {

@@ -20,7 +20,10 @@ export const packageFolders =
 const madeUp =
   /(?<![a-z])(?:no[nt]?[-_]?(?:exist|found|such)|does[-_]?n|(?:bad|broken|fake|invalid|missing|wrong)(?![a-z]))/;
 
-/** Returns true if a file is certainly not among the unlisted files of a catalogue image. */
+/**
+ * Returns true if the real image certainly lacks a file, even though the catalogue doesn't list all of that image's
+ * files.
+ */
 export function lacksFile({ builds, config, definition, extraTools, mounts }: Container, path: string): boolean {
   if (builds || definition.anyTool || extraTools?.size) return false;
   if (mounts.some(({ target }) => isAtOrBelow(path, target))) return false;

@@ -18,7 +18,10 @@ export class UserFiles extends FileSystem {
     this.writer = files.writer;
   }
 
-  /** Returns the metadata of a file that decides the user's permissions. */
+  /**
+   * Returns a file's metadata for permission checks. A root-owned file that may really be the user's counts as the
+   * user's.
+   */
   #stat(path: string): FileStat | undefined {
     const stat = this.files.stat(path);
     return stat?.uid === 0 && this.mayOwn?.(path) ? { ...stat, uid: this.uid } : stat;
@@ -122,7 +125,7 @@ export class UserFiles extends FileSystem {
   override makeFolder(path: string): void {
     let nearest = path;
     while (!this.files.isFolder(parentOf(nearest))) nearest = parentOf(nearest);
-    // The real image may have this folder already.
+    // Skip the permission check where owners are unknown, since the real image may have this folder already.
     if (!this.mayOwn?.(nearest)) this.#checkFolder(nearest, undefined);
     const made: string[] = [];
     for (let folder = path; folder !== parentOf(nearest); folder = parentOf(folder)) made.push(folder);

@@ -90,7 +90,7 @@ function limitsOf({ hostConfig }: Container, { profile }: Machine): Readonly<Rec
       'memory.swap.max': `${memory && withSwap > 0 ? withSwap - memory : 'max'}`,
       'pids.max': `${pids}`,
       'cpu.max': `${quota ?? 'max'} ${period}`,
-      // Left out if shares are set, because runc releases convert shares to weights differently.
+      // `cpu.weight` is left out if CPU shares are set, because runc releases convert shares to weights differently.
       ...(!hostConfig.CpuShares && { 'cpu.weight': '100' }),
     };
   return {
@@ -214,7 +214,8 @@ export function virtualFiles(container: Container, context: Machine): MadeFiles 
   return {
     read(path) {
       if (path === '/.dockerenv') return container.builds ? undefined : '';
-      // These files are empty until the first start, and remain after the container stops.
+      // /etc/hostname, /etc/hosts and /etc/resolv.conf are empty until the first start, and remain after the container
+      // stops.
       if (path === '/etc/hostname') return container.startedAt > 0 ? `${container.hostname}\n` : '';
       if (path === '/etc/hosts') return container.sandbox?.hosts() ?? container.filesLeft?.hosts ?? '';
       if (path === '/etc/resolv.conf') return container.sandbox?.resolvConf() ?? container.filesLeft?.resolvConf ?? '';

@@ -54,7 +54,7 @@ export class LogBuffer {
     if (text === '') return;
     const chunk = { time, stream, text };
     const last = this.#chunks.at(-1);
-    // Most containers write once, and an array literal has no spare capacity.
+    // Most containers log only once. An array literal saves memory here, since `push` would allocate spare capacity.
     if (!last) this.#chunks = [chunk];
     else if (continues(last, chunk)) this.#chunks[this.#chunks.length - 1] = { ...last, text: last.text + text };
     else this.#chunks.push(chunk);

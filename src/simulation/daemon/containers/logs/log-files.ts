@@ -88,7 +88,7 @@ export function emptyLog(containers: Containers, path: string): boolean {
     ? containers.list().find((candidate) => logPathOf(candidate) === path)
     : undefined;
   if (!container) return false;
-  // Waking the monitor ends the current series of repeated health checks.
+  // Wake the health monitor to end its current series of repeated checks, whose log lines would otherwise reappear.
   container.health?.wake();
   container.logs.checks.rows = [];
   container.logs.restore([]);

@@ -75,7 +75,8 @@ export function checkLogServer(
   const node = wire.node(name.startsWith('127.') ? (wire.addressOf(hostname) ?? '') : address);
   const start =
     driver === 'gelf' ? `gelf: cannot connect to GELF endpoint: ${options['gelf-address']?.replace(/^.*\//, '')} ` : '';
-  // The engine uses the host's resolver, which can't resolve services. Other names may be the user's real servers.
+  // The engine resolves the log server's name on the host, where service names are unknown. Other unknown names may be
+  // the user's real servers, so they pass.
   if (!node && wire.isService(name) && !hostFiles.read('/etc/hosts')?.split(/\s+/).includes(name))
     throw new Error(`${start}dial ${protocol.slice(0, 3)}: lookup ${name}: no such host`);
   if (!node || !protocol.startsWith('tcp') || node.published('tcp', port) || wire.listens(node.hostname, port)) return;

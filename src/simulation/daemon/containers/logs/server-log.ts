@@ -83,7 +83,8 @@ export function say(
     container,
     process,
   );
-  // Only the main process writes directly to the log buffer, which can expand the placeholder.
+  // Store a placeholder only for the main process: it writes directly to the log buffer, which expands the placeholder
+  // later.
   const mark = process.pid === process.commandPid && text === usual ? markOf(container, behaviour, part) : undefined;
   if (mark) process.stdout(mark);
   else write(container, text, process);

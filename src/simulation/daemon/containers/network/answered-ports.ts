@@ -65,7 +65,7 @@ export function answersOn(
   wire: Wire,
   isConfigured = false,
 ): boolean {
-  // No program listens on port 0, so a probe of it tests only the path.
+  // No program listens on port 0, so a probe of that port tests only the network route.
   if (port === 0) return false;
   if (behaviour.listens?.includes(port)) return true;
   if (!behaviour.anyPort) return behaviour.listens !== undefined && configuredPorts(container, true).includes(port);

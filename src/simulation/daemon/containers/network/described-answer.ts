@@ -14,7 +14,7 @@ const kinds: readonly (readonly [RegExp, string])[] = [
 /** Returns the page of an unknown server. It shows which container answered, and its image. */
 function unknownPage({ config }: Container, path: string): string {
   const note = `the simulation doesn't know the pages of ${config.Image?.replace(/@.*/, '')}`;
-  // Spring Boot applications have this page, and scripts parse it with jq.
+  // Spring Boot's /actuator/health must be answered in JSON, because scripts parse it with jq.
   if (/\/actuator\/health(?:\/(?:live|readi)ness)?$/.test(path)) return JSON.stringify({ status: 'UP', assumed: note });
   return `Hostname: {{hostname}} (${note})\n`;
 }

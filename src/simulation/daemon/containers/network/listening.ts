@@ -21,7 +21,7 @@ interface ListeningServer {
   readonly site: Server | undefined;
   /** True if the server is unknown, so its answers are assumed. */
   readonly assumed: true | undefined;
-  /** True if the server's program or settings name the port. */
+  /** True if the server is known to listen on the port, because its program or settings name that port. */
   readonly isSure: boolean;
 }
 

@@ -97,7 +97,7 @@ export class Traffic {
     if (isOwnAddress(container, host)) {
       const asked = { ...request, client: /^(?:localhost|0\.|127\.)/.test(host) ? '127.0.0.1' : host };
       const answer = this.answer(container, port, asked, []);
-      // On the host network, localhost is the machine.
+      // For a container on the host network, localhost is the machine itself.
       const machine = answer.kind === 'refused' && onHost && this.context.wire.addressOf(this.context.hostname);
       return machine ? this.toNode(machine, port, request, this.context.hostname) : answer;
     }

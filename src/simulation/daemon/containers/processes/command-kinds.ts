@@ -45,7 +45,7 @@ const jobs =
 export function isJob([name = '', ...words]: readonly string[], definition: ImageDefinition): boolean {
   if (applications()?.installs([name, ...words])) return true;
   if (definition.anyTool && jobs.test(name) && !isSimulatedProgram(name, definition)) return true;
-  // Maven and Gradle take several goals: `mvn clean spring-boot:run`.
+  // Maven and Gradle accept several goals, and any of them may start a server: `mvn clean spring-boot:run`.
   if (
     /(?:mvn|gradle)w?$/.test(name) &&
     words.some((word) => /:(?:run|dev|start|java)$|^(?:boot|quarkus|app|jetty)(?:Run|Dev)$|^run$/.test(word))
@@ -96,7 +96,7 @@ export const ambiguousCommands = new Set([
 /** Returns true if a command names a simulated program. `/whoami` and `/app/test` are the image's own programs. */
 export function isSimulatedProgram(command: string, { unknown, workingDir = '/' }: ImageDefinition): boolean {
   if (!isSimulated(command) && (unknown || toolName(command) !== 'docker-compose')) return false;
-  // The working directory of an unknown image isn't known.
+  // For an unknown image, resolve relative commands against a dummy working directory.
   const folder = unknown ? '/unknown' : workingDir;
   if (command.includes('/')) return /^(?:\/usr(?:\/local)?)?\/s?bin\/[^/]+$/.test(normalizePath(command, folder));
   return !unknown || !ambiguousCommands.has(command);

@@ -105,7 +105,7 @@ function startedByShell({ container, argv }: Command, behaviour: Behaviour, exec
     if (forks) return 0;
     if (isFirst) showServer(container, process);
     const program = serverProgram(container, behaviour, server);
-    // A foreground application handles signals itself, so it isn't wrapped as a child.
+    // An application in the foreground handles signals itself, so it isn't wrapped with `runAsChild`.
     const isChild = isInBackground || (!isFirst && !behaviour.anyPort && process.processes.get(process.pid)?.end);
     return isChild ? runAsChild(container, server, program)(process) : program(process);
   };

@@ -126,8 +126,8 @@ export class ContainerProcess implements Process {
   get env(): Map<string, string> {
     if (this.variables) return this.variables;
     const variables = environmentOf(this.container, this.extra?.env, this.extra?.tty, this.user);
-    // Cached only once the container runs: link variables are added when it joins its networks, after its command was
-    // looked up.
+    // Cache the environment only once the container runs: link variables are added when it joins its networks, which is
+    // after its command was looked up.
     if (this.container.status === 'running') this.variables = variables;
     return variables;
   }
@@ -325,12 +325,12 @@ export class ContainerProcess implements Process {
     const has = (mark: string) => extraTools?.has(mark) || contentsOf(definition).tools.has(mark);
     if (builds && has(unlisted)) return true;
     if (!builds && applications()?.lacksLibrary(name, definition, extraTools)) return false;
-    // Unlisted packages may install network tools, but rarely curl or wget.
+    // Packages that the simulation doesn't know may install network tools, but rarely curl or wget.
     if (ofSystem.test(name) && has(ofLibraries) && (/^(?:curl|wget)$/.test(name) || !has(unlisted))) return false;
-    // An application's image, or an installer that ran, may have added the program.
+    // An unsimulated program may have come with an application's image, or from an installer that ran.
     const mayBeBrought = !isSimulated(name) && (definition.base !== 'alpine' || !otherPackageManagers.has(name));
     if (builds && mayBeBrought && [...builds.guessed].some((source) => source !== ofPackages)) return true;
-    // An unlisted package or archive may also have added the program, if the container's own command calls it.
+    // If the container's own command calls the program, assume that an unknown package or archive added it.
     if (mayBeBrought && this.extra?.first && has(unlisted) && /^[\w.+-]+$/.test(name)) return true;
     if ((!definition.anyTool && !extraTools?.has('*')) || !/^[\w.+-]+$/.test(name)) return false;
     if (this.extra?.first || this.extra?.probe) return true;

@@ -76,7 +76,8 @@ export function unwrapped(definition: ImageDefinition, argv: readonly string[]):
   // Without arguments, most entrypoint scripts have nothing to run and exit.
   if (rest.length === 0) return definition.subcommands ? usual : [];
   const [first = ''] = rest;
-  // Flags alone are meant for the server, whose name is unknown if the image has no command.
+  // Arguments that start with a flag are meant for the image's server, whose name is unknown if the image has no
+  // command.
   if (first.startsWith('-') && usual.length === 0) return [];
   const { subcommands } = definition;
   const isTool = contentsOf(definition).tools.has(toolName(first));

@@ -21,7 +21,7 @@ function serverUser(container: Container): string | undefined {
 /** Returns the processes that a container starts with: its init, its command and a server's workers. */
 export function firstProcesses(container: Container): ListedProcess[] {
   const { definition, argv, startedAt: started } = container;
-  // The image's entrypoint script has been replaced by the command that it runs.
+  // List the command rather than the image's entrypoint script, which has replaced itself with that command.
   const main = mainOf(container);
   const next = container.shellServer?.exec ? container.shellServer : undefined;
   const words = next?.argv ?? (definition.unknown && main.kind === 'program' ? main.argv : unwrapped(definition, argv));

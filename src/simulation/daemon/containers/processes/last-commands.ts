@@ -31,7 +31,7 @@ function lastOf(command: CommandNode): readonly SimpleCommandNode[] {
     case 'FunctionDef':
       return lastOf(command.body);
     default:
-      // A command in a loop is expected to exit, so it never counts as the last.
+      // A command in a loop is expected to exit, so it never counts as a script's last command.
       return [];
   }
 }

@@ -136,7 +136,7 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
   const name = wanted[0] ?? '';
   if (wanted.length === 0 && usual.length > 0) return { kind: 'server', behaviour: exitsAtOnce };
   if (definition.scripted && argv === usualArgv(definition)) return { kind: 'server', behaviour: definition.behaviour };
-  // Tiny images have `true` or `false` in the root folder.
+  // Minimal images may have just `/true` or `/false` as their program.
   const result = /^\/(true|false)$/.exec(name)?.[1];
   if (result) return { kind: 'server', behaviour: { onTerm: 0, runsFor: 0, exitCode: result === 'true' ? 0 : 1 } };
   const inline = applications()?.inlineServer(wanted);
@@ -160,7 +160,8 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
       (applications()?.installs(wanted) && contentsOf(definition).tools.has('*')));
   if (isJob(wanted, definition))
     return leavesFiles ? { kind: 'program', argv: wanted } : { kind: 'server', behaviour: job };
-  // An unknown image's entrypoint usually has the image's name, as in `alpine/git version`.
+  // Guess that an unknown image's entrypoint is the program it is named after, so `alpine/git version` runs `git
+  // version`.
   if (definition.unknown) {
     const argv = [toolName(definition.name.replace(/:.*$/, '')), ...wanted];
     const isTool =
@@ -173,7 +174,8 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
     if (isTool || socatLine(argv) || (wanted.length === 1 && asksVersion(argv))) return { kind: 'program', argv };
     if (wanted.length === 1 && infoArguments.has(name)) return { kind: 'server', behaviour: exitsAtOnce };
   }
-  // Flags alone go to the image's own program, which an unknown image is assumed to have as its entrypoint.
+  // A command that starts with a flag goes to the image's own program, which an unknown image is assumed to have as its
+  // entrypoint.
   const isOwn = isOwnProgram(name, usual[0] ?? '', definition) || (definition.unknown === true && name.startsWith('-'));
   if ((isOwn || (definition.anyTool && !isSimulatedProgram(name, definition))) && isAdminCommand(wanted, definition))
     return { kind: 'server', behaviour: adminCommand };

@@ -39,7 +39,7 @@ function isRefused(setting: string, { any, except, misspelt = [] }: Refusal): bo
 
 /** Returns the first file named by these settings that certainly doesn't exist. A volume might contain any file. */
 function absentFile(names: readonly string[], process: ProcessSettings): string | undefined {
-  // Only `argv` is read here: accessing a process's files creates them, and most command lines name no file.
+  // Read only `argv` up front: a process's file system is created on first access, and most command lines name no file.
   const { argv } = process;
   const mayHave = (path: string) =>
     process.machine?.mounts.some(
@@ -123,7 +123,8 @@ export function refusedFolder(
     const config = name ? undefined : (optionValue(argv, '-config.file') ?? optionValue(argv, '--config.file'));
     const words = config && fs.read(normalizePath(config, cwd))?.split(/[\s'"]+/);
     if (words && !words.some((word) => isAtOrBelow(word, path))) continue;
-    // The simulated shell runs as root, but the user who really created the folder may have the same UID as the server.
+    // Don't reject an ordinary UID: the simulated shell runs as root, but on a real machine the folder's creator may
+    // have the same UID as the server.
     const uid = userID(fs, user.split(':')[0]!);
     if (uid >= 1_000 && uid < 10_000 && !mount.isMade) continue;
     const own = Object.keys(behaviour.writes ?? {});

@@ -34,7 +34,7 @@ export function missingVariable(
       const [name = '', value] = variable.split('=');
       // pgAdmin reads its password from a file, but not its user's email address.
       const isPlain = name.endsWith('_EMAIL');
-      // The environment is read only here: accessing it creates it, and most images require no variables.
+      // Access `process.env` only here: it is created on first access, and most images require no variables.
       const file = isPlain ? undefined : process.env.get(`${name}_FILE`);
       const given =
         process.env.get(name) ||

@@ -30,7 +30,7 @@ export function isAboutToExit(container: Container): boolean {
   if (!running || (processes && loopsForever.has(processes))) return false;
   const pauses = ([name, time = '']: readonly string[]) =>
     name === 'sleep' && (duration(time) ?? Number.POSITIVE_INFINITY) < 10 * minute;
-  // A final `sleep` is meant to keep the container alive for further commands.
+  // A `sleep` at the end of the script is meant to keep the container alive for further commands.
   const stays = /\bsleep [\d.]+[smh]?[\s;]*$/.test(argv.join(' '));
   const commands = processes?.list().map((process) => process.argv) ?? [argv];
   return task?.isOneOff ?? (!stays && commands.some(pauses) && !serverOf(container));

@@ -120,7 +120,7 @@ export function completeHostConfig(hostConfig: HostConfig): HostConfig {
   // Docker disables SELinux labels for a container that is privileged or shares the host's IPC or PID namespace.
   const bare = Privileged === true || IpcMode === 'host' || PidMode === 'host';
   const unlabelled = bare && !options.some((option) => option.split('=')[0] === 'label');
-  // Most containers need no change, and share the requested object.
+  // Most containers need no change, so they share the `HostConfig` object of the request.
   if (!swap && !long && !unlabelled) return hostConfig;
   const complete = completed.get(hostConfig) ?? {
     ...hostConfig,

@@ -2,8 +2,8 @@ import type { ContainerConfig, HostConfig } from '../../../../api';
 import { DaemonError, invalid } from '../../../../api/errors';
 
 /**
- * Throws for unknown or conflicting modes (network, UTS, isolation) and I/O limits. The engine checks these while parsing the
- * request, before any lookup.
+ * Throws for unknown or conflicting modes (network, UTS, isolation), and for I/O limits that Linux lacks. The engine
+ * checks these while parsing the request, before any lookup.
  */
 export function checkModes(config: ContainerConfig, hostConfig: HostConfig, old: boolean): void {
   checkNetworkMode(config, hostConfig, old);

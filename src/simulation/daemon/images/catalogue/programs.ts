@@ -53,7 +53,8 @@ export const execLines: Readonly<Record<string, readonly [line: number, isBash?:
 };
 
 /**
- * The folders in which official images install their programs. A variable of the image identifies it as such an image.
+ * The folders in which official images install their programs. Each row starts with an environment variable by which
+ * the image is recognised.
  */
 export const programFolders: readonly (readonly [variable: string, folder: string, programs: RegExp])[] = [
   ['GOLANG_VERSION', '/usr/local/go/bin', /^go(?:fmt)?$/],
