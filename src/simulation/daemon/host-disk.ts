@@ -131,7 +131,7 @@ export class HostDisk {
   readonly #removed = new Map<string, number>();
   /** The paths that shells wrote, each with the write's sequence number and the shell's ID. */
   readonly #shellWrites = new Map<string, readonly [number: number, shell: string]>();
-  /** The last sequence number. The paths in `firstWritten` have number 1. */
+  /** The sequence number of the last write to the disk. The paths in `firstWritten` have number 1. */
   #count = 1;
   /** The path that `give` is currently writing. That write needn't be reported back to the client that sent it. */
   #giving: string | undefined;
@@ -255,7 +255,9 @@ export class HostDisk {
     this.#recordWrite(target);
   }
 
-  /** For a machine that is a container, mounts one of that container's folders at the same path. */
+  /**
+   * Makes a container's folder visible at the same path on the machine that runs inside that container (`docker:dind`).
+   */
   showFolder(target: string, files: FileSystem): void {
     const at = this.#mounts.findIndex((mount) => mount.source === target && mount.target === target);
     this.#mounts.splice(at < 0 ? this.#mounts.length : at, 1, { target, files, source: target, readOnly: false });

@@ -35,7 +35,7 @@ export const copyFlags: ReadonlySet<string> = new Set(['from', 'chown', 'chmod',
 /** Creates a folder and its parents. New folders get the owner and mode in `facts`. */
 export function makeFolders(files: FileSystem, path: string, facts: FileFacts): void {
   if (path === '/' || files.isFolder(path)) return;
-  // Only a known file blocks the folder. A placeholder for a build's assumed output may really be a folder.
+  // Fail only if a known file is in the way. A placeholder for a build's assumed output may really be a folder.
   if (files.read(path)?.startsWith('\x7fELF') === false)
     throw new DaemonError('system', `mkdir ${path}: not a directory`);
   makeFolders(files, normalizePath('..', path), facts);

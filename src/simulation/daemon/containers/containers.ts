@@ -361,8 +361,7 @@ export class Containers implements StartHost {
     if (!container.isUp) throw new DaemonError('not modified', 'container already stopped');
     const grace =
       timeout ?? (container.given.StopTimeout === undefined ? 10 * second : container.given.StopTimeout * second);
-    // Wait at least 5 ms, so that a process which exits at once on the stop signal isn't killed, even with a zero grace
-    // period.
+    // Even with a zero grace period, wait 5 ms, so that a process which exits at once isn't killed.
     const killing = this.context.after(Math.max(grace, 5 * millisecond), () => {
       if (container.isUp) this.#signal(container, 9);
     });

@@ -69,7 +69,8 @@ export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
     ...rest
   } = image;
   const runsCommand = entrypoint.length === 0 || image.entrypointRunsArguments;
-  // Shells and interpreters exit only when they have no terminal and no work, so their behaviour isn't kept.
+  // Don't keep the behaviour of a shell or interpreter as a server's: it exits at once only when it has no terminal and
+  // no work.
   const words = behaviour.runsFor === undefined ? [entrypoint[0], runsCommand ? command[0] : undefined] : [];
   const names = words.filter((name) => name !== undefined).map(toolName);
   names.push(...names.flatMap((program) => serverAliases.get(program) ?? []));

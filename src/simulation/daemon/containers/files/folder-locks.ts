@@ -28,7 +28,10 @@ function takeLock({ folder }: Lock, container: Container, { cwd }: Process): boo
   return true;
 }
 
-/** Returns true if a restored server was waiting for its lock. Any other server takes its lock again. */
+/**
+ * Returns true if a restored server was waiting for the lock on its data. A server that wasn't waiting takes the lock
+ * again.
+ */
 export function wasLockedOut(container: Container, lock: Lock | undefined, process: Process): boolean {
   const words = lock?.waiting?.split('[ERROR]')[1];
   container.isLockedOut = words !== undefined && container.written.at(-1)?.text.endsWith(`${words}\n`) === true;

@@ -97,7 +97,7 @@ export function* logReady(container: Container, behaviour: Behaviour, process: P
   say(container, behaviour, 'readyLogs', process);
 }
 
-/** Returns true if a cluster member was still waiting for a majority when it was stored. */
+/** Returns true if a clustered server was still waiting for a majority of its members when the swarm was saved. */
 export const awaitsMajority = ({ logs, startedAt }: Container, { site }: Behaviour): boolean =>
   guestNamed(site)?.awaitsPeers !== undefined && !logs.chunks.some(({ time }) => time >= startedAt);
 
