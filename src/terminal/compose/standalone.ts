@@ -1,4 +1,4 @@
-// Two programs are called `docker-compose`: Compose 1, and Compose 2 without docker in front of it.
+// Two programs are called `docker-compose`: Compose 1, and the standalone binary of Compose 2.
 import { findCommand } from '../docker';
 import type { HostOutput, HostProcess, HostProgram } from '../host-process';
 import { dockerCompose } from './old';
@@ -8,12 +8,15 @@ import type { OldProject } from './old/project';
 import { projectOf } from './old/project';
 import { composeCommand } from './plugin/command';
 
-/** The shells that have changed to Compose 2, by their clocks. */
+/** The shells in which `docker-compose` has switched to Compose 2, identified by their clock objects. */
 const changed = new WeakSet<object>();
 
 const silent = (output: HostOutput): HostOutput => ({ ...output, write() {} });
 
-/** A name that scripts and stack files beside a project have for one of its containers or built images, as Compose 2 alone makes it. */
+/**
+ * Searches the scripts and YAML files in a project's folder for a container or image name that only Compose 2 would
+ * generate.
+ */
 async function newerName({ files }: HostProcess, { name, folder, order }: OldProject): Promise<string | undefined> {
   const beside = (await files.list(folder).catch(() => [])).filter((file) => /\.(?:sh|ya?ml)$/.test(file));
   const words = new Set<string>();
@@ -31,7 +34,7 @@ async function newerName({ files }: HostProcess, { name, folder, order }: OldPro
   return named('_') ? undefined : named('-');
 }
 
-/** The command, option, key of a file or name that Compose 1 doesn't know and Compose 2 does. */
+/** Describes the command, option, file key or name that needs Compose 2. Returns undefined if Compose 1 is enough. */
 async function newerPart(process: HostProcess, newer: HostProgram): Promise<string | undefined> {
   let { flags } = composeCommand;
   try {
@@ -57,11 +60,14 @@ async function newerPart(process: HostProcess, newer: HostProgram): Promise<stri
   }
 }
 
-/** `docker-compose`: Compose 1, until a command line or file shows that its author had Compose 2. `docker` has that plugin. */
+/**
+ * Returns the program `docker-compose`. It acts as Compose 1 until a command line or file needs Compose 2, and from
+ * then on runs the plugin of `docker`.
+ */
 export const standaloneCompose =
   (docker: HostProgram): HostProgram =>
   async (process) => {
-    // The two name containers differently, so a guess would start a real project twice.
+    // Compose 1 and 2 name containers differently, so on a real engine a wrong guess would start a project twice.
     if (process.isReal) return dockerCompose(process);
     const newer: HostProgram = (inner) => docker({ ...inner, args: ['compose', ...inner.args] });
     if (changed.has(process.clock)) return newer(process);

@@ -10,7 +10,10 @@ import { waitFor } from '../shell/wait-for';
 
 type Print = (text: string) => void;
 
-/** Prints a stream as it comes. The answer has a body only where the engine refuses. */
+/**
+ * Prints an engine's streamed response as it arrives. The returned response has a body only if the engine refuses the
+ * request.
+ */
 async function streamed(engine: EngineClient, request: TransportRequest, print: Print): Promise<TransportResponse> {
   try {
     const { status, headers, chunks } = await engine.transport.open(request);
@@ -23,7 +26,10 @@ async function streamed(engine: EngineClient, request: TransportRequest, print: 
   }
 }
 
-/** Passes a request of `curl` on to an engine. A stream ends with the request's `maxTime`, or with its client's `signal`. */
+/**
+ * Forwards a `curl` request to an engine. A stream ends after the request's `maxTime`, or when the client's `signal`
+ * aborts.
+ */
 export async function askEngine(
   engine: EngineClient,
   { method, path, headers, body, maxTime, isLive }: HttpRequest,
@@ -57,7 +63,7 @@ export async function askEngine(
   };
 }
 
-/** Asks an engine for a program of a machine. A stream ends with that program. */
+/** Sends an HTTP request to an engine on behalf of a machine's program. A stream is closed when the program ends. */
 export function* fromEngine(
   engine: EngineClient,
   request: HttpRequest,

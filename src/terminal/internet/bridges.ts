@@ -5,13 +5,13 @@ import { formatAddress, parsePrefix } from '../../simulation/network/ipam/prefix
 import type { Bridge } from '../../simulation/unix/outside';
 import { bridgeName } from '../../simulation/unix/programs/network/machine-links';
 
-/** The address of a bridge when its user gave a subnet alone: the first there. */
+/** Returns a subnet's first host address, which a bridge gets if the user gave no gateway. */
 function firstIn(subnet: string): string {
   const prefix = parsePrefix(subnet);
   return prefix ? formatAddress(prefix.family, prefix.first + 1n) : '';
 }
 
-/** The bridges of an engine's machine, the oldest first. `numbers` has the interface of each endpoint. */
+/** Lists the bridges on an engine's machine, oldest first. `numbers` maps each endpoint ID to its interface index. */
 export async function bridgesOf(
   { networks }: EngineClient,
   numbers: Readonly<Record<string, number>> = {},

@@ -8,7 +8,10 @@ import { bridgesOf } from './bridges';
 
 const byNumbers = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
 
-/** A node's own list of ports has no protocols. A worker can't ask for them, so `published` may be empty. */
+/**
+ * Parses a node's list of mesh ports, adding the protocols from `published`. That may be empty, since a worker can't
+ * list services.
+ */
 function portsOf(texts: readonly string[], published: readonly PortConfig[]): MeshPort[] {
   return [...new Set(texts)].flatMap((text) => {
     const [targetPort = 0, port = 0] = (text.match(/\d+/g) ?? []).map(Number);
@@ -23,7 +26,10 @@ function portsOf(texts: readonly string[], published: readonly PortConfig[]): Me
   });
 }
 
-/** The two namespaces of an overlay network that a node is on, as the node itself knows its services (DISC-70, DISC-71). */
+/**
+ * Returns the load balancer namespace and the overlay namespace of a network, from the node's own view of its services
+ * (DISC-70, DISC-71).
+ */
 function ofOverlay(
   { Id, Name, Ingress, IPAM, Options, Containers, Services = {} }: NetworkResource,
   numbers: Readonly<Record<string, number>>,
@@ -77,7 +83,9 @@ async function ofContainer(client: EngineClient, id: string, ingress = ''): Prom
   };
 }
 
-/** Works out an engine's part in the kernel of its machine from its networks and containers. */
+/**
+ * Derives the bridges, port forwards and network namespaces on an engine's machine from its networks and containers.
+ */
 export async function kernelOf(client: EngineClient): Promise<Kernel> {
   const { networks, services } = client;
   const numbers = await client.lab.interfaces();

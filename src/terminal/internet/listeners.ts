@@ -11,7 +11,7 @@ const dockerd = (protocol: Protocol, port: number): Listener => ({
   by: { pid: enginePid, name: 'dockerd', file: 21 },
 });
 
-/** Ports that a network publishes on every node: only the long description of a network has them. */
+/** Lists the ports that the ingress network publishes on every node. Only a verbose network inspect reports them. */
 async function ingressPorts({ networks }: EngineClient): Promise<readonly Listener[]> {
   const ingress = (await networks.list({ driver: ['overlay'] })).find((one) => one.Ingress);
   if (!ingress) return [];
@@ -22,7 +22,7 @@ async function ingressPorts({ networks }: EngineClient): Promise<readonly Listen
   return [...new Set(ports)].filter((port) => port > 0).map((port) => dockerd('tcp', port));
 }
 
-/** The ports that a container in the machine's own network exposes, and that answer. */
+/** Lists the exposed ports of a host-network container that answer a probe. */
 async function exposedPorts({ containers, lab }: EngineClient, id: string): Promise<readonly Listener[]> {
   const { Config, State } = await containers.inspect(id);
   const name = (Config.Cmd?.[0] ?? Config.Entrypoint?.[0] ?? '').replace(/.*\//, '');
@@ -35,7 +35,7 @@ async function exposedPorts({ containers, lab }: EngineClient, id: string): Prom
   return found;
 }
 
-/** The listening sockets of a machine: its SSH server has one, and its engine opens its own `places`, those of the swarm and published ports. */
+/** Lists a machine's listening sockets: those of sshd, the engine's API (`places`), the swarm and published ports. */
 export async function listenersOf(
   client: EngineClient,
   places: readonly Pick<Listener, 'address' | 'port'>[] = [],

@@ -31,10 +31,10 @@ import { addressOf, pageAt } from './pages';
 import { realHttp, speaksHttp } from './real-http';
 import { fileAt } from './repositories';
 
-/** Where questions go that name no server; what is shown for it. */
+/** The DNS server address that is shown for queries that name no server. */
 const usualServer = '127.0.0.53';
 
-/** The server that a command names: `dig @util web`, `nslookup web util`. */
+/** Returns the DNS server named on a command line, such as `util` in `dig @util web` or `nslookup web util`. */
 function namedServer({ argv }: Process): string | undefined {
   const given = argv.find((word) => word.startsWith('@'))?.slice(1);
   if (given || !['host', 'nslookup'].includes(argv[0] ?? '')) return given;
@@ -56,7 +56,10 @@ function replyOf(name: string, type: string, answers: readonly DnsRecord[], know
   };
 }
 
-/** The container whose resolver a name of a server stands for: a container, or a service's first running task. */
+/**
+ * Finds the container whose resolver answers for a DNS server name: the named container, or a service's first running
+ * task.
+ */
 async function containerFor(client: EngineClient, server: string): Promise<string | undefined> {
   const open = (await client.lab.resolvers()).find(({ address }) => address.startsWith(`${server}:`));
   if (open?.answering) return open.answering.id;
@@ -67,7 +70,7 @@ async function containerFor(client: EngineClient, server: string): Promise<strin
   return fits?.id ?? containers.find(({ name, state }) => state === 'running' && name.startsWith(`${server}.`))?.id;
 }
 
-/** What the machine's own resolver knows: machines of the simulation, and names of the world outside of it. */
+/** Answers a query as the machine's own resolver does, which knows the simulated machines and external names. */
 async function ownReply(
   client: EngineClient,
   name: string,
@@ -80,7 +83,7 @@ async function ownReply(
   const machine = (await client.lab.nodes()).find(
     (node) => isCalled(node, bare) || (ignoresDomains && isCalled(node, short)),
   );
-  // Programs that load a page fail at once for a site that the simulation doesn't have.
+  // For `curl` and `wget`, a site that isn't simulated gets no address, so that they fail at once.
   const address =
     wildcardAddress(bare) ?? machine?.Address ?? addressOf(bare) ?? (loads ? undefined : siteAddress(`${bare}.`));
   const { records } = await client.lab.upstream();
@@ -93,14 +96,16 @@ async function ownReply(
   return replyOf(name, type, answers, known.length > 0 || address !== undefined);
 }
 
-/** Whether an address is the machine's own on one of its bridges, or that of a container there. */
+/** Returns true if an address belongs to one of the machine's bridges or to a container on one. */
 async function isNear(client: EngineClient, address: string): Promise<boolean> {
   return (await bridgesOf(client).catch(() => [])).some(
     ({ address: own, endpoints }) => hostOf(own) === address || endpoints.some((one) => one.address === address),
   );
 }
 
-/** Says why a service's name has no address here: that is what service discovery is about (TALK-5). */
+/**
+ * Returns a hint that a service's name resolves only inside its networks, or '' if the name isn't a service (TALK-5).
+ */
 async function hintFor(client: EngineClient, name: string): Promise<string> {
   const bare = name.replace(/^tasks\./, '').replace(/\.$/, '');
   const services = await client.services.list().catch(() => []);
@@ -111,7 +116,7 @@ async function hintFor(client: EngineClient, name: string): Promise<string> {
   );
 }
 
-/** Lets a client watch the container that works on its request. */
+/** Adds a check of whether the container that is delaying a request still runs. */
 const watched = (holder: LabDelayingContainer, engine: EngineClient): Holder => ({
   ...holder,
   runs: () =>
@@ -162,7 +167,7 @@ function outcomeOf(answer: LabHttpResponse, engineOf: (hostname: string) => Engi
   };
 }
 
-/** A file of a repository of which the script is in a clone, asked for where the repository is published. */
+/** Serves a raw GitHub URL from the local clone of that repository, if the script runs inside one. */
 function publishedFile(process: Process, url: string, tools: MachineTools): Page | undefined {
   const file = fileAt(url);
   const here = file && tools.cloneOf(file.place, process);
@@ -170,7 +175,9 @@ function publishedFile(process: Process, url: string, tools: MachineTools): Page
   return body === undefined ? undefined : { url, body };
 }
 
-/** A file of settings that the user has downloaded already: it is where the command would save it. */
+/**
+ * Serves a config file's URL from the local file that the command would save to, if the user has already downloaded it.
+ */
 function downloadedFile(process: Process, url: string): Page | undefined {
   const output = process.argv[0] === 'wget' ? /^-[a-z]*O$/ : /^(?:-[a-zA-Z]*o|--output)$/;
   const target = process.argv.find((_, at, argv) => output.test(argv[at - 1] ?? ''));
@@ -195,19 +202,19 @@ function fromInternet(process: Process, request: HttpRequest, client: string, to
   return { kind: 'answer', status: page ? 200 : 404, headers: { 'content-type': type }, body, hops: [] };
 }
 
-/** Whether an address is the machine's own, whatever its name: connecting to 0.0.0.0 leads there, too. */
+/** Returns true for a loopback address, and for 0.0.0.0, which also connects to the local machine. */
 const isHere = (address: string): boolean => address.startsWith('127.') || address === '0.0.0.0';
 
 const isInternet = (address: string): boolean => address.startsWith('203.0.113.');
 
-/** Hosts that scripts log in to without having a machine there. */
+/** Matches Git hosting sites, which scripts connect to with SSH but which aren't machines of the swarm. */
 const site = /(?:^|\.)(?:github|gitlab|bitbucket)\.(?:com|org)$/i;
 
-/** Names that scripts give machines of a swarm, as `worker1` and `swarm-node-02.example.com`. */
+/** Matches the names that scripts typically give swarm machines, such as `worker1` and `swarm-node-02.example.com`. */
 const ofMachine =
   /^((?:[a-z]+[-_])*(?:(?:node|worker|manager|master|m|w|mgr|wrk|vm|machine|host)[-_]?\d{1,3}|(?:manager|master|worker)$))(?:\.[a-z][\w-]*)*$/i;
 
-/** The simulated machine that a name or address means. */
+/** Finds the simulated machine with a given name or address. */
 async function machineAt(
   { lab }: EngineClient,
   host: string,
@@ -221,34 +228,37 @@ async function machineAt(
       ? isCalled(node, here)
       : hasAddress(node, host) || isCalled(node, host) || (ignoresDomains && isCalled(node, host.replace(/\..*/, ''))),
   );
-  // A search domain lets a short name stand for a long one.
+  // As with a DNS search domain, a short name also matches a fully qualified one.
   const found = named ?? nodes.find(({ Hostname, renamed = Hostname }) => renamed.startsWith(`${host}.`));
   if (!found) return undefined;
   const { Hostname: name, renamed: hostname = name, Address: address, notes } = found;
   return { name, hostname, address, isOn: isOn(found), ...(notes && { notes }) };
 }
 
-/** Whether the cable between the machine of a process and another one is cut. */
+/** Returns true if the link between a process's machine and another machine is cut. */
 async function isCut({ lab }: EngineClient, { hostname }: Process, { Hostname }: LabNode): Promise<boolean> {
   return (await lab.faults()).some((one) => one.kind === 'cut' && !one.plane && isBetween(one, hostname, Hostname));
 }
 
-/** Where a request goes: from the machine `own` to `host`, which may be the machine `target`. */
+/**
+ * The route of a request from the machine `own` to `host`. `target` is the machine at that address, if there is one.
+ */
 interface Way {
   readonly host: string;
   readonly machines: readonly LabNode[];
   readonly own: LabNode | undefined;
   readonly target: LabNode | undefined;
-  /** nginx or HAProxy runs on the machine that asks. */
+  /** True if nginx or HAProxy runs on the machine that sends the request. */
   readonly hasServer: boolean;
 }
 
-/** `ab` notices so much later that a machine is cut off. */
+/** The time for which `ab` reuses a route, and so the delay before it notices that a machine is cut off. */
 const wayLasts = 20 * millisecond;
 
 /**
- * The way of `curl`, `dig` and the like beside a cluster: into a simulated one and its small internet, or into the real world.
- * `sync` brings what was written into shared folders there first, for the servers that show it.
+ * Returns the network that `curl`, `dig` and similar tools on a machine use: a simulated cluster with its small
+ * internet, or the real network. `sync` first copies changes in shared folders into the simulation, for the servers
+ * that serve them.
  */
 export function outside(
   folder: string,
@@ -260,13 +270,13 @@ export function outside(
   const shell = randomName();
   const readers = new Map<string, DiskReader>();
   const hinted = new WeakSet<Process['signals']>();
-  /** Names that were asked for in vain. */
+  /** The names that have already failed to resolve. */
   const told = new Set<string>();
-  /** Servers that the shell's commands are, each on the machine of its command. */
+  /** The servers that this shell's commands have opened, each on the machine where its command runs. */
   const servers = new Set<{ hostname: string; port: number; answer: Parameters<Outside['listen']>[2] }>();
   const standsIn = async (process: Process, address: string, port?: number) =>
     guesses.hostFor?.(process, address, port);
-  /** Finds out where a request goes; an outcome where it doesn't get there. */
+  /** Finds a request's route. Returns the outcome instead if the request can't reach a machine of the swarm. */
   function* wayOf(process: Process, address: string, port: number, request: HttpRequest): Run<Way | HttpOutcome> {
     const client = engine(process);
     if (!(yield* waitFor(isSimulated(client)))) return yield* realHttp(process, real, address, port, request);
@@ -274,7 +284,7 @@ export function outside(
     const own = machines.find((node) => isCalled(node, process.hostname));
     if (isInternet(address)) return fromInternet(process, request, own?.Address ?? address, tools);
     if (sync) yield* waitFor(sync());
-    // Any node answers on the ports that a swarm publishes.
+    // Any node answers on the ports that the swarm publishes.
     const target = machines.find((node) => hasAddress(node, address));
     if (target && !isOn(target)) return { kind: 'unreachable', hops: [], cause: 'absent' };
     if (target && (yield* waitFor(isCut(client, process, target)))) return { kind: 'unreachable', hops: [] };
@@ -282,11 +292,13 @@ export function outside(
     if (stop) return { kind: stop === 'DROP' ? 'unreachable' : 'refused', hops: [] };
     const isAbsent = !isHere(address) && !target;
     const holder = isAbsent ? yield* waitFor(standsIn(process, address, port)) : undefined;
-    // The terminal's own engine is where `localhost` is.
+    // `localhost` means the machine of the terminal's own engine.
     const host = isHere(address) ? 'localhost' : (holder ?? address);
     return { host, machines, own, target, hasServer: serverPorts(process.fs).length > 0 };
   }
-  /** The way of the last request of `ab`, which takes as long to find as a server takes to answer. */
+  /**
+   * Caches the route of each `ab` process's last request, since finding a route takes as long as a server's response.
+   */
   const lastWays = new WeakMap<Process, { readonly until: Micros; readonly way: Way }>();
   return {
     folder,
@@ -301,14 +313,14 @@ export function outside(
         const answers = data === undefined ? [] : [{ name, ttl: 0, type, data }];
         return { reply: replyOf(name, type, answers, data !== undefined), forwarded: true, took: 0 };
       }
-      // Servers that tell who asks their own address: `dig +short myip.opendns.com @resolver1.opendns.com`.
+      // These names resolve to the client's own address, as in `dig +short myip.opendns.com @resolver1.opendns.com`.
       if (/^(?:myip\.opendns\.com|o-o\.myaddr\.l\.google\.com|whoami\.cloudflare)\.?$/i.test(name)) {
         const own = yield* waitFor(machineAt(client, process.hostname, process.hostname));
         const data = type === 'TXT' ? `"${own?.address}"` : (own?.address ?? '');
         return { reply: replyOf(name, type, [{ name, ttl: 60, type, data }], true), forwarded: true, took: 0 };
       }
       if (server !== undefined && publicResolvers.test(server)) {
-        // Public resolvers know no machine of the swarm.
+        // Public resolvers don't know the machines of the swarm.
         const reply = yield* waitFor(ownReply(client, name, type, false, ignoresDomains));
         const isKnown = reply.rcode === 'NOERROR' && /\.[^.]/.test(name);
         return { reply: { ...(isKnown ? reply : replyOf(name, type, [], false)), server }, forwarded: true, took: 0 };
@@ -361,10 +373,10 @@ export function outside(
       const { host, machines, own, target } = way;
       const { method, headers, body, path, raw, protocol, isProbe, isSequel, isPlain, tls, kept, isOverIPv6 } = request;
       const url = `http://${host}:${port}${path}`;
-      // Another address may be a container's. Only the container's own machine reaches it.
+      // An address that isn't a machine's may be a container's, which only that container's own machine can reach.
       const from = own?.power === 'off' || machines.some((node) => hasAddress(node, host)) ? undefined : own?.Hostname;
       const engineOf = (hostname: string) => engine(derive(process, { hostname, env: new Map() }));
-      /** The machine whose engine has the port. */
+      /** The hostname of the machine whose Docker engine listens on the requested port, if any. */
       let ofEngine: string | undefined;
       const ask = async (): Promise<HttpOutcome> => {
         const isAsked = (name: string) =>
@@ -385,18 +397,18 @@ export function outside(
           ...(isOverIPv6 && { isOverIPv6 }),
           ...(isPlain && { isPlain }),
           ...(tls && { tls }),
-          // A tunnel's request begins on the machine at its end.
+          // A request through an SSH tunnel originates on the machine at the tunnel's far end.
           ...(target && own && host !== 'localhost' && !isHere(asked) && { client: own.Address }),
         });
         ofEngine = answer.engine;
         return outcomeOf(answer, engineOf);
       };
-      // Checks of a port tell what is there now.
+      // A port probe reports the current state, so it bypasses the shell's guesses.
       const outcome =
         isProbe || !guesses.answer ? yield* waitFor(ask()) : yield* guesses.answer(process, ask, request.maxTime);
       if (ofEngine !== undefined && !isProbe)
         return yield* fromEngine(engineOf(ofEngine), request, clock, process.stdout);
-      // A server of this machine has written to its log.
+      // A web server on this machine may have written to its log file.
       if (sync && way.hasServer) yield* waitFor(sync());
       return outcome;
     },
@@ -420,13 +432,14 @@ export function outside(
       const at = (name: string) => waitFor(machineAt(client, name, process.hostname, ignoresDomains));
       const manager = guesses.managerAt?.(host);
       const known = (yield* at(host)) ?? (manager === undefined ? undefined : yield* at(manager));
-      // `ssh $MANAGER docker ps` without a value asks for a machine called docker.
+      // With an unset variable, `ssh $MANAGER docker ps` names a host `docker`. Don't create a machine for a program's
+      // name.
       if (
         known ||
         isAsking ||
         !meet ||
         process.hasTool(host) ||
-        // `vm_201` is a machine, and `YOUR_IP` a placeholder.
+        // `vm_201` is a machine's name, but `YOUR_IP` is a placeholder.
         !(/^[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?$/i.test(host) || /^[a-z][a-z_\d-]*\d$/.test(host)) ||
         site.test(host)
       )
@@ -449,7 +462,7 @@ export function outside(
       const client = engine(process);
       if (Object.keys(written).length > 0 && (yield* waitFor(isSimulated(client))))
         yield* waitFor(client.lab.storeFiles(machine, written, shell));
-      // The shell's own machine may share a folder with that one.
+      // The shell's own machine may share a folder with the machine that was written to.
       if (sync) yield* waitFor(sync());
     },
     *written(process, machine, isFirst) {

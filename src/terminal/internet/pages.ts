@@ -3,7 +3,7 @@ import { programFolder } from '../host-process';
 
 /** A page of the simulated internet. */
 export interface Page {
-  /** Without `http://`. */
+  /** The page's URL, without `http://`. */
   readonly url: string;
   readonly body: string;
   readonly type?: string;
@@ -19,7 +19,7 @@ services:
     command: agent -server -bootstrap -bind \${DOCKER_IP} -client \${DOCKER_IP}
 `;
 
-/** Where a package manager expects a key; nothing is signed here. */
+/** A dummy PGP key for package managers that download one. Nothing in the simulation is signed. */
 const key = `-----BEGIN PGP PUBLIC KEY BLOCK-----
 Comment: This file is of the simulated internet of Swarmscope.
 
@@ -27,15 +27,18 @@ U3dhcm1zY29wZQ==
 -----END PGP PUBLIC KEY BLOCK-----
 `;
 
-/** Other addresses of scripts that install Docker. */
+/** Matches the other URLs of Docker's install script, besides get.docker.com. */
 const installer =
   /^(?:test\.docker\.com\/|get\.daocloud\.io\/docker\/?|releases\.rancher\.com\/install-docker\/[\d.]+sh)$/;
 const installerHosts = ['test.docker.com', 'get.daocloud.io', 'releases.rancher.com'];
 
-/** Programs that scripts download, though the machine has them. */
+/** Matches the download URLs of Compose and Docker Machine, which scripts fetch although the machine has both. */
 const release = /^github\.com\/docker\/(compose|machine)\/releases\/(?:latest\/)?download\/.*docker-\1-[^/]*$/i;
 
-/** A script that stands for such a program. Compose tells the version of its address, and from 2 on it is the plugin. */
+/**
+ * Returns a wrapper script that stands in for a downloaded binary. For Compose, it reports the URL's version and runs
+ * the plugin from version 2 on.
+ */
 function downloaded(program: string, url: string): string {
   const version = /\/download\/(v?\d[\w.-]*)\//.exec(url)?.[1];
   const isPlugin = program === 'compose' && !version?.startsWith('1.');
@@ -46,8 +49,8 @@ function downloaded(program: string, url: string): string {
 }
 
 /**
- * All that there is of an internet in a simulation: what the talk fetches (TALK-17), and a page to try things with. Nothing
- * is ever asked of the real one.
+ * The pages of the simulated internet: those that the talk fetches (TALK-17), and a test page. The real internet is
+ * never contacted.
  */
 const pages: readonly Page[] = [
   {
@@ -74,7 +77,7 @@ const pages: readonly Page[] = [
   },
 ];
 
-/** Sites that tell who asks their own address, and whether a line end follows it. */
+/** The sites that return the client's IP address, each with the line ending that it appends. */
 const tellers: Readonly<Record<string, string>> = {
   'api.ipify.org/': '',
   'checkip.amazonaws.com/': '\n',
@@ -88,7 +91,10 @@ const tellers: Readonly<Record<string, string>> = {
   'ipinfo.io/ip': '',
 };
 
-/** Addresses are of the block for documentation (RFC 5737). */
+/**
+ * Returns a simulated site's address, from the range reserved for documentation (RFC 5737), or undefined for an unknown
+ * host.
+ */
 export function addressOf(host: string): string | undefined {
   const hostOf = (url: string) => url.slice(0, url.indexOf('/'));
   const hosts = [
@@ -105,12 +111,12 @@ export function addressOf(host: string): string | undefined {
   return index < 0 ? undefined : `203.0.113.${80 + index}`;
 }
 
-/** The page at a host and path, for a client at an address. */
+/** Returns the simulated page at a host and path. `client` is the requester's address, which some pages print. */
 export function pageAt(host: string, path: string, client: string): Page | undefined {
   const asked = `${host.replace(/:\d+$/, '').toLowerCase()}${path.replace(/[?#].*$/, '')}`;
   if (Object.hasOwn(tellers, asked)) return { url: asked, body: `${client}${tellers[asked]}` };
   if (installer.test(asked)) return pageAt('get.docker.com', '/', client);
-  // The shell knows a downloaded program by its name.
+  // The content is a placeholder, since the shell recognizes a downloaded program by its name.
   if (/^dl\.min(?:io)?\.io\/client\/mc\/release\/linux-\w+\/mc$/.test(asked)) return { url: asked, body: assumedText };
   const program = release.exec(asked)?.[1];
   if (program !== undefined) return { url: asked, body: downloaded(program.toLowerCase(), asked) };

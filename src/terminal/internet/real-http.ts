@@ -4,13 +4,16 @@ import { normalizePath } from '../../simulation/unix/files/file-system';
 import type { Run } from '../../simulation/unix/run-command';
 import { waitFor } from '../shell/wait-for';
 
-/** Loads the real network of the shell's machine. */
+/** Loads the module that gives the shell access to the real network. */
 export type RealNetwork = () => Promise<typeof realNetwork>;
 
-/** Other clients, as `/dev/tcp`, send requests that stand for their own protocols. */
+/**
+ * Returns true for `curl` and `wget`. Other clients, such as `/dev/tcp`, send HTTP requests only as stand-ins for their
+ * own protocols.
+ */
 export const speaksHttp = ({ argv }: Process): boolean => /^(?:.*\/)?(?:curl|wget)$/.test(argv[0] ?? '');
 
-/** Asks a real server. The request ends with its program. */
+/** Sends an HTTP request to a real server. The request is aborted when its program ends. */
 export function* realHttp(
   process: Process,
   network: RealNetwork | undefined,

@@ -1,4 +1,4 @@
-/** The repository and path of a single file, by an address such as `raw.githubusercontent.com/owner/name/branch/path`. */
+/** Extracts the repository and file path from a URL such as `raw.githubusercontent.com/owner/name/branch/path`. */
 export function fileAt(url: string): { readonly place: string; readonly path: string } | undefined {
   const [, place, path] =
     /^raw\.githubusercontent\.com\/([^/]+\/[^/]+)\/(?:refs\/heads\/)?[^/]+\/([^?]+)/i.exec(url) ?? [];

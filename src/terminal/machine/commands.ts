@@ -25,7 +25,7 @@ export const machineCommands: Readonly<Record<string, string>> = {
   help: 'Show this text',
 };
 
-/** Commands of the real one that are about machines which are not simulated. */
+/** The commands of the real docker-machine that aren't simulated. */
 export const notSimulated = new Set(['mount']);
 
 const lines = Object.entries(machineCommands)
@@ -42,7 +42,7 @@ The machines are those of the simulated swarm.
 Run 'docker-machine COMMAND --help' for more information on a command.
 `;
 
-/** Options of `create`, and of its drivers, that take no value. */
+/** The options of `docker-machine create` and its drivers that take no value. */
 export const switches: ReadonlySet<string> = new Set(
   `swarm swarm-experimental swarm-master
   amazonec2-insecure-transport amazonec2-monitoring amazonec2-private-address-only amazonec2-request-spot-instance
@@ -57,7 +57,10 @@ export const switches: ReadonlySet<string> = new Set(
     .map((name) => `--${name}`),
 );
 
-/** The command behind options of docker-machine itself: these change what it tells of its work, or where it keeps it. */
+/**
+ * Strips docker-machine's global options from the front of the arguments. They only affect its logging and where it
+ * stores data.
+ */
 export function withoutGlobals(words: readonly string[]): readonly string[] {
   const [option = ''] = words;
   if (/^(?:-D|--debug|--native-ssh|--[a-z-]+=.*)$/.test(option)) return withoutGlobals(words.slice(1));
@@ -65,7 +68,7 @@ export function withoutGlobals(words: readonly string[]): readonly string[] {
   return hasValue ? withoutGlobals(words.slice(2)) : words;
 }
 
-/** The users of drivers whose machines don't have boot2docker, and the variables that name another one. */
+/** The default SSH user of each driver that doesn't use boot2docker, and the environment variable that overrides it. */
 const logins: ReadonlyMap<string, readonly [user: string, variable: string]> = new Map([
   ['amazonec2', ['ubuntu', 'AWS_SSH_USER']],
   ['azure', ['docker-user', 'AZURE_SSH_USER']],
@@ -75,7 +78,7 @@ const logins: ReadonlyMap<string, readonly [user: string, variable: string]> = n
   ['openstack', ['root', 'OS_SSH_USER']],
 ]);
 
-/** The user of `docker-machine ssh` on the machine that `create` makes with these words. */
+/** Returns the user that `docker-machine ssh` logs in as, on a machine created with these arguments. */
 export function sshUserOf(
   driver: string,
   words: readonly string[],

@@ -1,4 +1,4 @@
-/** How each shell sets and forgets variables, and how it runs what is printed. */
+/** Each shell's syntax for setting and unsetting a variable, and for evaluating a command's output. */
 const shells: Readonly<
   Record<string, { set(name: string, value: string): string; unset(name: string): string; run(line: string): string }>
 > = {
@@ -29,10 +29,13 @@ const shells: Readonly<
   },
 };
 
-/** Names of variables that lead docker to a machine. */
+/** The environment variables that point docker at a machine. */
 const variables = ['DOCKER_TLS_VERIFY', 'DOCKER_HOST', 'DOCKER_CERT_PATH', 'DOCKER_MACHINE_NAME'];
 
-/** The text that `docker-machine env` prints. A shell that it doesn't know gets that of bash. `noProxy`: a value for `NO_PROXY`. */
+/**
+ * Returns the output of `docker-machine env`. An unknown shell gets bash's syntax. `noProxy` is the value for
+ * `NO_PROXY`.
+ */
 export function environmentText(
   machine: { readonly name: string; readonly url: string; readonly folder: string } | undefined,
   shell: string,

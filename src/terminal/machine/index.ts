@@ -27,13 +27,13 @@ import {
 } from './machines';
 import { boot, switchInOrder } from './power';
 
-/** The folder with a machine's keys. In a simulation `~/.docker` is the simulation's own. */
+/** Returns the folder that holds a machine's keys. In a simulation, `~/.docker` isn't the user's real folder. */
 const storeOf = ({ env }: HostProcess, { Hostname }: Pick<LabNode, 'Hostname'>): string =>
   `${env.HOME ?? ''}/.docker/machine/machines/${Hostname}`;
 
 const standIn = (kind: string): string => `-----BEGIN ${kind}-----\nU3dhcm1zY29wZQ==\n-----END ${kind}-----\n`;
 
-/** The files that docker reads with DOCKER_TLS_VERIFY. Simulated engines check none, so they are stand-ins. */
+/** Dummy versions of the files that docker reads with DOCKER_TLS_VERIFY. Simulated engines don't check them. */
 const keyFiles = Object.entries({
   'ca.pem': standIn('CERTIFICATE'),
   'cert.pem': standIn('CERTIFICATE'),
@@ -48,7 +48,10 @@ async function writeCertificates({ files }: HostProcess, folder: string): Promis
   }
 }
 
-/** Removes the stand-ins, and their folder when it is empty then. A script may have set `HOME` to a folder with real keys. */
+/**
+ * Removes only the dummy certificates, and their folder if it is then empty. A script may have pointed `HOME` at a
+ * folder with real keys.
+ */
 async function removeCertificates({ files }: HostProcess, folder: string): Promise<void> {
   if (!(await files.kind(folder))) return;
   for (const [name, text] of keyFiles)
@@ -75,7 +78,7 @@ function environment(process: HostProcess, words: readonly string[]): Promise<nu
   });
 }
 
-/** Finds the names of machines among the words for `create` and `inspect`, whose other options take values. */
+/** Picks the machine names out of the arguments of `create` or `inspect`, skipping options and their values. */
 function names(words: readonly string[]): string[] {
   return words.filter((word, index) => {
     const before = words[index - 1] ?? '';
@@ -83,13 +86,13 @@ function names(words: readonly string[]): string[] {
   });
 }
 
-/** Whether a machine of this name is one of docker-machine's: those of the swarm are, too. */
+/** Returns true if docker-machine knows a machine of this name: one that it created, or a node of the swarm. */
 async function exists(process: HostProcess, name: string): Promise<boolean> {
   const found = (await machines(process)).find(({ Hostname }) => Hostname === name);
   return found !== undefined && (found.ID !== undefined || isMade(found));
 }
 
-/** The address that a machine is given, or the first that VirtualBox has, as long as it is free. */
+/** Picks a new machine's address: the requested one if it is free, or else the first free one in VirtualBox's range. */
 function freeAddress(there: readonly LabNode[], words: readonly string[]): { readonly address?: string } {
   const given = optionValue(words, '--generic-ip-address');
   const network = /^(?:\d+\.){3}/.exec(optionValue(words, '--virtualbox-hostonly-cidr') ?? '')?.[0] ?? '192.168.99.';
@@ -100,10 +103,10 @@ function freeAddress(there: readonly LabNode[], words: readonly string[]): { rea
   return address === undefined ? {} : { address };
 }
 
-/** Go's flags take one dash or two. */
+/** Matches `-f` and `--force`. Go's flags may have one dash or two. */
 const isForce = (word: string): boolean => /^--?f(?:orce)?$/.test(word);
 
-/** Flags of dockerd that options of `create` stand for. */
+/** Converts the `--engine-*` options of `docker-machine create` into dockerd flags. */
 const engineFlags = (words: readonly string[]): string[] =>
   ['insecure-registry', 'registry-mirror', 'opt'].flatMap((option) =>
     pairsOf(words, `--engine-${option}`).map(
@@ -112,12 +115,12 @@ const engineFlags = (words: readonly string[]): string[] =>
   );
 
 async function create(process: HostProcess, words: readonly string[]): Promise<number> {
-  // The flags of drivers have several words.
+  // Driver flags contain a hyphen, so any other single-word flag is unknown.
   const unknown = words.find((word) => /^--?(?!(?:d|driver|h|help|swarm)$)[a-z]+$/.test(word));
   if (unknown) throw new MachineError(`flag provided but not defined: ${unknown.replace('--', '-')}`);
   const { env } = process;
   const driver = optionValue(words, '--driver', '-d') ?? (env.MACHINE_DRIVER || 'virtualbox');
-  // Plugins bring drivers with any name.
+  // Any well-formed driver name is accepted, since plugins can add drivers.
   if (!/^[a-z][\w-]*$/.test(driver))
     throw new MachineError(
       `Driver "${driver}" not found. Do you have the plugin binary "docker-machine-driver-${driver}" accessible in your PATH?`,
@@ -160,7 +163,7 @@ async function create(process: HostProcess, words: readonly string[]): Promise<n
   return 0;
 }
 
-/** Whether the next line of input says yes; `yes |` gives many. */
+/** Returns true if the next input line is `y` or `yes`. Only the first line counts, since `yes |` sends many. */
 async function agrees({ stdin }: HostProcess): Promise<boolean> {
   const [line = ''] = new TextDecoder().decode(await stdin.read()).split('\n');
   return /^y(?:es)?$/i.test(line.trim());
@@ -193,7 +196,7 @@ async function remove(process: HostProcess, words: readonly string[]): Promise<n
   return status;
 }
 
-/** Finds all machines that a command names before it acts on one. */
+/** Looks up all machines that a command names, so that a wrong name fails before any machine is changed. */
 async function usedMachines(process: HostProcess, words: readonly string[], find = usedMachine): Promise<LabNode[]> {
   const found: LabNode[] = [];
   for (const name of words.length === 0 ? [undefined] : words) found.push(await find(process, name));
@@ -211,7 +214,8 @@ function power(to: readonly ('on' | 'off')[], doing: string, done: string) {
     for (const [at, node] of (await usedMachines(process, words)).entries()) {
       const name = words[at] ?? 'default';
       stdout.write(`${doing} "${name}"...\n`);
-      // A script that starts the machines of an earlier one expects them to be off.
+      // Only machines that docker-machine created fail here: a script that starts an earlier script's machines expects
+      // them to be off.
       if (to.every((state) => (state === 'on') === isOn(node)) && isMade(node)) {
         stderr.write(`Machine "${name}" is already ${stateOf(node).toLowerCase()}.\n`);
         status = 1;
@@ -230,7 +234,7 @@ function power(to: readonly ('on' | 'off')[], doing: string, done: string) {
   };
 }
 
-/** Machines of the simulation have what they need: each is told of as if it were set up again. */
+/** Builds a command that only prints `text` for each machine, since simulated machines need no provisioning. */
 function provision(text: string) {
   return async (process: HostProcess, words: readonly string[]): Promise<number> => {
     for (const name of words.filter((word) => !word.startsWith('-'))) {
@@ -241,7 +245,10 @@ function provision(text: string) {
   };
 }
 
-/** One line for each machine that is named. `stopped` is the error for one that has to run, and doesn't. */
+/**
+ * Builds a command that prints one line per named machine. If `stopped` is given, it is the error for a machine that
+ * isn't running.
+ */
 function each(line: (node: LabNode) => string, stopped?: string) {
   return async (process: HostProcess, words: readonly string[]): Promise<number> => {
     const all = await usedMachines(process, words, stopped ? usedMachine : machine);
@@ -324,7 +331,10 @@ const commands: Readonly<Record<string, (process: HostProcess, words: readonly s
   },
 };
 
-/** `docker-machine`: the machines of the simulated swarm, as the talk asks for them (TALK-17). `ssh` is the shell's. */
+/**
+ * The program `docker-machine`, which manages the simulated machines as the talk does (TALK-17). The shell itself
+ * handles `docker-machine ssh`.
+ */
 export const dockerMachine: HostProgram = async (process) => {
   const [name = 'help', ...words] = withoutGlobals(process.args);
   const { stdout, stderr } = process;

@@ -6,7 +6,7 @@ import type { HostProcess } from '../host-process';
 import { isOn } from '../shell/engines';
 import { driverOf, isActive, isMade, listed, MachineError, notesOf, pairsOf, stateOf, urlOf } from './machines';
 
-/** Reads `--filter`. Gives whether a machine is what the filters ask for: one filter of each kind has to fit. */
+/** Parses the `--filter` options into a predicate. A machine must match at least one filter of each kind. */
 function filterOf(words: readonly string[]): (node: LabNode) => boolean {
   const filters = pairsOf(words, '--filter').map(([kind, pattern]) => [kind.toLowerCase(), pattern] as const);
   const [unknown] = filters.find(([kind]) => !/^(?:driver|label|name|state|swarm)$/.test(kind)) ?? [];
@@ -41,11 +41,11 @@ const titles = {
 const usualFormat =
   'table {{.Name}}\t{{.Active}}\t{{.DriverName}}\t{{.State}}\t{{.URL}}\t{{.Swarm}}\t{{.DockerVersion}}\t{{.Error}}';
 
-/** `docker-machine ls`. */
+/** Implements `docker-machine ls`. */
 export async function list(process: HostProcess, words: readonly string[]): Promise<number> {
   const isQuiet = words.includes('-q') || words.includes('--quiet');
   const all = (await listed(process))
-    // A node that a script has named was never called otherwise.
+    // A node that a script has renamed is listed as if it had always had that name.
     .map((node) => (isMade(node) ? node : { ...node, Hostname: node.renamed ?? node.Hostname }))
     .filter(filterOf(words))
     .sort((a, b) => a.Hostname.localeCompare(b.Hostname, 'en', { numeric: !isQuiet }));
@@ -53,7 +53,8 @@ export async function list(process: HostProcess, words: readonly string[]): Prom
     process.stdout.write(all.map(({ Hostname }) => `${Hostname}\n`).join(''));
     return 0;
   }
-  // Machines have one version, and the terminal's own may be off or removed.
+  // All machines have the same Docker version. Ask a running one, since the terminal's own machine may be off or
+  // removed.
   const running = all.find(({ power }) => power === 'on');
   const version = running && (await process.engine(urlOf(running)).system.info()).ServerVersion;
   const rows = all.map((node) => ({

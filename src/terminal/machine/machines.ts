@@ -5,12 +5,12 @@ import { parseSize } from '../../formats/size';
 import type { HostProcess } from '../host-process';
 import { isCalled, isOn } from '../shell/engines';
 
-/** Port at which the engines of docker-machine listen. */
+/** The port on which the engines of docker-machine listen. */
 const port = 2376;
 
 export const urlOf = ({ Address }: LabNode): string => `tcp://${Address}:${port}`;
 
-/** A refusal with docker-machine's own words. */
+/** An error with docker-machine's own message. */
 export class MachineError extends Error {}
 
 export function missing(name: string): MachineError {
@@ -28,7 +28,7 @@ export async function machines(process: HostProcess): Promise<readonly LabNode[]
   }
 }
 
-/** The machine of a name; without one it is called `default`, as docker-machine has it. */
+/** Finds a machine by name, or throws. As in docker-machine, the name defaults to `default`. */
 export async function machine(process: HostProcess, name?: string): Promise<LabNode> {
   const found = (await machines(process)).find((node) => isCalled(node, name ?? 'default'));
   if (found) return found;
@@ -38,8 +38,8 @@ export async function machine(process: HostProcess, name?: string): Promise<LabN
 }
 
 /**
- * Finds a machine for a command that works with it. A script that made no machines expects those of another one, or of its author: they
- * are met as with `DOCKER_HOST`.
+ * Finds the machine that a command acts on. If the script has created no machines, it expects existing ones, so an
+ * unknown name is first created as it would be for `DOCKER_HOST`.
  */
 export async function usedMachine(process: HostProcess, name?: string): Promise<LabNode> {
   if (!makesOwn(process, await machines(process)))
@@ -52,15 +52,18 @@ export async function usedMachine(process: HostProcess, name?: string): Promise<
 
 export const stateOf = (node: LabNode): string => (isOn(node) ? 'Running' : 'Stopped');
 
-/** The options that a machine was made with, and the reason why multipass has switched it off. */
+/** The options that a machine was created with, and its multipass state while it is off. */
 interface Notes extends Pick<LabAddNode, 'cpus' | 'memoryBytes'> {
-  /** Absent for the machines that are there from the beginning: a script that begins without a swarm may make them, too. */
+  /**
+   * The driver that created the machine. Undefined for built-in machines, which a script that starts without a swarm
+   * may still create.
+   */
   readonly driver?: string;
-  /** The user of `docker-machine ssh`. */
+  /** The user that `docker-machine ssh` logs in as. */
   readonly user?: string;
-  /** Labels of its engine, as `NAME=VALUE`. */
+  /** The engine's labels, as `NAME=VALUE`. */
   readonly labels?: readonly string[];
-  /** Its version of Ubuntu. */
+  /** The machine's Ubuntu version. */
   readonly release?: string;
   readonly state?: string | undefined;
 }
@@ -78,28 +81,34 @@ export function notesOf({ notes }: Pick<LabNode, 'notes'>): Notes {
 
 export const isMade = (node: LabNode): boolean => notesOf(node).driver !== undefined;
 
-/** The clocks of scripts that have made a machine. It may be gone by now. */
+/** The scripts that have created a machine, even one that was since removed. Each is identified by its clock object. */
 const makers = new WeakSet<object>();
 
 const makesOwn = ({ clock }: HostProcess, all: readonly LabNode[]): boolean => makers.has(clock) || all.some(isMade);
 
-/** Keeps notes on a machine's disk, so that all shells have them, also after a reload. */
+/** Stores a machine's notes on its disk, so that all shells see them, even after a reload. */
 export function keepNotes({ clock, engine }: HostProcess, name: string, notes: Notes): Promise<void> {
   if (notes.driver !== undefined && clock.timeout !== undefined) makers.add(clock);
   const pairs = Object.entries(notes).flatMap(([key, values]) => [values ?? []].flat().map((one) => [key, `${one}`]));
   return engine().lab.storeFiles(name, { [notesFile]: String(new URLSearchParams(pairs as [string, string][])) });
 }
 
-/** Whether an address is below those that VirtualBox gives: machines there stand beside a script that creates its own. */
+/**
+ * Returns true for an address below VirtualBox's range. Built-in machines have such addresses when a script creates its
+ * own machines.
+ */
 export const isBeside = (address: string): boolean => /^192\.168\.99\.\d\d?$/.test(address);
 
-/** Finds a machine that a script asks about. One that creates its own asks whether it has done so. */
+/**
+ * Finds the machine for `inspect`. Never creates one for a script that makes its own machines, since that script is
+ * checking for existence.
+ */
 export async function inspectedMachine(process: HostProcess, name?: string): Promise<LabNode> {
   const createsOwn = (await machines(process)).some(({ Address }) => isBeside(Address));
   return (createsOwn ? machine : usedMachine)(process, name);
 }
 
-/** Machines that lists show: those that a shell made, and those of the swarm. */
+/** Returns the machines that list commands show: those that a shell created, and the swarm's nodes. */
 export async function listed(process: HostProcess): Promise<readonly LabNode[]> {
   const all = (await machines(process)).filter((node) => isMade(node) || !isBeside(node.Address));
   return makesOwn(process, all) ? all.filter((node) => isMade(node) || node.ID !== undefined) : all;
@@ -109,7 +118,7 @@ export const isActive = ({ env }: HostProcess, node: LabNode): boolean => isOn(n
 
 export const driverOf = (node: LabNode): string => notesOf(node).driver ?? 'simulated';
 
-/** The processors and memory that options give a new machine, as far as they are numbers. */
+/** Parses a new machine's CPU count and memory size, ignoring invalid values. */
 export function sizeOf(cpus: string | undefined, memory: string | undefined): Pick<LabAddNode, 'cpus' | 'memoryBytes'> {
   return {
     ...(/^[1-9]\d*$/.test(cpus ?? '') && { cpus: Number(cpus) }),
@@ -117,7 +126,7 @@ export function sizeOf(cpus: string | undefined, memory: string | undefined): Pi
   };
 }
 
-/** Values of an option that says `NAME=VALUE`, in one word with it or in the next. */
+/** Returns every `NAME=VALUE` pair given for an option, whether after `=` or as the next argument. */
 export function pairsOf(words: readonly string[], option: string): [name: string, value: string][] {
   const values = words.flatMap((word, index) => {
     if (word.startsWith(`${option}=`)) return [word.slice(option.length + 1)];

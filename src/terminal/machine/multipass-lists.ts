@@ -1,4 +1,4 @@
-// The texts of `multipass list` and `multipass info`.
+// A machine as `multipass list` and `multipass info` show it.
 import { stringify } from 'yaml';
 
 export interface Instance {
@@ -11,7 +11,10 @@ export interface Instance {
 
 const lines = (rows: readonly string[]): string => rows.map((row) => `${row}\n`).join('');
 
-/** Multipass writes `--` for a value that it doesn't have. Here that holds for all that a real one measures. */
+/**
+ * Formats `multipass info`. Multipass prints `--` for a missing value, which here includes everything that the real one
+ * measures.
+ */
 function infoText({ name, state, ipv4, release, cpus }: Instance): string {
   const isOn = state === 'Running';
   const rows = {
@@ -32,7 +35,7 @@ function infoText({ name, state, ipv4, release, cpus }: Instance): string {
 const row = (name: string, state: string, address: string, image: string): string =>
   name.padEnd(24) + state.padEnd(18) + address.padEnd(17) + image;
 
-/** Instances in a format; undefined for a format that multipass doesn't have. */
+/** Formats instances as a table, JSON, YAML or CSV. Returns undefined for any other format. */
 export function instancesText(given: readonly Instance[], format: string, isList: boolean): string | undefined {
   const all = given.toSorted((a, b) => (a.name === 'primary' || (b.name !== 'primary' && a.name < b.name) ? -1 : 1));
   const facts = ({ state, ipv4, release, cpus }: Instance) => ({

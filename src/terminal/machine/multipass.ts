@@ -9,24 +9,24 @@ import { instancesText } from './multipass-lists';
 import { boot, switchInOrder } from './power';
 import { releases } from './ubuntu';
 
-/** Options that have a value in the next word. */
+/** Matches the multipass options whose value is the next argument. */
 const valued =
   /^(?:-[cdmnt]|--(?:time|cpus|disk|memory|mem|name|network|cloud-init|timeout|mount|working-directory|format))$/;
 
-/** The words of a command without its options. */
+/** Returns a command's arguments without its options and their values. */
 const operandsOf = (words: readonly string[]): string[] =>
   words.filter((word, index) => !word.startsWith('-') && !valued.test(words[index - 1] ?? ''));
 
-/** The machines that lists show, without those that docker-machine made. */
+/** Returns the machines that multipass lists, which excludes those that docker-machine created. */
 const instances = async (process: HostProcess): Promise<readonly LabNode[]> =>
   (await listed(process)).filter((node) => (notesOf(node).driver ?? 'multipass') === 'multipass');
 
-/** The states of machines that these commands switch off. Deleted ones stay until `purge`. */
+/** The state in which `delete` and `suspend` leave a machine. A deleted machine exists until `purge`. */
 const states: Readonly<Record<string, string>> = { delete: 'Deleted', suspend: 'Suspended' };
 
 const isDeleted = (node: LabNode): boolean => notesOf(node).state === states.delete;
 
-/** The version of Ubuntu that the words of `launch` ask for, and its name. */
+/** Returns the Ubuntu version and code name that the arguments of `multipass launch` ask for. */
 export function releaseOf(words: readonly string[]): readonly [version: string, name: string] {
   const image = operandsOf(words).at(-1)?.replace(/^\w+:/, '') ?? '';
   const all = Object.entries(releases);
@@ -39,13 +39,13 @@ function described(node: LabNode): Instance {
   return { name: node.Hostname, state, ipv4: isOn(node) ? [node.Address] : [], release: `Ubuntu ${release} LTS`, cpus };
 }
 
-/** Settings that `multipass get` shows. */
+/** The settings that `multipass get` prints. */
 const settings = new Map([
   ['client.primary-name', 'primary'],
   ['local.driver', 'qemu'],
 ]);
 
-/** Changes that each command makes to the power of its machines. */
+/** The power changes that each multipass command applies to its machines, in order. */
 const powers: Readonly<Record<string, readonly ('on' | 'off' | 'remove')[]>> = {
   start: ['on'],
   stop: ['off'],
@@ -56,7 +56,10 @@ const powers: Readonly<Record<string, readonly ('on' | 'off' | 'remove')[]>> = {
   recover: [],
 };
 
-/** `multipass`, with which tutorials make their machines: here they are those of docker-machine. `exec` is the shell's. */
+/**
+ * The program `multipass`, which tutorials use to create machines. It manages the same simulated machines as
+ * docker-machine. The shell itself handles `multipass exec`.
+ */
 export const multipass: HostProgram = async (process) => {
   const [command = 'help', ...words] = process.args;
   try {
@@ -92,7 +95,7 @@ async function run(process: HostProcess, command: string, words: readonly string
         throw new MachineError(`instance "${name}" already exists`);
       if (!/^[a-z](?:[a-z\d-]*[a-z\d])?$/i.test(name))
         throw new MachineError(`Invalid arguments supplied\nInvalid instance name supplied: ${name}`);
-      // The blueprint `docker` asks for more.
+      // The `docker` blueprint has more CPUs and memory by default.
       const [cpus, memory] = names.includes('docker') ? ['2', '4g'] : ['1', '1g'];
       const size = sizeOf(
         optionValue(words, '-c', '--cpus') ?? cpus,
@@ -137,7 +140,7 @@ async function run(process: HostProcess, command: string, words: readonly string
       if (/^local\.[^.]+\.(?:cpus|memory)=/.test(names[0] ?? ''))
         process.stderr.write('# A simulated machine keeps its size: give --cpus and --memory to multipass launch\n');
       return 0;
-    // These change nothing on simulated machines.
+    // These commands have no effect on simulated machines.
     case 'umount':
     case 'unmount':
     case 'wait-ready':

@@ -1,7 +1,9 @@
 import type { EngineClient } from '../../client/engine-client';
 import type { HostProcess } from '../host-process';
 
-/** Switches a machine as its hypervisor does when it is asked: a system that shuts down stops its engine first (ORCH-109). */
+/**
+ * Powers a machine on or off, or removes it, as a hypervisor does. A clean shutdown stops the engine first (ORCH-109).
+ */
 export async function switchInOrder(
   lab: EngineClient['lab'],
   node: string,
@@ -12,7 +14,7 @@ export async function switchInOrder(
   await lab.power(node, to, true);
 }
 
-/** Scripts count on the time that a machine takes to start. A person needn't wait. */
+/** Waits for a machine's boot time in scripts, which rely on that delay. An interactive user doesn't wait. */
 export async function boot({ clock, signal }: HostProcess): Promise<void> {
   if (clock.timeout !== undefined) await clock.sleep(30_000, signal);
 }

@@ -5,13 +5,16 @@ export const releases = {
   '24.04': 'Noble Numbat',
 };
 
-/** The release in the name of a Vagrant box, as in `bento/ubuntu-22.04`, `generic/ubuntu2204` and `ubuntu/jammy64`. */
+/**
+ * Extracts the Ubuntu release from a Vagrant box name, such as `bento/ubuntu-22.04`, `generic/ubuntu2204` or
+ * `ubuntu/jammy64`.
+ */
 export const releaseOfBox = (box: string): readonly [version: string, name: string] | undefined =>
   Object.entries({ '14.04': 'Trusty Tahr', '16.04': 'Xenial Xerus', ...releases }).find(([version, name]) =>
     new RegExp(`ubuntu\\D*${version.replace('.', '\\D?')}|${name.split(' ')[0]}`, 'i').test(box),
   );
 
-/** The files by which a machine shows that it has a release of Ubuntu. */
+/** Returns the files that identify a machine as a given Ubuntu release, such as `/etc/os-release`. */
 export function filesOfUbuntu([version, name]: readonly [string, string]) {
   const word = name.split(' ')[0]!.toLowerCase();
   return {
@@ -22,11 +25,14 @@ export function filesOfUbuntu([version, name]: readonly [string, string]) {
   };
 }
 
-/** The release for a script that asks for its machine's system and knows Ubuntu alone: the newest that it names, or the newest of all. */
+/**
+ * Picks a release for a script that checks the OS and supports only Ubuntu: the newest that it mentions, or else the
+ * newest known.
+ */
 export function ubuntuFor(script: string): readonly [version: string, name: string] | undefined {
   const own = script.replace(/^.*\bdocker (?:container )?(?:exec|pull|run|service) .*/gm, '');
   const asks = /\blsb_release\b|\/etc\/(?:issue|(?:lsb|os|\*)-release)/.test(own);
-  // Debian lacks the file that such a line reads without a test.
+  // A script that sources `/etc/lsb-release` unconditionally needs Ubuntu, since Debian lacks that file.
   const needs = /^(?:\.|source) +\/etc\/lsb-release\b/m.test(own);
   if (!asks || !(needs || /(?<!home\/)\bubuntu\b(?![@:])/i.test(own)) || /\bdebian\b/i.test(own)) return undefined;
   const all = Object.entries(releases);

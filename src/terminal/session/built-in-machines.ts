@@ -1,4 +1,5 @@
-// Pages take docker-machine and multipass for empty at first. At a prompt their lists have the machines of the user's own swarm, too.
+// Tutorials assume that docker-machine and multipass start with no machines. At a prompt, both also list the machines
+// of the user's swarm.
 
 import type { LabNode } from '../../api';
 import type { HostProcess, HostProgram } from '../host-process';
@@ -8,29 +9,32 @@ import { isCalled } from '../shell/engines';
 import type { ShellMachine } from '../shell/machine';
 import { dimmed, onOwnMachine } from './docker-hints';
 
-/** The tools, and the words with which each removes machines for good. */
+/** The arguments with which each tool removes machines permanently. */
 const removals = { 'docker-machine': 'rm -f', multipass: 'delete --purge' };
 type Tool = keyof typeof removals;
 
-/** A part of a line that may choose machines for a tear-down: a list, a removal, a loop's head or a variable. */
+/** Matches a command that may select machines for a teardown: a listing, a removal, a `for` loop or an assignment. */
 const choosesMachines =
   /\b(?:docker-machine|multipass)\s+(?:-\S+\s+)*(?:delete|info|kill|list|ls|rm|stop|suspend)\b|\bfor\s+\w+\s+in\b|^\s*\w+=/;
 
-/** A hint names so many machines. */
+/** The maximum number of machines that a hint names. */
 const mostNamed = 10;
 
-/** The number of an address among those that VirtualBox gives in order, or NaN. */
+/** Returns the last byte of a machine's address if it is in the range that VirtualBox assigns in order, or else NaN. */
 const numberOf = ({ Address }: LabNode): number => Number(/^192\.168\.99\.([12]\d\d)$/.exec(Address)?.[1]);
 
-/** Keeps a page's tear-down away from the machines that no tool has made, and says where they are in a page's way. */
+/**
+ * Protects the built-in machines from a tutorial's teardown commands, and prints hints when they get in a tutorial's
+ * way.
+ */
 export class BuiltInMachines {
   readonly #machine: ShellMachine;
-  /** The words with which the command at the prompt chooses machines. */
+  /** The words in the typed command that may name machines explicitly. */
   #typed: readonly string[] = [];
-  /** A program has read a list of machines, so names that weren't typed may come from there. */
+  /** True if a program has read a list of machines, so that names that weren't typed may come from that list. */
   #isListed = false;
   #mayKeepList = false;
-  /** The kinds of hints that the command at the prompt has got: a loop gets each once. */
+  /** The kinds of hint already shown for the current command, so that a loop shows each only once. */
   readonly #said = new Set<string>();
   #knowsAddresses = false;
 
@@ -38,17 +42,17 @@ export class BuiltInMachines {
     this.#machine = machine;
   }
 
-  /** Hears of each command at the prompt before it runs. */
+  /** Records each command typed at the prompt, before it runs. */
   begin(command: string): void {
     const parts = command.replaceAll('\\\n', '').split(/[;\n]|&&|\|\|/);
     this.#typed = parts.flatMap((part) => (choosesMachines.test(part) ? part.split(/[^\w.-]+/) : []));
-    // A variable may still hold an earlier list.
+    // A variable may still hold an earlier list of machines.
     this.#isListed &&= this.#mayKeepList && command.includes('$');
     this.#mayKeepList = this.#isListed || /=["(]*(?:\$\(|`)|\b(?:mapfile|readarray)\b/.test(command);
     this.#said.clear();
   }
 
-  /** The tools as a terminal runs them. */
+  /** Returns the wrapped `docker-machine` and `multipass` that a terminal runs. */
   programs(): Record<string, HostProgram> {
     const tools = (Object.keys(removals) as Tool[]).filter((tool) => this.#machine.programs[tool]);
     return Object.fromEntries(tools.map((tool) => [tool, (process) => this.#run(tool, process)]));
@@ -59,7 +63,7 @@ export class BuiltInMachines {
     const [command = '', ...words] = withoutGlobals(process.args);
     if (/^(?:info|list|ls)$/.test(command) && !process.stdout.isTerminal) this.#isListed = true;
     if (process.isReal || !/^(?:create|delete|kill|launch|purge|rm|stop|suspend)$/.test(command)) return run();
-    // The tool itself reports an engine that has no machines.
+    // If the engine can't list machines, let the tool report that itself.
     const nodes = async () => process.engine().lab.nodes();
     const before = await nodes().catch(() => undefined);
     if (!before) return run();
@@ -77,11 +81,14 @@ export class BuiltInMachines {
     return status;
   }
 
-  /** Takes the built-in machines out of `--all`, and out of names from a list. Gives undefined when no machine is left. */
+  /**
+   * Removes the built-in machines from `--all` and from names that came from a list. Returns undefined if no machine is
+   * left.
+   */
   #spare(tool: Tool, process: HostProcess, command: string, words: readonly string[], all: readonly LabNode[]) {
     const builtIn = all.filter((node) => !isMade(node));
     const isAll = tool === 'multipass' && command !== 'purge' && words.includes('--all');
-    // A loop that stops machines, where a tool has made none, is a drill for the built-in swarm.
+    // If no tool has created a machine, a loop that stops machines is a deliberate drill on the built-in swarm.
     const isSweep = this.#isListed && (/^(?:delete|rm)$/.test(command) || all.some(isMade));
     const isSpared = (word: string) => !this.#typed.includes(word) && builtIn.some((node) => isCalled(node, word));
     const spared = isAll ? builtIn[0]?.Hostname : isSweep ? words.find(isSpared) : undefined;
@@ -93,9 +100,9 @@ export class BuiltInMachines {
     return left.some((word) => all.some((node) => isCalled(node, word))) ? left : undefined;
   }
 
-  /** Explains a refusal to make a machine with the name of a built-in one. */
+  /** Prints a hint when creating a machine failed because a built-in machine has that name. */
   #onName(tool: Tool, process: HostProcess, all: readonly LabNode[]): void {
-    // docker-machine takes over a machine that is in no swarm.
+    // docker-machine adopts a machine that isn't in a swarm, so its name is no conflict.
     const names = all.flatMap((node) => (!isMade(node) && (tool === 'multipass' || node.ID) ? node.Hostname : []));
     const name = process.args.flatMap((word) => word.split('=')).find((word) => names.includes(word));
     if (name === undefined) return;
@@ -105,7 +112,7 @@ export class BuiltInMachines {
     ]);
   }
 
-  /** Says once that a new machine doesn't have the address that it has on a page. */
+  /** Prints a hint, once, that a new machine's address differs from the one in the tutorial. */
   #onAddress(process: HostProcess, before: readonly LabNode[], after: readonly LabNode[]): void {
     const made = after.find(({ Hostname }) => !before.some((node) => node.Hostname === Hostname));
     if (!made?.hasNat || this.#knowsAddresses) return;
@@ -116,7 +123,7 @@ export class BuiltInMachines {
     ]);
   }
 
-  /** Returns whether the hint was shown. */
+  /** Prints a hint on a terminal, at most once per kind and command. Returns true if it was shown. */
   #say({ stderr }: HostProcess, kind: string, notes: readonly string[]): boolean {
     if (!stderr.isTerminal || this.#said.has(kind)) return false;
     this.#said.add(kind);

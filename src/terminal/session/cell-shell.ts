@@ -10,14 +10,14 @@ import { startShell } from '../shell/shell';
 import { ResizableScreen } from './screen';
 
 /**
- * The shell of a notebook: it runs one cell after the other, and its variables and its folder stay from cell to cell. Programs
- * write as to a terminal; see `ShownText`. Its files are in memory: a lesson can have any author, so its
- * commands don't see the files of the person who follows it.
+ * The shell of a notebook. It runs one cell at a time and keeps its variables and working directory between cells.
+ * Programs write as to a terminal (see `ShownText`). Its files are in memory, because a lesson can come from anyone and
+ * must not see the user's files.
  */
 export class CellShell {
   #shell: Running | undefined;
   #next: string | undefined;
-  /** Lets the shell read what is next. */
+  /** Wakes the shell to read the next cell. */
   #wake: (() => void) | undefined;
   #write: (text: string) => void = () => {};
   #done: ((status: number) => void) | undefined;
@@ -31,7 +31,7 @@ export class CellShell {
     this.#machine = { ...machine, files, user: 'root' };
   }
 
-  /** Runs the lines of a cell; gives the exit status of the last one. One cell at a time. */
+  /** Runs a cell's lines and returns the last one's exit code. Only one cell may run at a time. */
   run(lines: string, write: (text: string) => void): Promise<number> {
     const text = lines.replace(/\r\n?/g, '\n').trimEnd();
     if (text === '') return Promise.resolve(0);
@@ -48,7 +48,7 @@ export class CellShell {
     });
   }
 
-  /** Ctrl-C. */
+  /** Sends Ctrl-C to the running cell. */
   interrupt(): void {
     this.#shell?.typed(2, 'forced');
   }
@@ -58,7 +58,7 @@ export class CellShell {
   }
 
   #start(): Running {
-    // A terminal without a size has no person at it, so programs ask no further questions.
+    // A terminal without a size counts as unattended, so programs don't ask extra questions.
     const device = new Terminal(new TypedInput(), (text) => this.#write(text));
     const screen = new ResizableScreen({ columns: 120, rows: 30 });
     return startShell(this.#machine, {
@@ -70,7 +70,7 @@ export class CellShell {
       stderr: (text) => device.write(text),
       terminal: { device, screen, reader: (shell) => this.#reader(shell) },
       ended: (status) => {
-        // After `exit`, the next cell has a new shell.
+        // After `exit`, the next cell starts a new shell.
         this.#shell = undefined;
         this.#wake = undefined;
         this.#tell(status);

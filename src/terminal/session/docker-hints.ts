@@ -1,4 +1,5 @@
-// Pages name their authors' machines and images. At a prompt, hints say what the simulation has in their place.
+// Tutorials use the names of their authors' machines and images. At a prompt, these hints say what the simulation
+// offers instead.
 
 import type { LabNode } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
@@ -8,7 +9,7 @@ import { isCalled, isOn } from '../shell/engines';
 import type { ShellMachine } from '../shell/machine';
 import { machineList } from '../tools/own-login';
 
-/** Hints look at so many characters of a command's errors. */
+/** The number of characters of a command's error output that are searched for hints. */
 const mostKept = 4_000;
 
 const unknownNode = /daemon: node (\S+) not found|\w:\/\/(?:\S*@)?([\w.-]+)\S* isn't a machine of the simulated swarm/g;
@@ -23,26 +24,26 @@ const found = (text: string, pattern: RegExp): string[] =>
 
 const constrained = (text: string): string[] => found(text, /(?<!-rm[ =])node\.hostname *== *([\w.-]+)/g);
 
-/** The machines that the services of a stack ask for. */
+/** Returns the hostnames in the placement constraints of a stack's services. */
 async function askedBy(stack: readonly string[], engine: EngineClient): Promise<string[]> {
   return (await engine.services.list())
     .filter(({ Spec }) => stack.includes(Spec.Labels?.[stackLabel] ?? ''))
     .flatMap(({ Spec }) => constrained(Spec.TaskTemplate.Placement?.Constraints?.join() ?? ''));
 }
 
-/** Lists the machines, if one of the names belongs to none. */
+/** Returns a hint that lists the simulated machines, if one of the names is unknown. */
 async function onMachines(names: readonly string[], engine: EngineClient): Promise<string[]> {
   const all = names.length > 0 ? await engine.lab.nodes() : [];
   const name = names.find((one) => !all.some((node) => isCalled(node, one)));
   if (name === undefined) return [];
   const list = `No machine is called ${name}. The simulated ones are ${machineList(all)}.`;
-  // An ID or an address can't become a name.
+  // Don't suggest renaming a machine to a node ID or an IP address.
   if (!/^(?![0-9a-z]{25}$)[a-z][\w.-]*$/i.test(name)) return [list];
   const rename = `ssh NAME sudo hostnamectl set-hostname ${name}`;
   return [list, `Type one of these names, or rename a machine, which its swarm sees within 20 seconds: ${rename}`];
 }
 
-/** Says how to get the terminal's own machine back, if it is off or gone. */
+/** Returns a hint on how to get the terminal's own machine back, if it is off or was removed. */
 export function onOwnMachine(all: readonly LabNode[], name: string): string[] {
   const own = all.find((node) => isCalled(node, name));
   if (own) return isOn(own) ? [] : [`This terminal's machine is off. To start it: docker-machine start ${name}`];
@@ -52,10 +53,10 @@ export function onOwnMachine(all: readonly LabNode[], name: string): string[] {
   ];
 }
 
-/** Explains why other nodes can't pull an image that was built here. */
+/** Returns a hint on why other nodes can't pull a locally built image. */
 async function onImages([image]: readonly string[], engine: EngineClient): Promise<string[]> {
   if (image === undefined) return [];
-  // This fails where the machine lacks the image, too.
+  // This throws, and so suppresses the hint, if the local machine lacks the image too.
   await engine.images.inspect(image);
   return [
     `${image} was built or tagged here, so the simulation assumes that Docker Hub doesn't have it.`,
@@ -63,7 +64,7 @@ async function onImages([image]: readonly string[], engine: EngineClient): Promi
   ];
 }
 
-/** Explains why a container can't publish a port of the swarm. */
+/** Returns a hint on why a container can't publish a port that the swarm itself uses. */
 async function onPorts([port]: readonly string[], engine: EngineClient): Promise<string[]> {
   if (port === undefined || (await engine.system.info()).Swarm?.LocalNodeState !== 'active') return [];
   return [
@@ -72,19 +73,19 @@ async function onPorts([port]: readonly string[], engine: EngineClient): Promise
   ];
 }
 
-/** A `docker` that adds hints where its errors go to the terminal of a simulation. */
+/** Wraps `docker` so that it prints hints after its errors, if they go to the terminal of a simulation. */
 export const withHints =
   (docker: HostProgram, machine: ShellMachine): HostProgram =>
   async (process) => {
     const { args, env, signal, stderr } = process;
     if (!stderr.isTerminal || machine.isReal?.()) return docker(process);
     const say = async (hints: () => Promise<string[]>): Promise<void> => {
-      // An engine that doesn't answer gets no hint.
+      // Show no hint if the engine doesn't answer.
       const notes = await hints().catch(() => []);
       if (notes.length > 0 && !signal.aborted) stderr.write(dimmed(notes));
     };
     const words = args.join(' ');
-    // Such a service waits for ever, so its hint comes first.
+    // With an unknown hostname in a constraint, the command waits forever, so print the hint before it runs.
     if (/^service (?:create|update) /.test(words)) await say(() => onMachines(constrained(words), process.engine()));
     let errors = '';
     const write: HostOutput['write'] = (chunk) => {

@@ -4,7 +4,10 @@ import { withoutEditor } from '../../simulation/unix/programs/for-person';
 import type { HostProgram } from '../host-process';
 import type { Edit } from '../shell/machine';
 
-/** The editors that tutorials type. All of them call `edit`; without it they say how to write a file. */
+/**
+ * Returns the editor commands that tutorials use, such as `nano` and `vi`. All call `edit`, or without it explain how
+ * to write a file.
+ */
 export function editorPrograms(edit: Edit | undefined): Record<string, HostProgram> {
   return Object.fromEntries(['editor', 'nano', 'vi', 'vim'].map((name) => [name, editor(name, edit)]));
 }
@@ -28,7 +31,8 @@ const editor =
       if (kind === 'directory') return refuse(`"${given}" is a directory`);
       if ((await files.kind(folder)) !== 'directory') return refuse(`Directory '${folder}' does not exist`);
       const content = kind ? await files.read(path) : new Uint8Array();
-      // An editor on Windows gives a new file its own line ends. vi and nano end the last line.
+      // Undo the CRLF that an editor on Windows gives a new file, and end the last line with a newline as vi and nano
+      // do.
       const isUnix = !content.includes(13);
       const save = (saved: Uint8Array): Promise<void> => {
         const text = isUnix ? contentOf(saved).replaceAll('\r\n', '\n') : contentOf(saved);

@@ -3,13 +3,13 @@ import type { Shell } from '../../simulation/unix/shell/shell';
 
 const code = (text: string): string => `\x1b]633;${text}\x07`;
 
-/** A text in such a code: what would end it is written as a number. */
+/** Escapes text for a shell integration sequence: backslashes, semicolons and control characters become `\xNN`. */
 const quoted = (text: string): string =>
   text.replace(/[\\;\p{Cc}]/gu, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`);
 
 /**
- * What VS Code's terminals are told of prompts and commands (its shell integration): so they show exit codes beside commands,
- * and one can jump from command to command. `prompted` hears of each prompt, with the exit status of what ran before.
+ * Returns VS Code's shell integration sequences, which let its terminal show exit codes and jump between commands.
+ * Calls `prompted` at each prompt with the previous command's exit code.
  */
 export function marksOf(shell: Shell, prompted: (status: number) => void): NonNullable<EditorOptions['marks']> {
   let ran = false;

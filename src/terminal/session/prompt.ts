@@ -5,8 +5,8 @@ import type { Shell } from '../../simulation/unix/shell/shell';
 const colour = (code: number, text: string): string => `\x1b[${code}m${text}\x1b[0m`;
 
 /**
- * The prompt when the user has none of their own: the engine that docker speaks with now, the folder, and the exit status
- * of the last command when it failed. The terminal's first shell has `$` for every user, and a later one of root has `#`.
+ * Returns the default prompt: the engine that docker currently uses, the folder, and the last exit code if it isn't 0.
+ * It ends in `$`, except in a nested root shell, where it ends in `#`.
  */
 export function promptOf(shell: Shell, place: string, isFirst: boolean): string {
   const here = place === shell.process.hostname ? hostnameOf(shell.process).replace(/\p{Cc}.*/su, '') : place;

@@ -5,7 +5,7 @@ export interface Size {
   readonly rows: number;
 }
 
-/** A screen whose size may change. */
+/** A terminal screen that notifies its listeners when it is resized. */
 export class ResizableScreen implements Screen {
   readonly #listeners = new Set<() => void>();
 

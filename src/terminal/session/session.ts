@@ -33,42 +33,42 @@ export interface SessionOptions {
   readonly cwd: string;
   readonly size: Size | undefined;
   readonly history: History;
-  /** Name of the engine that docker speaks with, for the prompt. */
+  /** Returns the name of the engine that docker uses, for the prompt. */
   place(): string;
-  /** What the shell knows from the start, as from ~/.bashrc: alias -> text. */
+  /** Returns the aliases that the shell starts with, as if from ~/.bashrc. */
   aliases?(): Readonly<Record<string, string>>;
-  /** Further aliases. The user's aliases and functions of the same name come first. */
+  /** Extra aliases. The user's aliases and functions of the same name take precedence. */
   readonly suggestedAliases?: Readonly<Record<string, string>>;
-  /** The typed commands have run. Gives remarks to show before the next prompt. */
+  /** Called after the typed commands have run. Returns notes to show before the next prompt. */
   finished?(): readonly string[];
-  /** Text for the screen. */
+  /** Writes text to the screen. */
   write(text: string): void;
   complete(text: string, at: number, shell: Shell): Promise<Choices>;
-  /** The shell is over. */
+  /** Called when the shell exits. */
   ended(code: number): void;
 }
 
 const noStop =
   "Jobs can't be stopped here. Ctrl-C ends this command, and & behind a command runs it in the background.";
 
-/** How long the next keys wait for the choices of a Tab, in milliseconds. */
+/** The longest time that further keys wait for a pending Tab completion, in milliseconds. */
 const completionTimeout = 200;
 
-/** A terminal with a shell in it: keys go in, and text for the screen comes out. */
+/** An interactive terminal with a shell. It takes keystrokes and produces text for the screen. */
 export class Session {
   readonly #input = new TypedInput();
   readonly #screen: ResizableScreen;
   readonly #device: Terminal;
   readonly #shell: Running;
   readonly #source: Source;
-  /** Called at the next prompt, with the exit status of what ran before. */
+  /** Callbacks to run at the next prompt, with the previous command's exit code. */
   #waiting: ((status: number) => void)[] = [];
   #editor: Editor | undefined;
-  /** How often `endCommands` was called. */
+  /** The number of calls to `endCommands`. */
   #ends = 0;
-  /** How often Ctrl-C was typed, or `endCommands` was called. */
+  /** The number of Ctrl-C presses plus calls to `endCommands`. */
   #stops = 0;
-  /** The text at the prompt comes from `run`, and not from a page. */
+  /** True if the text at the prompt comes from `run`, and wasn't pasted from a tutorial. */
   #isGiven = false;
 
   constructor(machine: ShellMachine, options: SessionOptions) {
@@ -76,7 +76,7 @@ export class Session {
     this.#screen = screen;
     let lineStart = true;
     const write = (text: string): void => {
-      // What steers the terminal moves nothing here.
+      // Trailing escape sequences don't count as moving the cursor off the start of the line.
       if (text !== '') lineStart = /(?:^|\n|\r)(?:\p{Cc}\[[0-9;?]*[@-~])*$/u.test(text);
       options.write(text);
     };
@@ -94,7 +94,7 @@ export class Session {
     let hasRemarked = false;
     const reader = (shell: Shell): CommandReader => {
       let known: Readonly<Record<string, string>> = {};
-      // A change of the settings holds from the next command on. Aliases and functions that were typed here stay.
+      // Applies changed alias settings from the next command on, keeping the aliases and functions that the user typed.
       const renewAliases = (): void => {
         const suggested = Object.entries(options.suggestedAliases ?? {}).filter(([name]) => !shell.functions.has(name));
         const wanted = { ...Object.fromEntries(suggested), ...options.aliases?.() };
@@ -130,7 +130,7 @@ export class Session {
       const session = this;
       const isFirst = this.#editor === undefined;
       let typed: Typed | undefined;
-      /** The commands of the last text that have yet to run, and `#stops` when it was typed. */
+      /** The commands of the last input that have yet to run, and the value of `#stops` when it was typed. */
       let [queue, stops] = [[] as Expanded[], 0];
       let last = options.history.entries.at(-1);
       const enqueue = (text: string): void => {
@@ -149,7 +149,7 @@ export class Session {
           return command;
         });
         options.history.add(...(queue.length > 0 ? queue.map(({ text }) => text) : [text]));
-        // Comments and empty lines would keep the status of an earlier Ctrl-C.
+        // Skip comments and empty lines, which would keep the exit code of an earlier Ctrl-C.
         queue = queue.filter(({ text, notice }) => notice || !/^\s*(?:#.*)?$/.test(text));
       };
       const next = (): Typed => {
@@ -163,14 +163,14 @@ export class Session {
         if (queue.length > 0 && stops === session.#stops) return next();
         queue = [];
         session.#editor = editor;
-        // The first prompt doesn't wait for the swarm to open.
+        // Skip the file sync before the first prompt, so that it doesn't wait for the swarm to open.
         if (typeof typed === 'object') yield* exchangeFiles(machine, shell);
         const mayRemark = typeof typed === 'object' && !hasRemarked && machine.syncAtPrompt !== undefined;
         const approximate = mayRemark ? yield* waitFor(approximateRemark(machine, shell.process)) : undefined;
         hasRemarked ||= approximate !== undefined;
         const remarks = [...(approximate ? [approximate] : []), ...(options.finished?.() ?? [])];
         if (remarks.length > 0) device.write(`${lineStart ? '' : '\n'}${dimmed(remarks)}`);
-        // A Ctrl-C during that exchange is too late for the last command, and isn't for the next.
+        // Ignore a Ctrl-C during the file sync: it is too late for the last command and not meant for the next.
         shell.interrupted = false;
         renewAliases();
         const place = options.place();
@@ -199,21 +199,21 @@ export class Session {
       },
     );
     device.onSignal = (number) => {
-      // Programs hear of a new size from the screen.
+      // Skip SIGWINCH, since programs learn of a resize from the screen.
       if (number !== 28) this.#shell.typed(number);
     };
-    // What reads scripts takes a moment to load: that is over before the first command is typed.
+    // The script parser takes a moment to load, so warm it up before the first command is typed.
     machine.timers.schedule(60, () => isOpen(':'));
   }
 
-  /** Keys as a terminal sends them. */
+  /** Feeds keystrokes to the shell, encoded as a terminal sends them. */
   type(text: string): void {
     if (text.includes('\x03')) this.#stops++;
     if (text === '\x1a' && !this.#device.raw) this.#device.write(`^Z\n${dimmed([noStop])}`);
     else this.#input.write(text);
   }
 
-  /** Runs a command as if it were pasted at the prompt, once there is one; gives its exit status. */
+  /** Waits for a prompt, runs a command as if it were pasted there, and returns its exit code. */
   async run(command: string): Promise<number> {
     const ends = this.#ends;
     if (!this.#editor?.reading) await this.#prompt();
@@ -229,11 +229,14 @@ export class Session {
     this.#editor?.resized();
   }
 
-  /** Ends the running command, those that wait for it, and all jobs in the background, cron and timers among them. Returns whether any ran. */
+  /**
+   * Ends the running command, the queued commands and all background jobs, including cron and timers. Returns true if
+   * any were running.
+   */
   endCommands(): boolean {
     this.#ends++;
     this.#stops++;
-    // Lines that were typed ahead are dropped.
+    // Drop the lines that were typed ahead.
     this.#source.take();
     const { pid, processes } = this.#shell.process;
     const jobs = () => processes.list().filter((one) => one.pid > pid);
@@ -247,7 +250,7 @@ export class Session {
     return hasRun;
   }
 
-  /** The terminal is closed: what runs in it ends. */
+  /** Closes the terminal and ends everything that runs in it. */
   close(): void {
     this.#shell.end(129);
   }
@@ -257,7 +260,7 @@ export class Session {
   }
 }
 
-/** Waits for the choices of a Tab. A person who goes on typing doesn't wait long for an engine. */
+/** Waits for the choices of a Tab completion. If the user keeps typing, it gives up after `completionTimeout`. */
 function* choicesOf(asked: Promise<Choices>, source: Source): Run<Choices | undefined> {
   let result: Choices | undefined;
   yield (resume) => {
@@ -278,18 +281,21 @@ function* choicesOf(asked: Promise<Choices>, source: Source): Run<Choices | unde
   return result;
 }
 
-/** Gives the machine the files that a command wrote, and fetches those of containers and other shells. */
+/**
+ * Sends the files that a command wrote to the simulated machine, and fetches those written by containers and other
+ * shells.
+ */
 function* exchangeFiles(machine: ShellMachine, { process }: Shell): Run<void> {
   if (!machine.syncAtPrompt || machine.isReal?.()) return;
   try {
     yield* waitFor(machine.syncAtPrompt());
     yield* bringOver(process);
   } catch {
-    // The next `docker` command reports an engine that doesn't answer.
+    // Ignored: if the engine doesn't answer, the next `docker` command reports it.
   }
 }
 
-/** What is said of a command that gets a table where it wants IDs: it runs all the same (TALK-23). */
+/** Returns a hint for a command that is passed a whole table where it needs IDs. The command still runs (TALK-23). */
 function hintFor(command: string): string {
   const mistake = mistakeIn(command);
   if (!mistake) return '';

@@ -1,13 +1,16 @@
-/** Lines that are kept; earlier ones go. */
+/** The maximum number of lines kept. Older lines are dropped. */
 const most = 5_000;
 
-/** A sequence that steers the terminal, a character that moves the cursor, or plain text. */
+/** Matches an escape sequence, a character that moves the cursor, or a run of plain text. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what steers a terminal
 const piece = /\x1b\[([0-9;?]*)([@-~])|\x1b\][^\x07]*\x07|\x1b[^[\]]|[\r\n\b\x07]|[^\x1b\r\n\b\x07]+/g;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: as above
 const unfinished = /\x1b(?:\[[0-9;?]*|\][^\x07]*)?$/;
 
-/** The text that a terminal shows in the end, without colours. Progress that a program draws over itself appears once. */
+/**
+ * Computes the text that a terminal finally shows, without colours. Progress lines that a program redraws appear only
+ * once.
+ */
 export class ShownText {
   readonly #lines: string[] = [''];
   #row = 0;

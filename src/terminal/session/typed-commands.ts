@@ -1,7 +1,10 @@
-// Takes a typed or pasted text apart into commands, which run and fail one by one.
+// Splits typed or pasted text into commands, which then run and fail independently.
 import { delimitersOf, parseShell, ShellSyntaxError } from '../../simulation/unix/shell/syntax';
 
-/** The part of a command that needs more lines; undefined when it is whole or has a mistake. */
+/**
+ * Returns which construct of an incomplete command is still open. Returns undefined if the command is complete or has a
+ * syntax error.
+ */
 function openPart(command: string): 'document' | 'other' | undefined {
   try {
     parseShell(command);
@@ -9,11 +12,11 @@ function openPart(command: string): 'document' | 'other' | undefined {
     if (error instanceof ShellSyntaxError && error.incomplete)
       return error.message.includes('here-document') ? 'document' : 'other';
   }
-  // A `select` without its `do` is a mistake to the parser.
+  // The parser reports a `select` without its `do` as a syntax error, so detect that case here.
   return /(?<!\\)(?:\\\\)*\\$|(?:^|\n)\s*select \w+ in [^\n;]*;?$/.test(command) ? 'other' : undefined;
 }
 
-/** The texts of the statements of a script; none where it has a mistake. */
+/** Returns the source text of each statement in a script, or an empty array on a syntax error. */
 function statementsOf(text: string): string[] {
   try {
     return parseShell(text).statements.map(({ sourceText = '' }) => sourceText);
@@ -24,7 +27,9 @@ function statementsOf(text: string): string[] {
 
 export const indentOf = (text = ''): number => text.search(/\S|$/);
 
-/** The command that begins with `first` in place of the line `begin`, with the lines that it needs. */
+/**
+ * Returns the command that starts at line `begin`, with all its continuation lines. `first` replaces that first line.
+ */
 export function commandAt(
   lines: readonly string[],
   begin: number,
@@ -35,13 +40,14 @@ export function commandAt(
   let open: ReturnType<typeof openPart>;
   for (let at = begin; ; command += `\n${lines[++at]}`) {
     const line = lines[at]!;
-    // To parse a long command at each line takes seconds. A single word ends a here-document, and no indented line follows a block.
+    // Reparsing a long command at every line takes seconds, so skip lines that can't end it. Only a single word ends a
+    // here-document, and a block doesn't end before an indented line.
     const goesOn =
       open === 'document'
         ? !/^\s*\S+$/.test(line)
         : open && at - begin > 30 && indentOf(lines[at + 1]) > indentOf(command);
     if (!goesOn) open = openPart(command);
-    // The parser takes an open `$((` or `$'` for whole.
+    // The parser treats an unclosed `$((` or `$'` as complete, so also compare with the whole script's statements.
     if (statements.some((one) => one.startsWith(`${command.trimStart()}\n`))) open ??= 'other';
     if (!open || at === lines.length - 1) return command;
   }
@@ -49,7 +55,7 @@ export function commandAt(
 
 export const countLines = (text: string): number => text.split('\n').length;
 
-/** The commands of a text, without the prompts `$ ` of the page that it was copied from. The last one may be open. */
+/** Splits text into commands, removing `$ ` prompts copied from a tutorial. The last command may be incomplete. */
 export function commandsOf(text: string): string[] {
   const commands: string[] = [];
   const lines = text.split('\n');
@@ -59,10 +65,10 @@ export function commandsOf(text: string): string[] {
   return commands;
 }
 
-/** Whether a command needs more lines. */
+/** Returns true if a command is incomplete and needs more lines. */
 export const isOpen = (command = ''): boolean => openPart(command) !== undefined;
 
-/** The line that would end the open here-document of a command. */
+/** Returns the delimiter that would close a command's open here-document, if it has one. */
 export function missingDelimiter(command = ''): string | undefined {
   if (openPart(command) !== 'document') return undefined;
   return delimitersOf(command).find((word) => !isOpen(`${command}\n${word}`));

@@ -5,15 +5,16 @@ import type { ShellMachine } from './machine';
 
 const refusal = 'This node is already part of a swarm.';
 
-/** Whether the simulation began with an engine's machine and swarm. */
+/** Returns true if an engine's machine belongs to the swarm that the simulation started with. */
 async function isInitial({ lab, system }: EngineClient): Promise<boolean> {
   const { Name } = await system.info();
   return (await lab.nodes()).some((node) => node.isInitial && isCalled(node, Name));
 }
 
 /**
- * Tutorials begin with `docker swarm init` and `join`. Gives programs whose `docker` finds advice on their refusal, and a function
- * that adds it to the errors which a person sees. `isTyped`: pages leave it to their readers to type a join on another machine.
+ * Adds advice to the error "already part of a swarm" from `docker swarm init` and `join`, which tutorials start with.
+ * Returns the programs with a wrapped `docker`, and a function that appends the advice to error text. `isTyped` is true
+ * at a prompt, where a tutorial's reader may type a join on the wrong machine.
  */
 export function withAdvice(machine: ShellMachine, isTyped: boolean) {
   const { docker } = machine.programs;
@@ -23,7 +24,7 @@ export function withAdvice(machine: ShellMachine, isTyped: boolean) {
     if (!command || machine.isReal?.()) return docker!(process);
     let asked: EngineClient | undefined;
     let held = '';
-    // The refusal waits until its advice is known.
+    // Hold back the error message until its advice is known.
     const write: HostOutput['write'] = (chunk) => {
       if (typeof chunk === 'string' && (held !== '' || chunk.includes(refusal))) held += chunk;
       else process.stderr.write(chunk);

@@ -7,8 +7,8 @@ import { engineAt, hasAddress, isCalled, isLocal } from './engines';
 import type { ShellMachine } from './machine';
 
 /**
- * The engine at an address. In a login, `localhost` is the other machine. `ssh://ALIAS` leads to the simulated machine that
- * `~/.ssh/config` names, if there is one.
+ * Returns the engine at an address. In an SSH login, `localhost` is the remote machine. `ssh://ALIAS` leads to the
+ * simulated machine that `~/.ssh/config` names, if it exists.
  */
 export function engineFor(process: Process, machine: ShellMachine, address?: string, tls?: EngineTls): EngineClient {
   const isOwn = address ? isLocal(address) : !process.env.get('DOCKER_HOST');

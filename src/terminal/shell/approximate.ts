@@ -2,7 +2,10 @@ import { uncheckedIn } from '../../simulation/runtime/unchecked';
 import type { Process } from '../../simulation/unix';
 import type { ShellMachine } from './machine';
 
-/** A remark for a shell in which, or in whose swarm, a user's program has run in one of our interpreters. */
+/**
+ * Returns a note that results are approximate, if one of our interpreters has run a user's program in this shell or its
+ * swarm.
+ */
 export async function approximateRemark(machine: ShellMachine, { sim }: Process): Promise<string | undefined> {
   const ask = async () =>
     machine.isReal?.() ? [] : [...(await machine.engine(undefined, undefined, { present: true }).lab.unchecked())];

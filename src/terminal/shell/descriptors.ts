@@ -14,21 +14,23 @@ import { enough } from '../../simulation/unix/programs/chance';
 import { mountsText } from '../../simulation/unix/programs/files/mount';
 import { usualSetting } from '../../simulation/unix/programs/system/sysctl';
 
-/** The engine's socket is that of the simulated node, whatever the machine has there. */
+/**
+ * The paths of the Docker socket. They always mean the simulated node's socket, whatever the real machine has there.
+ */
 const sockets: readonly string[] = ['/var/run/docker.sock', '/run/docker.sock'];
 
-/** What every function of `Files` takes first is a path. */
+/** The methods of `Files` that are simply forwarded. Each takes a path as its first argument. */
 const functions = [
   ...['write', 'isWritten', 'link', 'readLink', 'resolve', 'rename', 'makeFolder', 'isFolder', 'exists', 'list'],
 ] as const;
 
-/** The beginning of a device that never ends; undefined for other paths. */
+/** Returns the first bytes of an endless device such as `/dev/zero`, or undefined for other paths. */
 function ofDevice(path: string): string | undefined {
   if (path === '/dev/zero') return '\0'.repeat(enough);
   return /^\/dev\/u?random$/.test(path) ? contentOf(crypto.getRandomValues(new Uint8Array(enough))) : undefined;
 }
 
-/** The machine's files with a `/dev/fd` of the shell's own, for `diff <(one) <(other)`. */
+/** Adds the shell's own `/dev/fd` to a machine's files, for `diff <(one) <(other)`. */
 export function withDescriptors(files: Files, isReal = () => false): Files {
   const own = new FileSystem();
   for (const path of sockets) own.write(path, '');
@@ -47,7 +49,7 @@ export function withDescriptors(files: Files, isReal = () => false): Files {
     else where.write(path, (where.read(path) ?? '') + text);
   };
   const read = (path: string): string | undefined => ofDevice(path) ?? at(path).read(path);
-  // Named pipes are files of the disk, and pipes for the shell alone.
+  // The paths of named pipes. They are plain files on disk, and only this shell sees them as pipes.
   const pipes = new Set<string>();
   const marked = (path: string, link?: boolean): FileStat | undefined => {
     const stat = at(path).stat(path, link);
@@ -71,7 +73,7 @@ export function withDescriptors(files: Files, isReal = () => false): Files {
     append,
     ...(files.rename && { rename }),
     denies: (path: string, bit: 1 | 2 | 4) => at(path).denies?.(path, bit) ?? false,
-    // Short files are read as text, as the shell has its own text for some.
+    // Short files are read as text instead, because the shell substitutes its own content for some of them.
     farBytes: (path: string) =>
       (at(path).stat(path)?.size ?? 0) > longestText ? at(path).farBytes?.(path) : undefined,
     ...(elsewhere && { elsewhere }),
@@ -82,25 +84,29 @@ export function withDescriptors(files: Files, isReal = () => false): Files {
   } as unknown as Files;
 }
 
-/** The same files with a pipe at a path, whose text the first reader gets. */
+/** Adds a pipe at a path to a file system. Only the first read gets its text. */
 export function withPiped(files: Files, pipe: string, text: string): Files {
   const left = [text];
   return { ...files, read: (path) => (path === pipe ? left.pop() : undefined) ?? files.read(path) };
 }
 
-/** Containers have it, and machines don't: the program itself may run in a container. */
+/**
+ * The file that marks a container. It is hidden on simulated machines, since Swarmscope itself may run in a container.
+ */
 const ofContainers = '/.dockerenv';
 
-/** The engine keeps a file for each network namespace there. */
+/** Matches the folder in which the engine keeps one file per network namespace. */
 export const namespaceFolder = /^(?:\/var)?\/run\/docker\/netns$/;
 const folder: FileStat = { kind: 'folder', size: 0, mode: 0o755, uid: 0, gid: 0, modified: 0 };
 
-/** A file of `/proc` as a machine's kernel makes it; undefined where there is none. `age`: microseconds since the machine started. */
+/**
+ * Generates a file of `/proc`, or returns undefined for an unknown one. `age` is the machine's uptime in microseconds.
+ */
 function kernelFile(path: string, age: number): string | undefined {
   if (path === '/proc/loadavg') return '0.00 0.00 0.00 1/100 2300\n';
   if (path === '/proc/uptime') return `${(age / second).toFixed(2)} ${(age / second).toFixed(2)}\n`;
   if (path === '/proc/stat') {
-    // Hundredths of a second, of which an idle machine uses few.
+    // CPU times are in hundredths of a second, and nearly all of them are idle time.
     const ticks = Math.floor((age * 100 * usualMachine.cpus) / second);
     return `cpu  ${Math.floor(ticks / 300)} 0 ${Math.floor(ticks / 300)} ${ticks} 0 0 0 0 0 0\n`;
   }
@@ -110,13 +116,15 @@ function kernelFile(path: string, age: number): string | undefined {
   return usualSetting(path) ?? hardwareFile(path.slice(6), usualMachine);
 }
 
-/** Files of the kernel that list their choices, with the one that was written last in brackets. */
+/** Kernel settings that list their choices when read, with the last written one in brackets. */
 const choices: Readonly<Record<string, string>> = {
   '/sys/kernel/mm/transparent_hugepage/defrag': 'always defer defer+madvise madvise never\n',
   '/sys/kernel/mm/transparent_hugepage/enabled': 'always madvise never\n',
 };
 
-/** The time at which a machine started last. In a shared swarm its file is empty. */
+/**
+ * Returns the time of a machine's last boot. In a shared swarm the boot file is empty, so init's start time is used.
+ */
 export const bootTime = ({
   fs,
   sim,
@@ -124,32 +132,32 @@ export const bootTime = ({
 }: Pick<Process, 'sim' | 'processes'> & { fs: Pick<Files, 'read'> }): number =>
   Number(fs.read(bootMark)) || (processes.get(1)?.started ?? sim.now);
 
-/** The ID of one start of a machine. */
+/** Derives the kernel's `boot_id` for one boot of a machine. */
 function bootId(start: string): string {
   const digits = [1, 2, 3, 4].map((seed) => hashText(start, seed).toString(16).padStart(8, '0')).join('');
   return digits.replace(/(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-4$3-8$4-');
 }
 
-/** Docker's package makes a group. */
+/** Adds the `docker` group to the text of `/etc/group`, as Docker's package does. */
 function withDocker(groups = 'root:x:0:\n'): string {
   let number = 998;
   while (groups.includes(`:${number}:`)) number--;
   return /^docker:/m.test(groups) ? groups : `${groups}docker:x:${number}:\n`;
 }
 
-/** The first user may run `sudo` and `docker`. */
+/** Adds the login user to the groups `sudo` and `docker`. */
 const withRights = (groups: string, user = 'root'): string =>
   user === 'root' ? groups : groups.replace(/^(?:sudo|docker):[^:]*:\d+:$/gm, (line) => line + user);
 
-/** Accounts or groups with a line for a user who logs in, in place of the one that has the first number of users. */
+/** Adds the login user to the text of `/etc/passwd` or `/etc/group`, replacing the entry with ID 1000. */
 function withUser(text = '', user: string | undefined, rest: string): string {
   if (user === undefined || user === 'root' || `\n${text}`.includes(`\n${user}:`)) return text;
   return `${text.replace(/^[^:]*:[^:]*:1000:.*\n?/m, '')}${user}:x:1000:${rest}\n`;
 }
 
 /**
- * The same files on a machine with another name: the shell's own machine, or the one that a login leads to. It has that name
- * unless its disk has one, and the `user` of the login.
+ * Adds a simulated machine's system files, such as `/proc` and the Docker socket, for the shell's own machine or a
+ * login's. `hostname` applies unless the disk has `/etc/hostname`, and `user` gets an account.
  */
 export function onMachine(
   files: Files,
@@ -162,7 +170,7 @@ export function onMachine(
     const gid = Number(/^docker:.*?:(\d+)/m.exec(withDocker(files.read('/etc/group')))?.[1]);
     return { kind: 'socket', size: 0, mode: socketMode, uid: 0, gid, modified: 0 };
   };
-  /** The folders that the engine and the kernel make: that of the namespaces, and one for each process. */
+  /** Returns true for a virtual folder: the engine's folder of network namespaces, or a process's folder in `/proc`. */
   const isMade = (path: string, link = false) =>
     /^\/proc\/\d+$/.test(path)
       ? processes.get(Number(path.slice(6))) !== undefined
@@ -177,7 +185,7 @@ export function onMachine(
   const name = (): string => files.read('/etc/hostname') ?? `${hostname}\n`;
   const ofKernel = (path: string): string | undefined => {
     if (path === mountTable) {
-      // The file itself has only the folders of other machines.
+      // The stored file lists only the folders mounted from other machines.
       const own = files.read(path) ?? '';
       return /^\S+ \/ /m.test(own) ? own : mountsText({ read: () => undefined }) + own;
     }
@@ -194,7 +202,7 @@ export function onMachine(
     if (path === '/proc/sys/kernel/random/boot_id') return `${bootId(`${started} ${hostname}`)}\n`;
     return files.read(path) ?? kernelFile(path, sim.now - started);
   };
-  /** A user whom a command has made has only the groups that commands gave. */
+  /** A user created by a command is only in the groups that commands have added it to. */
   const isAdded = () => ['/etc/passwd', '/etc/group'].every((path) => files.read(path)?.includes(`\n${user}:`));
   return {
     ...files,

@@ -1,22 +1,22 @@
-// Patterns for the command lines of docker.
+// Regular expressions that recognize docker command lines.
 
-/** `docker`, with its own options in front of a command. */
+/** Matches `docker` and the global options before its subcommand. */
 export const docker = String.raw`^docker(?: (?:-H|-c|-l|--host|--context|--config|--log-level)[ =]\S+| -\S+)*`;
 export const compose = String.raw`^docker[ -]compose(?: (?:-f|-p|--file|--project-name|--profile|--env-file|--project-directory)[ =]\S+| -\S+)*`;
 
-/** Options of `run` whose value, if they have one, isn't the next word. */
+/** Matches the options of `docker run` that don't take the next argument as their value. */
 const alone = String.raw`(?:-[iPqtT]+|-\w[^a-z ]\S*|--\S+=\S*|--(?:build|init|interactive|no-\S+|privileged|publish-all|quiet\S*|read-only|remove-orphans|rm|service-ports|tty|use-aliases)) `;
 
-/** Only words before the image count: `-d` behind it is for the container's program. */
+/** Asserts that there is no `-d` before the image. A `-d` after the image belongs to the container's program. */
 export const notDetached = String.raw`(?!(?:${alone}|(?!${alone})-\S+ \S+ )*(?:-[a-z]*d|--detach))`;
 
 export const attached = 'start (?:.* )?(?:-i?a|--attach)';
 
-/** A command as one line in which blanks part its words alone. */
+/** Joins a command into one line, replacing whitespace inside arguments with `_` so that spaces only separate them. */
 export const lineOf = (argv: readonly string[]): string =>
   argv.map((word) => `${word.replace(/\s|^$/g, '_')} `).join('');
 
-/** Commands that wait for the end of what they run in a container. */
+/** Matches the docker commands that wait for a container's program to exit. */
 export const awaiting = new RegExp(
   `${docker} (?:container )?(?:run ${notDetached}|${attached}|wait )|${compose} run ${notDetached}`,
 );

@@ -6,40 +6,43 @@ import { isRefusal } from '../../client/transport';
 import { CliError } from '../docker/errors';
 import type { EngineTls } from '../host-process';
 
-/** The engines that a terminal can speak with. */
+/** The engines that a terminal can connect to. */
 export interface Engines {
-  /** The address that `/etc/hosts` gives a name. */
+  /** Looks up a host name in `/etc/hosts`. */
   addressOf?(host: string): string | undefined;
-  /** `ssh://NAME.DOMAIN` doesn't lead to the machine NAME. */
+  /** True if `ssh://NAME.DOMAIN` doesn't match the machine NAME. */
   readonly heedsDomains?: boolean;
-  /** The one that the terminal is for. */
+  /** The terminal's own engine. */
   readonly here: EngineClient;
-  /** The simulated engine of a machine, by host name. */
+  /** Returns the simulated engine of the machine with this host name. */
   machine(name: string): EngineClient;
-  /** The way to a real engine, which only a terminal of a real engine takes. Throws when its address is none. */
+  /** Connects to a real engine. Only a terminal of a real engine calls this. Throws for an invalid address. */
   real(address: string, tls?: EngineTls): Promise<Transport>;
-  /** Makes the machine of a new name, or gives the one that stands for it. Absent where a person may have mistyped it. */
+  /**
+   * Creates a machine for an unknown host name, or returns the name of one that stands in for it. Undefined at a
+   * prompt, where the name may be a typo.
+   */
   meet?(host: string): Promise<string | undefined>;
-  /** Says how to reach the engine at an address on purpose, for a terminal of a simulation. */
+  /** Returns a hint, for a simulation's terminal, on how to connect to the real engine at an address deliberately. */
   way(address: string): string;
 }
 
-/** Whether a machine has a name, now or since it was made. */
+/** Returns true if `name` is a machine's current or original host name, ignoring case. */
 export const isCalled = ({ Hostname, renamed }: LabNode, name: string): boolean =>
   [Hostname, renamed].some((own) => own?.toLowerCase() === name.toLowerCase());
 
-/** Whether an address is a machine's own. */
+/** Returns true if an address belongs to a machine. */
 export const hasAddress = ({ Address, advertised, moreAddresses = [] }: LabNode, address: string): boolean =>
   [Address, advertised].includes(address) || moreAddresses.some((one) => one.startsWith(`${address}/`));
 
-/** Whether a machine runs, with or without its engine. */
+/** Returns true if a machine is powered on, even if its engine is down. */
 export const isOn = ({ power, engine }: LabNode): boolean => power === 'on' || engine !== undefined;
 
-/** Where an engine listens for programs on its own machine. */
+/** Matches the addresses at which an engine listens for programs on its own machine. */
 const ownSocket =
   /^(unix:\/\/(\/var)?\/run\/docker\.sock|npipe:\/{4}\.\/pipe\/docker_engine|(tcp|https?):\/\/(localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\]):237[56]\/?)$/;
 
-/** `tcp://192.168.99.102:2376` -> `192.168.99.102`; `ssh://root@swarm-2` -> `swarm-2`. */
+/** Extracts the host from a DOCKER_HOST address, such as `swarm-2` from `ssh://root@swarm-2`. */
 function hostOf(address: string): string | undefined {
   return /^(?:(?:tcp|https?):\/\/|ssh:\/\/(?:[^@/]*@)?)([^/:@]+)(?::\d+)?\/?$/.exec(address)?.[1];
 }
@@ -49,12 +52,15 @@ const ofLoopback = /^\w+:\/\/(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])(?::|\
 export const isLocal = (address: string): boolean => ofLoopback.test(address) || ownSocket.test(address);
 
 /**
- * `tcp://node2:2375`, which scripts for Play with Docker use, `tcp://10.0.7.11:2375` and `ssh://root@node2`. At port 2376 an address is one of
- * docker-machine's.
+ * Matches the addresses for which a machine may be created: `tcp://node2:2375` (as in scripts for Play with Docker),
+ * `tcp://10.0.7.11:2375` and `ssh://root@node2`. An IP address with port 2376 belongs to docker-machine.
  */
 const ofNewMachine = /^tcp:\/\/(?:[a-z][a-z0-9-]*:237[56]|[\d.]+:2375)\/?$|^ssh:\/\/./i;
 
-/** The engine of a container that listens at an address: at its own, at its name or that of its service, or where the container's machine publishes its port. */
+/**
+ * Finds the Docker-in-Docker engine at an address and returns its machine's name. The address may be the container's IP
+ * address, its name, its service's name or a published port.
+ */
 async function engineWithin(here: EngineClient, address: string): Promise<string | undefined> {
   const port = Number(/:(\d+)\/?$/.exec(address)?.[1]);
   const found = (await here.containers.list()).find(
@@ -66,7 +72,7 @@ async function engineWithin(here: EngineClient, address: string): Promise<string
       Object.values(NetworkSettings.Networks).some(({ IPAddress }) => IPAddress && IPAddress === hostOf(address)),
   );
   if (!found) return undefined;
-  // The simulation makes a machine for such an engine with the first command that asks it.
+  // The simulation creates the machine for a container's engine on first use, so run a command against it.
   const { Id } = await here.execs.create(found.Id, { Cmd: ['docker', 'version'] });
   const line = await here.execs.start(Id);
   for await (const _ of line.output);
@@ -74,7 +80,7 @@ async function engineWithin(here: EngineClient, address: string): Promise<string
   return (await here.lab.nodes()).find(({ Hostname }) => Hostname === Config.Hostname)?.Hostname;
 }
 
-/** Whether a container of a machine publishes a port, or did so while it ran. */
+/** Returns true if any container on a machine, running or stopped, publishes a port. */
 async function isPublished({ containers }: EngineClient, port: string | undefined): Promise<boolean> {
   for (const { Id } of port ? await containers.list({ all: true }) : []) {
     const bindings = (await containers.inspect(Id).catch(() => undefined))?.HostConfig.PortBindings ?? {};
@@ -83,7 +89,7 @@ async function isPublished({ containers }: EngineClient, port: string | undefine
   return false;
 }
 
-/** Whether an engine is a simulated one. Rejects when it doesn't answer. */
+/** Returns true if an engine is simulated. Rejects if the engine doesn't answer. */
 export async function isSimulated({ lab }: EngineClient): Promise<boolean> {
   try {
     await lab.clock();
@@ -95,8 +101,8 @@ export async function isSimulated({ lab }: EngineClient): Promise<boolean> {
 }
 
 /**
- * The engine at an address as in DOCKER_HOST. In a simulation each address leads to a simulated machine or is refused:
- * a script that names a real engine can be tried there. Beside a real engine all addresses are real.
+ * Returns a client for the engine at a DOCKER_HOST address. In a simulation, every address leads to a simulated machine
+ * or is refused, so a script that names a real engine is safe to try. With a real engine, all addresses are real.
  */
 export function engineAt(engines: Engines, address: string | undefined, tls?: EngineTls): EngineClient {
   const { here } = engines;
@@ -105,12 +111,12 @@ export function engineAt(engines: Engines, address: string | undefined, tls?: En
     throw new Error(`unable to parse docker host \`${address}\``);
   const find = async (): Promise<Transport> => {
     if (!(await isSimulated(here))) return engines.real(address, tls);
-    // A container's engine may have the port at which the machine's own one is looked for.
+    // An engine inside a container may be published on the usual port of the machine's own engine.
     const isHere = ofLoopback.test(address);
     const within = isHere ? await engineWithin(here, address) : undefined;
     if (within === undefined && ownSocket.test(address)) return here.transport;
     const host = hostOf(address) ?? '';
-    // A login names a new machine without its domain.
+    // A machine that an SSH login creates is named without its domain.
     const isShort = (node: LabNode) =>
       !engines.heedsDomains && address.startsWith('ssh:') && isCalled(node, host.replace(/\..*/, ''));
     const meant = engines.addressOf?.(host) ?? host;
@@ -123,7 +129,7 @@ export function engineAt(engines: Engines, address: string | undefined, tls?: En
       name = await engines.meet(host);
       name ??= await known();
     }
-    // Another machine may publish the port of an engine in a container.
+    // A non-standard port on another machine may be the published port of an engine inside a container.
     const port = isHere ? undefined : /^tcp:.*:(?!237[56]$)(\d+)$/.exec(address)?.[1];
     if (name !== undefined && port)
       name = (await engineWithin(engines.machine(name), `tcp://localhost:${port}`).catch(() => undefined)) ?? name;

@@ -9,7 +9,7 @@ function refused(code: string, text: string, path: string): Error {
   return Object.assign(new Error(`${code}: ${text}, open '${path}'`), { code });
 }
 
-/** Functions of files that answer at once, or later: a container's are far. */
+/** File operations that may be synchronous or, for a container's files, asynchronous. */
 interface NearOrFar {
   isFolder(path: string): boolean | Promise<boolean>;
   list(path: string): readonly string[] | Promise<readonly string[]>;
@@ -22,7 +22,10 @@ interface NearOrFar {
   change?(path: string, facts: { readonly mode?: number }): void | Promise<void>;
 }
 
-/** The shell's files, or a container's, as the programs beside the shell get them. Others have their turn in `rest`. */
+/**
+ * Adapts the shell's or a container's files to `HostFiles`. `rest` is awaited before each listing, to let other work
+ * run.
+ */
 export function hostFiles(files: NearOrFar, near?: Files, rest?: () => Promise<void>): HostFiles {
   const checkRights = (path: string): void => {
     if (files.denies?.(path, 4)) throw refused('EACCES', 'permission denied', path);
@@ -30,7 +33,7 @@ export function hostFiles(files: NearOrFar, near?: Files, rest?: () => Promise<v
   return {
     near,
     async read(given) {
-      // Simulated files know only the plain form of a path, without `..` and `//`.
+      // Simulated file systems accept only normalized paths, without `..` and `//`.
       const path = given.startsWith('/') ? normalizePath(given) : given;
       const large = near?.farBytes?.(path);
       if (large) return allOf(large);
@@ -45,7 +48,7 @@ export function hostFiles(files: NearOrFar, near?: Files, rest?: () => Promise<v
       const folder = path.slice(0, path.lastIndexOf('/')) || '/';
       if (!(await files.isFolder(folder))) throw refused('ENOENT', 'no such file or directory', path);
       if (mode !== undefined) {
-        // Nobody else may read it even for a moment.
+        // Set the mode before writing the content, so that other users can't read it even briefly.
         await files.write(path, '');
         await files.change?.(path, { mode: mode | 0o200 });
       }

@@ -5,9 +5,9 @@ import type { Side } from '../../simulation/unix/programs/files/copy-sides';
 import type { Run } from '../../simulation/unix/run-command';
 
 export interface Pasted {
-  /** The last one may be open. */
+  /** The commands in the pasted text. The last one may be incomplete. */
   readonly commands: readonly string[];
-  /** Sentences about the lines that don't run. */
+  /** Notes that explain why some lines aren't run. */
   readonly notes: readonly string[];
 }
 
@@ -18,47 +18,50 @@ export interface Surroundings {
 
 export type FindProgram = NonNullable<Process['ownProgram']>;
 
-/** The parts of a shell that its guesses use. */
+/** The parts of a shell that the tutorial guesses need. */
 export interface GuessingShell {
   running(): Running | undefined;
-  /** The engine of the machine that a process is on. */
+  /** Returns the engine of the machine that a process runs on. */
   client(process: Process): EngineClient;
   stderr(text: string): void;
 }
 
-/** The places at which one shell takes a guess. Without one, a command does what it says. */
+/** Hooks through which a shell guesses what a tutorial means. Without a hook, commands run exactly as written. */
 export interface ShellGuesses {
-  /** Announces a guess. */
+  /** Prints a line that explains a guess. */
   say?(line: string): void;
-  /** The commands to run in place of the script's own text. */
+  /** The commands to run instead of the script's own text. */
   readonly text?: string | undefined;
   /** The time after which an endless loop gets Ctrl-C. */
   readonly ctrlCAfter?: Micros;
-  /** A machine has its name in each domain. */
+  /** True if a machine's name also matches with any domain appended. */
   readonly ignoresDomains?: boolean;
   readonly waitsForReboots?: boolean;
   readonly hasOldTools?: boolean | undefined;
-  /** Changes the words or the pace of programs. */
+  /** Wraps the program lookup, to change programs' arguments or timing. */
   around?(find: FindProgram): FindProgram;
-  /** A command has stopped, started or cut off a machine, or has given a container a signal. */
+  /** Called when a command has stopped, started or cut off a machine, or has signalled a container. */
   disturbed?(what: 'machine' | 'container'): void;
-  /** Asks a server, maybe more than once. */
+  /** Sends an HTTP request with `ask`, possibly retrying it. */
   answer?(process: Process, ask: () => Promise<HttpOutcome>, maxTime?: number): Run<HttpOutcome>;
-  /** Makes the machine that a script logs in to, or that `serves` it a page; or names the one that stands for it. */
+  /**
+   * Creates the machine that a script logs in to or, with `serves`, fetches a page from. May instead return the name of
+   * a machine that stands in for it.
+   */
   readonly meet?: ((host: string, serves?: boolean) => Promise<string | undefined>) | undefined;
-  /** The manager that a join has taken for an unknown address. */
+  /** Returns the manager that `swarm join` used in place of an unknown address. */
   managerAt?(address: string): string | undefined;
-  /** The host that answers for an unknown address. */
+  /** Returns the host that stands in for an unknown address. */
   hostFor?(process: Process, address: string, port?: number): Promise<string | undefined>;
-  /** The same for an address in the settings of a machine's web server. */
+  /** Returns the host that stands in for an unknown address in the configuration of a machine's web server. */
   upstreamFor?(process: Process, address: string): Run<string | undefined>;
-  /** `scp` or `rsync` is about to copy into a folder that the other machine lacks. */
+  /** Called when `scp` or `rsync` is about to copy into a folder that the other machine lacks. */
   missingFolder?(target: Side): void;
 }
 
-/** Guesses about tutorials. The shell receives them from above, and a strict one receives none. */
+/** Guesses about what tutorials mean. A higher layer passes them to the shell, and a strict shell gets none. */
 export interface Guesses {
   forShell(shell: GuessingShell): ShellGuesses;
-  /** Finds the commands in a text that was pasted at a prompt. */
+  /** Extracts the commands from text that was pasted at a prompt. */
   readPasted?(text: string, surroundings: Surroundings): Pasted;
 }

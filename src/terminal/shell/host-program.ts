@@ -13,12 +13,12 @@ import { hostFiles } from './files';
 import type { Screen, ShellMachine } from './machine';
 import { behindTunnel } from './tunnels';
 
-/** What a program's streams and signals share until it is over. */
+/** The state that a running program's streams and signal handlers share. */
 interface Life {
   over: boolean;
-  /** Its reader is gone, as in `docker service ls | head -1`. */
+  /** Called when the reader of an output pipe has gone, as in `docker service ls | head -1`. */
   broken(descriptor: 1 | 2): void;
-  /** A signal has ended it at a question. */
+  /** Called when a signal ends the program while it waits for the user's input. */
   interrupted(): void;
 }
 
@@ -35,10 +35,10 @@ function inputOf(process: Process, life: Life, signal: AbortSignal): HostInput {
       for (;;) {
         if (hasKeys && !heedsSignal && signal.aborted) {
           life.interrupted();
-          // The end of the input would count as an answer.
+          // Throw instead of returning the end of input, which the program would treat as an answer.
           throw gone;
         }
-        // The next program reads the keys that were typed meanwhile.
+        // Once the program has ended, leave the typed keys for the next program.
         if (life.over) return undefined;
         const text = stdin.take();
         if (text !== '') return bytesOf(text);
@@ -60,7 +60,7 @@ function inputOf(process: Process, life: Life, signal: AbortSignal): HostInput {
   };
 }
 
-/** An output, and what gives out the bytes that wait for the rest of their character. */
+/** An output whose `flush` writes the buffered bytes of an incomplete character. */
 type Output = HostOutput & { flush(): void };
 
 function outputOf(process: Process, descriptor: 1 | 2, screen: Screen | undefined, life: Life): Output {
@@ -88,8 +88,8 @@ function outputOf(process: Process, descriptor: 1 | 2, screen: Screen | undefine
 }
 
 /**
- * A program of the machine as one that the shell runs: it lives in promises, and the shell waits for it. Ctrl-C aborts its
- * signal, and it stops as it likes; a second one ends it at once, unless it says what else to do then.
+ * Adapts an async host program to a shell program. Ctrl-C aborts its signal and lets it clean up. A second Ctrl-C ends
+ * it at once, unless it has set an `onForce` handler.
  */
 export function asProgram(run: HostProgram, machine: ShellMachine, screen: Screen | undefined): Program {
   return function* (process): Generator<Wait, number, void> {
@@ -107,7 +107,7 @@ export function asProgram(run: HostProgram, machine: ShellMachine, screen: Scree
     const life: Life = {
       over: false,
       broken(descriptor) {
-        // A program that handles all signals outlives SIGPIPE, and its write fails.
+        // A program that handles all signals survives SIGPIPE, and its write fails instead.
         const isHeard = passOn !== undefined && descriptor === 1;
         if (isHeard) stderr.write('write /dev/stdout: broken pipe\n');
         life.over = true;
@@ -122,7 +122,7 @@ export function asProgram(run: HostProgram, machine: ShellMachine, screen: Scree
     };
     let force: (() => void) | undefined;
     process.signals.handler = (number, press) => {
-      // It hears of another size from its screen.
+      // Ignore SIGWINCH, since the program learns of a resize from its screen.
       if (number === 28 && press) return true;
       if (passOn && number !== 2) {
         passOn(number);
@@ -130,7 +130,7 @@ export function asProgram(run: HostProgram, machine: ShellMachine, screen: Scree
       }
       if (![1, 2, 15].includes(number) || (number === 1 && process.signals.ignoresHangUp)) return false;
       if (!abort.signal.aborted) {
-        // Other programs die of the signal, and so does their script.
+        // Only docker catches the signal. Other programs die from it, which also ends their script.
         if (/(?:^|\/)docker(?:-compose)?$/.test(process.argv[0]!)) catchCtrlC(process.signals);
         abort.abort(number === 2 ? undefined : terminated);
         return true;

@@ -8,72 +8,86 @@ import type { ChosenContext, EngineTls, HostClock, HostProgram } from '../host-p
 import type { RealNetwork } from '../internet/real-http';
 import type { Guesses } from './guesses';
 
-/** The machine that the shell runs on: what the editor, a command line or a test puts below it. */
+/** The machine that a shell runs on, as provided by the editor, the command line or a test. */
 export interface ShellMachine {
   readonly files: Files;
-  /** Keeps what was changed in files that a simulation has, and brings them up to date. */
+  /** Saves changed files to the simulation and fetches the simulation's changes. */
   sync?(): Promise<void>;
-  /** The part of `sync` that is quick enough to run around each typed command. */
+  /** Runs the part of `sync` that is fast enough to run before and after each typed command. */
   syncAtPrompt?(): Promise<void>;
-  /** Whether the shell is beside a real engine at the moment. All files are the user's real ones then. */
+  /**
+   * Returns true if the shell is currently connected to a real engine, in which case all files are the user's real
+   * ones.
+   */
   isReal?(): boolean;
-  /** Says how to begin without a swarm, where the simulation has begun with one. */
+  /** Returns advice on how to start without a swarm, if the simulation started with one. */
   withoutSwarm?(): string | undefined;
   chosenContext?(): ChosenContext | undefined;
-  /** `curl` and `wget` use it beside a real engine. */
+  /** The real network, which `curl` and `wget` use while the engine is real. */
   readonly network?: RealNetwork;
-  /** The clock that the engine's times are of. */
+  /** The clock on which the engine's timestamps are based. */
   readonly clock: HostClock;
-  /** Milliseconds of that clock that a program of the machine takes to start, where time passes only while somebody waits. */
+  /**
+   * The time that a host program takes to start, in milliseconds, on a clock that advances only while commands wait.
+   */
   readonly startTime?: number | undefined;
-  /** Wall time, for giving way to others. */
+  /** Wall-clock timers, for yielding to the event loop. */
   readonly timers: HostTimers;
-  /** Programs by name, beside the shell's own text tools. */
+  /** The machine's programs by name, in addition to the shell's built-in text tools. */
   readonly programs: Readonly<Record<string, HostProgram>>;
   readonly tools: MachineTools;
-  /** The editor behind `nano` and `vi` at a prompt. */
+  /** The editor that `nano` and `vi` open at a prompt. */
   readonly edit?: Edit;
   readonly hostname: string;
   readonly user: string;
-  /** Runs around each program, without changing its work. */
+  /** Wraps each program to observe it, without changing its behaviour. */
   observe?(program: Program): Program;
   readonly guesses?: Guesses;
-  /** See `HostProcess`. With `present`, the client doesn't follow the editor into the past. */
+  /**
+   * Returns an engine's client, as `HostProcess.engine` does. With `present`, the client stays in the present while the
+   * editor shows the past.
+   */
   engine(address?: string, tls?: EngineTls, options?: { readonly present: boolean }): EngineClient;
 }
 
-/** Imitations of a machine's administration: systemd, packages, git and others. */
+/** Imitations of a machine's administration tools, such as systemd, package managers and git. */
 export interface MachineTools {
   readonly programs: Readonly<Record<string, Program>>;
-  /** Run around the machine's own programs of these names. */
+  /** Wrappers around the machine's own programs, by program name. */
   readonly wrappers: Readonly<Record<string, (program: Program) => Program>>;
-  /** The program that an installed package has brought. */
+  /** Returns the program that an installed package provides for a command, if any. */
   installed(fs: Files, command: string): Program | undefined;
-  /** Whether a script that looks for one of the programs doesn't find it. */
+  /** Returns true if a program should appear not to be installed when a script looks for it. */
   hides(name: string, process: Process): boolean;
-  /** The folder of the clone that a process is in, if its repository is published at `place`. */
+  /** Returns the folder of the Git clone that a process is in, if that repository is published at `place`. */
   cloneOf(place: string, process: Process): string | undefined;
-  /** The target with which firewalls stop a connection between two machines; undefined where they let it pass. */
+  /**
+   * Returns the firewall target, such as DROP, that blocks a connection between two machines, or undefined if it is
+   * allowed.
+   */
   stopOf(process: Process, from: LabNode, to: LabNode, port: number, all: readonly LabNode[]): Run<string | undefined>;
 }
 
-/** A file of the shell while a person edits it. */
+/** A file of the shell that the user has open in an editor. */
 export interface EditedFile {
   readonly path: string;
   readonly content: Uint8Array;
-  /** Rejects with the reason why the file can't be written. */
+  /** Writes the file. Rejects with the reason if it can't be written. */
   save(content: Uint8Array): Promise<void>;
   /** Prints a line in the terminal. */
   say(line: string): void;
 }
 
-/** Lets a person edit a file. Resolves when they close it, or `signal` aborts. */
+/** Opens a file in an editor. Resolves when the user closes it or `signal` aborts. */
 export type Edit = (file: EditedFile, signal: AbortSignal) => Promise<void>;
 
-/** A program that runs others, for a terminal's screen if there is one. */
+/**
+ * Creates a program that runs inside the shell and may call other programs, given the terminal's screen if there is
+ * one.
+ */
 export type ShellTool = (screen: Screen | undefined) => Program;
 
-/** A terminal as the shell's programs see its screen. */
+/** A terminal's size and resize events, as the shell's programs see them. */
 export interface Screen {
   readonly size: { readonly columns: number; readonly rows: number } | undefined;
   onResize(changed: () => void): () => void;

@@ -1,7 +1,7 @@
 import { ProcessTable } from '../../simulation/unix';
 import type { ProcessEntry } from '../../simulation/unix/process-table';
 
-/** Processes of a machine, but for those of Docker, before a user logs in: number, parent, and command line. */
+/** The system processes of a machine, without Docker's: PID, parent PID and command line. */
 const daemons: readonly (readonly [pid: number, parent: number, line: string])[] = [
   [1, 0, '/lib/systemd/systemd --system'],
   [310, 1, '/lib/systemd/systemd-journald'],
@@ -11,13 +11,16 @@ const daemons: readonly (readonly [pid: number, parent: number, line: string])[]
   [40_290, 640, 'sshd: root@pts/0'],
 ];
 
-/** The number of the shell, and that of the process that started it. The processes of containers have lower ones. */
+/** The PIDs of the shell and of the login process that started it. Containers' processes have lower PIDs. */
 export const [shellPid, loginPid] = [40_301, 40_290];
 
-/** Processes that a machine may have: tests of load start thousands of requests at once. */
+/** The maximum number of processes on a machine. Load tests start thousands of requests at once. */
 const most = 4_096;
 
-/** The processes of a machine on which a shell runs. Signals change nothing of the others: systemd starts them again. */
+/**
+ * Returns the process table of a shell's machine. Signals have no effect on the system processes, as if systemd
+ * restarted them.
+ */
 export function processesOfMachine(shell: ProcessEntry): ProcessTable {
   const [init, ...others] = daemons.map(([pid, parent, line]): ProcessEntry => {
     const none = (): void => {};

@@ -34,7 +34,7 @@ import { shellTools } from './tools';
 
 const docker = dockerWith([buildxFor(), composePlugin]);
 
-/** What the shell has beside its text tools: docker and its neighbours. */
+/** The programs that the shell has besides its text tools: docker and related tools. */
 export const hostPrograms: Readonly<Record<string, HostProgram>> = {
   docker,
   'docker-compose': standaloneCompose(docker),
@@ -44,14 +44,14 @@ export const hostPrograms: Readonly<Record<string, HostProgram>> = {
   'ssh-keygen': sshKeygen,
 };
 
-/** Programs that run others: these belong to the shell. */
+/** The programs that run inside the shell, because they call other programs. */
 const shellPrograms: Readonly<Record<string, ShellTool>> = {
   clear: () => clear,
   reset: () => clear,
   cls: () => clear,
   help: () => help,
   man: () => help,
-  // A script has no history; a terminal brings its own.
+  // A script has no history. An interactive terminal provides its own `history` command.
   history: () => () => 0,
   rsync: () => rsync,
   scp: () => scp,
@@ -66,7 +66,7 @@ const shellPrograms: Readonly<Record<string, ShellTool>> = {
   ls: () => withNamespaceFiles(ls),
   stat: () => withNamespaceFiles(stat),
   test: () => withNamespaceFiles(test),
-  // Most systems have this alias.
+  // Most systems define `ll` as an alias.
   ll: () => (process) => call(derive(process, { argv: ['ls', '-alF', ...process.argv.slice(1)] })),
   lsof: () => lsof,
   ss: () => ss,
@@ -87,7 +87,7 @@ const shellPrograms: Readonly<Record<string, ShellTool>> = {
   unzip: () => unzip,
 };
 
-/** Programs of the machine that get something from the shell. */
+/** Wrappers that add shell features to host programs, such as `ssh` to `docker-machine`. */
 export const wrappers: Readonly<Record<string, typeof withSsh>> = {
   docker: withBorrowedTools,
   'docker-machine': withSsh,
@@ -95,13 +95,13 @@ export const wrappers: Readonly<Record<string, typeof withSsh>> = {
   openssl: withShell,
 };
 
-/** The shell's own program of a name, or the machine tool. */
+/** Looks up a name among the machine's administration tools, then among the shell's own programs. */
 export function toolNamed(name: string, { tools }: ShellMachine): ShellTool | undefined {
   if (Object.hasOwn(tools.programs, name)) return () => tools.programs[name]!;
   return Object.hasOwn(shellPrograms, name) ? shellPrograms[name] : undefined;
 }
 
-/** The names of all programs of a machine. */
+/** Returns the names of all programs on a machine. */
 export const programsOf = ({ programs, tools }: ShellMachine): string[] => [
   ...[programs, shellPrograms, tools.programs].flatMap(Object.keys),
   ...shellTools(),

@@ -1,11 +1,15 @@
-// Beside a real engine the system's files are real, and the shell has no simulated machine. Its imitations would invent facts
-// about the user's machine, claim changes that didn't happen, or write to /etc and /run.
+// With a real engine, the system's files are real and the shell has no simulated machine. Imitated programs are refused
+// then, since they would invent facts about the user's machine, claim changes that didn't happen, or write to /etc and
+// /run.
 import type { Program } from '../../simulation/unix';
 import type { ShellMachine } from './machine';
 import { toolNamed } from './programs';
 import { isShellTool } from './tools';
 
-/** These programs do their real work anywhere, or explain their own refusal. A new one is refused until it is listed here. */
+/**
+ * The programs allowed with a real engine: they do real work anywhere, or explain their own refusal. A new program is
+ * refused until it is listed here.
+ */
 const genuine = new Set(
   (
     '[ ash awk base64 basename bash bc cat chmod cksum clear cls cmp column comm cp curl cut dash date dd diff dig dirname ' +
@@ -19,7 +23,7 @@ const genuine = new Set(
   ).split(' '),
 );
 
-/** A genuine program imitates something when one of its words fits. */
+/** The arguments with which an otherwise allowed program only imitates its effect, by program name. */
 const imitated = new Map([
   ['cp', /^-[a-zA-Z]*l|^--link$/],
   ['date', /^(?:-s|--set)(?:=|$)/],
@@ -27,12 +31,15 @@ const imitated = new Map([
   ['hostname', /^(?!-[fs]$|--(?:fqdn|short)$)/],
 ]);
 
-/** The refusal of a command that only works on a simulated machine; undefined for one that works beside a real engine. */
+/**
+ * Returns a program that prints an error for a command that works only on a simulated machine, or undefined if the
+ * command is allowed.
+ */
 export function refusalOf(name: string, words: readonly string[], machine: ShellMachine): Program | undefined {
   const word = words.find((one) => imitated.get(name)?.test(one));
   const isKnown = toolNamed(name, machine) !== undefined || isShellTool(name);
   const printsJson = name.startsWith('python') && words[0] === '-m' && words[1] === 'json.tool';
-  // A hard link would be a copy.
+  // `ln` without `-s` is refused, because our hard link would really be a copy.
   const isHardLink = name === 'ln' && !words.some((one) => /^-[a-zA-Z]*s|^--symbolic$/.test(one));
   const imitates = isHardLink || (isKnown && !genuine.has(name) && !printsJson);
   if (word === undefined && !imitates) return undefined;

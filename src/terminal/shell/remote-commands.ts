@@ -26,18 +26,21 @@ import { isCalled, isSimulated } from './engines';
 import { hostFiles } from './files';
 import type { ShellMachine } from './machine';
 
-/** Milliseconds of the wall after which a shell listens again, when a reset or a step back in time has ended its stream. */
+/**
+ * The wall-clock delay before a shell reconnects after a reset or a step back in time has ended its stream, in
+ * milliseconds.
+ */
 const pause = 200;
 
 /**
- * Runs `docker` for containers that have the engine's socket: the simulation has no command line of its own, and a shell has
- * one. `listen` begins with that, unless it goes on already.
+ * Runs `docker` commands on behalf of containers that mount the engine's socket, because only a shell has a Docker CLI.
+ * `listen` starts serving them, and does nothing if it already has.
  */
 export function remoteCommandsOf(shown: ShellMachine): { listen(): void; stop(): void } {
   const stop = new AbortController();
   const machine: ShellMachine = {
     ...shown,
-    // The simulation and its containers live on while the editor shows a real swarm, or the past.
+    // The simulation's containers keep running while the editor shows a real swarm or the past.
     engine(address, tls) {
       if (shown.isReal?.()) throw new Error('the editor shows another swarm now');
       return shown.engine(address, tls, { present: true });
@@ -57,7 +60,7 @@ export function remoteCommandsOf(shown: ShellMachine): { listen(): void; stop():
   function listen(): void {
     if (isListening || stop.signal.aborted) return;
     isListening = true;
-    // Without an engine there are no containers.
+    // Ignore errors: without an engine there are no containers to serve.
     whole()
       .catch(() => {})
       .finally(() => {
@@ -73,14 +76,14 @@ export function remoteCommandsOf(shown: ShellMachine): { listen(): void; stop():
   };
 }
 
-/** Answers a container's `curl --unix-socket`. */
+/** Answers a container's `curl --unix-socket` request by forwarding it to the engine. */
 const passOn: HostProgram = async ({ args: [request = ''], engine, stdout, stderr, clock, signal }) => {
   const print = (text: string): void => stderr.write(text);
   stdout.write(JSON.stringify(await askEngine(engine(), JSON.parse(request) as HttpRequest, { clock, signal, print })));
   return 0;
 };
 
-/** An engine as a client sees it through a proxy for its socket. */
+/** Wraps an engine's client so that it refuses the requests that a Docker socket proxy would block. */
 function behind(proxy: SocketProxy, { transport }: EngineClient): EngineClient {
   const passes = ({ method, path }: TransportRequest) => path.startsWith('/lab/') || proxyPasses(proxy, method, path);
   const refusal = (request: TransportRequest) => Promise.reject(refusalOf(request, 403, proxyRefusal));
@@ -94,7 +97,10 @@ function behind(proxy: SocketProxy, { transport }: EngineClient): EngineClient {
   });
 }
 
-/** The engine that a container has found. A machine of the swarm also answers to a name that no resolver knows. */
+/**
+ * Returns a client for the engine that a container has looked up. A swarm machine is found by name even if DNS doesn't
+ * know it.
+ */
 function engineBy(way: EngineLookup, machine: ShellMachine, tls?: EngineTls): EngineClient {
   if ('proxy' in way) return behind(way.proxy, machine.engine(`tcp://${way.proxy.node}:2375`));
   if ('address' in way) return machine.engine(way.address, tls);
@@ -106,7 +112,10 @@ function engineBy(way: EngineLookup, machine: ShellMachine, tls?: EngineTls): En
   return new EngineClient(new LazyTransport(way.host, find));
 }
 
-/** The program for a remote command. The image `docker`, which its variable shows, has Compose 2 as `docker-compose`. */
+/**
+ * Picks the program for a container's command. In the `docker` image, recognized by `DOCKER_TLS_CERTDIR`,
+ * `docker-compose` is Compose 2.
+ */
 function programFor(
   { argv: [command = ''], env }: LabRemoteCommand,
   { programs }: ShellMachine,
@@ -184,7 +193,7 @@ async function run(remote: LabRemoteCommand, machine: ShellMachine): Promise<voi
     },
     engine: (address, tls) => {
       if (remote.way) return engineBy(remote.way, machine, tls);
-      // The socket and the port in the container are those of its own engine.
+      // Inside the container, the socket and the local port lead to the engine of the container's node.
       const isOwn = !address || address.startsWith('unix://') || ownEnginePort.test(address);
       return isOwn ? machine.engine(`tcp://${remote.node}:2375`) : machine.engine(address, tls);
     },
@@ -202,7 +211,7 @@ async function run(remote: LabRemoteCommand, machine: ShellMachine): Promise<voi
   line.end();
 }
 
-/** Makes an output, which is a terminal if it has a size. */
+/** Creates an output stream, which counts as a terminal if it has a size. */
 function outputOf(write: (text: string) => void, size: HostOutput['size']): HostOutput & { flush(): void } {
   const text = new StreamDecoder();
   const pass = (whole: string): void => {

@@ -37,33 +37,33 @@ import { isShellTool } from './tools';
 import { withUnknownWork } from './unknown-work';
 import { waitFor } from './wait-for';
 
-/** A terminal for the shell: what is typed at it, its screen, and what edits the lines. */
+/** A shell's terminal: its input device, its screen and its line editor. */
 interface ShellTerminal {
   readonly device: Terminal;
   readonly screen: Screen;
-  /** Programs that take the place of the machine's at this terminal. Containers get the machine's own. */
+  /** Programs that override the machine's at this terminal. Commands from containers still use the machine's own. */
   readonly programs?: ShellMachine['programs'];
   reader(shell: Shell): CommandReader;
 }
 
 export interface ShellOptions {
-  /** `['bash']`, `['bash', '-c', 'docker ps']`, `['bash', 'script.sh', 'word']`. */
+  /** The shell's command line, such as `['bash']`, `['bash', '-c', 'docker ps']` or `['bash', 'script.sh', 'arg']`. */
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
   readonly stdin: Input;
-  /** The text of the script that `argv` names, where that came through a pipe. */
+  /** The text of the script that `argv` names, if it came through a pipe. */
   readonly piped?: string | undefined;
-  /** Whether input, output and errors (0, 1, 2) are terminals, although there is none to edit lines on. */
+  /** Returns true if descriptor 0, 1 or 2 is a terminal, for a shell that has no `terminal` with a line editor. */
   isTerminal?(descriptor: number): boolean;
   stdout(text: string): void;
   stderr(text: string): void;
   readonly terminal?: ShellTerminal;
-  /** Called once, with its exit status. */
+  /** Called once with the shell's exit code. */
   ended(code: number): void;
 }
 
-/** What goes wrong in a program is its own failure, not the shell's. */
+/** Wraps a program so that an exception makes the program fail with exit code 1 instead of crashing the shell. */
 function guarded(program: Program): Program {
   return function* (process) {
     try {
@@ -76,7 +76,9 @@ function guarded(program: Program): Program {
   };
 }
 
-/** What stands in a file that is no script for this shell; undefined for one that is. */
+/**
+ * Describes a file that this shell can't run, such as a binary or a Ruby script. Returns undefined for a shell script.
+ */
 function foreign(content: string): string | undefined {
   if (/^(?:\x7fELF|MZ|\udccf\udcfa|\udcca\udcfe)/.test(content)) return 'a program of this machine';
   const interpreter =
@@ -91,7 +93,7 @@ function foreign(content: string): string | undefined {
 const hasProgram = (name: string, machine: ShellMachine): boolean =>
   Object.hasOwn(machine.programs, name) || toolNamed(name, machine) !== undefined || isShellTool(name);
 
-/** Whether a path leads to a program that comes with a system, and not to a script that a user put there. */
+/** Returns true if a path names a system program, and not a script that the user put there. */
 function isSystems(command: string, { files, programs }: ShellMachine): boolean {
   if (!/^\/(?:usr\/(?:local\/)?)?s?bin\/[^/]+$/.test(command)) return false;
   if (Object.hasOwn(programs, toolName(command))) return true;
@@ -100,17 +102,20 @@ function isSystems(command: string, { files, programs }: ShellMachine): boolean 
   return content === undefined || foreign(content) !== undefined;
 }
 
-/** The name of the shell's own program that a path means. */
+/** Returns the name of the built-in program at a path such as `/usr/bin/docker`, if there is one. */
 const programAt = (path: string, machine: ShellMachine): string | undefined =>
   hasProgram(toolName(path), machine) && isSystems(path, machine) ? toolName(path) : undefined;
 
-/** The build tool that a project's own `./mvnw` or `./gradlew` would download. */
+/** Returns the build tool that a project's `./mvnw` or `./gradlew` would download. */
 const wrapped = (path: string, { cwd, fs }: Process): string | undefined =>
   fs.exists(normalizePath(path, cwd)) ? /\/(mvn|gradle)w$/.exec(path)?.[1] : undefined;
 
 const installedCompose = '/usr/local/bin/docker-compose';
 
-/** The Compose that a script downloaded, or its own script that calls the plugin: it comes before the machine's. */
+/**
+ * Returns the `docker-compose` that a script installed, as a download or a wrapper of the plugin. It takes precedence
+ * over the machine's.
+ */
 function composeOf(command: string, { fs }: Process): Program | undefined {
   if (command !== 'docker-compose' && command !== installedCompose) return undefined;
   const text = (fs.stat(installedCompose)?.size ?? 0) > longestScript ? '' : (fs.read(installedCompose) ?? '');
@@ -118,7 +123,7 @@ function composeOf(command: string, { fs }: Process): Program | undefined {
   return (process) => call(derive(process, { argv: ['sh', installedCompose, ...process.argv.slice(1)] }));
 }
 
-/** The machine's files with the shell's own programs among them, for `[ -x "$(command -v docker)" ]`. */
+/** Makes the shell's built-in programs appear as executable files, for `[ -x "$(command -v docker)" ]`. */
 function withPrograms(files: Files, machine: ShellMachine): Files {
   const program: FileStat = { kind: 'file', size: 0, mode: 0o755, uid: 0, gid: 0, modified: 0 };
   return {
@@ -128,18 +133,21 @@ function withPrograms(files: Files, machine: ShellMachine): Files {
   };
 }
 
-/** The same process without programs of its own: what is found for it is the table's. */
+/** Returns the process without its `ownProgram` hook, so that lookups use only the standard program table. */
 function plain(process: Process): Process {
   return Object.create(process, { ownProgram: { value: undefined } }) as Process;
 }
 
-/** The end of the message about a typed command that isn't there. */
+/** Returns the suffix for "command not found" at a prompt: a suggestion, or a pointer to `help`. */
 function hintFor(command: string, machine: ShellMachine): string {
   const meant = closest(command, programsOf(machine));
   return meant ? `. Did you mean ${meant}?` : ' (type help for a list of commands)';
 }
 
-/** While time passes, containers see the files that were written here before. Afterwards the shell sees theirs. */
+/**
+ * Wraps a program with a file sync before and after it, so that containers see the shell's files while it runs, and the
+ * shell then sees theirs.
+ */
 const withFilesBrought = (program: Program, { sync }: ShellMachine): Program =>
   function* (process) {
     yield* bringOver(process);
@@ -150,7 +158,7 @@ const withFilesBrought = (program: Program, { sync }: ShellMachine): Program =>
     return status;
   };
 
-/** The program that a command means on this machine, by name or path. */
+/** Returns a function that resolves a command's name or path to a program on this machine. */
 function programFor(
   machine: ShellMachine,
   screen: Screen | undefined,
@@ -174,7 +182,7 @@ function programFor(
       return machine.tools.wrappers[command]?.(inShell) ?? inShell;
     }
     const tool = toolNamed(command, machine);
-    // A machine may have mounted a folder that it shares itself.
+    // A machine may have mounted a folder that it shares itself, so `cat` and `ls` sync files first.
     const looks = /^(?:cat|ls)$/.test(command) && readShares(machine.files.read(mountTable)).length > 0;
     if (tool) return guarded(withLongOptions(command, looks ? withFilesBrought(tool(screen), machine) : tool(screen)));
     const content = command.includes('/') ? machine.files.read(command) : undefined;
@@ -195,11 +203,11 @@ function programFor(
   };
 }
 
-/** The engine of the machine that a process is on: `curl localhost` asks that one, whatever docker speaks with. */
+/** Returns the engine of a process's machine. `curl localhost` uses this engine, whichever one docker is pointed at. */
 const machineOf = (machine: ShellMachine) => (process: Process) =>
   machine.engine(process.hostname === machine.hostname ? undefined : `tcp://${process.hostname}:2375`);
 
-/** Starts a shell on a machine. What it gives ends it: `typed(2)` is Ctrl-C. */
+/** Starts a shell on a machine and returns a handle for signalling or ending it. `typed(2)` is Ctrl-C. */
 export function startShell(machine: ShellMachine, options: ShellOptions): Running {
   const { argv, terminal } = options;
   const sim = new HostTime(machine.clock);
@@ -215,7 +223,7 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
   const ownProgram = (command: string, process: Process): Program | undefined => {
     const program = find(command, process);
     if (isReal()) return program;
-    // The editor may have come back from a real swarm, or have opened the simulation again.
+    // Listen again, since the editor may have returned from a real swarm or reopened the simulation.
     if (terminal) remoteCommands.listen();
     const whole = program && withUnknownWork(withSwarmFiles(withLogFiles(withProcessFiles(program)), show), machine);
     return whole && (machine.observe?.(whole) ?? whole);
@@ -235,7 +243,7 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
   const network = outside(options.cwd, client, guesses, machine);
   const way: ShellOutside = {
     ...network,
-    // A real socket may lead to another engine than the shell's.
+    // A real socket may lead to a different engine than the shell's.
     socket: (process, path, request) =>
       isReal()
         ? fromEngine(
@@ -296,7 +304,7 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
       return yield* namespaceFiles(pattern, process);
     },
     ownProgram: guesses.around?.(ownProgram) ?? ownProgram,
-    // A login has the files, and so the packages, of another machine.
+    // A getter, because a login's process has another machine's files and therefore its packages.
     get hasTool() {
       return (name: string) =>
         !machine.tools.hides(name, this) &&

@@ -6,8 +6,8 @@ import type { HostClock } from '../host-process';
 import type { ShellMachine } from './machine';
 
 /**
- * The clock of the machine in the place of a simulation's own: programs that were written for containers sleep and tell
- * the time by it. Nothing is ever queued: each wait is one of the clock's.
+ * Adapts the machine's clock to the `Simulation` interface, so that programs written for containers can sleep and read
+ * the time. It has no event queue: each timer is a sleep on the clock.
  */
 export class HostTime extends Simulation {
   constructor(private readonly clock: HostClock) {
@@ -35,14 +35,15 @@ export class HostTime extends Simulation {
   }
 }
 
-/** How long a script may compute before others have their turn. */
+/** The longest time that a script may compute before it yields to other work. */
 const slice = 8 * millisecond;
-/** The most that a slice costs where time passes only while commands wait. */
+/** The most simulated time that one time slice may cost, on a clock that advances only while commands wait. */
 const longestSlice = 1_000 * millisecond;
 
 /**
- * Turns of loops cost nothing, but after each slice the editor gets its turn. Where time passes only while commands wait, the slice
- * costs its time instead, or the swarm would jump to its next event. A long loop may watch the clock, so its slices cost more and more.
+ * Returns the wait that shell loops use to yield to the editor after each time slice. Iterations within a slice cost no
+ * time. On a clock that advances only while commands wait, the slice costs simulated time instead, since the swarm
+ * would otherwise jump to its next event. That cost grows, because a long loop may be watching the clock.
  */
 export function giveWay({ timers, clock }: ShellMachine, sim: Simulation): () => Wait {
   let began = timers.now();

@@ -1,15 +1,18 @@
 import { isSimulated, programNames } from '../../simulation/unix/table';
 
-/** Programs that images bring, or that change a container's accounts, processes and network: a machine has none, or one of its own. */
+/**
+ * The programs that only containers get, because they come with images or change a container's accounts, processes or
+ * network. A machine lacks them or has its own version.
+ */
 const ofContainers = new Set(
   'busybox chroot gosu httpd iperf iperf3 resize route setpriv su-exec tshark unshare'.split(' '),
 );
 
 /**
- * Programs that do the same on the user's machine as in containers: text tools, files, time, and those that ask others through
- * `outside`. They show the machine and the processes of the simulated node and of the shell.
+ * Lists the programs that the shell shares with containers: text, file and time tools, and network clients that use
+ * `outside`. They report the machine and processes of the simulated node and of the shell.
  */
 export const shellTools = (): readonly string[] => programNames().filter((name) => !ofContainers.has(name));
 
-/** Whether the shell has a program that containers have, too. */
+/** Returns true if a program of containers is also available in the shell. */
 export const isShellTool = (name: string): boolean => !ofContainers.has(name) && isSimulated(name);

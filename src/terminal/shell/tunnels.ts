@@ -1,7 +1,10 @@
 import type { Process } from '../../simulation/unix';
 import { isHarmless } from '../../simulation/unix/shell/traps';
 
-/** A machine's port or socket, the address that it leads to, and the ssh that it ends with. */
+/**
+ * An SSH tunnel: the local machine and its port or socket, the target address, and the PID of the ssh that keeps it
+ * open.
+ */
 type Tunnel = readonly [near: string, far: string, pid: number | undefined];
 
 const tunnels = new WeakMap<Process['processes'], readonly Tunnel[]>();
@@ -9,15 +12,20 @@ const tunnels = new WeakMap<Process['processes'], readonly Tunnel[]>();
 const tunnelsOf = (processes: Process['processes']): readonly Tunnel[] =>
   tunnels.get(processes)?.filter(([, , pid]) => pid === undefined || processes.get(pid)) ?? [];
 
-/** Leads a port or socket of the process's machine to `tcp://ADDRESS:PORT`, as long as the process `pid` or the shell lives. */
+/**
+ * Forwards a port or socket on the process's machine to `tcp://ADDRESS:PORT`, until process `pid` or the shell ends.
+ */
 function openTunnel({ processes, hostname }: Process, near: string, far: string, pid?: number): void {
   tunnels.set(processes, [...tunnelsOf(processes), [`${hostname} ${near}`, far, pid]]);
 }
 
-/** `[ADDRESS:]PORT` or a socket here, and the engine's socket or a port of the other machine. */
+/**
+ * Matches an `ssh -L` value that forwards a local port or socket to the remote machine's Docker socket or localhost
+ * port.
+ */
 const toMachine = /^(?:[^/:]*:)?(\d+|\/[^:]+):(?:(?:\/var)?\/run\/docker\.sock|(?:localhost|127\.0\.0\.1):(\d+))$/;
 
-/** Opens the tunnels among the options of ssh that lead to the machine whose engine is at `url`, and reports the others. */
+/** Opens the `-L` tunnels that lead to the machine whose engine is at `url`, and prints a note about any others. */
 export function openTunnels(process: Process, options: readonly string[], url: string, pid?: number): void {
   for (const [, wanted = ''] of options.join(' ').matchAll(/(?:^| )-[46ACfgMNnqTtv]*L ?(\S+)/g)) {
     const [, near, port] = toMachine.exec(wanted) ?? [];
@@ -27,7 +35,10 @@ export function openTunnels(process: Process, options: readonly string[], url: s
   }
 }
 
-/** This file has the ports that Vagrant leads from a machine to others, as `8080 192.168.56.10:80`. All its shells have them. */
+/**
+ * The file that lists Vagrant's forwarded ports, such as `8080 192.168.56.10:80`. They apply to all shells on the
+ * machine.
+ */
 export const forwardsFile = '/var/lib/systemd/forwarded-ports';
 
 export interface Forward {
@@ -42,7 +53,7 @@ export const readForwards = (text = ''): Forward[] =>
 export const forwardsText = (all: readonly Forward[]): string =>
   all.map(({ near, address, far }) => `${near} ${address}:${far}\n`).join('');
 
-/** The address that an address stands for: another one where a tunnel begins there. */
+/** Returns the far end of the tunnel or forwarded port at an address, or the address itself if there is none. */
 export function behindTunnel({ processes, hostname, fs }: Process, address: string | undefined): string | undefined {
   const near = address?.replace(/^(?:unix:\/\/|tcp:\/\/(?:localhost|127\.0\.0\.1):)/, '') ?? '';
   const tunnel = tunnelsOf(processes).findLast(([one]) => one === `${hostname} ${near}`);
@@ -51,14 +62,14 @@ export function behindTunnel({ processes, hostname, fs }: Process, address: stri
   return forward ? `tcp://${forward.address}:${forward.far}` : address;
 }
 
-/** The same for an address with a port. */
+/** Returns the far address and port of the tunnel at an address and port, or both unchanged if there is none. */
 export function endOf(process: Process, address: string, port: number): readonly [address: string, port: number] {
   const [, far = address, farPort = port] =
     /^tcp:..(.*):(\d+)$/.exec(behindTunnel(process, `tcp://${address}:${port}`)!) ?? [];
   return [far, Number(farPort)];
 }
 
-/** Lists `ssh -fN` among the processes until a signal ends it, and gives its number. */
+/** Adds a background `ssh -fN` to the process table until a signal ends it, and returns its PID. */
 export function holdLine({ processes, argv, user, hostname, sim }: Process): number {
   const pid = processes.takePid();
   const vanish = () => processes.remove(pid);
@@ -67,10 +78,13 @@ export function holdLine({ processes, argv, user, hostname, sim }: Process): num
   return pid;
 }
 
-/** The ssh that holds each control socket; 0 where a login with a command may have left one. */
+/**
+ * The PID of the ssh that holds each control socket. 0 means that a login with a command may have left the socket
+ * behind.
+ */
 const masters = new WeakMap<Process['processes'], Map<string, number>>();
 
-/** The process that holds a control socket. The first one to `offer` itself does. */
+/** Returns the PID that holds an SSH control socket. If no process holds it yet, `offer` becomes the holder. */
 export function masterOf({ processes }: Process, socket: string, offer?: number): number | undefined {
   const known = masters.get(processes) ?? new Map<string, number>();
   masters.set(processes, known);

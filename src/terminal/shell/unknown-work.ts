@@ -4,12 +4,12 @@ import { finish } from '../../simulation/unix/run-command';
 import { awaiting, lineOf } from './docker-lines';
 import type { ShellMachine } from './machine';
 
-/** Milliseconds that a program whose doings aren't simulated works in a container. */
+/** The interval after which a container's unsimulated program is treated as finished, in milliseconds. */
 const enough = 5_000;
 
 /**
- * Ends such programs as if they were done, until `signal` aborts. A script that waits for `docker run app ./migrate` has more to do
- * behind it.
+ * Makes containers whose program isn't simulated exit with 0, until `signal` aborts. This lets a script continue after
+ * `docker run app ./migrate`.
  */
 async function endUnknownWork(
   { clock, engine }: Pick<ShellMachine, 'clock' | 'engine'>,
@@ -17,7 +17,7 @@ async function endUnknownWork(
   signal: AbortSignal,
 ): Promise<void> {
   const began = clock.now();
-  // `docker wait` names containers that began before it.
+  // `docker wait` names containers that started before the command did.
   const awaited = /^docker (?:container )?wait /.test(argv.join(' ')) ? argv.slice(2).filter(Boolean) : undefined;
   while (!signal.aborted) {
     await clock.sleep(enough, signal);
@@ -35,12 +35,14 @@ async function endUnknownWork(
   }
 }
 
-/** The same program. Where no person can end it, it doesn't wait for ever for a container whose work isn't simulated. */
+/**
+ * Wraps a program so that, in an unattended script, it doesn't wait forever for a container whose work isn't simulated.
+ */
 export function withUnknownWork(program: Program, machine: ShellMachine): Program {
   if (machine.clock.timeout === undefined) return program;
   function* watched(process: Process): Run {
     const over = new AbortController();
-    // The command itself reports an engine that is off.
+    // Ignore errors: if the engine is off, the command itself reports that.
     endUnknownWork(machine, process, over.signal).catch(() => {});
     try {
       return yield* finish(program, process);

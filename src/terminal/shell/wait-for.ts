@@ -1,6 +1,6 @@
 import type { Run } from '../../simulation/unix/run-command';
 
-/** Waits for a promise within a program of the shell; what it rejects with is thrown. */
+/** Awaits a promise inside a shell program's generator. Throws if the promise rejects. */
 export function* waitFor<Result>(promise: Promise<Result>): Run<Result> {
   let settled: { readonly value: Result } | { readonly error: unknown } | undefined;
   yield (resume) => {

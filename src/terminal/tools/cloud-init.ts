@@ -11,7 +11,7 @@ export const cloudLog = '/var/log/cloud-init-output.log';
 
 const quoted = (value: unknown): string => shellQuoted(String(value ?? ''));
 
-/** The script that does what a cloud-config says about files and commands. Throws if the text isn't a cloud-config. */
+/** Translates the files and commands of a cloud-config into a shell script. Throws if the text isn't a cloud-config. */
 export function cloudScript(text: string): string {
   const { bootcmd, write_files, runcmd }: CloudConfig = parse(text, { version: '1.1' }) ?? {};
   if (![bootcmd, write_files, runcmd].every((list) => Array.isArray(list ?? [])))

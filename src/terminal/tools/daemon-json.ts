@@ -2,7 +2,7 @@ import { scanJson } from '../../formats/json-scanner';
 
 const names = (text: string): readonly string[] => text.split(/\s+/);
 
-/** Options with their types in Go. Those that only some versions of the engine have are among them. */
+/** The options of `daemon.json` with their Go types, including those that only some engine versions have. */
 const options: ReadonlyMap<string, string> = new Map(
   Object.entries({
     bool: `allow-direct-routing cri-containerd debug experimental icc init ip-forward ip-forward-no-drop ip-masq ip6tables iptables ipv6
@@ -23,7 +23,7 @@ const options: ReadonlyMap<string, string> = new Map(
   }).flatMap(([type, text]) => names(text).map((name) => [name, type] as const)),
 );
 
-/** Options whose value is a table with keys of its own. The keys of every other table count as options. */
+/** The options whose value is an object with its own keys. The keys of any other nested object count as options. */
 const tables = names(
   'builder cluster-store-opts default-network-opts default-ulimits features log-opts nri-opts runtimes',
 );
@@ -36,7 +36,7 @@ const isTable = (value: unknown): value is object => value !== null && kindOf(va
 const keysOf = (table: object): readonly string[] =>
   Object.entries(table).flatMap(([key, value]) => (isTable(value) && !tables.includes(key) ? keysOf(value) : key));
 
-/** The kind of a value that doesn't fit a type, with that type. */
+/** Returns the actual kind and the expected type if a value doesn't match a Go type, or undefined if it does. */
 function misfit(value: unknown, type: string): readonly [kind: string, type: string] | undefined {
   if (value === null || type === '') return undefined;
   const wanted = { int: 'number', '[]string': 'array', 'map[string]string': 'object' }[type] ?? type;
@@ -45,7 +45,7 @@ function misfit(value: unknown, type: string): readonly [kind: string, type: str
   return members.map((member) => misfit(member, 'string')).find(Boolean);
 }
 
-/** The reason why an engine refuses a text as its `daemon.json`, in its words; undefined where it takes the text. */
+/** Validates the text of a `daemon.json`. Returns the engine's error message, or undefined if it is valid. */
 export function mistakeIn(given: string): string | undefined {
   const text = given.trim() || '{}';
   let settings: unknown;

@@ -5,17 +5,17 @@ import type { Files } from '../../simulation/unix/files';
 import { withoutMask } from '../../simulation/unix/files/masked';
 import type { Run } from '../../simulation/unix/run-command';
 
-/** The files of a machine. */
+/** A machine's files, as this shell sees them. */
 interface Shown extends Pick<MachineDisk, 'files' | 'home'> {
-  /** Absent for the shell's own machine, whose files others bring up to date. */
+  /** The machine's disk. Undefined for the shell's own machine, whose files are synced elsewhere. */
   readonly disk?: MachineDisk;
   /** The files of the shell's own machine, as its local commands see them. */
   readonly local?: Files;
-  /** The folder and the home of the last command that logged in from the shell's own machine. */
+  /** The working directory and home of the last command that logged in from the shell's own machine. */
   left?: Start;
 }
 
-/** The folder that a login begins in, and its home. */
+/** A login's initial working directory and its home folder. */
 interface Start {
   readonly folder: string;
   readonly home: string;
@@ -23,7 +23,7 @@ interface Start {
 
 const disks = new WeakMap<Process['processes'], Map<string, Shown>>();
 
-/** The files of the shell's own machine for a login, which never changes a real one. */
+/** Wraps the files of the shell's own machine for a login, which must never change a real file. */
 function loginFiles(files: Files): Files {
   const { inLogin } = files;
   if (!inLogin) return files;
@@ -34,10 +34,13 @@ function loginFiles(files: Files): Files {
   return { ...files, ...Object.fromEntries(changes) };
 }
 
-/** The disk of a machine by its name, as long as the shell lives, with what containers and the engine wrote there since. */
+/**
+ * Returns a machine's disk, cached for the shell's lifetime and updated with what containers and the engine have
+ * written since.
+ */
 export function* diskOf(process: Process, name: string): Run<Shown> {
   const { fs, processes, hostname, sim } = process;
-  // A login on the shell's own machine stays in the real folder, whose files bind mounts show.
+  // A login on the shell's own machine stays in the real folder, because bind mounts show that folder's files.
   const home = (user: string, from: string): string => {
     if (user !== 'root') fs.showAtHome?.(user, from);
     return from;
@@ -60,28 +63,33 @@ export function* diskOf(process: Process, name: string): Run<Shown> {
   return shown;
 }
 
-/** The folders of a user's login on a machine. */
+/** Returns the working directory and home folder for a user's login on a machine. */
 export function startOn({ cwd, hostname, processes }: Process, shown: Shown, user: string): Start {
   const own = homeOf(user);
-  // A login that comes back from another machine finds the user's own home, where the shell's machine has one.
+  // A login back from another machine starts in the user's own home folder, if the shell's machine has one.
   const isBack = shown.left && disks.get(processes)?.get(hostname) !== shown;
   if (isBack && user !== 'root' && shown.files.isFolder(own)) return { folder: own, home: own };
   const folder = shown.home(user, shown.left?.folder ?? cwd);
   return { folder, home: shown.left?.home ?? folder };
 }
 
-/** Files that the shell wrote on another machine's disk since the last call. Files of its own machine are in place already. */
+/**
+ * Returns the files that the shell has written on another machine's disk since the last call. For its own machine there
+ * are none.
+ */
 export const writtenOn = ({ processes }: Process, name: string): LabFiles =>
   disks.get(processes)?.get(name)?.disk?.written() ?? {};
 
-/** In a login on another machine: sends the files that the shell wrote there, and fetches those that the machine wrote. */
+/**
+ * Syncs files during a login on another machine: sends what the shell wrote there and fetches what the machine wrote.
+ */
 export function* bringOver(process: Process): Run<void> {
   if (!disks.get(process.processes)?.get(process.hostname)?.disk) return;
   yield* process.outside!.store(process, process.hostname, writtenOn(process, process.hostname));
   yield* diskOf(process, process.hostname);
 }
 
-/** Forgets the disks of machines that were removed: a new machine of the same name begins empty. */
+/** Drops the cached disks of removed machines, so that a new machine of the same name starts empty. */
 export function* forgetRemoved(process: Process): Run<void> {
   const known = disks.get(process.processes);
   for (const [name, { disk }] of known ?? [])

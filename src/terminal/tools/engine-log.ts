@@ -2,7 +2,7 @@ import type { Process } from '../../simulation/unix';
 import { enginePid } from '../../simulation/unix/programs/network/listeners';
 import { formattedTime } from '../../simulation/unix/programs/system/date';
 
-/** Lines that systemd and the engine write while the engine starts. */
+/** The log lines that systemd and dockerd write while the engine starts. */
 export const ofEngine: readonly (readonly [from: string, text: string])[] = [
   ['systemd[1]', 'Starting docker.service - Docker Application Container Engine...'],
   [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="Starting up"'],
@@ -12,7 +12,7 @@ export const ofEngine: readonly (readonly [from: string, text: string])[] = [
   ['systemd[1]', 'Started docker.service - Docker Application Container Engine.'],
 ];
 
-/** The engine's own lines, as a machine without systemd has them in a file. */
+/** Returns dockerd's startup log, as a machine without systemd keeps it in a file. */
 export function engineLog({ processes, sim }: Process): string {
   const time = formattedTime(processes.get(1)?.started ?? sim.now, '%Y-%m-%dT%H:%M:%S.%NZ');
   return ofEngine.map(([from, text]) => (from.startsWith('dockerd') ? `${text.replace('TIME', time)}\n` : '')).join('');

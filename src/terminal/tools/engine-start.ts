@@ -7,20 +7,20 @@ import type { Run } from '../../simulation/unix/run-command';
 import { call, derive } from '../../simulation/unix/run-command';
 import { mistakeIn } from './daemon-json';
 
-/** The lines that start the engine, in its service and the additions to that. */
+/** Returns the `ExecStart` lines of the engine's systemd unit and its drop-ins. */
 const startLines = (fs: Process['fs']): readonly string[] =>
   [...unitFiles, ...dropIns(fs)].flatMap(
     (path) => (fs.read(path) ?? '').replace(/\\\n/g, ' ').match(/^ExecStart=.+/gm) ?? [],
   );
 
-/** Whether the engine's service still names its socket with a flag, as the package has it. */
+/** Returns true if the engine's systemd unit still passes `-H`, as the packaged unit does. */
 function hasHostFlag({ fs }: Process): boolean {
   const texts = startLines(fs);
-  // The system of docker-machine's machines has no such service.
+  // boot2docker, the system on docker-machine's machines, has no systemd unit.
   return !fs.isFolder('/var/lib/boot2docker') && texts.length > 0 && texts.every((line) => / -H /.test(line));
 }
 
-/** A field of `docker info`; empty while the engine is down. */
+/** Returns one field of `docker info`, or '' while the engine is down. */
 function* info(process: Process, field: string): Run<string> {
   let state = '';
   const stdout = (text: string) => {
@@ -34,7 +34,7 @@ function* info(process: Process, field: string): Run<string> {
 const unconfigured = (file: string, why: string): string =>
   `unable to configure the Docker daemon with file ${file}: ${why}`;
 
-/** `dockerd --validate` checks a file of settings. */
+/** Implements `dockerd --validate`, which checks a configuration file. */
 export function validate({ argv, cwd, fs, stderr }: Process): number {
   const given = optionValue(argv, '--config-file');
   const file = given ?? settingsFile;
@@ -44,7 +44,7 @@ export function validate({ argv, cwd, fs, stderr }: Process): number {
   return mistake === undefined ? 0 : 1;
 }
 
-/** The reason why the engine doesn't start with the settings of its machine; undefined when it starts. */
+/** Returns the reason why the engine can't start with its machine's configuration, or undefined if it can. */
 export function* whyNoStart(process: Process): Run<string | undefined> {
   const text = process.fs.read(settingsFile) ?? '';
   const mistake = mistakeIn(text);
@@ -63,13 +63,13 @@ export function* whyNoStart(process: Process): Run<string | undefined> {
   return undefined;
 }
 
-/** The command of the engine, as its service has it now. */
+/** Returns the dockerd command line from the engine's current systemd unit. */
 export function engineCommand({ fs }: Process): readonly string[] {
   const words = startLines(fs).at(-1)?.slice('ExecStart='.length).match(/\S+/g) ?? ['/usr/bin/dockerd'];
   return words.filter((word) => !word.startsWith('$'));
 }
 
-/** The addresses and TCP ports that the engine's command and settings open, for its API and its metrics. */
+/** Returns the addresses and TCP ports that dockerd's flags and `daemon.json` open for the API and for metrics. */
 export function enginePlaces(process: Process): { readonly address: string; readonly port: number }[] {
   const text = `${engineCommand(process).join(' ')} ${process.fs.read(settingsFile) ?? ''}`;
   const places = text.matchAll(/(?:(?:-H|--host|"hosts"[^\]]*?")[ =]?tcp:\/\/|metrics-addr["=: ]+)([\d.]*):(\d+)/g);

@@ -19,14 +19,14 @@ Files are those of this machine. Other programs of it are not run here.
 Keys: Tab completes commands, options and names; Ctrl-R searches what was typed before; Ctrl-C stops.
 `;
 
-/** `help [COMMAND]`, `man COMMAND`: what a command says of itself. */
+/** Implements `help` and `man` by running the named command with `--help`. */
 export const help: Program = function* (process) {
   const words = process.argv.slice(1).filter((word) => !/^\d$/.test(word));
   if (words.length === 0) {
     process.stdout(process.argv[0] === 'man' ? 'What manual page do you want?\n' : text);
     return process.argv[0] === 'man' ? 1 : 0;
   }
-  // Manual pages of subcommands are called docker-service-create.
+  // The manual pages of subcommands have names such as docker-service-create.
   const [first = '', ...rest] = words;
   const names = process.hasTool(first) ? [first] : first.split('-');
   if (!process.hasTool(names[0]!)) {
@@ -36,7 +36,7 @@ export const help: Program = function* (process) {
   return yield* call(derive(process, { argv: [...names, ...rest, '--help'] }));
 };
 
-/** `clear`: an empty screen, and nothing to scroll back to. */
+/** Implements `clear`, which empties the screen and the scrollback. */
 export const clear: Program = ({ stdout }) => {
   stdout('\x1b[H\x1b[2J\x1b[3J');
   return 0;

@@ -1,7 +1,7 @@
 import type { Program } from '../../simulation/unix';
 import { call, derive } from '../../simulation/unix/run-command';
 
-/** Perl's `json_pp`: sorted keys, three spaces for each level, and a space before each colon. */
+/** Implements Perl's `json_pp`: prints JSON with sorted keys, three spaces per level and a space before each colon. */
 export const jsonPp: Program = function* (process) {
   let text = '';
   const stdout = (part: string): void => {

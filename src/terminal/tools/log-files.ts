@@ -8,7 +8,7 @@ import { labOf, ownMachine } from './own-machine';
 
 const aboutLogs = /\/var\/lib\/docker(?:\/containers|\/\*|\/? |\/?$)|LogPath/;
 
-/** Brings the log files of the machine's containers up to date, if a text is about them. */
+/** Refreshes the log files of the machine's containers, if `text` refers to them. */
 export function* bringLogs(text: string, process: Process): Run<void> {
   if (!aboutLogs.test(text) || !(yield* ownMachine(process))) return;
   yield* waitFor(labOf(process).writtenFiles(process.hostname, 0, true));
@@ -16,7 +16,7 @@ export function* bringLogs(text: string, process: Process): Run<void> {
   yield* bringOver(process);
 }
 
-/** The same program, which finds those files. */
+/** Wraps a program so that containers' log files are refreshed first if its arguments or folder refer to them. */
 export const withLogFiles =
   (program: Program): Program =>
   (process) => {

@@ -24,16 +24,16 @@ import { isPast, nameMachines, whileOn, withoutCtrlC } from './own-login';
 import type { ShellOutside } from './own-machine';
 import { asClient, awaitBoot } from './reboot';
 
-/** Options of ssh that have a value. */
+/** Matches the ssh options that take a value. */
 const valued = /^-[46ACfMNnqTtv]*[BbcDEeFIiJLlmOopQRSWw]$/;
 
-/** Options of ssh with which it reads no input: `-n` and `-f`, alone or with others that have no value. */
+/** Matches the ssh options that stop it from reading stdin: `-n` and `-f`, alone or combined with other flags. */
 const withoutInput = /^-[ACGKMNTVXYagkqstvxy1246]*[fn]/;
 
-/** The option of ssh that gives a command a terminal. */
+/** Matches ssh's `-t`, which gives the remote command a terminal. */
 const withTerminal = /^-[46ACfnqv]*t/;
 
-/** The words behind the options in front. */
+/** Returns the arguments that follow the leading options. `withValue` matches the options that take a value. */
 export function behindOptions(given: readonly string[], withValue: RegExp): string[] {
   const words = [...given];
   while (words[0]?.startsWith('-')) {
@@ -44,23 +44,23 @@ export function behindOptions(given: readonly string[], withValue: RegExp): stri
   return words;
 }
 
-/** The command in the words of `ssh`; undefined when they name no machine. */
+/** Returns the remote command in the arguments of `ssh`, or undefined if they name no host. */
 export function afterLogin(words: readonly string[]): string[] | undefined {
   const [host, ...rest] = behindOptions(words, valued);
   return host === undefined ? undefined : behindOptions(rest, valued);
 }
 
-/** Variables that a login has as the shell has them. Those that a script exports stay here. */
+/** Matches the variables that a login inherits from the shell. Others that a script exports aren't passed on. */
 const ofEachLogin = /^(?:PATH|HOME|USERPROFILE|SHELL|TERM|COLORTERM|NO_COLOR|LANG|LC_\w+|DOCKER_CONFIG)$/i;
 
-/** A machine of the simulated swarm, and the address of its engine. */
+/** The target of a login: a simulated machine, the user, and the address of the machine's engine. */
 interface Place {
   readonly name: string;
   readonly user: string;
   readonly url: string;
 }
 
-/** What docker-machine prints for some words; undefined when it fails. */
+/** Runs docker-machine with some arguments and returns its output, or undefined if it fails. */
 export function* asked(process: Process, words: readonly string[]): Run<string | undefined> {
   let text = '';
   const inner = derive(process, {
@@ -74,22 +74,25 @@ export function* asked(process: Process, words: readonly string[]): Run<string |
   return (yield* call(inner)) === 0 ? text.trim() : undefined;
 }
 
-/** The options of a command that logs in, without those of the command for the other machine. */
+/** Returns the SSH options of an `ssh`, `rsync` or `scp` command, without the remote command's arguments. */
 function loginOptions({ argv }: Process): readonly string[] {
   const name = toolName(argv[0] ?? '');
   if (name === 'ssh') return argv.slice(0, argv.length - (afterLogin(argv.slice(1))?.length ?? 0));
   if (name === 'rsync') return argv.find((word) => /^(?:--rsh=)?(?:\S*\/)?ssh /.test(word))?.split(/\s+/) ?? [];
-  // For scp, `-l` is a rate, and `-p` has no value.
+  // Drop scp's `-l` (a bandwidth limit) and `-p` (a flag without a value), which ssh would read as user and port.
   return name === 'scp' ? argv.filter((word) => !/^-l|^-[qrvC]*p[qrvC]*$/.test(word)) : [];
 }
 
-/** Whether the patterns of a line `Host` mean a host. */
+/** Returns true if the patterns of a `Host` line in an SSH config match a host. */
 function isMeant(patterns: readonly string[], host: string): boolean {
   const fitting = patterns.filter((pattern) => fitsPattern(pattern.replace(/^!/, ''), host));
   return fitting.length > 0 && !fitting.some((pattern) => pattern.startsWith('!'));
 }
 
-/** The first value of a setting for a host: among the command's options, or in the file of `-F` or `~/.ssh/config`. */
+/**
+ * Returns the first value of an SSH setting for a host, from the command's options or else from the `-F` file or
+ * `~/.ssh/config`.
+ */
 export function configured(
   process: Process,
   host: string,
@@ -109,30 +112,35 @@ export function configured(
   return new RegExp(`^[ \\t]*${setting}[\\s="]+([^\\s"]+)`, 'im').exec([...given, common, ...own].join('\n'))?.[1];
 }
 
-/** The words of each line of a settings file. */
+/** Reads a configuration file as rows of whitespace-separated fields, without comments and empty lines. */
 export const rowsOf = (fs: Process['fs'], path: string): string[][] =>
   (fs.read(path) ?? '')
     .split('\n')
     .map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
     .filter(([first]) => first);
 
-/** Whether a process is in a login, whose DOCKER_HOST leads to the engine of its own machine. */
+/** Returns true if a process runs inside an SSH login, where DOCKER_HOST points at that machine's own engine. */
 export const isInLogin = ({ env, hostname }: Process): boolean =>
   env.has('HOSTNAME') && [env.get('HOSTNAME'), hostname].includes(env.get('DOCKER_MACHINE_NAME'));
 
-/** The simulated machine of a name, also by `/etc/hosts`, or of an address. A script gets a new one, unless it `isAsking`. */
+/**
+ * Finds a simulated machine by address or name, also through `/etc/hosts`. In a script, a missing one is created unless
+ * `isAsking` is true.
+ */
 export function* machineOf(process: Process, host: string, isAsking = true): Run<Neighbour | undefined> {
   const named = rowsOf(process.fs, '/etc/hosts').find(([, ...names]) => names.includes(host))?.[0] ?? host;
   return yield* process.outside!.machine(process, named.startsWith('127.') ? process.hostname : named, isAsking);
 }
 
-/** The machine that `[USER@]NODE` means, by name or address; undefined after it was told that there is none. */
+/**
+ * Resolves `[USER@]NODE` to a running machine, by name or address. Otherwise prints ssh's error and returns undefined.
+ */
 export function* placeOf(process: Process, given: string): Run<Place | undefined> {
   const [, named, host = ''] = /^(?:ssh:\/\/)?(?:([^@]*)@)?(.*?)(?::\d+)?$/.exec(given) ?? [];
   const user = named ?? configured(process, host, 'User') ?? (process.user || 'root');
-  // An alias of a machine that the simulation doesn't have is a name like any other.
+  // If an SSH alias points at a machine that isn't simulated, the alias itself is treated as the host name.
   const meant = configured(process, host, 'HostName');
-  // Vagrant leads a port of this machine to another one's SSH server.
+  // Vagrant forwards a local port to another machine's SSH server.
   const port = /^(?:localhost|127\.0\.0\.1)$/.test(meant ?? host) && configured(process, host, 'Port');
   const [far, farPort] = port ? endOf(process, 'localhost', Number(port)) : [];
   const machine =
@@ -149,11 +157,11 @@ export function* placeOf(process: Process, given: string): Run<Place | undefined
 }
 
 /**
- * A shell on a simulated machine: its docker speaks with that machine's engine. The folder of here is the home folder there, and
- * what is written stays there.
+ * Runs a shell on a simulated machine, whose docker uses that machine's engine. The local working directory appears as
+ * the home folder there, but writes stay on that machine.
  */
 export function* loggedIn(process: Process, { name, user, url }: Place, given: readonly string[]): Run {
-  // Options may stand behind the machine, too.
+  // ssh also accepts options after the host name.
   const words = behindOptions(given, valued);
   const { hostname = name } = (yield* process.outside!.machine(process, name)) ?? {};
   const disk = yield* diskOf(process, name);
@@ -168,7 +176,7 @@ export function* loggedIn(process: Process, { name, user, url }: Place, given: r
     ['PS1', '\\u@\\h:\\w\\$ '] as const,
   ]);
   env.set('HOME', home);
-  // The key of the login is there.
+  // `~/.ssh` must exist, since a real machine keeps the login's key there.
   if (disk.disk && !disk.files.isFolder(`${cwd}/.ssh`) && !(yield* isPast(process)))
     disk.files.makeFolder(`${cwd}/.ssh`);
   const hasOwnBashrc = disk.disk?.hasOwnBashrc ?? false;
@@ -177,7 +185,7 @@ export function* loggedIn(process: Process, { name, user, url }: Place, given: r
   const fs = onMachine(disk.files, process, hostname, user);
   const { pid, processes } = process;
   const before = processes.get(pid)?.far;
-  // A person's shell there is a process of its own.
+  // An interactive login shell runs as a separate process.
   const isPerson = process.terminal && words.length === 0 && onTerminal(process, 0);
   const argv = words.length > 0 ? ['bash', '-c', words.join(' ')] : ['bash', ...(isPerson ? ['-l'] : [])];
   if (!isPerson) processes.lead(pid, { machine: name, argv: ['bash'] });
@@ -192,12 +200,12 @@ export function* loggedIn(process: Process, { name, user, url }: Place, given: r
   process.signals.isLoggedIn = false;
   processes.lead(pid, before);
   yield* keep(process, name);
-  // The other side gets all input, also what its command doesn't read: a loop around ssh has one turn.
+  // ssh consumes all stdin, even what the remote command doesn't read, so a `while read` loop around it runs only once.
   if (!onTerminal(process, 0) && !options.some((option) => withoutInput.test(option))) process.stdin.take();
   return status;
 }
 
-/** Says that a host's key is new, as ssh does each time for who keeps no keys of hosts. */
+/** Prints ssh's warning about a new host key, which appears on every login if the known hosts file is /dev/null. */
 function greet({ argv, stderr }: Process, given: string): void {
   const options = argv.slice(1, argv.indexOf(given)).join(' ');
   const isSilent = /(?:^| )-[a-zA-Z]*q|LogLevel=(?:quiet|fatal|error)/i.test(options);
@@ -205,7 +213,7 @@ function greet({ argv, stderr }: Process, given: string): void {
   stderr(`Warning: Permanently added '${given.replace(/^.*@|:.*$/g, '')}' (ED25519) to the list of known hosts.\r\n`);
 }
 
-/** `ssh [OPTIONS] [USER@]NODE [COMMAND]`: the machines are those of the simulated swarm, by name or address. */
+/** Implements `ssh`, which logs in to a machine of the simulated swarm by name or address. */
 export const ssh: Program = function* (process): Run {
   const [given, ...words] = behindOptions(process.argv.slice(1), valued);
   if (given === undefined) {
@@ -229,7 +237,7 @@ export const ssh: Program = function* (process): Run {
     new RegExp(`(?:^| )-[46ACMNTfgnqtv]*${letter} ?(\\S+)`).exec(options.join(' '))?.[1];
   const path = behind('S') ?? configured(process, given.replace(/.*@/, ''), 'ControlPath');
   const socket = path && normalizePath(path.replace(/%[Chn]/, place.name), process.cwd);
-  // Without a command it holds the line open, with `-f` in the background. `-O` speaks with such a line.
+  // `-N` holds the connection open, with `-f` in the background. `-O` sends a control command to such a connection.
   const order = behind('O');
   const holder = has('N') && !order ? (has('f') ? holdLine(process) : process.pid) : undefined;
   const master = socket ? masterOf(process, socket, order ? undefined : (holder ?? 0)) : undefined;
@@ -243,7 +251,7 @@ export const ssh: Program = function* (process): Run {
   if (master && order === 'exit') process.processes.get(master)?.signal(15);
   if (order || (has('N') && has('f'))) return 0;
   if (has('N')) return yield* call(derive(process, { argv: ['sleep', 'infinity'] }));
-  // With `-tt`, a command there reads from a terminal although ssh has none.
+  // With `-tt`, the remote command's input is a terminal even if ssh has none.
   const isForced = has('tt') || options.filter((word) => word === '-t').length > 1;
   const terminal = isForced && !isPiped && { isTerminal: (at: number) => at === 0 || onTerminal(process, at) };
   const login = (own: Process) => loggedIn(derive(asClient(own), { ...terminal }), place, words);
@@ -260,12 +268,12 @@ export const ssh: Program = function* (process): Run {
   const job = startJob(login, derive(process, { backgroundSince: process.sim.now, ctrlCAfter: undefined }), {
     argv: process.argv,
   });
-  // A pipe or a substitution gets the output of a short command.
+  // Wait up to a second, so that a pipe or command substitution gets the output of a short command.
   for (let turn = 0; turn < 10 && job.code === undefined; turn++) yield sleep(process.sim, second / 10);
   return 0;
 };
 
-/** Options of scp that have a value. */
+/** Matches the scp options that take a value. */
 const valuedOfCopy = /^-[cDFiJloPSX]$/;
 
 export function* sideOf(process: Process, given: string): Run<Side | undefined> {
@@ -279,18 +287,21 @@ export function* sideOf(process: Process, given: string): Run<Side | undefined> 
   return { fs: disk.files, local: disk.local, path: inHome, machine: place.name };
 }
 
-/** The sources that a word names: another machine expands its patterns. Undefined where there is no such machine. */
+/**
+ * Resolves a source argument, expanding wildcards on a remote machine. Returns undefined if the machine can't be
+ * reached.
+ */
 export function* sourcesOf(process: Process, given: string): Run<readonly Side[] | undefined> {
   const side = yield* sideOf(process, given);
   const paths = side?.machine === undefined ? undefined : glob(side.fs, side.path, '/');
   return side && (paths?.map((path) => ({ ...side, path })) ?? [side]);
 }
 
-/** Keeps the files that a command wrote on a machine. */
+/** Saves to the simulation the files that commands have written on a machine. */
 export const keep = (process: Process, machine: string): Run<void> =>
   process.outside!.store(process, machine, writtenOn(process, machine));
 
-/** Whether another machine lacks the folder that a copy goes into. */
+/** Returns true if a copy's target folder doesn't exist on the remote machine. */
 function lacksFolder(process: Process, folder: Side): boolean {
   if (folder.machine === undefined || folder.fs.exists(folder.path)) return false;
   (process.outside as ShellOutside).guesses.missingFolder?.(folder);
@@ -299,7 +310,7 @@ function lacksFolder(process: Process, folder: Side): boolean {
 
 export const rsync = rsyncBetween({ lacksFolder, sideOf, sourcesOf, keep });
 
-/** `scp [-r] FROM... TO`, where a side may be `[USER@]NODE:PATH`. */
+/** Implements `scp`. The sources and the target may be local paths or `[USER@]NODE:PATH`. */
 export const scp: Program = function* (process): Run {
   const isWhole = process.argv.slice(1).some((word) => /^-[a-zA-Z]*r/.test(word));
   const keepsTimes = process.argv.slice(1).some((word) => /^-[qrvC]*p/.test(word));
@@ -330,9 +341,10 @@ export const scp: Program = function* (process): Run {
         status = 1;
         continue;
       }
-      // `site/.` means the folder's contents.
+      // A source such as `site/.` means the folder's contents.
       const name = /(?:^|[/:])\.$/.test(word) ? '.' : from.path.slice(from.path.lastIndexOf('/') + 1);
-      // A home folder there shows the folder of here, but the machine has it only after the first copy.
+      // The remote home folder mirrors the local folder, so the target may seem to exist. It really does only after the
+      // first copy.
       const isShown =
         isFolder &&
         to.machine !== undefined &&
@@ -345,13 +357,15 @@ export const scp: Program = function* (process): Run {
   return status;
 };
 
-/** `sshpass -p PASSWORD COMMAND`: simulated machines ask for no password. */
+/** Implements `sshpass` by just running its command, since simulated machines ask for no password. */
 export const sshpass: Program = function* (process): Run {
   const words = behindOptions(process.argv.slice(1), /^-[pfdP]$/);
   return words.length === 0 ? 0 : yield* call(derive(process, { argv: words }), 'sshpass');
 };
 
-/** `eval $(ssh-agent)`, and `ssh-agent -k` to end it: simulated machines ask for no key, so no process stays. */
+/**
+ * Implements `eval $(ssh-agent)` and `ssh-agent -k`. No process is started, since simulated machines ask for no key.
+ */
 export const sshAgent: Program = ({ argv, env, pid, stdout }) => {
   const agent = env.get('SSH_AGENT_PID') ?? pid;
   stdout(
@@ -362,7 +376,7 @@ export const sshAgent: Program = ({ argv, env, pid, stdout }) => {
   return 0;
 };
 
-/** `ssh-copy-id [-i FILE] [USER@]NODE`: machines of the simulation let everybody in. */
+/** Implements `ssh-copy-id`, although simulated machines accept every login anyway. */
 export const sshCopyId: Program = function* (process): Run {
   const words = process.argv.slice(1);
   const [host] = behindOptions(words, /^-[ipoFt]$/);
@@ -384,7 +398,7 @@ export const sshCopyId: Program = function* (process): Run {
   }
   const to = yield* sideOf(process, `${host}:~/.ssh`);
   if (!to) return 1;
-  // The shell's own machine may have the user's real keys.
+  // Don't write to the shell's own machine, which may hold the user's real keys.
   if ((yield* diskOf(process, to.machine!)).disk) {
     const keys = `${to.path}/authorized_keys`;
     if (!to.fs.isFolder(to.path)) to.fs.makeFolder(to.path);

@@ -4,7 +4,7 @@ import { hashText } from '../../simulation/runtime/hash';
 import type { Balancer, Bridge, Overlay } from '../../simulation/unix/outside';
 import { neighbourMac } from '../../simulation/unix/programs/network/ip';
 
-/** A hardware address that the kernel chose. */
+/** Derives a stable MAC address from a string, in place of the kernel's random one. */
 const chosenMac = (text: string): string =>
   [0, 1, 2, 3, 4, 5]
     .map((at) =>
@@ -12,7 +12,9 @@ const chosenMac = (text: string): string =>
     )
     .join(':');
 
-/** The interfaces of an overlay's own namespace: the bridge, the tunnel, and the other end of each endpoint's pair. */
+/**
+ * Returns the interfaces in an overlay network's namespace: the bridge, the VXLAN tunnel and each endpoint's veth peer.
+ */
 export function linksOf({ name, gateway, number, mtu, indexes }: Overlay) {
   const link = (interfaceName: string, interfaceIndex: number) => ({
     interfaceName,
@@ -34,7 +36,7 @@ export function linksOf({ name, gateway, number, mtu, indexes }: Overlay) {
   ];
 }
 
-/** The machine's ends of the pairs that lead from the engine's bridges to containers. */
+/** Returns the host ends of the veth pairs that connect the engine's bridges to containers. */
 export function portsOf(bridges: readonly Bridge[]) {
   const plugged = bridges.flatMap(({ name, endpoints }) => endpoints.map((one) => ({ ...one, bridge: name })));
   return plugged.map(({ id, index, bridge }) => ({
@@ -61,7 +63,9 @@ function ofBalancer({ links, services }: Balancer) {
   }));
 }
 
-/** A namespace without a container, as far as programs that show interfaces look at it. */
+/**
+ * Returns a partial Sandbox for a namespace without a container, with just enough for programs that list interfaces.
+ */
 export function sandboxOf(namespace: Balancer | Overlay): Sandbox {
   const endpoints = namespace.kind === 'overlay' ? linksOf(namespace) : ofBalancer(namespace);
   return { endpoints, defaultRoute: endpoints.find(({ gateway }) => gateway !== '') } as unknown as Sandbox;

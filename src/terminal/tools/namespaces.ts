@@ -12,23 +12,23 @@ import { isInLogin, keep } from './login';
 import { sandboxOf } from './namespace-links';
 import { ipvsFaults, ownMachine } from './own-machine';
 
-/** The namespaces that commands have entered, by their way to the network. */
+/** The network namespaces that commands have entered, keyed by each command's `outside` object. */
 const entered = new WeakMap<object, Namespace>();
 
-/** The namespace in which a command runs, as it was when the command entered it. */
+/** Returns the network namespace that a command runs in, as it was when the command entered it. */
 export const enteredBy = ({ outside }: Process): Namespace | undefined => outside && entered.get(outside);
 
-/** The namespace in which a command runs, as it is now. */
+/** Returns the current state of the network namespace that a command runs in. */
 export function* namespaceOf(process: Process): Run<Namespace | undefined> {
   const { name } = enteredBy(process) ?? {};
   return name ? (yield* process.outside!.kernel(process)).namespaces.find((one) => one.name === name) : undefined;
 }
 
-/** Programs that look at the network or use it. In a container's namespace, the container runs them. */
+/** Matches the programs that inspect or use the network. In a container's namespace, they run inside that container. */
 const ofNetwork =
   /^(?:\/(?:usr\/)?s?bin\/)?(ab|arp|curl|dig|drill|ethtool|host|ifconfig|ip|nc|ncat|netcat|netstat|ngrep|nmap|nslookup|ping|route|ss|tcpdump|telnet|traceroute|wget)$/;
 
-/** Runs a command as root in the container of a namespace. */
+/** Runs a command as root in the container that owns a network namespace. */
 export function inContainer(
   process: Process,
   { id }: ContainerNamespace,
@@ -48,7 +48,7 @@ function unsimulated(): never {
   throw new Error('in this namespace, the simulation has only ip, bridge, brctl, iptables and ipvsadm');
 }
 
-/** The engine gives each balancer these settings of `net.ipv4.vs` (DISC-113). */
+/** The `net.ipv4.vs` settings that the engine applies in each load balancer's namespace (DISC-113). */
 const ipvsSettings = new Map(
   Object.entries({ conn_reuse_mode: 0, conntrack: 1, expire_nodest_conn: 1, expire_quiescent_template: 1 }).map(
     ([name, value]) => [`/proc/sys/net/ipv4/vs/${name}`, `${value}\n`],
@@ -58,7 +58,7 @@ const ipvsSettings = new Map(
 const filesIn = ({ fs }: Process, { kind }: Namespace): Process['fs'] =>
   kind === 'balancer' ? { ...fs, read: (path) => ipvsSettings.get(path) ?? fs.read(path) } : fs;
 
-/** Runs a command of the machine in a network namespace. */
+/** Runs one of the machine's commands in a network namespace. */
 function enter(process: Process, namespace: Namespace, argv: readonly string[]): Run {
   if (namespace.name === 'default') return call(derive(process, { argv }), 'nsenter');
   const outside = {
@@ -82,7 +82,7 @@ function enter(process: Process, namespace: Namespace, argv: readonly string[]):
   return call(derive(process, { argv, outside, ownProgram }), 'nsenter');
 }
 
-/** The namespace that a file stands for, also behind links. */
+/** Returns the network namespace that a file refers to, following symbolic links. */
 function namespaceAt({ cwd, fs }: Process, file: string, all: readonly Namespace[]): Namespace | undefined {
   const path = fs.resolve(normalizePath(file, cwd));
   return all.find((one) =>
@@ -94,13 +94,16 @@ function namespaceAt({ cwd, fs }: Process, file: string, all: readonly Namespace
 
 const long = { all: 'a', cgroup: 'C', ipc: 'i', mount: 'm', net: 'n', pid: 'p', target: 't', uts: 'u' };
 
-/** `nsenter --net=FILE COMMAND`, and `nsenter -t PID -n COMMAND` for a container's first process. With `-m` it has the container's files. */
+/**
+ * Implements `nsenter --net=FILE`, and `nsenter -t PID -n` for a container's main process. With `-m`, the command sees
+ * the container's files.
+ */
 export const nsenter: Program = function* (process) {
   const fail = (text: string): number => {
     process.stderr(`nsenter: ${text}\n`);
     return 1;
   };
-  // The file stands in the same word as its option, and may be missing.
+  // The file of `-n` or `--net=` is optional, and is part of the same argument.
   const at = process.argv.findIndex(
     (word, place) => /^(?:--net=|-n[./])/.test(word) && process.argv.slice(1, place).every((one) => /^[-\d]/.test(one)),
   );
@@ -122,8 +125,9 @@ export const nsenter: Program = function* (process) {
 };
 
 /**
- * `docker run --privileged -v /var/run/docker/netns:FOLDER IMAGE nsenter ...`, with which tutorials borrow an image's tools for a
- * machine's namespaces. A simulated machine has those tools, so it runs the command itself.
+ * Intercepts `docker run --privileged -v /var/run/docker/netns:FOLDER IMAGE nsenter ...`, which tutorials use to
+ * inspect a machine's namespaces with an image's tools. A simulated machine has those tools, so it runs the command
+ * itself.
  */
 export const withBorrowedTools = (docker: Program): Program =>
   function* (process) {
@@ -138,10 +142,10 @@ export const withBorrowedTools = (docker: Program): Program =>
     return yield* call(derive(process, { argv: words }));
   };
 
-/** `ip netns` knows the links that a user made in this folder. */
+/** The folder in which `ip netns` looks for namespaces. Users link Docker's namespaces into it. */
 const linked = '/var/run/netns';
 
-/** `ip netns [list]`, `ip netns exec NAME COMMAND` and `ip -n NAME ...`, in front of all else that `ip` does. */
+/** Wraps `ip` to add `ip netns [list]`, `ip netns exec NAME COMMAND` and `ip -n NAME ...`. */
 export const withNetns = (ip: Program): Program =>
   function* (process) {
     const [, object = '', ...rest] = process.argv;
@@ -164,7 +168,10 @@ export const withNetns = (ip: Program): Program =>
     return 255;
   };
 
-/** A machine's files, with one for each namespace in the engine's folder if a text names that folder. */
+/**
+ * Returns a machine's files, adding one file per network namespace to the engine's netns folder if `text` mentions that
+ * folder.
+ */
 export function* namespaceFiles(text: string, process: Process): Run<Process['fs']> {
   const { fs } = process;
   if (!/\/run\/(?:docker\/)?netns/.test(text) || (yield* ownMachine(process))?.power !== 'on') return fs;
@@ -182,7 +189,7 @@ export function* namespaceFiles(text: string, process: Process): Run<Process['fs
   };
 }
 
-/** The same program, for which the engine's folder has a file for each namespace. */
+/** Wraps a program so that it sees one file per network namespace in the engine's netns folder. */
 export const withNamespaceFiles = (program: Program): Program =>
   function* (process) {
     const fs = yield* namespaceFiles([process.cwd, ...process.argv].join(' '), process);
@@ -191,7 +198,7 @@ export const withNamespaceFiles = (program: Program): Program =>
 
 const ipvsHead = 'IP Virtual Server version 1.2.1 (size=4096)\nProt LocalAddress:Port Scheduler Flags\n';
 
-/** The text of `/proc/net/ip_vs`: the table of `ipvsadm` in hex. */
+/** Returns the text of `/proc/net/ip_vs`, which is the table of `ipvsadm` in hexadecimal. */
 export function* ipvsTable(process: Process): Run<string> {
   const hex = (number: number | string, digits: number) =>
     Number(number).toString(16).toUpperCase().padStart(digits, '0');
@@ -205,7 +212,10 @@ export function* ipvsTable(process: Process): Run<string> {
   return text;
 }
 
-/** `ipvsadm -L`: a virtual server for each service. The machine's own namespace has none. It also shows and sets the timeouts. */
+/**
+ * Implements `ipvsadm`: lists one virtual server per service (none in the machine's own namespace), and shows or sets
+ * the timeouts.
+ */
 export const ipvsadm: Program = function* (process) {
   const words = process.argv.slice(1);
   const isSetting = /^--set \d+ \d+ \d+$/.test(words.join(' '));
@@ -220,7 +230,7 @@ export const ipvsadm: Program = function* (process) {
   const { name = 'default' } = enteredBy(process) ?? {};
   const timeouts = readIpvsTimeouts(process.fs, name);
   if (isSetting) {
-    // 0 keeps a value.
+    // A timeout of 0 keeps the current value.
     const line = [name, ...timeouts.map((old, at) => Number(words[at + 1]) || old)].join(' ');
     process.fs.write(ipvsFile, `${process.fs.read(ipvsFile) ?? ''}${line}\n`);
     yield* keep(process, process.hostname);

@@ -5,7 +5,10 @@ import { derive, finish } from '../../simulation/unix/run-command';
 import { enteredBy } from './namespaces';
 import { labOf, ownMachine } from './own-machine';
 
-/** Gives a program the packets of its simulated machine, or of the overlay whose namespace it is in. It ends when its swarm is closed. */
+/**
+ * Wraps a capture program so that it sees the packets of its simulated machine, or of the overlay namespace that it
+ * runs in. The program ends when the swarm is closed.
+ */
 export const withNodeTap = (program: Program): Program =>
   function* (process) {
     const namespace = enteredBy(process);

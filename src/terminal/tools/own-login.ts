@@ -1,4 +1,5 @@
-// A person's login from a terminal differs from a script's: it ends with its machine, and Ctrl-C reaches the client.
+// Interactive logins. Unlike a script's login, one from a terminal ends when its machine goes down, and Ctrl-C reaches
+// the ssh client.
 import type { LabNode } from '../../api';
 import type { Process, Signals } from '../../simulation/unix/process';
 import { onTerminal } from '../../simulation/unix/process';
@@ -9,40 +10,46 @@ import { isCalled, isOn } from '../shell/engines';
 import { waitFor } from '../shell/wait-for';
 import type { ShellOutside } from './own-machine';
 
-/** Milliseconds of the wall between two looks at the machine. A virtual timer would keep an idle swarm busy. */
+/**
+ * The wall-clock interval between checks of the remote machine, in milliseconds. A simulated timer would keep an idle
+ * swarm busy.
+ */
 const lookEvery = 500;
 
-/** A hint names at most so many machines. */
+/** The maximum number of machines that a hint names. */
 const mostNamed = 5;
 
 const outsideOf = ({ outside }: Process) => outside as ShellOutside;
 
-/** Whether the editor shows an earlier moment, in which no machine takes files. */
+/** Returns true if the editor shows an earlier moment of the simulation, in which machines accept no file writes. */
 export function* isPast(process: Process): Run<boolean> {
   return (yield* waitFor(outsideOf(process).client(process).lab.clock())).present !== undefined;
 }
 
-/** The names of machines, for a hint. */
+/** Formats the first few machine names for a hint. */
 export function machineList(all: readonly LabNode[]): string {
   const names = all.slice(0, mostNamed).map(({ Hostname, renamed }) => renamed ?? Hostname);
   return names.join(', ') + (all.length > mostNamed ? ` and ${all.length - mostNamed} more` : '');
 }
 
-/** Names the machines for a person who has asked for another one. */
+/** Prints the list of machines for an interactive user who has named an unknown one. */
 export function* nameMachines(process: Process): Run<void> {
   if (!process.terminal || !onTerminal(process, 2)) return;
   const all = yield* waitFor(outsideOf(process).client(process).lab.nodes());
   process.stderr(`# Its machines are ${machineList(all)}. Add one with: docker-machine create NAME\n`);
 }
 
-/** Signals for a command that has no terminal on its machine: Ctrl-C ends the client, whatever the command would do with it. */
+/**
+ * Returns the signals for a remote command without a terminal: Ctrl-C ends the ssh client instead of reaching the
+ * command's handler.
+ */
 export function withoutCtrlC({ signals }: Process): Signals {
   const far: Signals = { ...(signals.ignoresHangUp && { ignoresHangUp: true }) };
   signals.handler = (number) => number !== 2 && (far.handler?.(number) ?? false);
   return far;
 }
 
-/** Runs the shell of a login until it ends, or until its machine stops, starts again or is removed. */
+/** Runs a login's shell until it exits, or until its machine stops, reboots or is removed. */
 export function* whileOn(process: Process): Run {
   const { argv, hostname, isTerminal, stdin } = process;
   const { engine, timers } = outsideOf(process).watching;
@@ -59,7 +66,7 @@ export function* whileOn(process: Process): Run {
     if (now && isOn(now) && now.booted === first?.booted) cancel = timers.schedule(lookEvery, look);
     else cut();
   };
-  // The end of the login would end a reboot halfway.
+  // If this login reboots its own machine, stop watching: cutting the login would abort the reboot halfway.
   const switching = (machine: string) => {
     if (machine !== hostname) return undefined;
     isWatched = false;
@@ -68,7 +75,7 @@ export function* whileOn(process: Process): Run {
   const outside: ShellOutside = { ...outsideOf(process), switching };
   const job = startJob(call, derive(process, { outside }), { argv, stdin, ...(isTerminal && { isTerminal }) });
   let cancel = timers.schedule(lookEvery, look);
-  // The keys are for the other machine.
+  // Ctrl-C, Ctrl-\ and Ctrl-Z are meant for the remote shell, so the client ignores them.
   process.signals.handler = (number) => [2, 3, 20].includes(number);
   try {
     yield* inFront([job], process);

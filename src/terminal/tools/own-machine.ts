@@ -14,26 +14,32 @@ import { waitFor } from '../shell/wait-for';
 import { bringOver } from './disks';
 import { keep } from './login';
 
-/** Programs of the shell itself get this as `outside`: they also change the machine that they run on. */
+/** The `outside` of the shell's own programs, extended so that they can also change the machine that they run on. */
 export interface ShellOutside extends Outside {
   client(process: Process): EngineClient;
   readonly guesses: ShellGuesses;
-  /** A command has stopped, started or cut off a machine, or has given a container a signal. */
+  /** Called when a command has stopped, started or cut off a machine, or has signalled a container. */
   disturbed(what: 'machine' | 'container'): void;
-  /** The times at which machines are back from a reboot. Absent for a person and for a page, who wait for the machine. */
+  /**
+   * The time at which each rebooting machine is back. Undefined for interactive shells and tutorials, which wait for
+   * the reboot.
+   */
   readonly boots?: Map<string, Micros>;
-  /** The machine on which the first of the logins began that lead to a process. */
+  /** The machine on which the chain of logins that leads to this process began. */
   readonly loginFrom?: string;
-  /** The engine at the present, and the wall's timers: a person's login watches its machine with them. */
+  /** The engine in the present and wall-clock timers, with which an interactive login watches its machine. */
   readonly watching: Pick<ShellMachine, 'timers'> & { engine(): EngineClient };
-  /** In a person's login: hears that a command switches a machine off. The command calls the result when it is done. */
+  /**
+   * Called in an interactive login when a command is about to power a machine off. The command calls the returned
+   * function when it is done.
+   */
   switching?(machine: string): (() => void) | undefined;
 }
 
 export const outsideOf = ({ outside }: Process) => outside as ShellOutside;
 export const labOf = (process: Process) => outsideOf(process).client(process).lab;
 
-/** The simulated machine that a process runs on; undefined beside a real engine. */
+/** Returns the simulated machine that a process runs on, or undefined with a real engine. */
 export function* ownMachine(process: Process): Run<LabNode | undefined> {
   const find = async () =>
     (await isSimulated(outsideOf(process).client(process)))
@@ -42,7 +48,10 @@ export function* ownMachine(process: Process): Run<LabNode | undefined> {
   return yield* waitFor(find().catch(() => undefined));
 }
 
-/** Ends the machine's engine, and starts it, in this order. It finds the files that were written so far. */
+/**
+ * Stops, kills or starts the machine's engine, in the order of `steps`. Files written so far are saved first, so that
+ * the engine sees them.
+ */
 export function* switchEngine(process: Process, steps: readonly ('stopped' | 'killed' | 'on')[]): Run<void> {
   const [lab, node] = [labOf(process), process.hostname];
   const settings = process.fs.read(settingsFile);
@@ -53,36 +62,36 @@ export function* switchEngine(process: Process, steps: readonly ('stopped' | 'ki
     yield* waitFor<unknown>(
       engine === 'on' ? lab.power(node, 'on') : lab.addFault({ kind: 'node down', node, engine }),
     );
-  // A manager that stops leaves its log of raft on the disk.
+  // Sync the files again, since a manager writes its Raft log to disk when it stops.
   yield* keep(process, node);
   yield* bringOver(process);
   outsideOf(process).disturbed('machine');
 }
 
-/** With `largest`, it stops only larger packets. */
+/** A network cut that a machine's program makes. With `largest`, it drops only packets above that size. */
 export type Cut = Pick<LabCut, 'plane' | 'from' | 'port' | 'lasts'> & Partial<Pick<LabPacketLimit, 'largest' | 'way'>>;
 
-/** The cuts that a program of the machine has made. */
+/** Returns the network cuts that the program `by` has made on this machine. */
 export function* cutsBy(process: Process, by: string): Run<readonly (Cut & { readonly id: string })[]> {
   const faults = yield* waitFor(labOf(process).faults());
   return faults.flatMap((one) => ('by' in one && one.node === process.hostname && one.by === by ? [one] : []));
 }
 
-/** The IDs of the faults that take IPVS from the machine. */
+/** Returns the IDs of the faults that disable IPVS on this machine. */
 export function* ipvsFaults(process: Process): Run<readonly string[]> {
   const { Hostname } = (yield* ownMachine(process)) ?? {};
   const faults = Hostname ? yield* waitFor(labOf(process).faults()) : [];
   return faults.flatMap((fault) => (fault.kind === 'no ipvs' && fault.node === Hostname ? fault.id : []));
 }
 
-/** Puts other cuts in their place. */
+/** Replaces the network cuts that the program `by` has made on this machine. */
 export function* setCuts(process: Process, by: string, wanted: readonly Cut[]): Run<void> {
   if (!(yield* ownMachine(process))) return;
   const before = yield* cutsBy(process, by);
   const textOf = (cuts: readonly Cut[]) =>
     cuts.map(({ plane, from, port, largest, way }) => [plane, from, port, largest, way].join(' ')).join();
   if (textOf(before) === textOf(wanted)) return;
-  // The new ones come first, so that no packet gets through in between.
+  // Add the new cuts before removing the old ones, so that no packet gets through in between.
   for (const { largest, ...cut } of wanted) {
     const kind = largest ? ({ kind: 'large packets', largest } as const) : ({ kind: 'cut' } as const);
     yield* waitFor(labOf(process).addFault({ ...kind, node: process.hostname, by, ...cut }));
@@ -91,7 +100,7 @@ export function* setCuts(process: Process, by: string, wanted: readonly Cut[]): 
   outsideOf(process).disturbed('machine');
 }
 
-/** Takes the machine's own interface down or up. */
+/** Brings the machine's network interface up or down. */
 export function* setLink(process: Process, isUp: boolean): Run {
   yield* setCuts(process, 'ip', isUp ? [] : [{}]);
   return 0;

@@ -7,7 +7,7 @@ import { formattedTime } from '../../simulation/unix/programs/system/date';
 import { call, derive } from '../../simulation/unix/run-command';
 import { behindOptions, rowsOf } from './login';
 
-/** `parallel-ssh -h FILE -H HOSTS [-i] [-I] [-P] [-l USER] COMMAND`. It takes one machine after the other. */
+/** Implements `parallel-ssh`, which here runs the command on one machine after another. */
 export const parallelSsh: Program = function* (process) {
   const { argv, cwd, fs, sim, stdout } = process;
   const command = behindOptions(argv.slice(1), /^-[AiIPv]*[ehHloOptxX]$|^--(?:hosts?|par|timeout|user)$/);

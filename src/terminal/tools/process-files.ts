@@ -9,12 +9,14 @@ import { engineCommand } from './engine-start';
 import { inContainer, ipvsTable } from './namespaces';
 import { ownMachine } from './own-machine';
 
-/** Files of a process that look the same from the machine as from its container. */
+/** Matches the `/proc/PID` files that look the same from the machine as from inside the process's container. */
 const ofProcess = /^\/proc\/(\d+)\/(?:root(\/.*)?|(cmdline|comm|environ|mounts))$/;
 
 const ofBalancer = '/proc/net/ip_vs';
 
-/** The same program. Where it reads the files of a container's first process in `/proc`, that container runs it. */
+/**
+ * Wraps a program so that it runs inside a container when it reads the `/proc` files of that container's main process.
+ */
 export const withProcessFiles =
   (program: Program): Program =>
   (process) => {
@@ -28,7 +30,7 @@ export const withProcessFiles =
     return pid === undefined || numbers.size > 1 ? program(process) : reading(Number(pid), program, process);
   };
 
-/** Runs a program that reads the hardware address of an interface. */
+/** Runs a program that reads an interface's MAC address from `/sys/class/net`. */
 function* withAddress(file: string, program: Program, process: Process): Run {
   const own = yield* ownMachine(process);
   const link =
@@ -39,7 +41,7 @@ function* withAddress(file: string, program: Program, process: Process): Run {
   );
 }
 
-/** Runs a program that reads the kernel's virtual servers. A swarm loads their module. */
+/** Runs a program that reads `/proc/net/ip_vs`. The file exists only on swarm nodes, which load the IPVS module. */
 function* withBalancer(program: Program, process: Process): Run {
   if (!(yield* ownMachine(process))?.ID) return yield* finish(program, process);
   return yield* finish(program, derive(process, { fs: withPiped(process.fs, ofBalancer, yield* ipvsTable(process)) }));

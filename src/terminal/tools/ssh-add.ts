@@ -3,15 +3,15 @@ import { normalizePath } from '../../simulation/unix/files/file-system';
 import { readOptions } from '../../simulation/unix/options';
 import { keyLine } from './ssh-keygen';
 
-/** The public keys of each agent by their files. An empty text stands for a key that the shell doesn't know. */
+/** The public keys in each SSH agent, by key file. An empty string stands for a key that the shell doesn't know. */
 const agents = new WeakMap<Process['sim'], Map<string, Map<string, string>>>();
 const publicKey = /^(?:ecdsa|ssh)-\S+ (?:[\dA-Za-z+/]{4})+(?:[\dA-Za-z+/]{2}[\dA-Za-z+/=]=)?(?: (.+))?$/m;
 
-/** `ssh-add [-dDlLq] [-t SECONDS] [FILE...]`. The shell reads no private keys: it takes the public one from the file beside each. */
+/** Implements `ssh-add`. The shell never reads private keys, so it uses the `.pub` file next to each one. */
 export const sshAdd: Program = ({ argv, cwd, env, fs, sim, stdout, stderr }) => {
   const { has, operands, value } = readOptions(argv.slice(1), { flags: 'AcDdKkLlqv', values: 'Et' });
   const [all, socket] = [agents.get(sim) ?? new Map<string, Map<string, string>>(), env.get('SSH_AUTH_SOCK') ?? ''];
-  // An agent that the shell didn't start may have any keys.
+  // An agent that the shell didn't start is assumed to hold unknown keys.
   const keys = all.get(socket) ?? new Map<string, string>(socket.startsWith('/tmp/ssh-agent.') ? [] : [['', '']]);
   agents.set(sim, all.set(socket, keys));
   if (has('l') || has('L')) {
@@ -32,7 +32,7 @@ export const sshAdd: Program = ({ argv, cwd, env, fs, sim, stdout, stderr }) => 
     if (!has('d')) keys.set(path, key);
     else if (keys.delete(path) && key)
       say(`Identity removed: ${name} ${/\w+(?=\)\n)/.exec(keyLine(key)!)} (${comment})\n`);
-    // A script's author has keys that aren't here, and simulated machines ask for none.
+    // Ignore a missing key file: a script's author has keys that aren't here, and simulated machines need none.
     if (has('d') || !fs.exists(path)) continue;
     say(`Identity added: ${name} (${comment})\n`);
     if (/^\d+$/.test(value('t') ?? '')) say(`Lifetime set to ${value('t')} seconds\n`);

@@ -20,13 +20,13 @@ function count(number: number): Uint8Array {
   return bytes;
 }
 
-/** Bytes with their length in front, as SSH writes texts. */
+/** Encodes bytes or text as an SSH string, prefixed with its length. */
 export const sized = (bytes: Uint8Array | string): Uint8Array => {
   const content = typeof bytes === 'string' ? utf8(bytes) : bytes;
   return concatBytes(count(content.length), content);
 };
 
-/** A part of a key in JSON (RFC 7517). */
+/** Decodes a base64url field of a JSON Web Key (RFC 7517). */
 const partOf = (text: string | undefined): Uint8Array =>
   fromBase64(
     (text ?? '')
@@ -35,7 +35,7 @@ const partOf = (text: string | undefined): Uint8Array =>
       .padEnd(Math.ceil((text ?? '').length / 4) * 4, '='),
   );
 
-/** A large number: a zero in front keeps it above zero. */
+/** Encodes a big integer as an SSH mpint, with a leading zero byte if needed to keep it positive. */
 const large = (text: string | undefined): Uint8Array => {
   const bytes = partOf(text);
   return sized(bytes[0]! & 0x80 ? concatBytes(new Uint8Array(1), bytes) : bytes);
@@ -45,7 +45,7 @@ interface Made {
   readonly name: string;
   readonly publicKey: Uint8Array;
   readonly secret: Uint8Array;
-  /** A key of RSA as PKCS #8. */
+  /** The private key in PKCS #8 format, for RSA keys only. */
   readonly pkcs8?: Uint8Array;
 }
 
@@ -84,7 +84,7 @@ async function make(type: string, bits: number): Promise<Made> {
   };
 }
 
-/** `format` is what `-m` asks for, in small letters. Other keys than RSA's have one form alone. */
+/** Formats a private key file. `format` is the lowercased value of `-m`, which affects only RSA keys. */
 function privateFile({ name, publicKey, secret, pkcs8 }: Made, comment: string, format: string | undefined): string {
   if (pkcs8 && format === 'pem') return oldPem(pkcs8);
   if (pkcs8 && format === 'pkcs8') return toPem('PRIVATE KEY', pkcs8);
@@ -104,7 +104,7 @@ function privateFile({ name, publicKey, secret, pkcs8 }: Made, comment: string, 
 
 const fingerprint = (publicKey: Uint8Array): string => `SHA256:${toBase64(sha256(publicKey)).replace(/=+$/, '')}`;
 
-/** The picture of a key: a walk through a field, whose steps are the bits of its hash. */
+/** Draws a key's randomart image: a walk across a grid, steered by the bits of the key's hash. */
 function picture(publicKey: Uint8Array, title: string): string {
   const [width, height] = [17, 9];
   const field = new Uint8Array(width * height);
@@ -128,7 +128,7 @@ function picture(publicKey: Uint8Array, title: string): string {
   return `${framed(`[${title}]`)}${rows.join('')}${framed('[SHA256]')}`;
 }
 
-/** Asks until the same passphrase is typed twice. Without a person it is empty. */
+/** Prompts until the same passphrase is typed twice. Returns '' if the input isn't interactive. */
 async function newPassphrase(process: HostProcess): Promise<string> {
   const { stdin, stdout, stderr } = process;
   const ask = async (prompt: string): Promise<string> => {
@@ -145,7 +145,7 @@ async function newPassphrase(process: HostProcess): Promise<string> {
   }
 }
 
-/** A line of the input; empty at its end. */
+/** Prints a question and reads one line of input. Returns '' at the end of input. */
 async function answer({ stdin, stderr }: HostProcess, question: string): Promise<string> {
   stderr.write(question);
   let text = '';
@@ -157,7 +157,10 @@ async function answer({ stdin, stderr }: HostProcess, question: string): Promise
   return text.split('\n')[0]!.trim();
 }
 
-/** The line with the size and the fingerprint of a public key; undefined for other texts. */
+/**
+ * Formats a public key's size and fingerprint as `ssh-keygen -l` does. Returns undefined if the text isn't a public
+ * key.
+ */
 export function keyLine(text: string, isMd5 = false): string | undefined {
   const [name = '', body = '', ...comment] = text.trim().split(' ');
   if (!/^(?:ecdsa|ssh)-/.test(name)) return undefined;
@@ -181,11 +184,11 @@ async function show(process: HostProcess, path: string, isMd5: boolean): Promise
 const textOf = async ({ files, cwd }: HostProcess, path: string): Promise<string> =>
   new TextDecoder().decode(await files.read(resolvePath(cwd, path)).catch(() => undefined));
 
-/** A host's name as lists of known hosts hide it. */
+/** Hashes a host name as `known_hosts` files store it. */
 export const hiddenHost = (host: string, salt: Uint8Array): string =>
   `|1|${toBase64(salt)}|${toBase64(hmac(sha1, salt, utf8(host)))}`;
 
-/** `-F HOST`: its lines in a list of known hosts. */
+/** Implements `ssh-keygen -F`, which prints a host's lines in a `known_hosts` file. */
 async function findHost(process: HostProcess, host: string, path: string): Promise<number> {
   const found = (await textOf(process, path)).split('\n').flatMap((line, at) => {
     const [names = ''] = line.split(' ');
@@ -197,7 +200,7 @@ async function findHost(process: HostProcess, host: string, path: string): Promi
   return found.length > 0 ? 0 : 1;
 }
 
-/** `-y`: the public key, which the shell takes from the file beside the private one. */
+/** Implements `ssh-keygen -y` by printing the `.pub` file next to the private key. */
 async function showPublic(process: HostProcess, path: string): Promise<number> {
   const text = await textOf(process, `${path}.pub`);
   if (text) process.stdout.write(text);
@@ -206,8 +209,8 @@ async function showPublic(process: HostProcess, path: string): Promise<number> {
 }
 
 /**
- * `ssh-keygen [-t rsa|ecdsa|ed25519] [-b BITS] [-N ''] [-f FILE]`: a real key for the machines of the simulation. A key that is there
- * already stays, whatever the script says: it may be the user's own.
+ * Implements `ssh-keygen`, which generates real RSA, ECDSA and Ed25519 keys. It never overwrites an existing key, which
+ * may be the user's own.
  */
 export const sshKeygen: HostProgram = async (process) => {
   const { stdout, stderr, files, env } = process;
@@ -221,7 +224,7 @@ export const sshKeygen: HostProgram = async (process) => {
   const given = options.value('f');
   if (options.has('l'))
     return show(process, given ?? `${env.HOME}/.ssh/id_rsa.pub`, /^md5$/i.test(options.value('E') ?? ''));
-  // The machines have their own keys, and their `ssh` asks no list of hosts.
+  // `-A` and `-R` do nothing: simulated machines already have host keys, and their `ssh` doesn't check `known_hosts`.
   if (options.values.has('R') || options.has('A')) return 0;
   const host = options.value('F');
   if (host !== undefined) return findHost(process, host, given ?? `${env.HOME}/.ssh/known_hosts`);

@@ -5,7 +5,7 @@ import type { Program } from '../../simulation/unix';
 import { readOptions } from '../../simulation/unix/options';
 import { hiddenHost, sized } from './ssh-keygen';
 
-/** `ssh-keyscan [-H] [-p PORT] HOST...`: each host has a key, the same each time. */
+/** Implements `ssh-keyscan`, which prints a made-up but stable key for each host. */
 export const sshKeyscan: Program = ({ argv, stdout, stderr }) => {
   const options = readOptions(argv.slice(1), { flags: '46cDHqv', values: 'fOpTt' });
   const port = options.value('p') ?? '22';

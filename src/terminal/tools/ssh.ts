@@ -23,7 +23,7 @@ import { isPast } from './own-login';
 import { asClient, awaitBoot, dropLogins, endReboots } from './reboot';
 
 const profileFile = '/var/lib/boot2docker/profile';
-/** The settings of the engine on a machine of VirtualBox, which people add their flags to. */
+/** The engine's settings file on a VirtualBox machine of docker-machine, to which users add their own flags. */
 const profile = `
 EXTRA_ARGS='
 --label provider=virtualbox
@@ -37,26 +37,26 @@ SERVERKEY=/var/lib/boot2docker/server-key.pem
 SERVERCERT=/var/lib/boot2docker/server.pem
 `;
 
-/** The user on a machine of docker-machine. */
+/** Returns the SSH user of a docker-machine machine. */
 function* userOn(process: Process, name: string): Run<string> {
   return notesOf((yield* process.outside!.machine(process, name, true)) ?? {}).user ?? 'docker';
 }
 
-/** The user on machines of multipass. */
+/** The default user on multipass machines. */
 const ubuntu = 'ubuntu';
 
-/** `docker-machine ssh NAME [COMMAND]` and `docker-machine scp`, which belong to the shell. */
+/** Wraps `docker-machine` with the subcommands that need the shell: `ssh` and `scp`. */
 export function withSsh(dockerMachine: Program): Program {
   return function* (process): Run {
     const given = withoutGlobals(process.argv.slice(1));
     const [command, name = 'default', ...words] = given;
-    // These commands log in to a machine, and scripts count on the second that this takes.
+    // The real versions of these commands log in to the machine, and scripts rely on the second that this takes.
     const logsIn =
       /^(?:active|config|env|ip|ls|scp|ssh)$/.test(command ?? '') && !/^(?:-u|--unset|-q|--quiet)$/.test(name);
     if (logsIn && process.ctrlCAfter !== undefined) yield sleep(process.sim, second);
     const copies = command === 'scp' && words.length > 0;
     if (copies) {
-      // `scp` by itself takes any name for a new machine.
+      // Check that the machines exist first, because plain `scp` would create one for any unknown name.
       for (const [, host = ''] of given.join('\n').matchAll(/^(?:\w+@)?([\w.-]+):/gm))
         if (yield* finish(dockerMachine, derive(process, { argv: [process.argv[0]!, 'url', host], stdout: () => {} })))
           return 1;
@@ -82,12 +82,12 @@ export function withSsh(dockerMachine: Program): Program {
     });
     const status = yield* finish(dockerMachine, asked);
     if (status !== 0) return status;
-    // A machine that was renamed has one disk, under its first name.
+    // A renamed machine's disk is still stored under its original name.
     const { name: own = name } = (yield* process.outside!.machine(process, name)) ?? {};
-    // The system of these machines keeps its settings and its data there.
+    // boot2docker keeps its settings and data in these two folders, so create them.
     const { files } = yield* diskOf(process, own);
     if (!(yield* isPast(process))) for (const folder of ['/var/lib/boot2docker', '/mnt/sda1']) files.makeFolder(folder);
-    // Machines of other drivers have no such file, and no script asks them for it.
+    // Create the profile only when a command mentions it, since machines of other drivers have no such file.
     if (words.some((word) => word.includes('boot2docker')) && !files.exists(profileFile))
       files.write(profileFile, profile);
     for (const log of ['/var/log/docker.log', '/var/lib/boot2docker/docker.log'])
@@ -100,7 +100,7 @@ export function withSsh(dockerMachine: Program): Program {
   };
 }
 
-/** Makes a machine whose files say that it has Ubuntu. */
+/** Launches a multipass machine and writes the files that identify it as Ubuntu. */
 function* withUbuntu(multipass: Program, process: Process): Run {
   const status = yield* finish(multipass, process);
   if (status !== 0) return status;
@@ -112,7 +112,7 @@ function* withUbuntu(multipass: Program, process: Process): Run {
   return 0;
 }
 
-/** `multipass launch --cloud-init FILE`: root runs the file's commands on the new machine. */
+/** Implements `multipass launch --cloud-init FILE`, which runs the file's commands as root on the new machine. */
 function* launched(multipass: Program, process: Process, file: string): Run {
   const text = file === '-' ? yield* readAll(process) : process.fs.read(normalizePath(file, process.cwd));
   let script: string;
@@ -128,14 +128,14 @@ function* launched(multipass: Program, process: Process, file: string): Run {
   const url = status === 0 ? yield* asked(process, ['url', name]) : undefined;
   if (url === undefined) return status;
   yield* loggedIn(derive(process, { stdin: noInput }), { name, user: 'root', url }, [script]);
-  // The simulation's own remarks explain later failures, and few people read this log.
+  // Print the simulation's own notes from the log: they explain later failures, and few users read this log.
   const log = (yield* diskOf(process, name)).files.read(cloudLog) ?? '';
   for (const remark of new Set(log.match(/# .*\bsimulat.*\n|^.*this shell runs its own commands.*\n/gm)))
     process.stderr(remark);
   return status;
 }
 
-/** Copies between the folders of here and of machines, where `-` is the input or the output. */
+/** Copies files between the local machine and multipass machines. `-` means stdin or stdout. */
 function* transfer(process: Process, given: readonly string[], options: readonly string[] = ['-r']): Run {
   const sides = given.map((side) => side.replace(/^(?=[\w-]+:)/, `${ubuntu}@`));
   if (!sides.includes('-')) return yield* call(derive(process, { argv: ['scp', ...options, ...sides] }));
@@ -143,7 +143,7 @@ function* transfer(process: Process, given: readonly string[], options: readonly
   return yield* call(derive(process, { argv: ['ssh', host, sides[0] === '-' ? 'cat >' : 'cat', shellQuoted(path)] }));
 }
 
-/** `multipass launch`, with copies of the folders of `--mount FOLDER[:PATH]`. */
+/** Implements `multipass launch`. The folders of `--mount FOLDER[:PATH]` are copied instead of mounted. */
 function* launch(multipass: Program, process: Process): Run {
   const { argv } = process;
   yield* forgetRemoved(process);
@@ -156,7 +156,7 @@ function* launch(multipass: Program, process: Process): Run {
   return status;
 }
 
-/** `multipass exec NAME -- COMMAND`, `launch`, `shell`, `transfer` and `mount`, which belong to the shell. */
+/** Wraps `multipass` with the subcommands that need the shell: `exec`, `launch`, `shell`, `transfer` and `mount`. */
 export function withExec(multipass: Program): Program {
   return function* (process): Run {
     const [, command = '', ...given] = process.argv;
@@ -205,7 +205,7 @@ export function withExec(multipass: Program): Program {
       process.stderr(`Unknown option '${option.replace(/^--?|=.*/gs, '')}'.\n\n${advice}\n`);
       return 1;
     }
-    // It starts a machine that is off.
+    // `multipass exec` and `shell` first start a machine that is stopped.
     const isOff = (yield* asked(process, ['status', name])) === 'Stopped';
     if (isOff && (yield* finish(multipass, derive(process, { argv: ['multipass', 'start', name] }))) !== 0) return 2;
     const url = yield* asked(process, ['url', name]);

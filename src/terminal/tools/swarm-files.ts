@@ -9,7 +9,7 @@ import { labOf, ownMachine } from './own-machine';
 
 const certificates = '/var/lib/docker/swarm/certificates';
 
-/** Whether a command may copy the log of a running manager. */
+/** Returns true if a command may be copying the Raft log of a running manager. */
 const copiesLog = ({ argv, cwd, fs }: Process): boolean =>
   /^(?:cp|rsync|scp|tar|zip)$/.test(argv[0]!) &&
   [cwd, ...argv.map((word) => normalizePath(word, cwd))].some((path) =>
@@ -17,7 +17,7 @@ const copiesLog = ({ argv, cwd, fs }: Process): boolean =>
   ) &&
   fs.read(raftLogFile) === '';
 
-/** The files in the folder of a node's certificates, where `ls` may list that. */
+/** Returns the paths in the node's certificates folder, if the command is an `ls` of that folder. */
 const listedBy = ({ argv, cwd, fs }: Process): readonly string[] =>
   argv[0] === 'ls' &&
   [cwd, ...argv].some((word) => normalizePath(word, cwd) === certificates) &&
@@ -25,7 +25,10 @@ const listedBy = ({ argv, cwd, fs }: Process): readonly string[] =>
     ? fs.list(certificates).map((name) => `${certificates}/${name}`)
     : [];
 
-/** The same program, which finds the text of a node's certificate, key or log of raft where the disk has an empty file. `show` prints such a file. */
+/**
+ * Wraps a program so that it sees content in the node's certificate, key and Raft log files, which are empty on disk.
+ * `show` prints a certificate or key file.
+ */
 export const withSwarmFiles =
   (program: Program, show: () => Program): Program =>
   (process) => {

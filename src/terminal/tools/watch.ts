@@ -26,7 +26,7 @@ function read(words: readonly string[]): Wanted | undefined {
     if (interval !== undefined) seconds = Number(interval || rest.shift());
     else if (word === '-t' || word === '--no-title') title = false;
     else if (word === '-g' || word === '--chgexit') endsAtChange = true;
-    // Changes are not marked, and all output is in colour.
+    // `-d` and `-c` are accepted and ignored: changes are never highlighted, and colours are always kept.
     else if (!/^-(d|c|-differences|-color)$/.test(word)) return undefined;
   }
   return rest.length === 0 || !(seconds >= 0)
@@ -53,8 +53,8 @@ function* output(process: Process, command: readonly string[]): Run<string> {
 }
 
 /**
- * `watch [-n SECONDS] [-gt] COMMAND`: the command's output over the whole screen, again and again until Ctrl-C. Without a screen, output
- * that is still the same isn't shown again.
+ * Implements `watch`, which reruns a command and shows its output full screen until Ctrl-C. Without a screen, it prints
+ * the output only when it changes.
  */
 export function watch(screen: Screen | undefined): Program {
   return function* (process) {
@@ -68,7 +68,7 @@ export function watch(screen: Screen | undefined): Program {
     let before: string | undefined;
     let isOver = false;
     let wake: (() => void) | undefined;
-    // Ctrl-C in a pause is its usual end, and no failure.
+    // Ctrl-C between two runs is the normal way to end `watch`, so it exits with 0.
     process.signals.handler = (number) => {
       if (number !== 2 || !wake) return false;
       isOver = true;

@@ -8,12 +8,12 @@ export interface ContainerPlan {
   readonly service: Service;
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** Names in the service's networks beside those that the file gives. */
+  /** Extra aliases of the container in the service's networks, in addition to those in the Compose file. */
   readonly aliases: readonly string[];
   readonly oneoff?: boolean;
-  /** Anonymous volumes of the container that this one takes the place of: `name:/target`. */
+  /** Anonymous volumes taken over from the replaced container, as `name:/target`. */
   readonly inherited?: readonly string[];
-  /** The condition of a `restart_policy` that names none. */
+  /** The default condition for a `restart_policy` that has none. */
   readonly usualCondition: string;
   readonly links?: readonly string[];
   readonly autoRemove?: boolean;
@@ -47,7 +47,10 @@ function healthOf({ healthcheck: check }: Service) {
   };
 }
 
-/** How a service joins its networks: the first with the container, others after it. */
+/**
+ * Returns a service's network attachments by priority. The first is set when the container is created, the others
+ * later.
+ */
 export function attachments({
   project,
   service,
@@ -88,7 +91,7 @@ function restartOf({ restart = 'no', deploy }: Service, usual: string) {
   return { Name, MaximumRetryCount: Number(count) };
 }
 
-/** What a container may use: `deploy.resources` wins over the older entries. */
+/** Returns a container's resource limits. `deploy.resources` overrides the older keys, such as `mem_limit`. */
 function resourcesOf(service: Service) {
   const { limits, reservations } = service.deploy?.resources ?? {};
   const cpus = limits?.cpus ?? service.cpus;
@@ -135,7 +138,7 @@ const deviceRequest = ({ driver, count, device_ids: ids, capabilities, options }
   Options: options,
 });
 
-/** The service with the containers of those services whose namespaces and volumes it shares. */
+/** Replaces service names in `network_mode`, `pid`, `ipc` and `volumes_from` with those services' containers. */
 export function withShared(service: Service, all: readonly Own[]): Service {
   const container = (name: string) => `container:${all.find((one) => one.service === name && !one.oneoff)?.id ?? name}`;
   const modes = (['network_mode', 'pid', 'ipc'] as const)
@@ -145,7 +148,7 @@ export function withShared(service: Service, all: readonly Own[]): Service {
   return { ...service, ...Object.fromEntries(modes), ...(from && { volumes_from: from }) };
 }
 
-/** Body of `POST /containers/create`. */
+/** Builds the body of `POST /containers/create`. */
 export function containerBody(plan: ContainerPlan) {
   const { project, service, oneoff = false, inherited = [] } = plan;
   const { exposed, bindings } = portsOf(service);
@@ -164,7 +167,7 @@ export function containerBody(plan: ContainerPlan) {
     WorkingDir: service.working_dir,
     Tty: service.tty ?? false,
     OpenStdin: service.stdin_open ?? false,
-    // The command of `run` sees the end of its input.
+    // Lets the command of `compose run` see the end of its input.
     StdinOnce: oneoff && service.stdin_open,
     ExposedPorts: exposed,
     Volumes: anonymous,
@@ -213,16 +216,16 @@ export function containerBody(plan: ContainerPlan) {
   };
 }
 
-/** `/run:size=64m` -> its place and its options. */
+/** Splits a tmpfs entry such as `/run:size=64m` into its path and its options. */
 function tmpfsEntry(text: string): readonly [string, string] {
   const at = text.indexOf(':');
   return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
 }
 
-/** What says how many containers there are and when, not what is in them. */
+/** Keys left out of the config hash: they decide how many containers run and when, not what is in them. */
 const outside = ['scale', 'deploy', 'build', 'depends_on', 'profiles', 'pull_policy'];
 
-/** Tells one configuration of a service from another. */
+/** Hashes a service's configuration, to detect when it changes. */
 export function configHash(service: Service): string {
   const own = Object.entries(service).filter(([key]) => !outside.includes(key));
   const { resources, restart_policy: restart, labels } = service.deploy ?? {};

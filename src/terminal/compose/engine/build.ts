@@ -8,7 +8,7 @@ export interface BuildOptions {
   readonly pull?: boolean;
   readonly quiet?: boolean;
   readonly push?: boolean;
-  /** `KEY=value`, over those of the file. */
+  /** Build arguments as `KEY=value`, which override those in the Compose file. */
   readonly args?: readonly string[];
 }
 
@@ -25,7 +25,10 @@ const text = (value: string): HostInput => {
   };
 };
 
-/** The options for the secrets of a build, and the variables that they read. A target other than the usual one is the secret's ID. */
+/**
+ * Returns the `--secret` options of a build and the environment variables that they read. A non-default target becomes
+ * the secret's ID.
+ */
 export function buildSecrets({ secrets, environment }: Project, { build }: Service) {
   const env: Record<string, string> = {};
   const args = (build?.secrets ?? []).flatMap(({ source = '', target }) => {
@@ -42,7 +45,7 @@ export function buildSecrets({ secrets, environment }: Project, { build }: Servi
   return { args, env };
 }
 
-/** The command line of docker that builds a service's image, and what is typed into it. */
+/** Returns the `docker build` arguments for a service's image, and the standard input for an inline Dockerfile. */
 export function buildCommand(
   service: Service,
   image: string,
@@ -55,7 +58,7 @@ export function buildCommand(
     Object.entries(values).flatMap(([name, value]) => [flag, value === null ? name : `${name}=${value}`]);
   const { dockerfile = 'Dockerfile' } = build;
   const file = build.dockerfile_inline ? '-' : absolute(context, dockerfile);
-  // Without the option, docker also finds `dockerfile`.
+  // Without `--file`, docker also finds a lowercase `dockerfile`.
   const isUsual = file !== '-' && dockerfile === 'Dockerfile';
   const args = [
     'build',

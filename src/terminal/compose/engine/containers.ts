@@ -2,36 +2,36 @@ import type { ContainerSummary } from '../../../api';
 import type { Api } from '../../docker/api';
 import { label } from './labels';
 
-/** A container of a project. */
+/** A container that belongs to a Compose project. */
 export interface Own {
   readonly id: string;
   readonly name: string;
   readonly service: string;
   readonly number: number;
   readonly hash: string;
-  /** Made by `run`. */
+  /** True if `compose run` created the container. */
   readonly oneoff: boolean;
-  /** Its place in the engine's list: the newest comes first. */
+  /** The container's index in the engine's list, which has the newest first. */
   readonly place: number;
   readonly summary: ContainerSummary;
 }
 
 export const isRunning = ({ summary }: Own): boolean => summary.State === 'running';
 
-/** The containers of the named services; without names all. */
+/** Returns the containers of the named services, or all containers if `names` is empty. */
 export const ofServices = (all: readonly Own[], names: readonly string[]): Own[] =>
   all.filter(({ service }) => names.length === 0 || names.includes(service));
 
-/** Sorts containers by their names. */
+/** Compares containers by name. */
 export const byName = (a: Own, b: Own): number => (a.name < b.name ? -1 : 1);
 
-/** The container's own name, among those that links gave it. */
+/** Returns the container's own name, ignoring the extra names that links add. */
 function nameOf({ Id, Names }: ContainerSummary): string {
   const names = (Names ?? []).map((name) => name.replace(/^\//, ''));
   return names.find((name) => !name.includes('/')) ?? names[0] ?? Id.slice(0, 12);
 }
 
-/** The containers of a project by service and number; `all`: also those that do not run. */
+/** Lists a project's containers, sorted by service and number. With `all`, it includes those that aren't running. */
 export async function containersOf(api: Api, project: string, all = true): Promise<Own[]> {
   const filters = { label: [`${label.project}=${project}`] };
   const found = await api.get<ContainerSummary[]>('/containers/json', { all, filters });

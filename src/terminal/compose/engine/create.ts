@@ -6,7 +6,9 @@ import type { ContainerPlan } from './body';
 import { attachments, containerBody } from './body';
 import type { Own } from './containers';
 
-/** Creates a container and joins it to all of its networks, of which the engine takes but one with it. Gives its ID. */
+/**
+ * Creates a container, connects it to all its networks and returns its ID. The create request takes only one network.
+ */
 export async function createFrom(
   api: Api,
   plan: ContainerPlan,
@@ -25,8 +27,9 @@ interface Mounted {
 }
 
 /**
- * The volumes of a container that its successor keeps, as `name:/target`: those at a volume of the image, or at one of the service
- * without a source. With `masks`, as in version 1, it keeps the image's volume also where the service mounts something else.
+ * Returns the volumes that a container passes on to its replacement, as `name:/target`: the image's volumes and the
+ * service's anonymous ones. With `masks`, as in Compose 1, an image's volume is kept even where the service mounts
+ * something else.
  */
 export async function inheritedVolumes(
   api: Api,

@@ -2,14 +2,14 @@ import { jsonLines } from '../../../client/json-lines';
 import type { Api } from '../../docker/api';
 import { label } from './labels';
 
-/** Something that happened to a container of a project. */
+/** An engine event about a container of a Compose project. */
 export interface ProjectEvent {
   /** Nanoseconds since the epoch. */
   readonly time: number;
   readonly action: string;
   readonly id: string;
   readonly service: string;
-  /** Without Compose's own labels. */
+  /** The event's attributes, without Compose's own labels. */
   readonly attributes: Readonly<Record<string, string>>;
 }
 
@@ -21,7 +21,7 @@ interface EngineEvent {
   readonly timeNano?: number;
 }
 
-/** What happens to the containers of a project from now on, but for those of `run`. */
+/** Streams new events of a project's containers, except for the containers of `compose run`. */
 export async function* eventsOf(
   api: Api,
   project: string,

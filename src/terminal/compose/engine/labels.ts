@@ -1,4 +1,4 @@
-/** Labels by which Compose finds again what is its own. */
+/** The labels that Compose puts on its objects to find them again. */
 export const label = {
   project: 'com.docker.compose.project',
   folder: 'com.docker.compose.project.working_dir',

@@ -3,7 +3,7 @@ import type { Project, Service } from '../model/project';
 
 type Mount = NonNullable<Service['volumes']>[number];
 
-/** `ro`, and what else stands behind the last colon of a bind. */
+/** Returns the options after the last colon of a bind string, such as `ro,z`. */
 function accessOf({ read_only: readOnly, bind, volume }: Mount): string {
   const options = [readOnly ? 'ro' : 'rw', bind?.selinux, bind?.propagation, volume?.nocopy ? 'nocopy' : undefined];
   return options.filter((one) => one).join(',');
@@ -15,11 +15,14 @@ const recursion: Readonly<Record<string, object>> = {
   readonly: { ReadOnlyForceRecursive: true },
 };
 
-/** The path of a secret or config in a container. */
+/** Returns the path of a secret or config inside a container. */
 export const placeOf = (kind: 'secrets' | 'configs', target: string): string =>
   absolute(kind === 'secrets' ? '/run/secrets' : '/', target);
 
-/** A file of secrets or configs as a bind mount, which needs the file; those without a file are written into the container. */
+/**
+ * Returns bind mounts for secrets and configs that come from a file, which must exist. The others are written into the
+ * container.
+ */
 function fileMounts(project: Project, service: Service): object[] {
   const bound = (kind: 'secrets' | 'configs') =>
     (service[kind] ?? []).flatMap(({ source = '', target }) => {
@@ -30,7 +33,9 @@ function fileMounts(project: Project, service: Service): object[] {
   return [...bound('secrets'), ...bound('configs')];
 }
 
-/** The mounts of a service in the three ways in which the engine takes them: the old ones as far as they go. */
+/**
+ * Sorts a service's mounts into the API's `Binds`, `Volumes` and `Mounts`, preferring the first two, which are older.
+ */
 export function mountsOf(project: Project, service: Service) {
   const binds: string[] = [];
   const anonymous: Record<string, object> = {};

@@ -1,6 +1,6 @@
 import { DaemonError } from '../../docker/api';
 
-/** What a request gives, or undefined when the object is not there. */
+/** Returns a request's result, or undefined if the engine answers 404. */
 export async function found<Result>(request: Promise<Result>): Promise<Result | undefined> {
   try {
     return await request;
@@ -10,7 +10,7 @@ export async function found<Result>(request: Promise<Result>): Promise<Result | 
   }
 }
 
-/** Waits for all, and rejects with the first failure then. */
+/** Waits for all promises to settle, then rejects with the first failure, if there is one. */
 export async function together(deeds: readonly Promise<unknown>[]): Promise<void> {
   const results = await Promise.allSettled(deeds);
   const failed = results.find((result) => result.status === 'rejected');

@@ -5,10 +5,10 @@ import { goText } from '../../../stack/yaml/scalars';
 import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
 import { isList, isMap, newMap } from '../../../stack/yaml/values';
 
-/** Where a file's relative paths begin. */
+/** The folders against which a Compose file's paths are resolved. */
 export interface Place {
   readonly folder: string;
-  /** What `~` stands for. */
+  /** The home folder, which replaces `~`. */
   readonly home: string;
 }
 
@@ -19,7 +19,7 @@ export function fullPath(path: string, { folder, home }: Place): string {
   return absolute(folder, path.replace(/^~(?=$|[\\/])/, home));
 }
 
-/** Converts some entries of a mapping; all else stays. */
+/** Converts the entries of a mapping that have a converter, and keeps the others. */
 export function converted(map: YamlValue, converts: Converts, place: Place): YamlValue {
   if (!isMap(map)) return map;
   const result = newMap();
@@ -37,11 +37,11 @@ const entries =
   (value, place) =>
     converted(value, converts, place);
 
-/** One text alone is a list of one. */
+/** Wraps a single string in a list. */
 export const asList: Convert = (value) => (typeof value === 'string' ? [value] : value);
 const path: Convert = (value, place) => (typeof value === 'string' && value !== '' ? fullPath(value, place) : value);
 
-/** `KEY=value` texts as a mapping; a key alone has null. */
+/** Converts a list of `KEY=value` strings to a mapping. A key without `=` maps to null. */
 const pairs: Convert = (value) => {
   if (!isList(value)) return value;
   const result = newMap();
@@ -54,13 +54,13 @@ const pairs: Convert = (value) => {
   return result;
 };
 
-/** Names in a list as a mapping to what they stand for there. */
+/** Converts a list of names to a mapping in which every name has the value `content`. */
 const named =
   (content: YamlValue): Convert =>
   (value) =>
     isList(value) ? Object.assign(newMap(), Object.fromEntries(value.map((name) => [goText(name), content]))) : value;
 
-/** Hosts with all their addresses. */
+/** Converts `extra_hosts` to a mapping from each host to all its addresses. */
 const hosts: Convert = (value) => {
   const result = newMap<string[]>();
   const add = (host: string, addresses: readonly string[]): void => {
@@ -140,7 +140,7 @@ const envFile: Convert = (value, place) => {
   return { required: true, ...long, path: path(long.path!, place) };
 };
 
-/** A folder, unless it is an address. */
+/** Makes a build context an absolute path, unless it is a URL or a Git address. */
 const context: Convert = (value, place) =>
   typeof value === 'string' && !/^(?:[a-z-]+:|github\.com\/|git@)/i.test(value) ? fullPath(value, place) : value;
 
@@ -184,7 +184,7 @@ const service: Converts = {
   volumes: each(mount),
 };
 
-/** `external: {name: x}` is the old way to say `external: true` and `name: x`. */
+/** Rewrites the old form `external: {name: x}` as `external: true` and `name: x`. */
 const maybeExternal =
   (converts: Converts): Convert =>
   (value, place) => {
@@ -193,7 +193,7 @@ const maybeExternal =
     return { ...object, external: true, ...(object.external.name ? { name: object.external.name } : {}) };
   };
 
-/** Converts each entry of a mapping, whatever its name. */
+/** Applies one converter to every value of a mapping. */
 export const everyEntry =
   (convert: Convert): Convert =>
   (value, place) => {
@@ -211,7 +211,7 @@ const file: Converts = {
   configs: everyEntry(maybeExternal({ file: path })),
 };
 
-/** A file with all short forms written out and all paths in full. Throws an Error with Compose's text. */
+/** Expands all short forms in a Compose file and makes its paths absolute. Throws with Compose's error message. */
 export function canonical(value: YamlMap, place: Place): YamlMap {
   return converted(value, file, place) as YamlMap;
 }

@@ -6,7 +6,7 @@ import { scaleOf } from './project';
 const invalid = 'invalid compose project';
 const quoted = JSON.stringify;
 
-/** Throws for the mistakes of indentation that Compose meets before it asks its schema. */
+/** Throws for the indentation mistakes that Compose reports before it validates the schema. */
 export function checkLayout(file: YamlMap): YamlMap {
   const { services = {} } = file;
   if (!isMap(services)) throw new Error('services must be a mapping');
@@ -19,7 +19,7 @@ export function checkLayout(file: YamlMap): YamlMap {
   return file;
 }
 
-/** Warnings about the older forms in a file. */
+/** Returns warnings about deprecated syntax in a Compose file. */
 export function remarksOn(path: string, file: YamlMap): string[] {
   const renamed = ['networks', 'volumes', 'secrets', 'configs'].flatMap((kind) =>
     Object.entries(isMap(file[kind]) ? file[kind] : {})
@@ -89,7 +89,10 @@ function checkCycles({ services }: Project): void {
   for (const name of Object.keys(services)) visit(name, [name]);
 }
 
-/** Throws an Error with Compose's text when the parts of a project do not fit together. */
+/**
+ * Throws with Compose's error message if a project is inconsistent, such as for an undefined network or a dependency
+ * cycle.
+ */
 export function checkConsistency(project: Project, file: YamlMap): void {
   if (Object.keys(file).every((key) => key === 'version')) throw new Error('empty compose file');
   for (const [name, service] of Object.entries(project.services)) {
@@ -105,7 +108,7 @@ export function checkConsistency(project: Project, file: YamlMap): void {
   checkCycles(project);
 }
 
-/** Throws when two services want the same container. */
+/** Throws if two services have the same `container_name`. */
 export function checkContainerNames({ services }: Project): void {
   const names = new Map<string, string>();
   for (const [name, { container_name: container }] of Object.entries(services)) {

@@ -2,12 +2,15 @@ import type { YamlMap } from '../../../stack/yaml/values';
 import { isMap } from '../../../stack/yaml/values';
 import { mapped } from './normalize';
 
-/** One piece of a word: in quotes, behind a backslash, a substitution that stays as it is, or a plain character. */
+/**
+ * Matches one piece of an argument: a quoted string, an escaped character, a substitution (kept as is) or a plain
+ * character.
+ */
 const piece = /'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|`[^`]*`|\$\([^)]*\)|[^\s'"\\`();&|<>]/sy;
 
 /**
- * Splits a command as `docker compose` does. Unlike `docker stack`, it knows no comments, and drops all from the first
- * operator of a shell on: `npm install && npm start` only installs.
+ * Splits a command into arguments as `docker compose` does. Unlike `docker stack`, it doesn't recognize comments, and
+ * it drops everything from the first shell operator on: `npm install && npm start` only installs.
  */
 export function commandWords(line: string): string[] {
   const words: string[] = [];
@@ -22,11 +25,11 @@ export function commandWords(line: string): string[] {
     if (!found) word = undefined;
     at += found?.[0].length ?? 1;
   }
-  // The number of `2>` belongs to the operator.
+  // The digit in `2>` is part of the operator, not an argument.
   return word === undefined || (line[at] === '>' && /^\d/.test(word)) ? words : [...words, word];
 }
 
-/** A file whose commands and entrypoints are lists. */
+/** Splits every `command` and `entrypoint` string in a Compose file into a list of arguments. */
 export function withCommands(file: YamlMap): YamlMap {
   if (!isMap(file.services)) return file;
   const services = mapped(file.services, (service, name) =>

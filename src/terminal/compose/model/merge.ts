@@ -3,7 +3,7 @@ import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
 import { isList, isMap, newMap } from '../../../stack/yaml/values';
 import { mapped } from './normalize';
 
-/** What tells items of a list apart: a later one takes the place of an earlier one with the same text. */
+/** Returns the key of a list item. When lists are merged, a later item replaces an earlier one with the same key. */
 type Key = (item: YamlValue) => string;
 
 const field =
@@ -37,23 +37,23 @@ const keys: Readonly<Record<string, Key>> = {
   volumes: field('target'),
 };
 
-/** What is not merged but replaced. */
+/** Matches the service keys whose values are replaced instead of merged. */
 const replaced = /^(?:command|entrypoint|healthcheck\.test|ulimits\.\*)$/;
 
 function unique(items: readonly YamlValue[], rule: string): readonly YamlValue[] {
   if (!Object.hasOwn(keys, rule)) return items;
-  // A short form that isn't written out yet is its own key.
+  // An item that is still in its short form serves as its own key.
   const keyOf = (item: YamlValue) => (isMap(item) || keys[rule] === beforeEquals ? keys[rule]!(item) : goText(item));
   return [...new Map(items.map((item) => [keyOf(item), item])).values()];
 }
 
-/** The name of a place within a service, from that of the place around it. */
+/** Returns the dotted path of a key inside a service, such as `networks.*.aliases`, given its parent's path. */
 function ruleWithin(rule: string, key: string): string {
   const name = rule === 'networks' || rule === 'ulimits' ? '*' : key;
   return rule === '' ? name : `${rule}.${name}`;
 }
 
-/** Within one file, too, a later item of a service's list takes the place of an earlier one. */
+/** Removes duplicates from the services' lists within one file: a later item replaces an earlier one. */
 export function withoutRepeats(file: YamlMap): YamlMap {
   const within = (value: YamlValue, rule: string): YamlValue =>
     isList(value)
@@ -64,13 +64,16 @@ export function withoutRepeats(file: YamlMap): YamlMap {
   return isMap(file.services) ? { ...file, services: mapped(file.services, (one) => within(one, '')) } : file;
 }
 
-/** Lays one value over another; `rule` names the place within a service, where some have their own ways. */
+/**
+ * Merges `above` into `below`. `rule` is the value's dotted path in the service, since some paths have special merge
+ * rules.
+ */
 function merged(below: YamlValue, above: YamlValue, rule: string): YamlValue {
   if (replaced.test(rule)) return above;
   if (above === null) return below;
   if (isList(below) && isList(above)) return unique([...below, ...above], rule);
   if (!isMap(below) || !isMap(above)) return above;
-  // Options belong to a driver.
+  // Logging options are specific to a driver, so they aren't merged if the drivers differ.
   const others = below.driver !== undefined && above.driver !== undefined && below.driver !== above.driver;
   if (rule === 'logging' && others) return above;
   const result = Object.assign(newMap(), below);
@@ -79,12 +82,12 @@ function merged(below: YamlValue, above: YamlValue, rule: string): YamlValue {
   return result;
 }
 
-/** A service over another, as an override file and `extends` do it. */
+/** Merges one service into another, as an override file and `extends` do. */
 export function mergeServices(below: YamlMap, above: YamlMap): YamlMap {
   return merged(below, above, '') as YamlMap;
 }
 
-/** Address pools are told apart by their subnet. */
+/** Merges two definitions of a network, matching their address pools by subnet. */
 function mergeNetwork(below: YamlMap, above: YamlMap): YamlMap {
   const pools = (network: YamlMap): readonly YamlValue[] =>
     isMap(network.ipam) && isList(network.ipam.config) ? network.ipam.config : [];
@@ -95,7 +98,7 @@ function mergeNetwork(below: YamlMap, above: YamlMap): YamlMap {
     : result;
 }
 
-/** Lays a file over those before it; both have their short forms written out. */
+/** Merges a Compose file into the earlier ones. Both must have their short forms expanded. */
 export function mergeFiles(below: YamlMap, above: YamlMap): YamlMap {
   const result = Object.assign(newMap(), below);
   for (const [key, value] of Object.entries(above)) {

@@ -3,14 +3,17 @@ import { goText } from '../../../stack/yaml/scalars';
 import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
 import { isList, isMap, newMap } from '../../../stack/yaml/values';
 
-/** A mapping with each of its values changed; empty for anything else. */
+/** Applies `change` to each value of a mapping. Returns an empty mapping if the input isn't one. */
 export function mapped(map: YamlValue | undefined, change: (value: YamlValue, key: string) => YamlValue): YamlMap {
   const result = newMap();
   if (isMap(map)) for (const [key, value] of Object.entries(map)) result[key] = change(value, key);
   return result;
 }
 
-/** Services that a service needs without saying so in `depends_on`. */
+/**
+ * Returns a service's implicit dependencies, from links, shared namespaces and `volumes_from`, each with its `restart`
+ * flag.
+ */
 function impliedBy(service: YamlMap): [string, boolean][] {
   const links = isList(service.links) ? service.links.map((link) => goText(link).split(':')[0]!) : [];
   const shared = ['network_mode', 'ipc', 'pid', 'uts', 'cgroup'].flatMap((key) => {
@@ -51,7 +54,10 @@ function normalService(service: YamlMap, lookup: Lookup, isBare: boolean): YamlM
   return result;
 }
 
-/** Adds what a file need not say: the network `default`, dependencies, and the names of all objects in the engine. With `isBare`, only the values of variables. */
+/**
+ * Fills in a Compose file's defaults: the network `default`, implicit dependencies and the engine's name of each
+ * object. With `isBare`, it only fills in the values of environment variables.
+ */
 export function normalize(file: YamlMap, project: string, lookup: Lookup, isBare = false): YamlMap {
   const services = mapped(file.services, (service) =>
     isMap(service) ? normalService(service, lookup, isBare) : service,

@@ -15,7 +15,7 @@ import { ComposeReader } from './read';
 import { withProfiles } from './select';
 
 export interface ProjectOptions {
-  /** As they were given, relative to the working directory. */
+  /** The Compose files as given on the command line, relative to the working directory. */
   readonly files: readonly string[];
   readonly name?: string;
   readonly folder?: string;
@@ -28,17 +28,17 @@ export interface Surroundings {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string>>;
   readonly dialect: Dialect;
-  /** File names that are looked for when none is given, the first one found counts; and those that lie over it. */
+  /** The default file names, of which the first one found is used, and the names of their override files. */
   readonly usual: readonly string[];
   readonly overrides: readonly string[];
-  /** Variables stay as they stand. */
+  /** True if variables are left uninterpolated. */
   readonly keepsVariables?: boolean;
-  /** Nothing is added that a file need not say. */
+  /** True if defaults, such as the network `default`, aren't filled in. */
   readonly isBare?: boolean;
   warn(text: string): void;
 }
 
-/** A folder's name as a project's. */
+/** Turns a folder name into a valid project name. */
 function projectNameOf(text: string): string {
   return text
     .toLowerCase()
@@ -46,7 +46,7 @@ function projectNameOf(text: string): string {
     .replace(/^[_-]+/, '');
 }
 
-/** The usual file in a folder or one above it, with its override. */
+/** Finds the default Compose file and its override file, in a folder or the nearest parent that has one. */
 async function usualFiles(around: Surroundings, start: string): Promise<readonly string[]> {
   for (let folder = start; ; folder = folderOf(folder)) {
     const names = await around.files.list(folder).catch(() => [] as readonly string[]);
@@ -64,14 +64,14 @@ async function usualFiles(around: Surroundings, start: string): Promise<readonly
   }
 }
 
-/** Where a project is and which variables its files may use, before any of them is read. */
+/** A project's file paths, folder and variables, which are known before any Compose file is read. */
 interface Located {
   readonly files: readonly string[];
   readonly folder: string;
   readonly environment: Readonly<Record<string, string>>;
 }
 
-/** Finds a project's files. Throws an Error with Compose's text for a file of variables that cannot be read. */
+/** Finds a project's files. Throws with Compose's error message if an env file can't be read. */
 async function locate(around: Surroundings, reader: ComposeReader, options: ProjectOptions): Promise<Located> {
   const { cwd, env, files } = around;
   const given = options.files.map((name) => absolute(cwd, name));
@@ -99,7 +99,9 @@ async function locate(around: Surroundings, reader: ComposeReader, options: Proj
   return { files: paths, folder, environment };
 }
 
-/** The project's name: that given, that of the environment, that in its files, or its folder's. */
+/**
+ * Returns the project's name, taken from the option, the environment, the Compose files or the folder, in that order.
+ */
 function nameOf(options: ProjectOptions, { folder, environment }: Located, file: YamlMap, rootName = ''): string {
   const given = options.name || environment.COMPOSE_PROJECT_NAME;
   if (given) {
@@ -115,14 +117,14 @@ function nameOf(options: ProjectOptions, { folder, environment }: Located, file:
   return name;
 }
 
-/** Reads a project. Throws an Error with Compose's text. */
+/** Loads a Compose project from its files. Throws with Compose's error message. */
 export async function openProject(around: Surroundings, options: ProjectOptions): Promise<Project> {
   const home = around.env.HOME ?? around.env.USERPROFILE ?? '';
   const reader = new ComposeReader({ ...around, home });
   const located = await locate(around, reader, options);
   const { folder, files } = located;
   if (files.length === 0) throw new Error('no configuration file provided: not found');
-  // Files may use the project's name, which may stand in them.
+  // The files may use `COMPOSE_PROJECT_NAME` but may also set the name, so read them with a provisional name.
   const known = options.name || located.environment.COMPOSE_PROJECT_NAME || projectNameOf(baseName(folder));
   const environment: Record<string, string> = { ...located.environment, COMPOSE_PROJECT_NAME: known };
   const file = await reader.files(files, { folder, lookup: lookupIn(environment), above: [] });
@@ -166,7 +168,7 @@ async function withLabelFiles(files: HostFiles, project: Project): Promise<Proje
   return { ...project, services };
 }
 
-/** Adds what the files of `env_file` say to the services' own variables, which win. */
+/** Adds the variables from `env_file` to each service's `environment`, whose own values take precedence. */
 export async function withEnvFiles(files: HostFiles, project: Project, unset?: OnUnset): Promise<Project> {
   const services = await eachService(project.services, async ({ env_file: list, ...service }) => {
     const own = service.environment ?? {};
@@ -187,7 +189,7 @@ export async function withEnvFiles(files: HostFiles, project: Project, unset?: O
   return { ...project, services };
 }
 
-/** Lines as `docker run --env-file` takes them: as they stand. */
+/** Parses an env file as `docker run --env-file` does, taking values literally. */
 function rawVariables(text: string, lookup: Lookup): Readonly<Record<string, string>> {
   const lines = text.split(/\r?\n/).filter((line) => line.trim() !== '' && !line.startsWith('#'));
   return Object.fromEntries(

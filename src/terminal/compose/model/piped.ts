@@ -2,7 +2,7 @@ import { absolute } from '../../../stack/compose/paths';
 import { readAll } from '../../docker/prompt';
 import type { HostFiles, HostProcess } from '../../host-process';
 
-/** The machine's files. Where `given` has the name `-`, the command's input stands in place of that file. */
+/** Returns the machine's files. If `given` contains `-`, reading the file of that name reads standard input. */
 export function withPipedFile(process: HostProcess, given: readonly string[]): HostFiles {
   const { files, cwd } = process;
   if (!given.includes('-')) return files;
@@ -13,7 +13,7 @@ export function withPipedFile(process: HostProcess, given: readonly string[]): H
     kind: async (path) => (isPiped(path) ? 'file' : files.kind(path)),
     read: (path) => {
       if (!isPiped(path)) return files.read(path);
-      // The input comes only once.
+      // Standard input can be read only once, so cache it.
       piped ??= readAll({ process });
       return piped;
     },

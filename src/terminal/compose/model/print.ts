@@ -7,7 +7,7 @@ import * as shapes from './shapes';
 
 type Entry = [string, Printed];
 
-/** The sections of a project in the order in which Compose prints them; those without content are left out. */
+/** Returns a project's sections in the order in which Compose prints them, leaving out empty ones. */
 function sections(project: Project): Entry[] {
   const others: readonly (readonly [string, Objects<object>, Shape<never>])[] = [
     ['networks', project.networks, shapes.network as Shape<never>],
@@ -23,7 +23,7 @@ function sections(project: Project): Entry[] {
   ];
 }
 
-/** What `docker compose config` prints. */
+/** Formats a project as `docker compose config` prints it. */
 export function projectYaml(project: Project): string {
   const name: Entry[] = project.name === '' ? [] : [['name', project.name]];
   return printYaml(new Map([...name, ...sections(project), ...extras(project)]));
@@ -31,23 +31,25 @@ export function projectYaml(project: Project): string {
 
 const isMap = (value: Printed): value is ReadonlyMap<string, Printed> => value instanceof Map;
 
-/** Maps of the specification keep their order, those of people are sorted already. */
+/**
+ * Converts Maps to plain objects in the same order: the specification's for fixed keys, sorted for user-defined keys.
+ */
 function plain(value: Printed): unknown {
   if (isMap(value)) return Object.fromEntries([...value].map(([key, item]) => [key, plain(item)]));
   return Array.isArray(value) ? value.map(plain) : value;
 }
 
-/** `x-` entries come last. */
+/** Returns a service key's position in the printed order. `x-` keys come last. */
 const placeOf = (key: string): number => (shapes.serviceKeys.indexOf(key) + 1 || Number.POSITIVE_INFINITY) - 1;
 
-/** Go prints `resources` and `placement` also where they are empty. */
+/** Adds `resources` and `placement` to a `deploy` section, since Compose's JSON has them even when they are empty. */
 function wholeDeploy(deploy: unknown): object | undefined {
   if (!deploy) return undefined;
   const { resources = {}, restart_policy, placement = {}, endpoint_mode, ...first } = deploy as Record<string, unknown>;
   return { ...first, resources, restart_policy, placement, endpoint_mode };
 }
 
-/** What `docker compose config --format json` prints: Go tells a command that is not there, and an empty `ipam`. */
+/** Formats a project as `docker compose config --format json` does, including a null `command` and an empty `ipam`. */
 export function projectJson(project: Project): string {
   const whole = plain(new Map<string, Printed>([['name', project.name], ...sections(project), ...extras(project)]));
   const { services, networks, ...rest } = whole as Record<string, Record<string, Record<string, unknown>>>;
@@ -75,7 +77,10 @@ export function projectJson(project: Project): string {
 const goJson = (value: unknown, indent?: number): string =>
   JSON.stringify(value, null, indent).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 
-/** The hash in the label of an object. It must be that of the real Compose, as each makes again what has another one. */
+/**
+ * Computes the hash for an object's config-hash label. It must equal the real Compose's, because both recreate an
+ * object whose hash differs.
+ */
 function hashOf(
   section: 'services' | 'networks' | 'volumes',
   { extras: _, ...one }: Service | Network | Volume,
@@ -88,7 +93,7 @@ export const networkHash = (network: Network): string => hashOf('networks', netw
 export const volumeHash = (volume: Volume): string =>
   hashOf('volumes', { ...volume, driver: volume.driver || 'local' });
 
-/** It leaves out what says how many containers there are and when. */
+/** Hashes a service, leaving out the keys that only decide how many containers run and when. */
 export function serviceHash(service: Service): string {
   const { build, pull_policy, scale, depends_on, profiles, deploy, ...own } = service;
   const { replicas: _, ...rest } = deploy ?? {};

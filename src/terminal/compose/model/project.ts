@@ -8,7 +8,7 @@ import * as shapes from './shapes';
 
 type Named<T> = T & { readonly extras?: YamlMap };
 
-/** A service as its files say it, short forms written out: the names are those of the Compose Specification. */
+/** A service from the Compose files, with short forms expanded. The keys are those of the Compose Specification. */
 export type Service = Named<Of<typeof shapes.service>>;
 export type Network = Named<Of<typeof shapes.network>>;
 export type Volume = Named<Of<typeof shapes.volume>>;
@@ -17,11 +17,11 @@ export type Objects<T> = Readonly<Record<string, T>>;
 
 export interface Project {
   readonly name: string;
-  /** The folder that paths are seen from. */
+  /** The folder against which relative paths are resolved. */
   readonly folder: string;
   readonly files: readonly string[];
   readonly services: Objects<Service>;
-  /** The names of all services, in the order in which the files have them. */
+  /** The names of all services, in the order of the Compose files. */
   readonly written: readonly string[];
   /** Services whose profiles are not active. */
   readonly disabled: Objects<Service>;
@@ -29,10 +29,10 @@ export interface Project {
   readonly volumes: Objects<Volume>;
   readonly secrets: Objects<FileObject>;
   readonly configs: Objects<FileObject>;
-  /** Variables that the files may use. */
+  /** The variables available for interpolation in the Compose files. */
   readonly environment: Readonly<Record<string, string>>;
   readonly profiles: readonly string[];
-  /** What the first file says; undefined in files of today. */
+  /** The `version` key of the first file. Undefined for current Compose files, which have none. */
   readonly version?: string;
   readonly extras?: YamlMap;
 }
@@ -42,7 +42,7 @@ function extrasOf(value: YamlMap): { readonly extras?: YamlMap } {
   return extras.length === 0 ? {} : { extras: Object.assign(newMap(), Object.fromEntries(extras)) };
 }
 
-/** The objects of a section. Throws an Error for a value that cannot be one. */
+/** Decodes the objects of a section such as `services` or `networks`. Throws for an invalid value. */
 function objects<T>(section: YamlValue | undefined, kind: string, shape: Shape<T>): Record<string, Named<T>> {
   const result = newMap<Named<T>>();
   if (!isMap(section)) return result;
@@ -58,7 +58,7 @@ function objects<T>(section: YamlValue | undefined, kind: string, shape: Shape<T
   return result;
 }
 
-/** The project that a normal file describes, all services enabled. */
+/** Builds a project from a normalized Compose file, with all services enabled. */
 export function projectOf(file: YamlMap, about: Pick<Project, 'name' | 'folder' | 'files' | 'environment'>): Project {
   const { version, services, networks, volumes, secrets, configs, ...rest } = file;
   return {
@@ -76,7 +76,7 @@ export function projectOf(file: YamlMap, about: Pick<Project, 'name' | 'folder' 
   };
 }
 
-/** How many containers a service has. */
+/** Returns the number of containers that a service should have. */
 export function scaleOf({ scale, deploy }: Service): number {
   return scale ?? deploy?.replicas ?? 1;
 }

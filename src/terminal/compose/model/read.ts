@@ -24,29 +24,29 @@ import { readDocuments, without } from './source';
 import type { TellTemplate } from './variables';
 import { interpolate, tellTemplate } from './variables';
 
-/** What one or the other Compose allows, and in which words it refuses the rest. */
+/** The rules and error messages for Compose files that differ between Compose 1 and `docker compose`. */
 export interface Dialect {
   readonly schema: Schema;
   readonly tellTemplate: TellTemplate;
-  /** Brings older layouts into that of today. */
+  /** Converts older file layouts to the current one. */
   prepare(file: string, value: YamlMap): YamlMap;
   invalid(file: string, errors: readonly SchemaError[], value: YamlMap): string;
   tellUnset(name: string): string;
-  /** It also warns of variables that aren't set within `.env`. */
+  /** True if unset variables inside `.env` also cause a warning. */
   readonly warnsInEnvFiles?: boolean;
-  /** A mapping may have a key twice, and the last one counts. */
+  /** True if a mapping may repeat a key, in which case the last value wins. */
   readonly takesDuplicates?: boolean;
-  /** The name of a project in the root folder. */
+  /** The default name of a project that lies in the root folder. */
   readonly rootName?: string;
-  /** Warnings about a file that is fine. */
+  /** Returns the warnings about a valid Compose file. */
   remarks(file: string, value: YamlMap): readonly string[];
-  /** Writes out the short forms of a file that fits the schema. */
+  /** Expands the short forms in a file that matches the schema. */
   canonical(value: YamlMap, place: Place): YamlMap;
-  /** Throws when the parts of a project do not fit together. */
+  /** Throws if the project is inconsistent, such as for a reference to an undefined network. */
   check(project: Project, file: YamlMap): void;
 }
 
-/** `docker compose`. */
+/** The dialect of `docker compose`, which follows the Compose Specification. */
 export const specification: Dialect = {
   schema: composeFile,
   tellTemplate,
@@ -63,16 +63,16 @@ export interface Surroundings {
   readonly files: HostFiles;
   readonly home: string;
   readonly dialect: Dialect;
-  /** Variables stay as they stand. */
+  /** True if variables are left uninterpolated. */
   readonly keepsVariables?: boolean;
   warn(text: string): void;
 }
 
-/** Where a set of files is read: its folder and its variables. */
+/** The folder and variables with which a set of Compose files is read. */
 interface Scope {
   readonly folder: string;
   readonly lookup: Lookup;
-  /** The files that include this one. */
+  /** The chain of files whose `include` led here, for detecting cycles. */
   readonly above: readonly string[];
 }
 
@@ -81,11 +81,11 @@ interface ServiceRef {
   readonly service: string;
 }
 
-/** Reads files with all that they extend and include. */
+/** Reads Compose files and resolves their `extends` and `include`. */
 export class ComposeReader {
   constructor(private readonly around: Surroundings) {}
 
-  /** Files laid over each other, with all short forms written out. Throws an Error with Compose's text. */
+  /** Reads and merges Compose files, with all short forms expanded. Throws with Compose's error message. */
   async files(paths: readonly string[], scope: Scope): Promise<YamlMap> {
     let whole: YamlMap = newMap();
     for (const path of paths) {
@@ -98,7 +98,7 @@ export class ComposeReader {
     return whole;
   }
 
-  /** Variables of files, each of which may use those before it. */
+  /** Reads the variables of env files. Each file may refer to the variables of earlier ones. */
   async variables(paths: readonly string[], lookup: Lookup): Promise<Readonly<Record<string, string>>> {
     const result: Record<string, string> = {};
     const { dialect, warn } = this.around;
@@ -130,7 +130,7 @@ export class ComposeReader {
     return readDocuments(textOf(bytes), this.around.dialect.takesDuplicates);
   }
 
-  /** Replaces variables, checks the file, and writes out its short forms. */
+  /** Interpolates variables, validates the file and expands its short forms. */
   #written(path: string, { value }: ComposeDocument, scope: Scope): YamlMap {
     const { dialect, warn, home } = this.around;
     const read = interpolate(dialect.prepare(path, value), {
@@ -144,7 +144,7 @@ export class ComposeReader {
     return dialect.canonical(read, { folder: scope.folder, home });
   }
 
-  /** The file's services with those below them that they extend. */
+  /** Merges each service of a file with the service that it `extends`. */
   async #extended(file: YamlMap, path: string, scope: Scope): Promise<YamlMap> {
     if (!isMap(file.services)) return file;
     const services = newMap();
@@ -185,7 +185,7 @@ export class ComposeReader {
     return mergeServices((await this.#service(read.services, base, other, inner, [...from, here])) as YamlMap, own);
   }
 
-  /** The file with all that `include` names: whole projects with folders and variables of their own. */
+  /** Adds the projects that a file's `include` lists. Each has its own folder and variables. */
   async #included(file: YamlMap, path: string, scope: Scope): Promise<YamlMap> {
     const { include, ...own } = file;
     let result: YamlMap = own;
@@ -212,7 +212,7 @@ export class ComposeReader {
   }
 }
 
-/** What two files both define must be the same in both. */
+/** Adds an included file's objects to a file. Throws if both define the same object differently. */
 function withImported(file: YamlMap, imported: YamlMap): YamlMap {
   const result = Object.assign(newMap(), file);
   for (const section of ['services', 'volumes', 'networks', 'secrets', 'configs']) {

@@ -1,7 +1,7 @@
 import type { Schema } from '../../../stack/schema/schema';
 import { anyOf, anything, closed, dictionary, list, oneOf, open, set, string } from '../../../stack/schema/schema';
 
-/** What the Compose Specification allows in a file, as compose-go 2.6 checks it. Numbers and switches may be texts. */
+/** The schema of the Compose Specification, as compose-go 2.6 checks it. Numbers and booleans may also be strings. */
 
 const NAME = /^[a-zA-Z0-9._-]+$/;
 const ownEntries: Schema = { named: [[/^x-/, anything]] };
@@ -305,7 +305,7 @@ const fileObject = {
   template_driver: string,
 };
 
-/** A whole file. */
+/** The schema of a whole Compose file. */
 export const composeFile: Schema = record({
   version: string,
   name: string,

@@ -3,7 +3,7 @@ import type { Objects, Project, Service } from './project';
 const chosen = (services: Objects<Service>, test: (name: string, service: Service) => boolean): Objects<Service> =>
   Object.fromEntries(Object.entries(services).filter(([name, service]) => test(name, service)));
 
-/** Enables services without profiles and those of the profiles given; `*` means all. */
+/** Enables the services that have no profile or one of the given profiles. `*` matches every profile. */
 export function withProfiles(project: Project, profiles: readonly string[]): Project {
   const all = { ...project.services, ...project.disabled };
   const has = (_: string, service: Service): boolean =>
@@ -12,13 +12,16 @@ export function withProfiles(project: Project, profiles: readonly string[]): Pro
   return { ...project, profiles, services, disabled: chosen(all, (name) => !(name in services)) };
 }
 
-/** Who names a service enables its profiles. */
+/** Enables the profiles of the services that are named on the command line. */
 export function withEnabled(project: Project, names: readonly string[]): Project {
   const more = names.flatMap((name) => (name in project.services ? [] : (project.disabled[name]?.profiles ?? [])));
   return more.length === 0 ? project : withProfiles(project, [...project.profiles, ...more]);
 }
 
-/** The named services, with all that they need unless `alone`; without names all. Throws for a service that is not there. */
+/**
+ * Keeps only the named services (all if none is named) and, unless `alone`, their dependencies. Throws for an unknown
+ * service.
+ */
 export function withSelected(project: Project, names: readonly string[], alone = false): Project {
   if (names.length === 0) return project;
   const wanted = new Set<string>();
@@ -44,7 +47,7 @@ export function withSelected(project: Project, names: readonly string[], alone =
   return { ...project, services, disabled: chosen(all, (name) => !wanted.has(name)) };
 }
 
-/** Leaves out networks, volumes, secrets and configs that no enabled service uses. */
+/** Removes the networks, volumes, secrets and configs that no enabled service uses. */
 export function withoutUnused(project: Project): Project {
   const services = Object.values(project.services);
   const used = {

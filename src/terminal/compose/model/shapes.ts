@@ -27,7 +27,7 @@ import {
 import { goText } from '../../../stack/yaml/scalars';
 import { isMap } from '../../../stack/yaml/values';
 
-/** A value whose entries may all be missing. */
+/** Makes every property of a type optional, recursively. */
 type Loose<T> = T extends readonly (infer Item)[]
   ? readonly Loose<Item>[]
   : T extends object
@@ -36,13 +36,13 @@ type Loose<T> = T extends readonly (infer Item)[]
       : { readonly [Key in keyof T]?: Loose<T[Key]> }
     : T;
 
-/** The value that a shape reads. */
+/** The type of the value that a `Shape` decodes. */
 export type Of<S> = S extends Shape<infer T> ? Loose<T> : never;
 
-/** An empty command is one: it takes away the image's. */
+/** An empty command counts as set, because it clears the image's command. */
 const command: Shape<readonly string[]> = { ...words, isEmpty: () => false };
 
-/** Rights of a file: octal, with a zero before them. */
+/** A file mode, printed in octal with a leading zero. */
 const fileMode: Shape<number> = {
   read: (value) =>
     typeof value === 'string' ? Number.parseInt(value, 8) : typeof value === 'number' ? value : undefined,
@@ -60,7 +60,7 @@ const reference = struct({
   mode: { shape: fileMode },
 });
 
-/** `host=address`, sorted, from a mapping of hosts to their addresses. */
+/** Decodes a mapping of hosts to addresses into a sorted list of `host=address`. */
 const hosts: Shape<readonly string[]> = {
   ...strings,
   read: (value) =>
@@ -134,7 +134,7 @@ const blkio = struct({
   device_write_iops: { shape: rates },
 });
 
-/** `all` is -1. */
+/** A device count, with `all` stored as -1. */
 const deviceCount: Shape<number> = {
   ...integer,
   read: (value) => (value === 'all' ? -1 : value === null ? undefined : Number(value)),
@@ -197,7 +197,7 @@ const deploy = struct(
 
 const dependency = struct({ condition: { shape: text }, restart: { shape: flag }, required: { shape: required } });
 
-/** A required file is its path alone. */
+/** An `env_file` entry. A required file is printed as just its path. */
 const envFile: Shape<{ readonly path: string; readonly required: boolean; readonly format?: string }> = {
   read: (value) => {
     if (!isMap(value)) return undefined;
@@ -270,7 +270,7 @@ const mounts = list(
   }),
 );
 
-/** -1 is without limit. */
+/** A swap limit, where -1 means unlimited. */
 const swap: Shape<number> = {
   ...size,
   read: (value, place) => (String(value) === '-1' ? -1 : size.read(value, place)),
@@ -285,7 +285,7 @@ const watched = struct({
   ignore: { shape: strings },
 });
 
-/** In the order in which `docker compose config` prints a service. */
+/** A service's fields, in the order in which `docker compose config` prints them. */
 const serviceFields = {
   profiles: { shape: strings },
   annotations: { shape: labels },

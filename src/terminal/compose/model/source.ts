@@ -3,21 +3,21 @@ import { SourceDocument } from '../../../stack/yaml/source';
 import type { Path, YamlMap, YamlValue } from '../../../stack/yaml/values';
 import { isList, isMap, newMap } from '../../../stack/yaml/values';
 
-/** A file that is no mapping. */
+/** Thrown when the top level of a Compose file isn't a mapping. */
 export class NoMapping extends Error {
   constructor(readonly value: YamlValue) {
     super('top-level object must be a mapping');
   }
 }
 
-/** One document of a Compose file. */
+/** One YAML document of a Compose file. */
 export interface ComposeDocument {
   readonly value: YamlMap;
-  /** Where `!reset` and `!override` stand: what files below say there counts no more. */
+  /** The paths tagged `!reset` or `!override`, at which the values of earlier files are discarded. */
   readonly resets: readonly Path[];
 }
 
-/** Reads the documents of a file. Throws an Error with Compose's text. */
+/** Parses the YAML documents of a Compose file. Throws with Compose's error message. */
 export function readDocuments(text: string, takesDuplicates = false): ComposeDocument[] {
   const parts = /^---/m.test(text.replace(/^\s*---/, ''))
     ? parseAllDocuments(text).map(({ range }) => text.slice(range[0], range[2]).replace(/\n---\s*$/, '\n'))
@@ -64,7 +64,7 @@ function pathTo(nodes: readonly unknown[]): Path {
   return path;
 }
 
-/** A value without what stands at a path. */
+/** Returns a copy of a YAML value without the entry at `path`. */
 export function without(value: YamlValue, path: Path): YamlValue {
   const [key, ...rest] = path;
   if (key === undefined) return value;

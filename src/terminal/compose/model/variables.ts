@@ -5,7 +5,7 @@ import type { Lookup } from '../../../stack/compose/template';
 import { changeTexts } from '../../../stack/yaml/texts';
 import type { Path, YamlMap, YamlValue } from '../../../stack/yaml/values';
 
-/** Where a text becomes a number or a switch, whether it has variables or not. */
+/** The paths at which a string is converted to a number or boolean, whether or not it contains variables. */
 const casts: Casts = new Map([
   ...commonCasts,
   ...under('services.*.', toInteger, [
@@ -17,10 +17,13 @@ const casts: Casts = new Map([
   ...under('networks.*.', toBoolean, ['enable_ipv4', 'enable_ipv6']),
 ]);
 
-/** How one or the other Compose tells what is wrong with a text; `why` is a BadTemplate, a MissingVariable, or a cast's own error. */
+/**
+ * Formats an interpolation error as one Compose version does. `why` is a BadTemplate, a MissingVariable or a conversion
+ * error.
+ */
 export type TellTemplate = (path: Path, text: string, why: Error) => string;
 
-/** `docker compose`. */
+/** Formats an interpolation error as `docker compose` does. */
 export const tellTemplate: TellTemplate = (path, _, why) => {
   const place = placeText(path);
   if (why instanceof BadTemplate)
@@ -34,14 +37,14 @@ export const tellTemplate: TellTemplate = (path, _, why) => {
 };
 
 export interface Interpolation {
-  /** Absent where variables stay as they stand. */
+  /** Looks up a variable. Undefined if variables are left uninterpolated. */
   readonly lookup?: Lookup | undefined;
   readonly tell: TellTemplate;
-  /** Is told of each variable that has neither value nor default. */
+  /** Called for each variable that has neither a value nor a default. */
   unset(name: string): void;
 }
 
-/** Replaces the variables of a whole file. Throws an Error with Compose's text. */
+/** Interpolates the variables in a whole Compose file. Throws with Compose's error message. */
 export function interpolate(file: YamlMap, { lookup, tell, unset }: Interpolation): YamlMap {
   const textAt = (value: string, path: Path): YamlValue => {
     try {

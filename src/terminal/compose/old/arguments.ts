@@ -1,6 +1,6 @@
 import type { ComposeOption } from './command-data';
 
-/** Options and words of a command line. */
+/** The parsed options and positional arguments of a `docker-compose` command line. */
 export class Arguments {
   readonly words: string[] = [];
   readonly #values = new Map<string, string[]>();
@@ -9,7 +9,7 @@ export class Arguments {
     return this.#values.has(name);
   }
 
-  /** The last value of an option. */
+  /** Returns the last value given for an option. */
   value(name: string): string | undefined {
     return this.#values.get(name)?.at(-1);
   }
@@ -28,10 +28,13 @@ export class Arguments {
   }
 }
 
-/** A mistake in a command line. Compose answers it with the help. The message names an unknown long option. */
+/**
+ * A usage error, to which `docker-compose` responds with its help. The message is the unknown long option, if there is
+ * one.
+ */
 export class WrongArguments extends Error {}
 
-/** Reads words by the options that there are; `early`: the first word that is none ends them. */
+/** Parses a command line with the given options. With `early`, the first positional argument ends option parsing. */
 export function readArguments(given: readonly string[], options: readonly ComposeOption[], early: boolean): Arguments {
   const result = new Arguments();
   const rest = [...given];
@@ -54,7 +57,7 @@ export function readArguments(given: readonly string[], options: readonly Compos
       break;
     }
     if (long) {
-      // An option may be cut short as long as it means one alone.
+      // A long option may be abbreviated if the abbreviation is unambiguous.
       const [own, ...others] = options.filter(({ name }) => name.length > 1 && name.startsWith(long[1]!));
       const exact = options.find(({ name }) => name === long[1]);
       if (!exact && !own) throw new WrongArguments(`--${long[1]}`);

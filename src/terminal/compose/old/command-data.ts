@@ -1,10 +1,10 @@
 import { commandTexts, mainText } from './texts';
 
 export interface ComposeOption {
-  /** The long name, or the letter of one that has none. */
+  /** The option's long name, or its letter if it has no long name. */
   readonly name: string;
   readonly short?: string;
-  /** Name of its value; without one it is a switch. */
+  /** The placeholder for the option's value. Undefined for a boolean flag. */
   readonly value?: string;
   readonly text: string;
 }
@@ -12,16 +12,18 @@ export interface ComposeOption {
 export interface ComposeCommand {
   readonly name: string;
   readonly text: string;
-  /** What follows the options: `service` names of services, `command` a service and words of its own. */
+  /**
+   * The kind of positional arguments: `service` means service names, `command` a service followed by a command line.
+   */
   readonly operands: 'service' | 'command' | 'none' | 'port';
   readonly options: readonly ComposeOption[];
-  /** What `--help` prints. */
+  /** The text that `--help` prints. */
   readonly help: string;
 }
 
 const optionLine = /^ +(?:-(\w)(?:, |(?= )))?(?:--([\w-]+))?(?:[= ]([^\s-]\S*))?(?: +(.*))?$/;
 
-/** Reads the options of a help text as docopt does: lines that begin with a dash. */
+/** Extracts the options from a help text as docopt does, from the lines that start with a dash. */
 function optionsOf(help: string): ComposeOption[] {
   const options: ComposeOption[] = [];
   const lines =
@@ -54,10 +56,10 @@ const helpOf = new Map(
     .map((text): [string, string] => [text.slice(0, text.indexOf('\n')), text.slice(text.indexOf('\n') + 1)]),
 );
 
-/** The list of commands, with which a wrong one is answered, too. */
+/** The help's list of commands, which is also printed after an unknown command. */
 export const commandList = mainText.slice(mainText.indexOf('Commands:\n'));
 
-/** The commands of docker-compose, for reading, help and completion. */
+/** The commands of `docker-compose`, used for parsing, help and completion. */
 export const composeCommands: readonly ComposeCommand[] = [...commandList.matchAll(/^ {2}(\S+) +(.*)$/gm)].map(
   ([, name = '', text = '']) => {
     const help = helpOf.get(name)!;
@@ -65,5 +67,5 @@ export const composeCommands: readonly ComposeCommand[] = [...commandList.matchA
   },
 );
 
-/** Options before the command. */
+/** The global options of `docker-compose`, which come before the command. */
 export const composeOptions: readonly ComposeOption[] = optionsOf(mainText);

@@ -7,7 +7,7 @@ import { getMissing } from './images';
 import { ComposeError } from './project';
 import { createContainer, makeScope, up } from './up';
 
-/** A terminal is given on when there is one and nobody minds. */
+/** Returns `--interactive`, plus `--tty` if input and output are terminals and `-T` isn't given. */
 function terminalOptions({ process }: Compose, given: Arguments): string[] {
   const wanted = !given.has('T') && process.stdin.isTerminal && process.stdout.isTerminal;
   return wanted ? ['--interactive', '--tty'] : ['--interactive'];
@@ -17,7 +17,7 @@ function passed(given: Arguments, names: readonly string[]): string[] {
   return names.flatMap((name) => given.all(name).flatMap((value) => [`--${name}`, value]));
 }
 
-/** `exec SERVICE COMMAND`: what `docker exec` does in the service's container. */
+/** Implements `docker-compose exec` by running `docker exec` in the service's container. */
 export function exec(docker: HostProgram) {
   return async (compose: Compose, given: Arguments): Promise<number> => {
     const [service = '', ...command] = given.words;
@@ -39,7 +39,7 @@ export function exec(docker: HostProgram) {
   };
 }
 
-/** `run SERVICE [COMMAND]`: a container of its own for one command. */
+/** Implements `docker-compose run`, which runs a command in a new one-off container. */
 export function run(docker: HostProgram) {
   return async (compose: Compose, given: Arguments): Promise<number> => {
     const { api, progress, process } = compose;
@@ -78,7 +78,7 @@ export function run(docker: HostProgram) {
     };
     const suffix = Math.floor(process.clock.now()).toString(16).slice(-12);
     const container = given.value('name') ?? compose.nameOf(name, `run_${suffix}`);
-    // The name that is told has no number.
+    // The progress line shows the container's name without its hexadecimal suffix.
     const told = container.replace(/(_run)_[0-9a-f]+$/, '$1');
     let id = '';
     await progress.together('Creating', [

@@ -7,10 +7,10 @@ import { containersOf, ofServices } from '../engine/containers';
 import { LineProgress } from './progress';
 import type { OldProject, ProjectService } from './project';
 
-/** The version that is imitated. */
+/** The imitated version of `docker-compose`. */
 export const version = '1.29.2';
 
-/** One run of docker-compose: the project, the engine, and how it tells what it does. */
+/** The state of one `docker-compose` invocation: the project, the engine and the progress output. */
 export class Compose {
   readonly progress: LineProgress;
 
@@ -27,7 +27,7 @@ export class Compose {
     return this.process.stdout;
   }
 
-  /** The same after Ctrl-C: what must still be done, is not broken off. */
+  /** Returns a copy whose requests Ctrl-C doesn't cancel, for cleanup that must finish. */
   undisturbed(): Compose {
     const api = new Api(this.api.engine, this.api.address, new AbortController().signal);
     return new Compose(this.process, this.project, api, this.cli);
@@ -43,13 +43,16 @@ export class Compose {
     return [this.project.name, service, number].join('_');
   }
 
-  /** The containers of the project by service and number, without those of `run` unless they are wanted. */
+  /** Lists the project's containers, sorted by service and number. Those of `run` are included only with `oneoff`. */
   async containers(options: { readonly oneoff?: boolean; readonly services?: readonly string[] } = {}): Promise<Own[]> {
     const all = await containersOf(this.api, this.project.name);
     return ofServices(all, options.services ?? []).filter(({ oneoff }) => options.oneoff || !oneoff);
   }
 
-  /** The services of these names, or all; with what they need before them. Throws for a name of none. */
+  /**
+   * Returns the named services (all if none is named) in start order, by default with their dependencies. Throws for an
+   * unknown name.
+   */
   services(names: readonly string[], withNeeded = true): readonly ProjectService[] {
     const { order } = this.project;
     if (names.length === 0) return order;
@@ -71,7 +74,7 @@ export class NoService extends Error {
   }
 }
 
-/** The engine that Compose speaks with: that of the environment, or of docker's context. */
+/** Returns the API client for the engine that the environment or Docker's current context selects. */
 export async function apiOf(cli: Cli): Promise<Api> {
   const { process } = cli;
   if (process.isReal || (await currentContext(cli)) !== 'default') return cli.api();

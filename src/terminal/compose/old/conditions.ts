@@ -4,10 +4,12 @@ import type { Compose } from './compose';
 import type { ProjectService } from './project';
 import { ComposeError } from './project';
 
-/** How often docker-compose looks at a container that it waits for, in milliseconds. */
+/** The interval at which `docker-compose` polls a container that it waits for, in milliseconds. */
 const pause = 500;
 
-/** Waits until those that a service needs are as its `depends_on` wants them. Throws when one never will be. */
+/**
+ * Waits until a service's dependencies meet their `depends_on` conditions. Throws if a condition can't be met any more.
+ */
 export async function whenReady(compose: Compose, service: ProjectService): Promise<void> {
   const { api, process } = compose;
   for (const [name, { condition }] of Object.entries(service.depends_on ?? {})) {

@@ -18,7 +18,10 @@ import { sortedServices } from './project';
 
 const sources: Convert = (value) => (isList(value) ? value.map((one) => (isMap(one) ? one : { source: one })) : value);
 
-/** `KEY=value` texts as a mapping; a key alone is `alone`. Numbers of a mapping become texts unless they are kept. */
+/**
+ * Converts `KEY=value` strings to a mapping, in which a bare key gets the value `alone`. A mapping's numbers become
+ * strings unless `keeps` is true.
+ */
 const pairs =
   (alone: YamlValue, keeps: boolean): Convert =>
   (value) => {
@@ -65,7 +68,7 @@ const volumes: Convert = (value, { folder, home }) => {
   });
 };
 
-/** `90s` for `1m30s`: the largest unit without a rest. */
+/** Rewrites a duration in the largest unit that divides it evenly: `1m30s` becomes `90s`. */
 const wholeUnits: Convert = (value) => {
   const time = parseDuration(goText(value));
   const unit = (
@@ -131,7 +134,7 @@ const object: Converts = {
 };
 const each = (converts: Converts) => everyEntry((one, place) => converted(one ?? {}, converts, place));
 
-/** A file in the forms that docker-compose keeps: not as long as those of today. */
+/** Converts a file to the forms that `docker-compose config` prints, which are less expanded than current Compose's. */
 function oldForms(file: YamlMap, place: Place): YamlMap {
   const sections = {
     services: each(service),
@@ -143,7 +146,7 @@ function oldForms(file: YamlMap, place: Place): YamlMap {
   return converted(file, sections, place) as YamlMap;
 }
 
-/** The project's files once more, for what they say and not for what it means. */
+/** Reads the project's files again, in the forms that `docker-compose config` prints. */
 function formsOf(process: HostProcess, { project }: Compose): Promise<YamlMap> {
   const home = process.env.HOME ?? '';
   const dialect = { ...oldDialect(process.cwd), canonical: oldForms };
@@ -152,7 +155,7 @@ function formsOf(process: HostProcess, { project }: Compose): Promise<YamlMap> {
   return reader.files(project.files, { folder: project.folder, lookup, above: [] });
 }
 
-/** Words that older readers take for yes and no are quoted twice. */
+/** Matches the strings that YAML 1.1 treats as booleans. They are printed in double quotes. */
 const likeYesNo = /^(?:y|n|yes|no|on|off|true|false)$/i;
 
 function configText(file: YamlMap, { project }: Compose): string {
@@ -160,7 +163,7 @@ function configText(file: YamlMap, { project }: Compose): string {
     const own = project.services[name] ?? project.disabled[name];
     if (!own || !isMap(value)) return [];
     const { env_file: _, environment, ...rest } = value;
-    // What the files of `env_file` say stands among the variables.
+    // The variables from `env_file` are printed under `environment`.
     const given = Object.entries(isMap(environment) ? environment : {}).filter(([, value]) => value !== null);
     const all = { ...own.environment, ...Object.fromEntries(given) };
     return [[name, Object.keys(all).length > 0 ? { ...rest, environment: all } : rest]];
@@ -179,12 +182,12 @@ function configText(file: YamlMap, { project }: Compose): string {
   return `${document.toString({ indentSeq: false, singleQuote: true, lineWidth: 0 })}\n`;
 }
 
-/** As the file says it; one without a version is of the newest. */
+/** Returns the file's `version`, or the newest one (3.9) if it has none. */
 function versionOf({ version }: YamlMap): string {
   return version === undefined ? '3.9' : goText(version);
 }
 
-/** `config`: what the files come to. */
+/** Implements `docker-compose config`, which prints the merged Compose files. */
 export async function config(compose: Compose, given: Arguments): Promise<number> {
   const { project, stdout, process } = compose;
   const print = (lines: readonly string[]) => stdout.write(lines.map((line) => `${line}\n`).join(''));

@@ -8,7 +8,7 @@ import type { Project } from '../model/project';
 import type { Dialect } from '../model/read';
 import { composeFile } from '../model/schema';
 
-/** What came after version 1.29. */
+/** The keys that were added to Compose files after Compose 1.29. */
 const newer = {
   file: ['name', 'include'],
   service:
@@ -41,7 +41,7 @@ const typeWords: Readonly<Record<string, string>> = {
   integer: 'an integer',
 };
 
-/** `must be a string or number` -> `a string, or a number`. */
+/** Rewords a schema error's list of types: `must be a string or number` becomes `a string, or a number`. */
 function typesIn(text: string): string {
   const words = text.replace('must be a ', '').split(/, | or /);
   const told = words.map((word) => typeWords[word] ?? `a ${word}`);
@@ -55,7 +55,7 @@ function valueAt(value: YamlValue | undefined, path: Path): YamlValue | undefine
   );
 }
 
-/** What may stand where there are several forms, in the order in which the schema has them. */
+/** The allowed types of the keys that have several forms, worded for errors, in the schema's order. */
 const unions: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     ['annotations', 'environment', 'labels', 'sysctls', 'extra_hosts'].map((key) => [key, 'an object, or an array']),
@@ -64,7 +64,7 @@ const unions: Readonly<Record<string, string>> = {
   depends_on: 'an array, or an object',
 };
 
-/** By the value's own text: the order in which the real one tells several errors. */
+/** Returns the key by which the real `docker-compose` sorts several errors: the text of the invalid value. */
 function rank({ kind, path }: SchemaError, value: YamlMap): string {
   return kind === 'unknown'
     ? 'Additional'
@@ -88,12 +88,12 @@ function told(error: SchemaError, value: YamlMap): string {
   return `${path} contains ${given ? `${given} ` : ''}an invalid type, it should be ${typesIn(error.text)}`;
 }
 
-/** Files as they are named in errors: as seen from the working directory. */
+/** Formats a file's path for error messages, relative to the working directory if it lies inside. */
 export function shownFile(path: string, cwd: string): string {
   return path.startsWith(`${cwd}/`) ? `./${path.slice(cwd.length + 1)}` : path;
 }
 
-/** Services without images, networks and needs that nobody has. */
+/** Throws for a service without an image, an undefined dependency or volume, or a dependency cycle. */
 function check(project: Project): void {
   const all = { ...project.services, ...project.disabled };
   for (const [name, { image, build, depends_on: needs = {}, volumes = [] }] of Object.entries(all)) {
@@ -124,7 +124,7 @@ const sections = ['services', 'networks', 'volumes', 'secrets', 'configs'];
 const mapped = (map: YamlMap, change: (one: YamlValue) => YamlValue): YamlMap =>
   Object.fromEntries(Object.entries(map).map(([name, one]) => [name, change(one)]));
 
-/** `docker-compose` 1.29. */
+/** Returns the file rules and error messages of `docker-compose` 1.29. */
 export function oldDialect(cwd: string): Dialect {
   return {
     takesDuplicates: true,
@@ -141,14 +141,14 @@ export function oldDialect(cwd: string): Dialect {
         version === undefined && !sections.some((name) => name in value) && Object.values(value).every(isMap);
       if (isFirst)
         return { version: '1', services: mapped(value, (one) => ({ network_mode: 'bridge', ...(one as YamlMap) })) };
-      // A service without content is one without an image.
+      // An empty service is reported as a service without an image.
       return isMap(value.services) ? { ...value, services: mapped(value.services, (one) => one ?? {}) } : value;
     },
     invalid(file, errors, value) {
       const top = errors.find((one) => one.kind === 'unknown' && one.path.length === 0);
       const real = errors.filter(({ kind }) => kind !== 'oneOf');
       const unknown = real.filter(({ kind }) => kind === 'unknown').sort((a, b) => (a.entry! < b.entry! ? -1 : 1));
-      // Of several names that are not known the first is told, in the order of letters.
+      // If several keys are unknown, only the alphabetically first is reported.
       const kept = real
         .filter((one) => one.kind !== 'unknown' || one === unknown[0])
         .sort((a, b) => (rank(a, value) < rank(b, value) ? -1 : 1));

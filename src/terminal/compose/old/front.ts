@@ -30,7 +30,7 @@ async function exitCode(compose: Compose, { id }: Own): Promise<number> {
   return State.ExitCode;
 }
 
-/** Stops what runs, those first that need others. */
+/** Stops containers, with dependents before their dependencies. */
 async function stopAll(compose: Compose, containers: readonly Own[], timeout: number | undefined): Promise<void> {
   const act = (id: string) => compose.api.post(`/containers/${part(id)}/stop`, { query: { t: timeout } });
   const deeds = [...containers].reverse().map(({ id, name }) => ({ name, run: () => act(id) }));
@@ -38,8 +38,8 @@ async function stopAll(compose: Compose, containers: readonly Own[], timeout: nu
 }
 
 /**
- * `up` in the foreground: the logs of all containers beside each other until they end, or until Ctrl-C, which stops the
- * containers and leaves them, their networks and volumes where they are (TALK-22).
+ * Runs `up` in the foreground: interleaves all containers' logs until they exit or the user presses Ctrl-C. Ctrl-C
+ * stops the containers but doesn't remove them, their networks or their volumes (TALK-22).
  */
 async function attached(
   compose: Compose,
@@ -56,7 +56,7 @@ async function attached(
   let code = 0;
   const ended = async (container: Own): Promise<void> => {
     const status = await found(exitCode(compose, container));
-    // `down` in another terminal has removed it.
+    // `down` in another terminal has removed the container.
     if (status === undefined) return;
     stdout.write(`${container.name} exited with code ${status}\n`);
     if (!ending || enough.signal.aborted) return;
@@ -79,7 +79,7 @@ async function attached(
   return code;
 }
 
-/** `up`, with and without `-d`. */
+/** Implements `docker-compose up`, with or without `-d`. */
 export async function runUp(compose: Compose, given: Arguments): Promise<number> {
   const since = (compose.process.clock.now() / 1_000).toFixed(9);
   const containers = await up(compose, upOptions(given));
@@ -87,13 +87,13 @@ export async function runUp(compose: Compose, given: Arguments): Promise<number>
   return attached(compose, given, containers, since);
 }
 
-/** `create`: all of `up` but the start. */
+/** Implements `docker-compose create`, which is `up` without starting the containers. */
 export async function create(compose: Compose, given: Arguments): Promise<number> {
   await up(compose, { ...upOptions(given), start: false });
   return 0;
 }
 
-/** `logs`. */
+/** Implements `docker-compose logs`. */
 export async function logs(compose: Compose, given: Arguments): Promise<number> {
   compose.services(given.words, false);
   const own = await compose.containers({ services: given.words });

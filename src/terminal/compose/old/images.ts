@@ -18,7 +18,7 @@ interface PullLine {
   readonly error?: string;
 }
 
-/** Repository and tag of `nginx:1.27`, `host:5000/x`, `name@sha256:...`. */
+/** Splits an image reference such as `nginx:1.27` or `name@sha256:...` into its repository and its tag or digest. */
 function split(image: string): { readonly fromImage: string; readonly tag: string } {
   const digest = image.indexOf('@');
   if (digest >= 0) return { fromImage: image.slice(0, digest), tag: image.slice(digest + 1) };
@@ -27,12 +27,12 @@ function split(image: string): { readonly fromImage: string; readonly tag: strin
   return { fromImage: image.slice(0, colon), tag: image.slice(colon + 1) };
 }
 
-/** The image of a service; one that is built here may have no name of its own. */
+/** Returns a service's image name. A built image without a name is named after the project and the service. */
 export function imageOf({ project }: Compose, service: ProjectService): string {
   return service.image ?? `${project.name}_${service.name}`;
 }
 
-/** Pulls an image; `tell` hears of each line. Throws with the engine's words when it is not to be had. */
+/** Pulls an image and calls `tell` with each progress line. Throws with the engine's message if the pull fails. */
 async function pull(compose: Compose, image: string, tell: (line: PullLine) => void = () => {}): Promise<void> {
   const { fromImage, tag } = split(image);
   const query = { fromImage, tag: tag || 'latest' };
@@ -45,7 +45,10 @@ async function pull(compose: Compose, image: string, tell: (line: PullLine) => v
   }
 }
 
-/** Shows a pull as `docker pull` does: on a terminal a line for each layer, which changes in place. */
+/**
+ * Returns a callback that prints pull progress as `docker pull` does: on a terminal, one line per layer, updated in
+ * place.
+ */
 function shown(compose: Compose): (line: PullLine) => void {
   const { stdout } = compose;
   const layers: string[] = [];
@@ -71,7 +74,7 @@ async function buildOne(compose: Compose, service: ProjectService, options: Buil
   if (status !== 0) throw new ComposeError(`Service '${service.name}' failed to build : Build failed`);
 }
 
-/** Gets the images that are missing, one after the other, before anything is created. */
+/** Pulls or builds the missing images one by one, before any container is created. */
 export async function getMissing(
   compose: Compose,
   services: readonly ProjectService[],
@@ -100,7 +103,7 @@ export async function getMissing(
   }
 }
 
-/** `build`. */
+/** Implements `docker-compose build`. */
 export async function build(compose: Compose, given: Arguments): Promise<number> {
   const options = {
     noCache: given.has('no-cache'),
@@ -115,7 +118,7 @@ export async function build(compose: Compose, given: Arguments): Promise<number>
   return 0;
 }
 
-/** `pull`. */
+/** Implements `docker-compose pull`. */
 export async function pullAll(compose: Compose, given: Arguments): Promise<number> {
   const services = compose.services(given.words, given.has('include-deps')).filter(({ image }) => image !== undefined);
   const deeds = services.map(({ name, image }) => ({
@@ -129,7 +132,7 @@ export async function pullAll(compose: Compose, given: Arguments): Promise<numbe
   return 0;
 }
 
-/** `push`: the images that the project builds and names. */
+/** Implements `docker-compose push`, for the services that have both `build` and `image`. */
 export async function push(compose: Compose, given: Arguments): Promise<number> {
   const services = compose.services(given.words, false).filter(({ image, build }) => image !== undefined && build);
   for (const { name, image } of services) {

@@ -45,7 +45,7 @@ const handlers: Readonly<Record<string, (compose: Compose, given: Arguments) => 
 
 const versionText = `docker-compose version ${version}, build unknown\n`;
 
-/** Answers what needs no project; undefined when one is needed. */
+/** Handles help, version and unknown commands. Returns the exit code, or undefined if the command needs a project. */
 function withoutProject(process: HostProcess, outer: Arguments): number | undefined {
   const { stdout, stderr } = process;
   const [name, ...rest] = outer.words;
@@ -56,7 +56,7 @@ function withoutProject(process: HostProcess, outer: Arguments): number | undefi
     return 0;
   }
   if (outer.has('help') || wanted === undefined) {
-    // Without a command the help is no answer but a hint.
+    // Without a command, the help goes to stderr as a usage hint.
     (name === undefined && !outer.has('help') ? stderr : stdout).write(mainText);
     return 0;
   }
@@ -76,7 +76,10 @@ function withoutProject(process: HostProcess, outer: Arguments): number | undefi
   return 0;
 }
 
-/** The environment with the options that choose an engine, so that the docker commands of this run speak with the same one. */
+/**
+ * Turns the options that select an engine into environment variables, so that nested docker commands use the same
+ * engine.
+ */
 function engineVariables({ env, isReal }: HostProcess, outer: Arguments): HostProcess['env'] {
   const [host, context] = [outer.value('host'), outer.value('context')];
   if (host && context)
@@ -112,7 +115,7 @@ async function act(process: HostProcess): Promise<number> {
   } catch (error) {
     if (!(error instanceof WrongArguments)) throw error;
     process.stderr.write(command.help);
-    // As the real one ends.
+    // The real `docker-compose` also exits with 0 after this usage error.
     return 0;
   }
   const inner = { ...process, env: engineVariables(process, outer), files: withPipedFile(process, outer.all('file')) };
@@ -129,7 +132,7 @@ async function act(process: HostProcess): Promise<number> {
   return handlers[name]!(compose, given);
 }
 
-/** The program `docker-compose` 1.29, as the talk types it (TALK-22). */
+/** The program `docker-compose` 1.29, which the talk uses (TALK-22). */
 export const dockerCompose: HostProgram = async (process) => {
   try {
     return await act(process);

@@ -10,7 +10,9 @@ import { givenScale, removeAll, up } from './up';
 
 const paused = ({ summary }: Own): boolean => summary.State === 'paused';
 
-/** Does one thing to all containers of some services; those that others need come last. */
+/**
+ * Returns a command that applies one action to the matching containers of the named services, in reverse list order.
+ */
 function toAll(
   doing: Doing,
   path: string,
@@ -37,7 +39,7 @@ export const kill = toAll('Killing', 'kill', running, (given) => ({ signal: give
 export const pause = toAll('Pausing', 'pause', running);
 export const unpause = toAll('Unpausing', 'unpause', paused);
 
-/** `start`: by service, in the order in which they need each other. */
+/** Implements `docker-compose start`, which starts containers service by service, in dependency order. */
 export async function start(compose: Compose, given: Arguments): Promise<number> {
   const services = compose.services(given.words, false);
   const all = await compose.containers({ services: given.words });
@@ -54,7 +56,7 @@ export async function start(compose: Compose, given: Arguments): Promise<number>
   return 0;
 }
 
-/** `rm`: what is stopped, after a question. */
+/** Implements `docker-compose rm`, which removes stopped containers after asking for confirmation. */
 export async function remove(compose: Compose, given: Arguments): Promise<number> {
   if (given.has('stop')) await stop(compose, given);
   const containers = (await compose.containers({ services: given.words })).filter((one) => !running(one)).reverse();
@@ -76,7 +78,7 @@ export async function remove(compose: Compose, given: Arguments): Promise<number
   return 0;
 }
 
-/** `down`: containers and networks go, volumes and images when it is asked for (TALK-22). */
+/** Implements `docker-compose down`: removes containers and networks, and on request volumes and images (TALK-22). */
 export async function down(compose: Compose, given: Arguments): Promise<number> {
   const { api, project, progress } = compose;
   const images = given.value('rmi');
@@ -109,7 +111,7 @@ export async function down(compose: Compose, given: Arguments): Promise<number> 
     }
   if (images !== undefined)
     for (const service of project.order) {
-      // Images without a name of their own were built here.
+      // `--rmi local` removes only the images that Compose built and named itself.
       const image = imageOf(compose, service);
       if (images === 'local' && service.image !== undefined) continue;
       await gone('image', image, `/images/${part(image)}`);
@@ -117,7 +119,7 @@ export async function down(compose: Compose, given: Arguments): Promise<number> 
   return 0;
 }
 
-/** `scale`: `up` with other numbers. */
+/** Implements `docker-compose scale`, which runs `up` with the given container counts. */
 export async function scale(compose: Compose, given: Arguments): Promise<number> {
   compose.warn('The scale command is deprecated. Use the up command with the --scale flag instead.');
   const numbers = givenScale(given.words);

@@ -3,7 +3,7 @@ import { framesOf } from '../../docker/streams';
 import type { Own } from '../engine/containers';
 import type { Compose } from './compose';
 
-/** Colours of prefixes, in turn. */
+/** The ANSI colours of the log prefixes, used in rotation. */
 const colours = [36, 33, 32, 35, 34, '36;1', '33;1', '32;1', '35;1', '34;1'];
 
 export interface LogOptions {
@@ -15,13 +15,13 @@ export interface LogOptions {
   readonly since?: string;
 }
 
-/** The container's name without its project. */
+/** Returns a container's name without the project prefix. */
 function shortName({ project }: Compose, { name }: Own): string {
-  // Containers of the other Compose keep their names.
+  // A container created by `docker compose` has `-` instead of `_` in its name.
   return name.startsWith(project.name) ? name.slice(project.name.length).replace(/^[-_]/, '') : name;
 }
 
-/** Lines of text as they come; the last may have no end. */
+/** Yields a container's log lines as they arrive, including a last line without a newline. */
 async function* linesOf(
   compose: Compose,
   { id }: Own,
@@ -48,7 +48,7 @@ async function* payloads(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
   for await (const { payload } of framesOf(stream)) yield payload;
 }
 
-/** Shows the logs of containers beside each other, each line behind the coloured name of its container. */
+/** Prints the logs of several containers, prefixing each line with its container's coloured name. */
 export async function showLogs(
   compose: Compose,
   containers: readonly Own[],
@@ -57,7 +57,7 @@ export async function showLogs(
   signal?: AbortSignal,
 ): Promise<void> {
   const { stdout } = compose;
-  // Columns and colours are those of the whole project, whichever containers are shown.
+  // The prefix width and the colours depend on the whole project, not on which containers are shown.
   const all = await compose.containers();
   const width = Math.max(0, ...[...all, ...containers].map((one) => shortName(compose, one).length));
   const show = async (container: Own): Promise<void> => {
@@ -73,7 +73,7 @@ export async function showLogs(
     }
     if (!compose.process.signal.aborted) await ended(container);
   };
-  // Without following, one container's log comes after the other's.
+  // Without `--follow`, the containers' logs are printed one after the other.
   if (options.follow) await Promise.all(containers.map(show));
   else for (const container of containers) await show(container);
 }

@@ -1,7 +1,7 @@
 import type { HostOutput } from '../../host-process';
 import { together } from '../engine/requests';
 
-/** What is done to an object, in Compose's words. */
+/** The verbs in the progress lines of `docker-compose`. */
 export type Doing =
   | 'Creating'
   | 'Recreating'
@@ -19,18 +19,18 @@ export interface Deed {
   run(): Promise<unknown>;
 }
 
-/** How progress is told. */
+/** Runs actions and prints their progress. */
 interface Progress {
-  /** Does something to several containers at once. Rejects with the first failure when all are over. */
+  /** Runs an action on several containers in parallel. Waits for all, then rejects with the first failure. */
   together(doing: Doing, deeds: readonly Deed[]): Promise<void>;
-  /** Does something to a network or volume. */
+  /** Runs an action on one network, volume or image. */
   one(kind: 'network' | 'volume' | 'image', doing: Doing, name: string, run: () => Promise<unknown>): Promise<void>;
 }
 
 const green = (text: string): string => `\x1b[32m${text}\x1b[0m`;
 const red = (text: string): string => `\x1b[31m${text}\x1b[0m`;
 
-/** `docker-compose` 1.29: a line for each container, which ends in `done`. */
+/** Prints progress as `docker-compose` 1.29 does: one line per container, ending in `done`. */
 export class LineProgress implements Progress {
   #lines = 0;
 
@@ -72,7 +72,7 @@ export class LineProgress implements Progress {
     await run();
   }
 
-  /** Ends a line where it stands, above those that began later. */
+  /** Appends the result to a progress line. On a terminal it rewrites the line in place, above any later lines. */
   #end(row: number, text: string, word: string, colour: (text: string) => string): void {
     const up = this.#lines - row;
     this.output.write(

@@ -8,7 +8,7 @@ import type { Arguments } from './arguments';
 import type { ComposeCommand } from './command-data';
 import { oldDialect } from './dialect';
 
-/** What Compose says before it ends with status 1. */
+/** An error that `docker-compose` prints before it exits with code 1. */
 export class ComposeError extends Error {}
 
 export interface ProjectService extends Service {
@@ -17,7 +17,7 @@ export interface ProjectService extends Service {
 }
 
 export interface OldProject extends Project {
-  /** Each behind those that it depends on. */
+  /** The enabled services in start order, each after its dependencies. */
   readonly order: readonly ProjectService[];
   readonly warnings: readonly string[];
 }
@@ -32,7 +32,7 @@ const noFile = `
         Supported filenames: ${usualFiles.join(', ')}
         `;
 
-/** The services in the order in which the real one sorts them: those that others need come first. */
+/** Sorts the services as the real `docker-compose` does, with dependencies first. */
 export function sortedServices(project: Project): string[] {
   const names = project.written;
   const all = { ...project.services, ...project.disabled };
@@ -54,7 +54,7 @@ const ordered = (project: Project): ProjectService[] =>
     return service ? { ...service, name, after: Object.keys(service.depends_on ?? {}) } : [];
   });
 
-/** Reads the project of the working directory, or of the files given. Throws a ComposeError. */
+/** Loads the project from the given files or the working directory. Throws a ComposeError on failure. */
 export async function readProject(
   process: HostProcess,
   options: ProjectOptions & { readonly named?: readonly string[] },
@@ -100,7 +100,9 @@ export async function readProject(
   }
 }
 
-/** Reads the project that a command line means: `outer` has the options in front of the command, `given` those behind it. */
+/**
+ * Loads the project that a command line selects. `outer` holds the options before the command, `given` those after it.
+ */
 export const projectOf = (
   process: HostProcess,
   outer: Arguments,

@@ -5,7 +5,7 @@ import { eventsOf } from '../engine/events';
 import type { Arguments } from './arguments';
 import type { Compose } from './compose';
 
-/** A table of docker-compose 1: titles in the middle, a line below them. */
+/** Formats a table as `docker-compose` 1 does, with centred headers above a line of dashes. */
 function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = titles.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]!.length)));
   const centred = (text: string, width: number): string => {
@@ -32,7 +32,7 @@ function portsOf({ Ports = [] }: ContainerSummary): string {
   return [...new Set(Ports.map(text))].join(',');
 }
 
-/** `ps`. */
+/** Implements `docker-compose ps`. */
 export async function ps(compose: Compose, given: Arguments): Promise<number> {
   const { stdout, api } = compose;
   compose.services(given.words, false);
@@ -55,7 +55,7 @@ export async function ps(compose: Compose, given: Arguments): Promise<number> {
   return 0;
 }
 
-/** `images`. */
+/** Implements `docker-compose images`. */
 export async function images(compose: Compose, given: Arguments): Promise<number> {
   const all = await compose.containers({ services: given.words });
   const rows = await Promise.all(
@@ -74,14 +74,14 @@ export async function images(compose: Compose, given: Arguments): Promise<number
   return 0;
 }
 
-/** `887 MB`, in steps of a thousand and with four digits at most. */
+/** Formats a size such as `887 MB`, in powers of 1000 and with at most four digits. */
 function humanSize(bytes: number): string {
   const units = ['B', 'kB', 'MB', 'GB', 'TB'];
   const step = bytes < 1 ? 0 : Math.min(units.length - 1, Math.floor(Math.log10(bytes) / 3));
   return `${Number((bytes / 1_000 ** step).toPrecision(4))} ${units[step]}`;
 }
 
-/** `port SERVICE PRIVATE_PORT`. */
+/** Implements `docker-compose port`, which prints the host address of a service's port. */
 export async function port(compose: Compose, given: Arguments): Promise<number> {
   const [service = '', wanted = ''] = given.words;
   compose.services([service], false);
@@ -99,7 +99,7 @@ export async function port(compose: Compose, given: Arguments): Promise<number> 
   return 0;
 }
 
-/** `top`: the processes of each container. */
+/** Implements `docker-compose top`, which lists each container's processes. */
 export async function top(compose: Compose, given: Arguments): Promise<number> {
   const running = (await compose.containers({ services: given.words })).filter(
     (one: Own) => one.summary.State === 'running',
@@ -116,7 +116,7 @@ export async function top(compose: Compose, given: Arguments): Promise<number> {
   return 0;
 }
 
-/** `events`. */
+/** Implements `docker-compose events`. */
 export async function events(compose: Compose, given: Arguments): Promise<number> {
   for await (const event of eventsOf(compose.api, compose.project.name, given.words)) {
     const { time, action, id, service, attributes } = event;

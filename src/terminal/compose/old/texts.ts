@@ -1,4 +1,6 @@
-/** The help of docker-compose, with the commands and options of 1.29.2. The parser reads the options from this text. */
+/**
+ * The help of `docker-compose`, with the commands and options of 1.29.2. The parser reads the options from this text.
+ */
 export const mainText = `Run the services of a Compose file on one engine.
 
 Usage:
@@ -55,7 +57,7 @@ Commands:
   version            Print the release of Compose
 `;
 
-/** The same of its commands, each behind a line with its name. */
+/** The help of each `docker-compose` command, after a line `=== NAME`. */
 export const commandTexts = `
 === build
 Make the images of services that have a build.

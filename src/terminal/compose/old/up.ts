@@ -16,7 +16,7 @@ import { getMissing, imageOf } from './images';
 import type { ProjectService } from './project';
 import { ComposeError } from './project';
 
-/** Numbers of containers by service. */
+/** Parses `service=num` arguments into container counts by service. */
 export function givenScale(words: readonly string[]): Readonly<Record<string, number>> {
   if (words.some((text) => !/^[^=]+=\d+$/.test(text)))
     throw new ComposeError('Arguments to scale should be in the form service=num');
@@ -43,7 +43,7 @@ Compose does not use swarm mode to deploy services to multiple nodes in a swarm.
 To deploy your application across the swarm, use \`docker stack deploy\`.
 `;
 
-/** Makes the networks and volumes that are not there yet. */
+/** Creates the project's networks and volumes that don't exist yet. */
 export async function makeScope(compose: Compose, services: readonly ProjectService[]): Promise<void> {
   const { api, project, progress } = compose;
   const own = { [label.project]: project.name, [label.version]: version };
@@ -93,7 +93,7 @@ export async function makeScope(compose: Compose, services: readonly ProjectServ
   }
 }
 
-/** Creates a container of a service; gives its ID. */
+/** Creates a container for a service and returns its ID. */
 export async function createContainer(
   compose: Compose,
   service: ProjectService,
@@ -159,7 +159,7 @@ async function recreate(compose: Compose, service: ProjectService, old: Own, opt
   await api.delete(`/containers/${part(old.id)}`);
 }
 
-/** Brings the containers of one service to what the file says. */
+/** Creates, recreates, starts and removes a service's containers until they match the Compose file. */
 async function converge(compose: Compose, service: ProjectService, own: readonly Own[], options: UpOptions) {
   const { api, progress, process } = compose;
   const wanted = options.scale[service.name] ?? scaleOf(service);
@@ -208,7 +208,7 @@ async function converge(compose: Compose, service: ProjectService, own: readonly
     if (!changed.includes(one) && !asleep.includes(one)) process.stderr.write(`${one.name} is up-to-date\n`);
 }
 
-/** Stops and removes containers that nobody needs any more; `volumes`: their anonymous volumes as well. */
+/** Stops and removes containers. With `volumes`, it also removes their anonymous volumes. */
 export async function removeAll(
   compose: Compose,
   containers: readonly Own[],
@@ -243,7 +243,7 @@ async function orphans(compose: Compose, all: readonly Own[], options: UpOptions
   }
 }
 
-/** `up` as far as it goes with and without `-d`; gives the containers that run now. */
+/** Runs the part of `up` that is the same with and without `-d`, and returns the services' containers. */
 export async function up(compose: Compose, options: UpOptions): Promise<readonly Own[]> {
   const { Swarm } = await compose.api.get<SystemInfo>('/info');
   if (Swarm?.LocalNodeState === 'active') compose.warn(swarmWarning);

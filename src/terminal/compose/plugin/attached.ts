@@ -12,15 +12,15 @@ import type { Session } from './session';
 import { startProject } from './start';
 
 /**
- * `up` in the foreground: the logs of the containers beside each other until they end, or until Ctrl-C, which stops the
- * containers and leaves them, their networks and volumes where they are (TALK-22). A second Ctrl-C kills them.
+ * Runs `up` in the foreground: interleaves the containers' logs until they exit or the user presses Ctrl-C. Ctrl-C
+ * stops the containers but doesn't remove them, their networks or their volumes (TALK-22). A second Ctrl-C kills them.
  */
 export class Attached {
   readonly #enough = new AbortController();
   readonly #printer: LogPrinter;
-  /** Called when a container has been started. */
+  /** Callbacks that run once a container has started, by container ID. */
   readonly #started = new Map<string, () => void>();
-  /** The output of containers that keep no log. */
+  /** The attached output streams of containers whose log driver is `none`, by container ID. */
   readonly #outputs = new Map<string, AsyncIterable<Uint8Array>>();
   #code = 0;
 
@@ -87,7 +87,7 @@ export class Attached {
     return new Set((given.length > 0 ? given : usual).filter((name) => !flags.all('no-attach').includes(name)));
   }
 
-  /** Shows a container until it ends for good. */
+  /** Follows a container's output across restarts, until it exits for good. */
   async #follow(container: Own, isShown: boolean, starting: Promise<void>): Promise<void> {
     const { session } = this;
     const { clock, signal: interrupt } = session.cli.process;
@@ -96,7 +96,7 @@ export class Attached {
     const api = await session.api();
     const stateOf = async () => (await api.get<ContainerInspect>(`/containers/${part(container.id)}/json`)).State;
     let { since } = this;
-    // What an earlier run left in the log is not shown.
+    // Wait for the container to start, so that the log of an earlier run isn't shown.
     if (!isRunning(container))
       await Promise.race([starting.catch(() => {}), new Promise<void>((go) => this.#started.set(container.id, go))]);
     while (!signal.aborted) {
@@ -110,7 +110,7 @@ export class Attached {
       if (signal.aborted) return;
       since = (session.cli.now() / 1_000).toFixed(9);
       const state = await found(stateOf());
-      // `down` in another terminal has removed it.
+      // `down` in another terminal has removed the container.
       if (!state) return;
       if (isShown) this.#printer.status(name, `exited with code ${state.ExitCode}`);
       if (!state.Running && !state.Restarting) {
@@ -122,7 +122,7 @@ export class Attached {
     }
   }
 
-  /** With some flags the end of one container is that of all. */
+  /** Stops all containers when one exits, if `--abort-on-container-exit` or a similar option asks for that. */
   async #ended(service: string, code: number): Promise<void> {
     const { flags } = this;
     const from = flags.text('exit-code-from');

@@ -2,13 +2,13 @@ import type { Command } from '../../docker';
 import { parseTree } from '../../docker/tree/parse';
 import { composeTree } from './tree';
 
-/** `docker compose` as data: parsing, help and completion all come from it. */
+/** The command tree of `docker compose`, which drives parsing, help and completion. */
 export const composeCommand: Command = parseTree([composeTree]).commands[0]!;
 
-/** The version that is imitated. */
+/** The imitated version of `docker compose`. */
 export const version = '2.36.2';
 
-/** What help tells of a command in place of its short text. */
+/** Long descriptions, which `--help` prints instead of a command's short description. */
 export const longTexts: Readonly<Record<string, string>> = {
   'compose rm': 'Delete the containers that have ended\n\nTheir files are lost, except those in volumes.',
 };

@@ -12,10 +12,10 @@ import type { Session } from './session';
 import { requireServices, told } from './session';
 import { orderOf } from './traverse';
 
-/** What would need the files as they stand, and not what they mean. */
+/** Unsupported options of `config`. They would need the raw files instead of the resolved project. */
 const notHere = ['no-path-resolution', 'variables'];
 
-/** Names the content of each image, as its registry has it now. */
+/** Pins each service's image to the digest that its registry reports now. */
 async function withDigests(session: Session, project: Project): Promise<Project> {
   const api = await session.api();
   const services = Object.entries(project.services).map(async ([name, service]) => {
@@ -28,7 +28,7 @@ async function withDigests(session: Session, project: Project): Promise<Project>
   return { ...project, services: Object.fromEntries(await Promise.all(services)) };
 }
 
-/** The names that one of the switches asks for, one a line; undefined without such a switch. */
+/** Returns the lines for a listing option such as `--services` or `--hash`, or undefined if none is given. */
 function namesFor(session: Session, flags: FlagValues, project: Project): readonly string[] | undefined {
   const all = Object.values({ ...project.services, ...project.disabled });
   const names = Object.keys(project.services);
@@ -48,7 +48,7 @@ function namesFor(session: Session, flags: FlagValues, project: Project): readon
   });
 }
 
-/** `config`: what the files come to. */
+/** Implements `docker compose config`, which prints the merged and resolved project. */
 export const config =
   (session: Session): Handler =>
   async ({ cli, flags, operands }) => {
@@ -70,7 +70,7 @@ export const config =
     const resolved = flags.is('no-env-resolution') ? project : await session.withEnvFiles(project);
     if (!flags.is('no-consistency')) await told(() => checkContainerNames(resolved));
     if (flags.is('quiet')) return 0;
-    // A dollar that is left is one for those who read this again.
+    // Any remaining `$` is escaped as `$$`, so that the output can be read as a Compose file again.
     const written = (format === 'json' ? projectJson : projectYaml)(resolved);
     const text = flags.is('no-interpolate') ? written : written.replaceAll('$', '$$$$');
     const output = flags.text('output');

@@ -15,12 +15,12 @@ import type { Session } from './session';
 
 export interface NewContainer {
   readonly service: string;
-  /** As the engine is to know it. */
+  /** The container's name in the engine. */
   readonly name: string;
   readonly number: number;
-  /** The image's ID, by which an outdated container is found. */
+  /** The image's ID, used to detect outdated containers. */
   readonly image: string;
-  /** All containers of the project, for what is shared with them. */
+  /** All containers of the project, for resolving links, shared namespaces and shared volumes. */
   readonly all: readonly Own[];
   readonly labels?: Readonly<Record<string, string>>;
   readonly oneoff?: boolean;
@@ -30,7 +30,7 @@ export interface NewContainer {
   readonly autoRemove?: boolean;
 }
 
-/** Names by which containers of other services, and those outside of the project, are known in this one. */
+/** Returns a container's links as `container:alias`, from the service's `links` and `external_links`. */
 function linksOf(session: Session, project: Project, service: Service, { all, number }: NewContainer): string[] {
   const inside = (service.links ?? []).flatMap((link) => {
     const [target = '', alias = target] = link.split(':');
@@ -45,7 +45,7 @@ function linksOf(session: Session, project: Project, service: Service, { all, nu
   return [...inside, ...outside];
 }
 
-/** What the project's labels say of a service's containers. */
+/** Returns the labels that Compose puts on a service's container. */
 function labelsOf(session: Session, project: Project, wanted: NewContainer): Readonly<Record<string, string>> {
   const service = project.services[wanted.service]!;
   const needs = Object.entries(service.depends_on ?? {}).map(
@@ -69,7 +69,7 @@ function labelsOf(session: Session, project: Project, wanted: NewContainer): Rea
   };
 }
 
-/** Creates a container of a service and joins it to all of its networks. Gives its ID. */
+/** Creates a container for a service, connects it to all its networks and returns its ID. */
 export async function createContainer(session: Session, project: Project, wanted: NewContainer): Promise<string> {
   const api = await session.api();
   const service = project.services[wanted.service]!;
@@ -102,7 +102,7 @@ export async function createContainer(session: Session, project: Project, wanted
   return id;
 }
 
-/** Secrets and configs that have their content in the project or in a variable, and no file. */
+/** Writes into the container the secrets and configs that come from inline content or a variable instead of a file. */
 async function writeFiles(session: Session, project: Project, service: Service, id: string): Promise<void> {
   const api = await session.api();
   const entries = (['secrets', 'configs'] as const).flatMap((kind) =>

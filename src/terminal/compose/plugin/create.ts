@@ -24,15 +24,15 @@ import { inOrder } from './traverse';
 type Recreate = 'diverged' | 'force' | 'never';
 
 export interface CreateOptions extends ImageOptions {
-  /** The services that were named; none means all. */
+  /** The services named on the command line. Empty means all. */
   readonly named: readonly string[];
   readonly recreate: Recreate;
-  /** For services that come along because others need them. */
+  /** The recreate policy for services that are included only as dependencies. */
   readonly recreateNeeded: Recreate;
   readonly renewVolumes: boolean;
   readonly removeOrphans: boolean;
   readonly ignoreOrphans: boolean;
-  /** Volumes that differ from their description are made again without a question. */
+  /** True if volumes that differ from their definition are recreated without asking. */
   readonly assumeYes?: boolean;
   readonly timeout?: number;
 }
@@ -46,7 +46,7 @@ export const usualCreation: CreateOptions = {
   ignoreOrphans: false,
 };
 
-/** Brings images, networks, volumes and containers to what the project says; starts nothing. */
+/** Makes images, networks, volumes and containers match the project, without starting anything. */
 export async function createProject(
   session: Session,
   progress: Progress,
@@ -71,7 +71,7 @@ export async function createProject(
   });
 }
 
-/** Whether a container has the networks and named volumes that its service names. */
+/** Returns true if a container has all the networks and named volumes of its service. */
 function isAttached(project: Project, service: Service, { summary }: Own): boolean {
   const mounted = (summary.Mounts as readonly { readonly Name?: string }[]).map(({ Name }) => Name);
   return (
@@ -87,7 +87,7 @@ function isAttached(project: Project, service: Service, { summary }: Own): boole
 const nameOf = ({ separator }: Session, project: Project, service: string, number: number): string =>
   project.services[service]!.container_name ?? [project.name, service, number].join(separator);
 
-/** Makes, replaces and removes containers of one service. */
+/** Creates, recreates and removes a service's containers until they match the project. */
 async function converge(
   session: Session,
   progress: Progress,
@@ -106,13 +106,13 @@ async function converge(
         'Docker requires each container to have a unique name. Remove the custom name to scale the service',
     );
   const state = await session.containers(project.name);
-  // Stored swarms have the hash of earlier releases.
+  // Containers in saved swarms may carry the hash of an earlier Swarmscope release, so accept both.
   const hashes: readonly unknown[] = [serviceHash, configHash].map((hash) => hash(withShared(service, state)));
   const differs = (one: Own): boolean =>
     !hashes.includes(one.hash) || one.summary.Labels?.[label.image] !== image || !isAttached(project, service, one);
   const isStale = (one: Own): boolean => policy === 'force' || (policy === 'diverged' && differs(one));
   const own = state.filter((one) => one.service === name);
-  // Those that are out of date go first, then those with the highest numbers.
+  // When scaling down, outdated containers are removed first, then those with the highest numbers.
   const sorted = [...own].sort((a, b) => Number(isStale(a)) - Number(isStale(b)) || a.number - b.number);
   if (sorted.slice(0, wanted).some(isStale)) {
     const followers = state.filter(
@@ -139,7 +139,7 @@ async function converge(
   await together(deeds);
 }
 
-/** Tells of something that is done to a container, and of its failure in the engine's words. */
+/** Runs an action on a container and reports its progress, or the engine's error message. */
 async function shown(
   progress: Progress,
   name: string,

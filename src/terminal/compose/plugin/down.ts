@@ -15,7 +15,7 @@ import { orphansOf, projectOfContainers } from './running';
 import type { Session } from './session';
 import { inOrder } from './traverse';
 
-/** Removes an object that may be in use or gone already. */
+/** Removes an image or volume. If it is in use or already gone, reports a warning instead of failing. */
 async function removeObject(progress: Progress, id: string, remove: () => Promise<unknown>): Promise<void> {
   progress.working(id, 'Removing');
   try {
@@ -51,7 +51,10 @@ async function removeNetwork(api: Api, progress: Progress, project: string, key:
   progress.done(id, 'Removed');
 }
 
-/** Images that a project's services use: all, or those that were built here without a name of their own. */
+/**
+ * Returns the images that `down --rmi` removes: all the services' images, or with `local` the built ones without a
+ * name.
+ */
 async function imagesToRemove(session: Session, api: Api, project: Project, which: string): Promise<string[]> {
   const names = Object.entries(project.services)
     .filter(([, { image }]) => which === 'all' || image === undefined)
@@ -68,13 +71,13 @@ async function imagesToRemove(session: Session, api: Api, project: Project, whic
 }
 
 export interface DownOptions extends StopOptions {
-  /** Only these; none means all. */
+  /** The services to take down. Empty means all. */
   readonly services: readonly string[];
   readonly removeOrphans: boolean;
   readonly images?: 'all' | 'local';
 }
 
-/** Takes away what `up` made: containers and networks, volumes and images when it is asked for (TALK-22). */
+/** Removes the containers and networks that `up` created, and on request volumes and images (TALK-22). */
 export async function takeDown(session: Session, options: DownOptions): Promise<void> {
   const { name, project: read } = await session.known(options.services);
   const { services: named, removeOrphans, images: which } = options;
@@ -109,14 +112,14 @@ export async function takeDown(session: Session, options: DownOptions): Promise<
   });
 }
 
-/** Keys and names of what is not external. */
+/** Returns the key and name of each network or volume that isn't external. */
 function ours(
   objects: Objects<{ readonly name?: string; readonly external?: boolean }>,
 ): (readonly [string, string])[] {
   return Object.entries(objects).flatMap(([key, one]) => (one.external ? [] : [[key, one.name ?? key] as const]));
 }
 
-/** `down`. */
+/** Implements `docker compose down`. */
 export const down =
   (session: Session): Handler =>
   async ({ flags, operands }) => {

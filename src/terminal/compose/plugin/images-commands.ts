@@ -8,7 +8,7 @@ import type { Session } from './session';
 
 type Command = (session: Session) => Handler;
 
-/** `pull`. */
+/** Implements `docker compose pull`. */
 export const pull: Command =
   (session) =>
   async ({ flags, operands }) => {
@@ -53,7 +53,7 @@ export const pull: Command =
     );
   };
 
-/** `build`: services without `build` have nothing to do. */
+/** Implements `docker compose build`, which skips services without a `build` section. */
 export const build: Command =
   (session) =>
   async ({ flags, operands }) => {
@@ -69,7 +69,7 @@ export const build: Command =
     return 0;
   };
 
-/** `push`: what is built here. */
+/** Implements `docker compose push`, for the services that have both `build` and `image`. */
 export const push: Command =
   (session) =>
   async ({ cli, flags, operands }) => {

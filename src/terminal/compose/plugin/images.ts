@@ -20,7 +20,7 @@ import type { Progress } from './progress';
 import type { Session } from './session';
 import { orderOf } from './traverse';
 
-/** The image of a service; one that is built here may have no name of its own. */
+/** Returns a service's image name. A built image without a name is named after the project and the service. */
 export function imageOf(session: Session, project: Project, name: string): string {
   return project.services[name]?.image ?? [project.name, name].join(session.separator);
 }
@@ -30,7 +30,7 @@ const finished = /^(?:Download complete|Already exists|Pull complete)$/;
 const absent = (repository: string): string =>
   `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: requested access to the resource is denied`;
 
-/** Pulls an image and tells of its layers. */
+/** Pulls an image and reports the progress of its layers. */
 export async function pullImage(
   session: Session,
   progress: Progress,
@@ -48,7 +48,7 @@ export async function pullImage(
   const { repository, tag, digest } = parseReference(image);
   const query = { fromImage: repository, tag: digest ?? tag, platform: options.platform };
   try {
-    // Nobody pushed it yet, though a simulated registry has an image for every name.
+    // The image was never pushed, so fail here: a simulated registry would invent an image for any name.
     if (options.unpublished) throw new CliError(absent(repository));
     const headers = { 'X-Registry-Auth': await registryAuth(session.cli, image) };
     const chunks = await api.stream('POST', '/images/create', { query, headers });
@@ -73,7 +73,7 @@ export async function pullImage(
     if (session.cli.process.signal.aborted) progress.event({ id: name, status: 'warning', told: 'Interrupted' });
     else {
       const why = (error as Error).message.replace(/^Error response from daemon: /, '');
-      // Compose builds the image then.
+      // For a buildable service, a failed pull is only a warning, since Compose then builds the image.
       const [text, status] = options.buildable ? (['Warning', 'warning'] as const) : (['Error', 'error'] as const);
       progress.event({ id: name, text, status, told: why });
     }
@@ -82,7 +82,7 @@ export async function pullImage(
   progress.event({ id: name, text: 'Pulled', status: 'done' });
 }
 
-/** Pushes an image and tells of its layers. */
+/** Pushes an image and reports the progress of its layers. */
 export async function pushImage({ cli }: Session, progress: Progress, image: string): Promise<void> {
   const chunks = await startPush(cli, image, { tag: parseReference(image).tag });
   for await (const { id, status = '', errorDetail, error } of jsonLines<ProgressMessage>(chunks)) {
@@ -93,7 +93,7 @@ export async function pushImage({ cli }: Session, progress: Progress, image: str
   }
 }
 
-/** Builds the images of some services, each behind those that it needs. The text is that of `docker build`. */
+/** Builds the named services' images in dependency order, printing the output of `docker build`. */
 export async function buildImages(
   session: Session,
   project: Project,
@@ -106,7 +106,7 @@ export async function buildImages(
     const labels = { [label.project]: project.name, [label.service]: name, [label.version]: version };
     const image = imageOf(session, project, name);
     const service = project.services[name]!;
-    // A real engine has the classic builder, which doesn't push.
+    // On a real engine we use the classic builder, which can't push, so push after the build.
     const pushesAfter = options.push && service.image && session.cli.process.isReal;
     const how = { ...options, quiet, ...(pushesAfter && { push: false }) };
     const { args, stdin } = buildCommand(service, image, labels, how);
@@ -124,7 +124,7 @@ export async function buildImages(
   });
 }
 
-/** The ID of an image, if the engine has it. */
+/** Returns an image's ID, or undefined if the engine doesn't have the image. */
 export async function imageId(session: Session, image: string): Promise<string | undefined> {
   const api = await session.api();
   const there = await found(api.get<{ readonly Id: string }>(`/images/${part(image)}/json`)).catch((error: Error) => {
@@ -133,7 +133,10 @@ export async function imageId(session: Session, image: string): Promise<string |
   return there?.Id;
 }
 
-/** Whether a simulated registry lacks an image, or only assumes it. It derives the digest of an assumed image from the name. */
+/**
+ * Returns true if a simulated registry lacks an image or only invents it. An invented image's digest is derived from
+ * its name.
+ */
 async function isUnpublished(session: Session, image: string): Promise<boolean> {
   const api = await session.api();
   if (!(await isSimulated(api.engine))) return false;
@@ -146,14 +149,14 @@ async function isUnpublished(session: Session, image: string): Promise<boolean> 
 
 export interface ImageOptions {
   readonly quietPull?: boolean;
-  /** `--pull`, over what the services say. */
+  /** The value of `--pull`, which overrides the services' `pull_policy`. */
   readonly pull?: string;
   readonly build?: 'always' | 'never';
 }
 
 const policyOf = ({ pull_policy: own = 'missing' }: Service, { pull }: ImageOptions): string => pull ?? own;
 
-/** Gets all images that a project needs. Gives their IDs by service, as containers remember them. */
+/** Pulls or builds all images that a project needs. Returns their IDs by service, for the containers' image label. */
 export async function ensureImages(
   session: Session,
   project: Project,
@@ -176,9 +179,9 @@ export async function ensureImages(
       together(
         [...once].map(async ([image, name]) => {
           const { platform } = project.services[name]!;
-          // One service may build the image that another one names.
+          // One service may build the image that another service uses.
           const { build } = Object.values(project.services).find((one) => one.image === image && one.build) ?? {};
-          // A script may lack the folder that its repository has.
+          // The build folder may be missing when a script runs without the rest of its repository.
           const folder = build && options.build !== 'never' ? (build.context ?? '.') : undefined;
           const buildable = folder !== undefined && (await session.cli.process.files.kind(folder)) === 'directory';
           const pulling = pullImage(session, progress, name, image, {

@@ -20,7 +20,7 @@ import { Session } from './session';
 import { events, images, list, port, ps, top, versionCommand } from './show';
 import { create, up } from './up';
 
-/** `stats`: docker's, over the project's containers. */
+/** Implements `docker compose stats` by running `docker stats` on the project's containers. */
 const stats =
   (session: Session): Handler =>
   async ({ cli, flags, operands }) => {
@@ -66,7 +66,7 @@ const handlers: Readonly<Record<string, (session: Session) => Handler>> = {
   wait,
 };
 
-/** How progress is told: `--progress`, else as the terminal allows. */
+/** Chooses the progress style from `--progress` and `--ansi`, or else by whether stderr is a terminal. */
 function modeOf({ process }: Cli, globals: FlagValues): Mode {
   const { env, stderr } = process;
   const noAnsi = globals.is('no-ansi');
@@ -94,7 +94,9 @@ async function parse(cli: Cli, command: Command, args: readonly string[], verbat
   }
 }
 
-/** Help with the long text, and with what depends on the terminal. */
+/**
+ * Prints a command's help with its long description, and with a default for `--no-TTY` that depends on the terminal.
+ */
 function helpOn(cli: Cli, command: Command): Promise<undefined> {
   const { isTerminal } = cli.process.stdout;
   const flags = command.flags.map((flag) =>
@@ -103,7 +105,7 @@ function helpOn(cli: Cli, command: Command): Promise<undefined> {
   return help(cli, { ...command, flags, short: longTexts[command.path] ?? command.short });
 }
 
-/** Too few or too many operands, in the words of the library that Compose reads them with. */
+/** Throws if there are too few or too many operands, with the messages of Compose's argument parser. */
 function checkOperands({ operands: { least, most }, path }: Command, given: readonly string[]): void {
   const { length } = given;
   if (length >= least && length <= most) return;
@@ -144,7 +146,7 @@ async function act(cli: Cli, args: readonly string[]): Promise<number> {
   return (await handler(session)({ cli, command, flags: values, operands })) ?? 0;
 }
 
-/** `docker compose` 2. */
+/** The Docker CLI plugin `docker compose`, version 2. */
 export const composePlugin: DockerPlugin = {
   command: { ...composeCommand, short: 'Docker Compose' },
   version: `v${version}`,

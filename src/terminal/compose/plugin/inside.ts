@@ -19,7 +19,7 @@ import { startProject, waitFor } from './start';
 
 type Command = (session: Session) => Handler;
 
-/** Runs a command of docker with the same settings. */
+/** Runs a nested docker command with the same `--host`, `--context` and `--config`. */
 function inner(session: Session, args: readonly string[]): Promise<number> {
   const { globals, process } = session.cli;
   const given = ['host', 'context', 'config'].flatMap((name) =>
@@ -33,12 +33,12 @@ const passed = (flags: FlagValues, names: readonly string[]): string[] =>
 const switches = (flags: FlagValues, names: readonly string[]): string[] =>
   names.filter((name) => flags.is(name)).map((name) => `--${name}`);
 
-/** The command gets a terminal when there is one and no option forbids it. `exec` accepts `-t` and ignores it. */
+/** Returns true if stdout is a terminal and `--no-TTY` isn't given. `exec` accepts `-t` but ignores it. */
 function wantsTerminal({ cli }: Session, flags: FlagValues): boolean {
   return !flags.is('no-TTY') && cli.process.stdout.isTerminal;
 }
 
-/** `exec SERVICE COMMAND`: what `docker exec` does in the service's container. */
+/** Implements `docker compose exec` by running `docker exec` in the service's container. */
 export const exec: Command =
   (session) =>
   async ({ flags, operands }) => {
@@ -91,7 +91,7 @@ export const commit: Command =
     ]);
   };
 
-/** `cp`: `SERVICE:PATH` on one side. To a service, to all of its containers. */
+/** Implements `docker compose cp`. One side is `SERVICE:PATH`. Copying to a service copies to all its containers. */
 export const copy: Command =
   (session) =>
   async ({ flags, operands }) => {
@@ -139,7 +139,7 @@ async function variablesOf({ cli }: Session, flags: FlagValues, project: Project
   return { ...files, ...given };
 }
 
-/** The service as `run` changes it. */
+/** Returns the service with the command and options of `compose run` applied. */
 async function changed(
   session: Session,
   flags: FlagValues,
@@ -178,7 +178,7 @@ async function changed(
   return result;
 }
 
-/** `run SERVICE [COMMAND]`: a container of its own for one command. */
+/** Implements `docker compose run`, which runs a command in a new one-off container. */
 export const run: Command =
   (session) =>
   async ({ cli, flags, operands }) => {

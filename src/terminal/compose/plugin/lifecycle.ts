@@ -17,13 +17,13 @@ import { inOrder } from './traverse';
 
 type Command = (session: Session) => Handler;
 
-/** The project and its containers; without files as the containers tell. */
+/** Returns the project and its containers. Without Compose files, the project is reconstructed from the containers. */
 async function stateOf(session: Session, names: readonly string[]) {
   const { name, project: read } = await session.known(names);
   const all = await session.containers(name);
   const project = read ?? (await projectOfContainers(session, name, all));
   requireServices(project, names);
-  // Services whose profiles are not active are left alone.
+  // Containers of services whose profiles are inactive are left alone.
   return { name, project, all: all.filter(({ service }) => service in project.services) };
 }
 
@@ -54,7 +54,7 @@ export const restart: Command =
     await told(() => withSelected(project, operands));
     const all = await session.containers(name);
     const api = await session.api();
-    // Only those follow that want to be restarted with what they need.
+    // A dependent service is restarted too only if its `depends_on` entry has `restart: true`.
     const follows = (service: string): boolean =>
       operands.includes(service) ||
       (!flags.is('no-deps') &&
@@ -110,7 +110,7 @@ export const kill: Command =
     return 0;
   };
 
-/** `pause` and `unpause`, which tell only that it is done. */
+/** Builds the `pause` or `unpause` command, which reports only the result for each container. */
 const hold =
   (title: string, action: 'pause' | 'unpause', done: string): Command =>
   (session) =>
@@ -131,7 +131,7 @@ const hold =
 export const pause = hold('Pausing', 'pause', 'Paused');
 export const unpause = hold('Running', 'unpause', 'Unpaused');
 
-/** `rm`: what is stopped, after a question. */
+/** Implements `docker compose rm`, which removes stopped containers after asking for confirmation. */
 export const remove: Command =
   (session) =>
   async ({ cli, flags, operands }) => {
@@ -182,7 +182,7 @@ export const scale: Command =
     return 0;
   };
 
-/** `wait`: the status of the container that ends last is that of the command. */
+/** Implements `docker compose wait`, which returns the exit code of the last container to exit. */
 export const wait: Command =
   (session) =>
   async ({ cli, flags, operands }) => {

@@ -3,17 +3,17 @@ import { part } from '../../docker/api';
 import { framesOf } from '../../docker/streams';
 import type { Session } from './session';
 
-/** Colours of containers, in turn. */
+/** The ANSI colours of the containers' log prefixes, used in rotation. */
 const colours = ['36', '33', '32', '35', '34', '36;1', '33;1', '32;1', '35;1', '34;1'];
 
 export interface LogStyle {
   readonly colour: boolean;
   readonly prefix: boolean;
-  /** The moment of printing stands before each line. */
+  /** True if each line starts with the time at which it is printed. */
   readonly timestamps?: boolean;
 }
 
-/** Prints lines of several containers, each behind the coloured name of its own. */
+/** Prints the log lines of several containers, each prefixed with its container's coloured name. */
 export class LogPrinter {
   readonly #colours = new Map<string, string | undefined>();
 
@@ -22,7 +22,7 @@ export class LogPrinter {
     private readonly style: LogStyle,
   ) {}
 
-  /** Names are known before lines come, for the column and the colours. */
+  /** Registers a container's name before its first line, which determines its colour and the prefix width. */
   register(name: string): void {
     if (this.#colours.has(name)) return;
     const { stdout } = this.session.cli.process;
@@ -39,7 +39,7 @@ export class LogPrinter {
     this.session.cli.process[stream].write(`${prefix}${time}${text}\n`);
   }
 
-  /** What became of a container. */
+  /** Prints a status line for a container, such as `exited with code 0`. */
   status(name: string, text: string): void {
     this.session.cli.out(this.#painted(name, `\r\x1b[K${name} ${text}\n`));
   }
@@ -58,7 +58,10 @@ export interface LogQuery {
   readonly timestamps?: boolean;
 }
 
-/** The lines of a container's log, or of its `attached` output, with the stream that they came on. The last line may have no end. */
+/**
+ * Yields each line of a container's log, or of its `attached` output, with its stream. The last line may lack a
+ * newline.
+ */
 export async function* logLines(
   session: Session,
   id: string,

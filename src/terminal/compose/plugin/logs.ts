@@ -7,7 +7,7 @@ import { together } from '../engine/requests';
 import { LogPrinter, logLines } from './log-lines';
 import type { Session } from './session';
 
-/** `logs`. */
+/** Implements `docker compose logs`. */
 export const logs =
   (session: Session): Handler =>
   async ({ cli, flags, operands }) => {

@@ -4,15 +4,15 @@ import type { HostClock, HostOutput } from '../../host-process';
 
 type Status = 'working' | 'done' | 'warning' | 'error';
 
-/** What is known of one thing that is being done. */
+/** The current state of one item in Compose's progress display. */
 export interface ProgressEvent {
   readonly id: string;
-  /** What it is a part of: a layer of an image. */
+  /** The ID of the parent item, such as the image that a layer belongs to. */
   readonly parent?: string;
   readonly text?: string;
   readonly status: Status;
   readonly told?: string;
-  /** Bytes, of a layer. */
+  /** The bytes of a layer that have been transferred so far. */
   readonly current?: number;
   readonly total?: number;
 }
@@ -30,10 +30,10 @@ const marks: Readonly<Record<Status, string>> = { working: '', done: '✔', warn
 const spinner = '⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏';
 const filling = '⠀⡀⣀⣄⣤⣦⣶⣷⣿';
 
-/** How often the block is drawn while something is being done, in milliseconds. */
+/** The interval at which the progress block is redrawn, in milliseconds. */
 const beat = 100;
 
-/** Tells what is being done: a line for each change, or on a terminal a block that is redrawn in place. */
+/** Prints Compose's progress: one line per change or, on a terminal, a block that is redrawn in place. */
 export class Progress {
   readonly #rows = new Map<string, Row>();
   readonly #over = new AbortController();
@@ -79,7 +79,7 @@ export class Progress {
     this.event({ id, status: 'done', told });
   }
 
-  /** What is written next stands below. */
+  /** Draws the final state and stops redrawing, so that later output appears below the block. */
   close(): void {
     if (this.mode === 'tty') this.#draw();
     this.#over.abort();
@@ -101,7 +101,7 @@ export class Progress {
     const finished = all.filter(({ status }) => status !== 'working').length;
     const head = `[+] ${this.title} ${finished}/${all.length}`;
     const width = Math.max(...all.map(({ id, text = '', parent }) => textWidth(`${id} ${text}`) - (parent ? 2 : 0)));
-    // Parts of things are left out where there is no room for them.
+    // Child rows, such as layers, are left out if the terminal is too short for them.
     const hasRoom = all.length <= height - 2;
     const lines = all
       .filter(({ parent }) => !parent)
@@ -133,7 +133,7 @@ export class Progress {
   }
 }
 
-/** How much of each part is there, and how many bytes of all. */
+/** Formats a pull's progress: one bar character per layer, then the current and total bytes. */
 function amounts(parts: readonly Row[]): string {
   const share = ({ status, current = 0, total = 0 }: Row) =>
     status === 'working' ? (total > 0 ? current / total : 0) : 1;

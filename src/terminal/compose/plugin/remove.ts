@@ -13,11 +13,11 @@ export interface StopOptions {
   readonly volumes?: boolean;
 }
 
-/** `--timeout`, if it was given. */
+/** Returns the stop options for `--timeout`, which are empty if it wasn't given. */
 export const timeoutOf = (flags: FlagValues): StopOptions =>
   flags.changed('timeout') ? { timeout: flags.number('timeout') } : {};
 
-/** Stops containers, those of services that need others first. */
+/** Stops containers, with dependents before their dependencies. */
 export function stopAll(
   session: Session,
   project: Project,
@@ -30,7 +30,7 @@ export function stopAll(
   );
 }
 
-/** Stops containers, each told. */
+/** Stops containers in parallel and reports the progress of each. */
 export async function stopContainers(
   session: Session,
   progress: Progress,
@@ -57,7 +57,7 @@ export async function stopContainers(
   );
 }
 
-/** Stops and removes containers; `volumes`: their anonymous volumes as well. */
+/** Stops and removes containers. With `volumes`, it also removes their anonymous volumes. */
 export async function stopAndRemove(
   session: Session,
   progress: Progress,

@@ -4,7 +4,7 @@ import { label } from '../engine/labels';
 import type { Objects, Project, Service } from '../model/project';
 import type { Session } from './session';
 
-/** Containers of services that the project does not have any more, and those that `run` left. */
+/** Returns the orphans: containers of services that are no longer in the project, and exited containers of `run`. */
 export function orphansOf(project: Project, all: readonly Own[]): Own[] {
   const known = new Set([...Object.keys(project.services), ...Object.keys(project.disabled)]);
   return all.filter(({ service, oneoff, summary }) =>
@@ -14,7 +14,10 @@ export function orphansOf(project: Project, all: readonly Own[]): Own[] {
 
 type Labels = Readonly<Record<string, string>> | null | undefined;
 
-/** `db:service_healthy:false,cache:service_started:true` as `depends_on`. Nothing of it is required any more. */
+/**
+ * Parses a label such as `db:service_healthy:false,cache:service_started:true` into `depends_on`, with every dependency
+ * optional.
+ */
 function needsOf(text: string): Service['depends_on'] {
   const pairs = text
     .split(',')
@@ -33,7 +36,7 @@ function byKey(
   return Object.fromEntries(objects.map(({ Name, Labels: all }) => [all?.[kind] ?? Name, { name: Name }]));
 }
 
-/** A project without its files, as far as its containers, networks and volumes tell of it. */
+/** Reconstructs a project from its containers, networks and volumes, for use without Compose files. */
 export async function projectOfContainers(session: Session, name: string, all: readonly Own[]): Promise<Project> {
   const api = await session.api();
   const filters = { label: [`${label.project}=${name}`] };

@@ -18,7 +18,7 @@ type Labels = Readonly<Record<string, string>>;
 const quoted = JSON.stringify;
 const isThere = '`external: true` to use an existing';
 
-/** Finds or makes the networks and volumes of a project. */
+/** Creates a project's networks and volumes, unless they already exist. */
 export async function ensureScope(
   session: Session,
   progress: Progress,
@@ -60,7 +60,7 @@ async function ensureNetwork(
     const given = labels[label.network] ?? '';
     const wrong = `incorrect label ${label.network} set to ${quoted(given)} (expected: ${quoted(key)})`;
     if (given !== key) throw new CliError(`network ${name} was found but has ${wrong}`);
-    // Stored swarms have the hash of earlier releases.
+    // Networks in saved swarms may carry the hash of an earlier Swarmscope release, so accept both.
     if ([hash, sha256(quoted(network))].includes(labels[label.hash] ?? hash)) return;
     const users = await usersOf(session, project, ({ networks = {} }) => key in networks);
     await stopContainers(session, progress, users, {}, project);
@@ -112,7 +112,7 @@ const labelsOf = (project: Project, kind: string, key: string): Labels => ({
   [label.version]: version,
 });
 
-/** A manager does not know the overlay networks of other nodes before they are used. */
+/** Returns true if the engine is in a swarm, where it may not know an overlay network until the network is used. */
 async function isSwarm(api: Api): Promise<boolean> {
   const { Swarm } = await api.get<{ readonly Swarm?: { readonly LocalNodeState?: string } }>('/info');
   return ['active', 'locked'].includes(Swarm?.LocalNodeState ?? '');
@@ -124,7 +124,10 @@ interface FoundVolume {
   readonly Labels?: Labels | null;
 }
 
-/** Whether a volume has the settings of its file. Another release may have given it another hash, and its data must stay. */
+/**
+ * Returns true if a volume has the settings in the Compose file. Its hash may come from another release, which must not
+ * cost its data.
+ */
 function isAsWanted({ Driver, Options, Labels }: FoundVolume, volume: Volume): boolean {
   const text = (map: object | null | undefined) =>
     quoted(

@@ -18,10 +18,10 @@ import { Progress } from './progress';
 const usual = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
 const overrides = usual.map((name) => name.replace('.y', '.override.y'));
 
-/** Text that means yes in Compose's variables. */
+/** Returns true if the value of a Compose variable means yes, such as `1`, `true` or `on`. */
 export const isYes = (text: string | undefined): boolean => /^(?:1|t|true|y|yes|on)$/i.test(text ?? '');
 
-/** Hands on what Compose says of a project as the command's own error. */
+/** Runs an action and rethrows any Error as a CliError, which the command prints as its own error. */
 export async function told<T>(action: () => T | Promise<T>): Promise<T> {
   try {
     return await action();
@@ -31,18 +31,18 @@ export async function told<T>(action: () => T | Promise<T>): Promise<T> {
   }
 }
 
-/** Throws for a name that is none of an enabled service. */
+/** Throws if a name isn't that of an enabled service. */
 export function requireServices(project: Project, names: readonly string[]): void {
   for (const name of names)
     if (!(name in project.services))
       throw new CliError(`no such service: ${name}: ${name in project.disabled ? 'disabled' : 'not found'}`);
 }
 
-/** One `docker compose` command: its options, its engine, and how it tells what it does. */
+/** The state of one `docker compose` invocation: its global options, its engine and its progress style. */
 export class Session {
   constructor(
     readonly cli: Cli,
-    /** What stood before the command. */
+    /** The global options, which come before the subcommand. */
     readonly globals: FlagValues,
     readonly mode: Mode,
   ) {}
@@ -51,12 +51,15 @@ export class Session {
     return this.cli.process.env;
   }
 
-  /** Between the parts of containers' names. */
+  /** The separator between the parts of a container's name. */
   get separator(): '-' | '_' {
     return this.globals.is('compatibility') || isYes(this.env.COMPOSE_COMPATIBILITY) ? '_' : '-';
   }
 
-  /** Whether containers of services that are gone go as well: `--remove-orphans`, else its variable. */
+  /**
+   * Returns true if orphan containers are to be removed, according to `--remove-orphans` or else
+   * `COMPOSE_REMOVE_ORPHANS`.
+   */
   removesOrphans(flags: FlagValues): boolean {
     return flags.changed('remove-orphans') ? flags.is('remove-orphans') : isYes(this.env.COMPOSE_REMOVE_ORPHANS);
   }
@@ -80,7 +83,7 @@ export class Session {
     return this.#ownFiles;
   }
 
-  /** The project as its files say it, all of it. */
+  /** Loads the whole project from its Compose files, without selecting services. */
   whole(keepsVariables = false, isBare = false): Promise<Project> {
     const { cwd, env } = this.cli.process;
     const files = this.#files;
@@ -94,7 +97,7 @@ export class Session {
     return told(() => withEnvFiles(this.cli.process.files, project, unset));
   }
 
-  /** The project with some of its services and what they need; without names with all. */
+  /** Loads the project with only the named services and their dependencies, or with all services if none is named. */
   async project(names: readonly string[] = [], alone = false): Promise<Project> {
     const project = withEnabled(await this.whole(), names);
     const read = await this.withEnvFiles(project);
@@ -102,7 +105,7 @@ export class Session {
     return this.globals.is('all-resources') ? chosen : withoutUnused(chosen);
   }
 
-  /** The project's name, and its files if there are any: some commands need but the name. */
+  /** Returns the project's name, and the project itself if it has Compose files. Some commands need only the name. */
   async known(names: readonly string[] = []): Promise<{ readonly name: string; readonly project?: Project }> {
     const given = this.globals.text('project-name');
     if (given !== '' && !this.globals.changed('file')) return { name: given };
@@ -116,7 +119,7 @@ export class Session {
     }
   }
 
-  /** The same after Ctrl-C: what must still be done, is not broken off. */
+  /** Returns a copy whose requests Ctrl-C doesn't cancel, for cleanup that must finish. */
   undisturbed(): Session {
     const { process, globals } = this.cli;
     const cli = new Cli({ ...process, signal: new AbortController().signal }, globals);
@@ -133,8 +136,8 @@ export class Session {
   }
 
   /**
-   * The container of a service that a command means: that of `--index`, else the one with the lowest number. Those that
-   * `run` made come last, the newest of them first.
+   * Picks a service's container: the one that `--index` names, or else the lowest-numbered. Containers of `run` come
+   * last, newest first.
    */
   async container(service: string, index: number, all = false): Promise<Own> {
     const { name } = await this.known();
@@ -145,7 +148,7 @@ export class Session {
     throw new CliError(`service ${JSON.stringify(service)} is not running${index > 0 ? ` container #${index}` : ''}`);
   }
 
-  /** Does something while its progress is told. */
+  /** Runs an action with a progress display, and closes the display afterwards. */
   async progress<T>(title: string, action: (progress: Progress) => Promise<T>): Promise<T> {
     const { stderr, clock } = this.cli.process;
     const progress = new Progress(title, this.mode, stderr, clock);
@@ -156,20 +159,20 @@ export class Session {
     }
   }
 
-  /** Asks before something is lost. Without a terminal, the question has no decoration. */
+  /** Asks the user to confirm a destructive action. Without a terminal, it prints the bare question. */
   async confirms(question: string): Promise<boolean> {
     if (this.cli.process.stdin.isTerminal) return confirmed(this.cli, `? ${question}`);
     this.cli.out(question);
     return isYes((await readLine(this.cli)).trim());
   }
 
-  /** For what is done without a word. */
+  /** Returns a progress display that prints nothing. */
   quietly(): Progress {
     const { stderr, clock } = this.cli.process;
     return new Progress('', 'quiet', stderr, clock);
   }
 
-  /** The name without the project's, as logs have it. */
+  /** Returns a container's name without the project prefix, as logs show it. */
   shortName(project: string, { name, service, number }: Own): string {
     const usualName = [project, service, number].join(this.separator);
     return name === usualName ? name.slice(project.length + 1) : name;

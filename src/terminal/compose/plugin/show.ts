@@ -55,7 +55,7 @@ async function rowOf(session: Session, { id, name, summary }: Own, truncate: boo
   };
 }
 
-/** `ps`. */
+/** Implements `docker compose ps`. */
 export const ps: Command =
   (session) =>
   async ({ cli, flags, operands }) => {
@@ -90,7 +90,7 @@ export const ps: Command =
     return 0;
   };
 
-/** A list as a table or as JSON. */
+/** Prints a list as a table or as JSON. */
 function print(
   cli: Cli,
   format: string,
@@ -106,7 +106,7 @@ function print(
   } else throw new CliError(`format value ${JSON.stringify(format)} could not be parsed: parsing failed`);
 }
 
-/** `running(2), exited(1)`. */
+/** Counts containers by state, as in `exited(1), running(2)`. */
 function statesOf(containers: readonly ContainerSummary[]): string {
   const counts = new Map<string, number>();
   for (const { State } of containers) counts.set(State, (counts.get(State) ?? 0) + 1);
@@ -116,7 +116,7 @@ function statesOf(containers: readonly ContainerSummary[]): string {
     .join(', ');
 }
 
-/** `ls`: all projects that the engine has containers of. */
+/** Implements `docker compose ls`, which lists the projects that have containers on the engine. */
 export const list: Command =
   (session) =>
   async ({ cli, flags }) => {
@@ -146,7 +146,7 @@ export const list: Command =
     return 0;
   };
 
-/** A filter is a pattern; one that is none is taken as it stands. */
+/** Returns a filter's text as a regular expression, escaping it if it isn't a valid one. */
 function escaped(text: string): string {
   try {
     new RegExp(text);
@@ -156,7 +156,7 @@ function escaped(text: string): string {
   }
 }
 
-/** `images`: those of the project's containers. */
+/** Implements `docker compose images`, which lists the images of the project's containers. */
 export const images: Command =
   (session) =>
   async ({ cli, flags, operands }) => {
@@ -197,7 +197,7 @@ export const images: Command =
     return 0;
   };
 
-/** `port SERVICE PRIVATE_PORT`. */
+/** Implements `docker compose port`, which prints the host address of a service's port. */
 export const port: Command =
   (session) =>
   async ({ cli, flags, operands }) => {
@@ -215,7 +215,7 @@ export const port: Command =
     return 0;
   };
 
-/** `top`: the processes of all containers in one table, commands last. */
+/** Implements `docker compose top`: prints all containers' processes in one table, with the CMD column last. */
 export const top: Command =
   (session) =>
   async ({ cli, operands }) => {
@@ -244,7 +244,7 @@ export const top: Command =
     return 0;
   };
 
-/** `events`. */
+/** Implements `docker compose events`. */
 export const events: Command =
   (session) =>
   async ({ cli, flags, operands }) => {
@@ -262,7 +262,7 @@ export const events: Command =
     return 0;
   };
 
-/** `version`. */
+/** Implements `docker compose version`. */
 export const versionCommand: Command =
   () =>
   async ({ cli, flags }) => {

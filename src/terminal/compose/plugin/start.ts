@@ -9,13 +9,13 @@ import type { Progress } from './progress';
 import type { Session } from './session';
 import { inOrder } from './traverse';
 
-/** How often Compose looks at a container that it waits for, in milliseconds. */
+/** The interval at which Compose polls a container that it waits for, in milliseconds. */
 const pause = 500;
 
 type Dependency = NonNullable<Project['services'][string]['depends_on']>[string];
 type Wait = Omit<Dependency, 'condition'> & { readonly condition?: string };
 
-/** Whether a container is as a condition wants it. Throws when it never will be. */
+/** Returns true if a container meets a `depends_on` condition. Throws if it can't meet the condition any more. */
 async function isReady(session: Session, { id, name }: Own, condition: string, service: string): Promise<boolean> {
   const { State, Config } = await (await session.api()).get<ContainerInspect>(`/containers/${part(id)}/json`);
   if (condition === 'service_completed_successfully') {
@@ -31,7 +31,7 @@ async function isReady(session: Session, { id, name }: Own, condition: string, s
   return State.Health.Status === 'healthy';
 }
 
-/** Waits until the services that another needs are as it wants them; `limit` in milliseconds. */
+/** Waits until a service's dependencies meet their `depends_on` conditions. */
 export async function waitFor(
   session: Session,
   progress: Progress,
@@ -82,7 +82,7 @@ export async function waitFor(
   );
 }
 
-/** Starts the containers of a project that do not run, each service behind those that it needs. */
+/** Starts a project's containers that aren't running, each service after its dependencies. */
 export async function startProject(
   session: Session,
   progress: Progress,
@@ -108,7 +108,7 @@ export async function startProject(
 
 type Hook = NonNullable<Project['services'][string]['post_start']>[number];
 
-/** Runs a command of the service's own in its container, and waits for its end. */
+/** Runs a service's `post_start` or `pre_stop` hook in its container and waits for it to finish. */
 export async function runHook(session: Session, { id, name }: Own, hook: Hook): Promise<void> {
   const api = await session.api();
   const body = {
@@ -126,7 +126,7 @@ export async function runHook(session: Session, { id, name }: Own, hook: Hook): 
   if (ExitCode) throw new CliError(`${name} hook exited with status ${ExitCode}`);
 }
 
-/** `--wait`: all services run, are healthy, or have done their work. */
+/** Implements `--wait`: waits until every service is running, healthy or successfully completed. */
 export async function waitForAll(
   session: Session,
   progress: Progress,

@@ -2,8 +2,8 @@ import { together } from '../engine/requests';
 import type { Objects, Project, Service } from '../model/project';
 
 /**
- * Does something for each service as soon as it is done for those that it needs, or in `reverse` for those that need it.
- * Rejects with the first failure when all is over; what waits for a failed one is not begun.
+ * Runs an action for each service once it has finished for the service's dependencies, or with `reverse` for its
+ * dependents. Skips the services that wait for a failed one. Waits for all, then rejects with the first failure.
  */
 export async function inOrder(
   services: Objects<Service>,
@@ -24,7 +24,7 @@ export async function inOrder(
   await together(names.map(begin));
 }
 
-/** Services behind those that they need. */
+/** Returns the services' names in dependency order, with dependencies first. */
 export function orderOf({ services }: Project): string[] {
   const done: string[] = [];
   const visit = (name: string): void => {

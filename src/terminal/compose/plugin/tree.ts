@@ -1,4 +1,4 @@
-/** The commands of Compose 2.36.2, in the form of the docker command's own (`docker/tree/parse.ts`). */
+/** The commands of Compose 2.36.2, in the text format that `docker/tree/parse.ts` reads. */
 export const composeTree = `
 +all
   --dry-run | Only say what would happen

@@ -11,7 +11,7 @@ import type { Session } from './session';
 import { isYes, requireServices } from './session';
 import { startProject, waitForAll } from './start';
 
-/** Throws for flags that do not go together. */
+/** Throws if `up` is given incompatible options. */
 function checkFlags(flags: FlagValues): void {
   const attaches = flags.is('attach-dependencies') || flags.changed('attach');
   const ends = flags.is('abort-on-container-exit') || flags.text('exit-code-from') !== '';
@@ -38,7 +38,7 @@ function checkFlags(flags: FlagValues): void {
   if (flags.is('watch')) throw refuse('--watch is not available here: files of this machine are not watched');
 }
 
-/** What `up` and `create` are told of images and containers. */
+/** Converts the options of `up` and `create` into the settings for pulling, building and recreating. */
 function creationOf(session: Session, flags: FlagValues, named: readonly string[]): CreateOptions {
   const pull = flags.changed('pull') ? flags.text('pull') : undefined;
   if (pull !== undefined && !['always', 'never', 'build', 'missing', 'if_not_present'].includes(pull))
@@ -61,7 +61,7 @@ function creationOf(session: Session, flags: FlagValues, named: readonly string[
   };
 }
 
-/** The project with other numbers of containers: `--scale SERVICE=NUM`. */
+/** Returns the project with the container counts of `--scale SERVICE=NUM` applied. */
 function scaled(project: Project, options: readonly string[]): Project {
   const services: Record<string, Service> = { ...project.services };
   for (const text of options) {
@@ -75,7 +75,7 @@ function scaled(project: Project, options: readonly string[]): Project {
   return { ...project, services };
 }
 
-/** `create`. */
+/** Implements `docker compose create`. */
 export const create =
   (session: Session): Handler =>
   async ({ flags, operands }) => {
@@ -85,7 +85,7 @@ export const create =
     return 0;
   };
 
-/** `up`, with and without `-d`. */
+/** Implements `docker compose up`, with or without `-d`. */
 export const up =
   (session: Session): Handler =>
   async ({ flags, operands }) => {
@@ -108,7 +108,7 @@ export const up =
     const since = (session.cli.now() / 1_000).toFixed(9);
     await session.progress('Running', (progress) => createProject(session, progress, project, options));
     const status = await new Attached(session, project, flags, operands, since).run();
-    // Compose prints an empty error with this status.
+    // The real Compose prints an empty error line when it exits with a container's nonzero code.
     if (status !== 0) session.cli.error('\n');
     return status;
   };

@@ -15,7 +15,7 @@ const nowhere: Transport = {
   close: () => {},
 };
 
-/** Time that passes at once for whoever waits. */
+/** Returns a clock on which every sleep finishes at once and advances the time. */
 function quickClock(): HostClock {
   let now = Date.UTC(2026, 0, 1);
   return {
@@ -31,7 +31,7 @@ export interface TestMachine extends Partial<ShellMachine> {
   readonly programs?: Readonly<Record<string, HostProgram>>;
 }
 
-/** A machine with files in memory, the folder /home/me among them, and no engine. */
+/** Returns a test machine without an engine, with in-memory files that include /home/me. */
 export function testMachine(changes: TestMachine = {}): ShellMachine {
   const files = new FileSystem();
   files.makeFolder('/home/me');
@@ -62,7 +62,7 @@ export interface Outcome {
   readonly err: string;
 }
 
-/** Runs a script to its end. `during` may give signals. */
+/** Runs a script to completion. `during` can send it signals. */
 export function runScript(
   machine: ShellMachine,
   script: string,

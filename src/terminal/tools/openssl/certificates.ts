@@ -26,7 +26,7 @@ import { fieldsOf } from './names';
 export const day = 86_400_000;
 const extensionRequest = '1.2.840.113549.1.9.14';
 
-/** A request for a certificate. A certificate has these parts, too. */
+/** A certificate signing request. A certificate has the same fields and more. */
 export interface Request {
   readonly bytes: Der;
   readonly subject: Der;
@@ -38,7 +38,7 @@ export interface Certificate extends Request {
   readonly version: number;
   readonly serial: Der;
   readonly issuer: Der;
-  /** Milliseconds since the epoch. */
+  /** The start of the validity period, in milliseconds since the epoch. */
   readonly from: number;
   readonly until: number;
 }
@@ -47,10 +47,10 @@ async function signed(content: Der, key: Key, digest: string): Promise<Der> {
   return sequence(content, signatureAlgorithm(key, digest), bits(await sign(key, digest, content)));
 }
 
-/** The entry of `signatures` by which a request or a certificate is signed. */
+/** Returns the entry of `signatures` for the algorithm that signed a request or certificate. */
 export const signatureOf = ({ bytes }: Request) => signatures.find((one) => one[2] === oidOf(parts(bytes, 1)[0]));
 
-/** Whether the owner of a public key signed a request or a certificate. */
+/** Returns true if a request's or certificate's signature verifies with a public key. */
 export async function isSignedBy(request: Request, publicKey: Der): Promise<boolean> {
   const [content, algorithm, signature] = parts(request.bytes);
   const way = signatureOf(request);
@@ -75,7 +75,7 @@ export function readRequest(bytes: Der): Request {
   return { bytes, subject: subject!, publicKey: publicKey!, extensions: asked ? parts(asked, 1, 0) : [] };
 }
 
-/** Years before 2050 have two digits, and another tag. */
+/** Encodes a time in DER: as UTCTime with a two-digit year before 2050, and as GeneralizedTime from then on. */
 export function time(at: number): Der {
   const digits = `${new Date(at).toISOString().replace(/\D/g, '').slice(0, 14)}Z`;
   return digits < '2050' ? der(0x17, utf8(digits.slice(2))) : der(0x18, utf8(digits));
@@ -87,7 +87,7 @@ function timeOf(value: Der): number {
   return Date.parse(digits.replace(/^(....)(..)(..)(..)(..)/, '$1-$2-$3T$4:$5:'));
 }
 
-/** Throws for bytes that aren't a certificate. */
+/** Parses a DER certificate. Throws if the bytes aren't one. */
 export function readCertificate(bytes: Der): Certificate {
   const fields = parts(bytes, 0);
   const isFirst = fields[0]?.[0] === tags.integer;
@@ -111,14 +111,17 @@ export function readCertificate(bytes: Der): Certificate {
 }
 
 export interface Wanted extends Pick<Certificate, 'subject' | 'publicKey' | 'serial' | 'from' | 'until'> {
-  /** The issuer's certificate; without one the subject signs for itself. */
+  /** The issuer's certificate. Undefined for a self-signed certificate. */
   readonly authority?: Certificate | undefined;
   readonly key: Key;
   readonly digest: string;
   extensions(context: Omit<Context, 'configuration'>): readonly Der[];
 }
 
-/** Without extensions a certificate is of the first version. With any, it gets the identifiers of its keys, as in openssl. */
+/**
+ * Creates and signs a certificate. As in openssl, it is version 1 if it has no extensions, and otherwise also gets key
+ * identifiers.
+ */
 export async function makeCertificate(wanted: Wanted): Promise<Certificate> {
   const { subject, publicKey, serial, authority, key, digest } = wanted;
   const known = authority && extensionOf(authority.extensions, 'subjectKeyIdentifier');
@@ -147,7 +150,10 @@ export async function makeCertificate(wanted: Wanted): Promise<Certificate> {
   return readCertificate(await signed(content, key, digest));
 }
 
-/** Whether a certificate is for a host's name, or for an address. Its common name counts while it lists no names. */
+/**
+ * Returns true if a certificate is valid for a host name or IP address. The common name counts only if it lists no DNS
+ * names.
+ */
 export function isFor({ subject, extensions }: Certificate, wanted: string, kind: 'DNS' | 'IP Address'): boolean {
   const listed = parts(extensionOf(extensions, 'subjectAltName') ?? sequence()).map(alternativeText);
   const names = listed.filter((one) => one.startsWith(`${kind}:`)).map((one) => one.slice(kind.length + 1));

@@ -1,10 +1,10 @@
 import { Failure } from './failure';
 
 export type Section = ReadonlyMap<string, string>;
-/** A configuration of openssl: settings by section; those before the first one are in `default`. */
+/** A parsed openssl configuration, by section. Settings before the first section are in `default`. */
 export type Configuration = ReadonlyMap<string, Section>;
 
-/** The settings of a machine's own openssl.cnf that the simulated commands read. */
+/** The part of a machine's default openssl.cnf that the simulated commands read. */
 export const usualSettings = `[req]
 distinguished_name = req_distinguished_name
 attributes = req_attributes
@@ -37,10 +37,12 @@ authorityKeyIdentifier = keyid:always,issuer
 basicConstraints = critical,CA:true
 `;
 
-/** Quotes, an escaped character, a comment, or a variable: `$name`, `${section::name}`, `$(ENV::NAME)`. */
+/**
+ * Matches a quoted string, an escaped character, a comment or a variable: `$name`, `${section::name}`, `$(ENV::NAME)`.
+ */
 const special = /"([^"]*)"?|'([^']*)'?|\\(.)|\s*#.*|\$(?:[{(](?:(\w+)::)?(\w+)[})]|(?:(\w+)::)?(\w+))/g;
 
-/** `where` gives the message for a line that is wrong. */
+/** Parses an openssl configuration file. `where` returns the error message for an invalid line. */
 export function readConfiguration(
   text: string,
   env: Readonly<Record<string, string>>,
@@ -69,7 +71,7 @@ export function readConfiguration(
       if (found === undefined) throw new Failure(`${where(at + 1)}\nvariable has no value: ${variable}`);
       return found;
     });
-    // A setting that stands twice takes the later place.
+    // A repeated setting moves to its later position.
     section.delete(name);
     section.set(name, value);
   }

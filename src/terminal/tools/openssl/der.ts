@@ -4,7 +4,10 @@ import { attempt } from '../../../api/errors';
 import { toBase64 } from '../../../simulation/runtime/base64';
 import { pemBlocks, pemText } from '../../../simulation/swarm/ca/pem';
 
-/** A value in DER: its tag, its length and its content. Values stay bytes, so signatures cover exactly what was read. */
+/**
+ * A DER-encoded value: tag, length and content. Values are kept as bytes, so that signatures cover exactly what was
+ * read.
+ */
 export type Der = Uint8Array;
 
 export const tags = { boolean: 1, integer: 2, printable: 0x13, ascii: 0x16, utf8: 0x0c, wide: 0x1e, sequence: 0x30 };
@@ -12,13 +15,13 @@ export const tags = { boolean: 1, integer: 2, printable: 0x13, ascii: 0x16, utf8
 export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 export const decoded = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
 export const isSame = (one: Uint8Array, other: Uint8Array): boolean => bytesToHex(one) === bytesToHex(other);
-/** `0A:1B`, or with another mark between the bytes. */
+/** Formats bytes as uppercase hexadecimal pairs, such as `0A:1B`, separated by `mark`. */
 export const pairs = (bytes: Uint8Array, mark = ':'): string =>
   bytesToHex(bytes)
     .toUpperCase()
     .replace(/..(?=.)/g, `$&${mark}`);
 
-/** A value of this tag. Parts that are undefined are left out. */
+/** Encodes a DER value with the given tag, skipping undefined parts. */
 export function der(tag: number, ...inner: readonly (Uint8Array | undefined)[]): Der {
   const content = concatBytes(...inner.filter((one) => one !== undefined));
   const size: number[] = [];
@@ -30,7 +33,7 @@ export function der(tag: number, ...inner: readonly (Uint8Array | undefined)[]):
 export const sequence = (...inner: readonly (Der | undefined)[]): Der => der(tags.sequence, ...inner);
 export const set = (...inner: readonly Der[]): Der =>
   der(0x31, ...inner.toSorted((one, other) => (bytesToHex(one) < bytesToHex(other) ? -1 : 1)));
-/** A part with a number in front, as certificates mark what may be missing. */
+/** Encodes a context-specific tag such as `[0]`, with which certificates mark optional fields. */
 export const numbered = (number: number, ...inner: readonly Der[]): Der => der(0xa0 + number, ...inner);
 export const octets = (bytes: Uint8Array): Der => der(4, bytes);
 export const bits = (bytes: Uint8Array, unused = 0): Der => der(3, Uint8Array.of(unused), bytes);
@@ -39,7 +42,7 @@ export const integer = (value: bigint | number): Der => new Uint8Array(Integer.f
 export const nothing = der(5);
 export const yes = der(tags.boolean, Uint8Array.of(0xff));
 
-/** Where the content of the first value starts and ends. Throws when the bytes don't hold it. */
+/** Returns the start and end offsets of the first DER value's content. Throws if the bytes are truncated or invalid. */
 function span(bytes: Uint8Array | undefined): readonly [start: number, end: number] {
   const first = bytes?.[1] ?? 0x80;
   const start = 2 + (first < 0x80 ? 0 : first - 0x80);
@@ -60,7 +63,7 @@ export const numberOf = (value: Der | undefined): number => Number(bigOf(content
 export const oidOf = (value: Der | undefined): string =>
   (fromBER(der(6, contentOf(value))).result as ObjectIdentifier).valueBlock.toString();
 
-/** The values within a value; with places, those within the part that the places lead to. */
+/** Returns the children of a DER value. `places` is a path of child indexes to descend first. */
 export function parts(value: Der | undefined, ...places: readonly number[]): Der[] {
   const found: Der[] = [];
   for (let rest = contentOf(value); rest.length > 0; rest = rest.subarray(found.at(-1)!.length))
@@ -70,7 +73,7 @@ export function parts(value: Der | undefined, ...places: readonly number[]): Der
 
 export const toPem = (label: string, bytes: Uint8Array): string => pemText({ label, body: toBase64(bytes) });
 
-/** The blocks of a file whose labels fit. A file in DER is its own block. */
+/** Returns a file's PEM blocks whose label matches. A DER file counts as a single block. */
 export function blocksOf(file: Uint8Array, label: RegExp): Der[] {
   if (file[0] === tags.sequence && attempt(() => span(file)[1]) === file.length) return [file];
   return pemBlocks(decoded(file)).flatMap((block) => (label.test(block.label) ? [block.bytes] : []));

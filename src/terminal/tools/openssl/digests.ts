@@ -22,7 +22,10 @@ export const hashes = {
 
 type Name = keyof typeof hashes;
 
-/** `openssl rand -base64 20 | docker secret create password -`: what Docker's pages use for secrets. */
+/**
+ * Implements `openssl rand`, which Docker's documentation uses to generate secrets: `openssl rand -base64 20 | docker
+ * secret create password -`.
+ */
 export const rand: Command = [
   'base64 hex out= .',
   async (work) => {
@@ -38,7 +41,7 @@ export const rand: Command = [
   },
 ];
 
-/** `openssl dgst -sha256 [-hmac KEY | -sign KEY | -verify KEY -signature FILE] FILE...`. */
+/** Implements `openssl dgst`: hashes files, computes an HMAC, signs, or verifies a signature. */
 async function digest(work: Work): Promise<void> {
   const { options } = work;
   const name = work.digest ?? 'sha256';
@@ -78,7 +81,7 @@ export const dgst: Command = [
 const mark = new TextEncoder().encode('Salted__');
 const isMarked = (bytes: Uint8Array): boolean => mark.every((one, at) => bytes[at] === one);
 
-/** Key and vector as `openssl enc` makes them: with `-pbkdf2`, or by hashing once. */
+/** Derives the key and IV from a password as `openssl enc` does: with PBKDF2, or else with a single hash iteration. */
 async function keyAndVector(
   work: Work,
   password: string,
@@ -108,7 +111,7 @@ async function keyAndVector(
   return [bytes.slice(0, 32), vector ? hexToBytes(vector) : bytes.slice(32, 48)];
 }
 
-/** `openssl enc -aes-256-cbc` and `openssl enc -base64`, both ways. */
+/** Implements `openssl enc` for AES-256-CBC and base64, in both directions. */
 async function encode(work: Work): Promise<void> {
   const { options, process } = work;
   const isText = options.has('base64') || options.has('a');

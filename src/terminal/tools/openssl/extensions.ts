@@ -24,11 +24,11 @@ import {
 import { Failure } from './failure';
 import { nameText } from './names';
 
-/** The certificate or request that extensions are made for. */
+/** The certificate or request for which extensions are being created. */
 export interface Context {
   readonly configuration: Configuration;
   readonly publicKey: Der;
-  /** The name and the serial number are those that the issuer's own certificate has from its issuer. */
+  /** The issuer's key identifier, plus the issuer name and serial number in the issuer's own certificate. */
   readonly issuer?: { readonly identifier: Uint8Array | undefined; readonly name: Der; readonly serial: Der };
   readonly isSelfSigned?: boolean;
 }
@@ -36,22 +36,22 @@ export interface Context {
 interface Kind {
   readonly number: string;
   readonly title: string;
-  /** Gives undefined for an extension that is left out. Throws a Failure for a wrong word. */
+  /** Encodes the extension, or returns undefined to leave it out. Throws a Failure for an invalid value. */
   make(words: readonly string[], context: Context, text: string): Der | undefined;
   show(value: Der): string;
 }
 
-/** The identifier of a key: a hash of its bits. */
+/** Returns a public key's identifier, which is the SHA-1 hash of its bits. */
 export const identifierOf = (publicKey: Der): Uint8Array => sha1(bitsOf(parts(publicKey)[1]));
 
 function wrong(word: string): never {
   throw new Failure(`invalid value: ${word}`);
 }
 
-/** `name=Title,name=Title`. */
+/** Parses a table written as `name=Title,name=Title`. */
 const table = (text: string): string[][] => text.split(',').map((one) => one.split('='));
 
-/** An extension that is a row of bits. */
+/** Defines an extension whose value is a bit string of flags, such as keyUsage. */
 function flags(number: string, title: string, names: string[][]): Kind {
   return {
     number,
@@ -74,7 +74,7 @@ const isNumber = (word: string): boolean => /^[012](\.\d+)+$/.test(word);
 
 const nameTags: Readonly<Record<string, number>> = { email: 0x81, DNS: 0x82, URI: 0x86, IP: 0x87, RID: 0x88 };
 
-/** `DNS:web`, `IP.1:10.0.0.1`. */
+/** Encodes a subject alternative name, such as `DNS:web` or `IP.1:10.0.0.1`. */
 function alternative(word: string): Der {
   const [, kind = '', text = ''] = /^(\w+)(?:\.[^:]*?)?\s*:\s*(.+)$/.exec(word) ?? wrong(word);
   if (/^(otherName|dirName)$/.test(kind) || (kind === 'email' && /^(copy|move)$/.test(text)))
@@ -200,19 +200,22 @@ export function constraintsOf(value: Der): { readonly isAuthority: boolean; read
 const numberIn = (extension: Der): string => oidOf(parts(extension)[0]);
 const valueIn = (extension: Der): Der => contentOf(parts(extension).at(-1));
 
-/** The value of an extension in a list; undefined when the list lacks it. */
+/** Returns the value of the named extension, or undefined if the list doesn't have it. */
 export function extensionOf(extensions: readonly Der[], name: keyof typeof kinds): Der | undefined {
   const found = extensions.find((one) => numberIn(one) === kinds[name].number);
   return found && valueIn(found);
 }
 
-/** A list of extensions without those that the later list has, and then the later list. */
+/** Merges two lists of extensions. A later extension replaces an earlier one of the same type. */
 export const replaced = (before: readonly Der[], later: readonly Der[]): Der[] => [
   ...before.filter((one) => !later.some((other) => numberIn(other) === numberIn(one))),
   ...later,
 ];
 
-/** The extensions that settings ask for: `keyUsage = critical, digitalSignature`. `failure` is openssl's line for a wrong one. */
+/**
+ * Encodes extensions from settings such as `keyUsage = critical, digitalSignature`. `failure` is openssl's first error
+ * line for an invalid one.
+ */
 export function makeExtensions(settings: Iterable<readonly [string, string]>, context: Context, failure = ''): Der[] {
   return [...settings].flatMap(([name, written]) => {
     if (!Object.hasOwn(kinds, name))
@@ -231,7 +234,7 @@ export function makeExtensions(settings: Iterable<readonly [string, string]>, co
   });
 }
 
-/** A list of extensions; `wanted` are short names, as `subjectAltName`. */
+/** Formats extensions as openssl prints them. `wanted` selects them by short name, such as `subjectAltName`. */
 export function extensionsText(extensions: readonly Der[], margin: number, wanted?: readonly string[]): string {
   const space = ' '.repeat(margin);
   return extensions

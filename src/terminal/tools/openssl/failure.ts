@@ -1,2 +1,2 @@
-/** A command fails as openssl does, in its words. Other errors say what the simulation lacks. */
+/** An error that the real openssl also reports, with the same message. Other errors describe what isn't simulated. */
 export class Failure extends Error {}

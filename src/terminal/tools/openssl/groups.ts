@@ -1,4 +1,4 @@
-/** The bits of RFC 7919's groups for Diffie-Hellman, each with the offset that makes its number a safe prime. */
+/** The bit sizes of RFC 7919's Diffie-Hellman groups, each with the offset that makes its modulus a safe prime. */
 const groups = [
   [2_048, 560_316n],
   [3_072, 2_625_351n],
@@ -7,7 +7,7 @@ const groups = [
   [8_192, 10_965_728n],
 ] as const;
 
-/** Euler's number times 2 to this power, rounded down. */
+/** Returns Euler's number times 2 to the given power, rounded down. */
 function eulerShifted(power: bigint): bigint {
   const spare = 32n;
   let sum = 0n;
@@ -15,7 +15,10 @@ function eulerShifted(power: bigint): bigint {
   return sum >> spare;
 }
 
-/** The prime of the smallest group that has so many bits, or of the largest one. To find a new one would take minutes. */
+/**
+ * Returns the prime of the smallest standard group with at least `wanted` bits, or of the largest group. Generating a
+ * new one would take minutes.
+ */
 export function safePrime(wanted: number): bigint {
   const [size, offset] = groups.find(([bits]) => bits >= wanted) ?? groups.at(-1)!;
   const bits = BigInt(size);

@@ -29,7 +29,7 @@ const commands: Readonly<Record<string, Command>> = {
   enc,
 };
 
-/** Commands that are other ones with an option. */
+/** Shorthand commands, such as `openssl sha256` for `openssl dgst -sha256`. */
 const short: Readonly<Record<string, string>> = {
   ...Object.fromEntries(digestNames.map((name) => [name, 'dgst'])),
   ...{ base64: 'enc', 'aes-256-cbc': 'enc' },
@@ -50,14 +50,17 @@ export const openssl: HostProgram = async (process) => {
     await run(work);
     return work.status;
   } catch (error) {
-    // Ctrl-C at a prompt.
+    // The user pressed Ctrl-C at a prompt.
     if (error instanceof CliError) return 130;
     process.stderr.write(`${error instanceof Failure ? '' : 'openssl: '}${messageOf(error)}\n`);
     return 1;
   }
 };
 
-/** Keys and certificates are made by this machine; the shell hashes passwords, and reaches servers. */
+/**
+ * Wraps `openssl` with the parts that need the shell: `passwd`, and the server connection of `s_client`. The host
+ * program does the rest.
+ */
 export function withShell(program: Program): Program {
   return function* (process): Run {
     if (process.argv[1] === 's_client') return yield* handshake(process, program);

@@ -7,7 +7,10 @@ import { keyText, modulusText } from './text';
 import type { Command, Work } from './work';
 import { cipherNames } from './work';
 
-/** The key that an algorithm and `-pkeyopt` ask for: `rsa:4096`, `EC`, `ec:FILE` or `ed25519`. */
+/**
+ * Returns the type and size of a new key, from `-pkeyopt` and an algorithm such as `rsa:4096`, `EC`, `ec:FILE` or
+ * `ed25519`.
+ */
 export async function shapeWanted(work: Work, algorithm: string, usualSize = 2_048): Promise<Shape> {
   const [, name = '', detail] = /^([^:]*)(?::(.*))?$/s.exec(algorithm.replace(/^\d/, 'rsa:$&'))!;
   const settings = new Map(work.options.values('pkeyopt').map((one) => one.split(':') as [string, string]));
@@ -25,7 +28,7 @@ export async function shapeWanted(work: Work, algorithm: string, usualSize = 2_0
   return { kind, curve: curveOf(curve ?? work.fail('Error generating EC key')) };
 }
 
-/** Writes a private key, behind a password where a cipher is named. */
+/** Writes a private key, encrypted with a password if an option names a cipher. */
 async function putKey(work: Work, { secret }: Key, text: string, isOld: boolean): Promise<void> {
   const { kind } = shapeOf(secret);
   if (work.options.has(...cipherNames) && !work.options.has('noout'))
@@ -42,7 +45,7 @@ async function generate(work: Work, algorithm: string): Promise<void> {
   await putKey(work, key, '', options.has('traditional') || /^der$/i.test(options.value('outform') ?? ''));
 }
 
-/** `openssl rsa`, `ec` and `pkey`: show a key or its public part, and change its form. */
+/** Implements `openssl rsa`, `ec` and `pkey`, which print a key or its public part and convert its format. */
 async function convert(work: Work): Promise<void> {
   const { options } = work;
   const { command } = options;
@@ -81,7 +84,7 @@ async function pkcs8(work: Work): Promise<void> {
   await work.put('', ...(await work.lock(secret, password)));
 }
 
-/** `openssl dhparam BITS`: a standard group, which a real server may use, too. */
+/** Implements `openssl dhparam`. It writes a standard group, which is also safe for a real server. */
 async function dhparam(work: Work): Promise<void> {
   const size = Number(work.options.operands[0]) || 2_048;
   work.say(`Generating DH parameters, ${size} bit long safe prime\n`);

@@ -27,14 +27,14 @@ const curves = [
 ] as const;
 export type Curve = (typeof curves)[number];
 
-/** The curve of a name or a number. Throws for others. */
+/** Looks up an elliptic curve by name or OID. Throws for an unsupported one. */
 export function curveOf(wanted: string): Curve {
   const curve = curves.find(({ name, title, size, number }) => [name, title, `secp${size}r1`, number].includes(wanted));
   if (!curve) throw new Error(`the curve ${wanted} isn't simulated: ${curves.map(({ name }) => name).join(', ')} are`);
   return curve;
 }
 
-/** The ways to sign: the kind of key, the digest, the number and the name. */
+/** The supported signature algorithms: key type, digest, OID and name. */
 export const signatures: readonly (readonly [kind: Kind, digest: string, number: string, name: string])[] = [
   ['RSA', 'sha1', '1.2.840.113549.1.1.5', 'sha1WithRSAEncryption'],
   ['RSA', 'sha256', '1.2.840.113549.1.1.11', 'sha256WithRSAEncryption'],
@@ -48,20 +48,20 @@ export const signatures: readonly (readonly [kind: Kind, digest: string, number:
 ];
 
 export interface Key {
-  /** As PKCS #8. */
+  /** The private key in PKCS #8 format. */
   readonly secret: Der;
-  /** As certificates have it. */
+  /** The public key as a SubjectPublicKeyInfo, the format used in certificates. */
   readonly publicKey: Der;
 }
 
 export interface Shape {
   readonly kind: Kind;
   readonly curve?: Curve;
-  /** The size of a new RSA key. */
+  /** The size of a new RSA key, in bits. */
   readonly size?: number;
 }
 
-/** The kind of a public key or of one in PKCS #8. Throws for kinds that aren't simulated. */
+/** Returns the type and curve of a public key or a PKCS #8 private key. Throws for an unsupported type. */
 export function shapeOf(key: Der): Shape {
   const [number, curve] = parts(parts(key).find((one) => one[0] === tags.sequence));
   const kind = (Object.keys(kinds) as Kind[]).find((one) => kinds[one] === oidOf(number));
@@ -69,7 +69,7 @@ export function shapeOf(key: Der): Shape {
   return kind === 'EC' ? { kind, curve: curveOf(oidOf(curve)) } : { kind };
 }
 
-/** The algorithm as WebCrypto names it. */
+/** Returns the WebCrypto algorithm parameters for a key type and digest. */
 const algorithmOf = ({ kind, curve }: Shape, digest = 'sha256') => ({
   name: { RSA: 'RSASSA-PKCS1-v1_5', EC: 'ECDSA', ED25519: 'Ed25519' }[kind],
   hash: digest.replace('sha', 'SHA-'),
@@ -86,7 +86,7 @@ export async function makeKey(shape: Shape): Promise<Key> {
   return readKey(new Uint8Array(await crypto.subtle.exportKey('pkcs8', privateKey)));
 }
 
-/** Reads a private key in PKCS #8 or in the old forms of RSA and EC. */
+/** Parses a private key in PKCS #8 or in the traditional RSA or EC format. */
 export async function readKey(bytes: Der): Promise<Key> {
   const { subtle } = crypto;
   const [, second, third] = parts(bytes);
@@ -99,12 +99,12 @@ export async function readKey(bytes: Der): Promise<Key> {
   const all = await subtle.exportKey('jwk', own);
   const open = Object.fromEntries(Object.entries(all).filter(([name]) => /^(kty|crv|[nexy])$/.test(name)));
   const publicKey = await subtle.exportKey('spki', await subtle.importKey('jwk', open, how, true, ['verify']));
-  // A key of a curve may come without its point, or with its curve twice.
+  // Export the key again to normalize it: an EC key may lack its public point or name its curve twice.
   const whole = await subtle.exportKey('pkcs8', await subtle.importKey('jwk', all, how, true, ['sign']));
   return { secret: new Uint8Array(whole), publicKey: new Uint8Array(publicKey) };
 }
 
-/** The key within PKCS #8, in the form that its kind had before. */
+/** Converts a PKCS #8 key to the traditional format of its key type. */
 export function oldForm(secret: Der): Der {
   const { curve } = shapeOf(secret);
   const inner = contentOf(parts(secret)[2]);
@@ -115,10 +115,10 @@ export function oldForm(secret: Der): Der {
 
 export const oldPem = (secret: Der): string => toPem(`${shapeOf(secret).kind} PRIVATE KEY`, oldForm(secret));
 
-/** The modulus and the exponent of a public RSA key. */
+/** Returns the modulus and the exponent of a public RSA key. */
 export const rsaNumbers = (publicKey: Der): Der[] => parts(bitsOf(parts(publicKey)[1]));
 
-/** How a key signs with a digest, as certificates name it. */
+/** Returns the signature algorithm identifier that a certificate has for a key and a digest. */
 export function signatureAlgorithm({ publicKey }: Key, digest: string): Der {
   const { kind } = shapeOf(publicKey);
   const found = signatures.find(([own, hash]) => own === kind && (hash === digest || hash === ''));

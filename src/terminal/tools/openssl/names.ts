@@ -2,7 +2,10 @@ import type { Der } from './der';
 import { contentOf, decoded, der, oid, oidOf, pairs, parts, sequence, set, tags, utf8 } from './der';
 import { Failure } from './failure';
 
-/** Each part's number and long name, with its type and its greatest length where they are special. */
+/**
+ * The attributes of a distinguished name: OID, long name and, where they differ from the default, string type and
+ * maximum length.
+ */
 const known: Readonly<Record<string, readonly [number: string, long: string, tag?: number, most?: number]>> = {
   C: ['2.5.4.6', 'countryName', tags.printable, 2],
   ST: ['2.5.4.8', 'stateOrProvinceName'],
@@ -28,7 +31,10 @@ const partOf = (name: string) =>
   Object.entries(known).find(([short, [, long]]) => name === short || name === long)?.[1];
 export const isPart = (name: string): boolean => partOf(name) !== undefined;
 
-/** A part of a name, such as `CN` with `localhost`. Without `-utf8` openssl takes each byte for a character. */
+/**
+ * Encodes one attribute of a distinguished name, such as `CN=localhost`. Without `-utf8`, openssl treats each byte as a
+ * character.
+ */
 export function namePart(name: string, text: string, isUtf8 = true): Der {
   const [number, , tag = tags.utf8, most = 128] = partOf(name)!;
   const value = isUtf8 ? text : String.fromCharCode(...utf8(text));
@@ -37,7 +43,7 @@ export function namePart(name: string, text: string, isUtf8 = true): Der {
   return sequence(oid(number), der(tag, utf8(value)));
 }
 
-/** `/C=US/O=Docker/CN=localhost`. `warn` hears of parts that are skipped. */
+/** Parses a subject such as `/C=US/O=Docker/CN=localhost`. Calls `warn` for each attribute that it skips. */
 export function parseSubject(text: string, isUtf8 = true, warn: (text: string) => void = () => {}): Der {
   if (!text.startsWith('/'))
     throw new Failure(
@@ -57,7 +63,7 @@ export function parseSubject(text: string, isUtf8 = true, warn: (text: string) =
   return sequence(...sets.map((one) => set(...one)));
 }
 
-/** The short names and the texts of a name's parts, in their sets. */
+/** Decodes a distinguished name into pairs of short name and value, grouped by RDN. */
 export const fieldsOf = (name: Der): (readonly [part: string, text: string])[][] =>
   parts(name).map((one) =>
     parts(one).map((field) => {
@@ -67,7 +73,7 @@ export const fieldsOf = (name: Der): (readonly [part: string, text: string])[][]
     }),
   );
 
-/** `C = US, CN = localhost`, or as `-nameopt` wants it. */
+/** Formats a distinguished name in a `-nameopt` style, by default as `C = US, CN = localhost`. */
 export function nameText(name: Der, style = 'oneline'): string {
   const ascii = (text: string) => text.replace(/[^ -~]+/g, (other) => `\\${pairs(utf8(other), '\\')}`);
   const joined = (fields: ReturnType<typeof fieldsOf>, space: string, shown: (text: string) => string) =>

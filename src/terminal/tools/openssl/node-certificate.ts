@@ -16,23 +16,26 @@ import { curveOf, readKey } from './keys';
 import { parseSubject } from './names';
 import { locked } from './passwords';
 
-// A simulated swarm has no cryptography: its root is a random text, and the files of its nodes are empty. Programs of
-// the shell read certificates that stand in for them.
+// A simulated swarm has no cryptography: its root certificate is random text, and its nodes' certificate files are
+// empty. This module generates the stand-in certificates that the shell's programs read.
 
 const minute = 60_000;
 const hour = 60 * minute;
 
-/** Keeps the swarm's time still during some work. */
+/** Pauses the swarm's clock until `work` settles. */
 type Hold = <Result>(work: Promise<Result>) => Promise<Result>;
 
-/** Signatures are random, so each certificate is made once: its fingerprint stays. */
+/** A cache of the stand-in certificates. Signatures are random, so regenerating one would change its fingerprint. */
 const made = new Map<string, Certificate>();
 
-/** Whether a swarm issued the certificate. It keeps a root's key to itself, so a stand-in key has signed. */
+/**
+ * Returns true for a certificate that a simulated swarm issued. A stand-in key signed it, because the swarm never
+ * reveals a root's key.
+ */
 export const isOfSwarm = ({ bytes }: Certificate): boolean =>
   [...made.values()].some((one) => isSame(one.bytes, bytes));
 
-/** The key that belongs to a text. */
+/** Derives a deterministic P-256 key from a seed string. */
 const keyOf = (seed: string): Promise<Key> =>
   readKey(sequence(integer(1), octets(sha256(utf8(seed))), numbered(0, oid(curveOf('P-256').number))));
 
@@ -44,7 +47,7 @@ interface Terms {
   readonly authority?: Certificate;
 }
 
-/** `seed` is the text of the subject's key, `root` that of the signing key. */
+/** Returns a cached stand-in certificate. `seed` derives the subject's key, and `root` the signing key. */
 async function standIn(
   seed: string,
   root: string,
@@ -68,9 +71,9 @@ async function standIn(
   return certificate;
 }
 
-/** This machine's node and its swarm; undefined for a machine in none. */
+/** Returns this machine's node and its swarm, or undefined if the machine isn't in a simulated swarm. */
 async function membership({ engine, env }: HostProcess) {
-  // A shell on a machine has that machine's engine in its variables.
+  // In a login, DOCKER_HOST points at that machine's own engine.
   const own: EngineClient = engine(env.DOCKER_MACHINE_NAME === env.HOSTNAME ? env.DOCKER_HOST : undefined);
   const { NodeID, ControlAvailable, RemoteManagers } = (await own.system.info()).Swarm;
   const [near] = RemoteManagers ?? [];
@@ -89,7 +92,9 @@ const rootOf = (block: Der, { CreatedAt }: { readonly CreatedAt: string }): Prom
     settings: { keyUsage: 'critical, keyCertSign, cRLSign', basicConstraints: 'critical, CA:TRUE' },
   });
 
-/** The certificate that stands in for a root of this machine's swarm, also an earlier one; undefined for other bytes. */
+/**
+ * Returns the stand-in certificate for a current or earlier root of this machine's swarm, or undefined for other bytes.
+ */
 export async function swarmRoot(process: HostProcess, bytes: Der, hold: Hold): Promise<Certificate | undefined> {
   const found = await membership(process).catch(() => undefined);
   return found && toBase64(bytes).startsWith(certificateHead) ? hold(rootOf(bytes, found.swarm)) : undefined;
@@ -97,7 +102,10 @@ export async function swarmRoot(process: HostProcess, bytes: Der, hold: Hold): P
 
 export const swarmFilePath = /^\/var\/lib\/docker\/swarm\/certificates\/swarm-(node\.crt|node\.key|root-ca\.crt)$/;
 
-/** The content of a file in which an engine keeps its node's certificate, its key or the root; undefined for other paths. */
+/**
+ * Generates the content of the engine's file for its node certificate, node key or root certificate. Returns undefined
+ * for other paths.
+ */
 export async function swarmFile(process: HostProcess, path: string, hold: Hold): Promise<Uint8Array | undefined> {
   const name = swarmFilePath.exec(path)?.[1];
   const found = name && (await membership(process));
@@ -112,7 +120,7 @@ export async function swarmFile(process: HostProcess, path: string, hold: Hold):
     const key = isLocked
       ? toPem('ENCRYPTED PRIVATE KEY', await hold(locked(secret, seed)))
       : toPem('PRIVATE KEY', secret);
-    // A manager keeps the key of its raft log in front of its own.
+    // A manager stores the encryption key of its Raft log in a PEM header of its own key.
     const ofRaft = isManager
       ? `raft-dek: ${toBase64(Uint8Array.of(0x12, 32, ...sha256(utf8(`${seed} ${isLocked}`))))}\n`
       : '';
@@ -120,7 +128,7 @@ export async function swarmFile(process: HostProcess, path: string, hold: Hold):
   }
   const life = (swarm.Spec.CAConfig?.NodeCertExpiry ?? 0) / 1_000_000 || 90 * day;
   const joined = Date.parse(node.CreatedAt);
-  // A node asks for the next one when half of the time is over.
+  // A node renews its certificate halfway through the validity period.
   const issued = joined + Math.floor((process.clock.now() - joined) / (life / 2)) * (life / 2);
   const role = isManager ? 'swarm-manager' : 'swarm-worker';
   const settings = {
@@ -141,7 +149,7 @@ export async function swarmFile(process: HostProcess, path: string, hold: Hold):
   return utf8(toPem('CERTIFICATE', (await hold(standIn(seed, bytesToHex(block), terms))).bytes));
 }
 
-/** Prints the one of those files that its argument names. */
+/** A host program that prints the swarm certificate or key file named by its argument. */
 export const showSwarmFile: HostProgram = async (process) => {
   const hold: Hold = (work) => process.clock.hold?.(work) ?? work;
   process.stdout.write((await swarmFile(process, process.args[0]!, hold)) ?? '');

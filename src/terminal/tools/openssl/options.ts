@@ -1,13 +1,16 @@
 import { Failure } from './failure';
 
-/** The words of a command: options with values, flags in their order, and operands. */
+/** The parsed arguments of an openssl command: option values, flags in order, and operands. */
 export class Options {
   readonly #values: (readonly [name: string, value: string])[] = [];
-  /** All options in their order, which is that of what is shown. */
+  /** The names of all given options in command-line order, which determines the order of the output. */
   readonly flags: string[] = [];
   readonly operands: string[] = [];
 
-  /** `known` lists the options, with `=` after those that have a value; `.` allows an operand, `...` many. Throws for others. */
+  /**
+   * Parses the arguments, and throws for unknown ones. `known` lists the options, with `=` after those that take a
+   * value. In it, `.` allows one operand and `...` any number.
+   */
   constructor(
     readonly command: string,
     words: readonly string[],
@@ -48,7 +51,7 @@ export class Options {
     return this.values(name).at(-1);
   }
 
-  /** A whole number, also in hexadecimal. */
+  /** Returns an option's value as an integer, given in decimal or hexadecimal. */
   number(name: string): bigint | undefined {
     const text = this.value(name);
     if (text !== undefined && !/^(-?\d+|0x[\da-f]+)$/i.test(text))

@@ -3,14 +3,14 @@ import { contentOf, integer, nothing, numberOf, octets, oid, oidOf, parts, seque
 
 const scheme = '1.2.840.113549.1.5.13';
 const derivation = '1.2.840.113549.1.5.12';
-/** The ciphers by the bits of their keys. */
+/** The OIDs of AES-CBC, by key size in bits. */
 const ciphers = new Map([128, 192, 256].map((size, at) => [size, `2.16.840.1.101.3.4.1.${2 + at * 20}`]));
 const hashes = { 'SHA-1': '1.2.840.113549.2.7', 'SHA-256': '1.2.840.113549.2.9' };
 export const rounds = 2_048;
 
 export const randomBytes = (size: number): Uint8Array => crypto.getRandomValues(new Uint8Array(size));
 
-/** AES-CBC with a key and a vector of these bytes. */
+/** Encrypts or decrypts with AES-CBC. */
 export async function crypted(
   data: Uint8Array,
   key: Uint8Array,
@@ -22,7 +22,7 @@ export async function crypted(
   return new Uint8Array(await subtle[way]({ name: 'AES-CBC', iv: new Uint8Array(iv) }, own, new Uint8Array(data)));
 }
 
-/** PBKDF2. */
+/** Derives `length` bytes from a password with PBKDF2. */
 export async function derived(
   password: string,
   salt: Uint8Array,
@@ -36,7 +36,7 @@ export async function derived(
   return new Uint8Array(await subtle.deriveBits(how, base, length * 8));
 }
 
-/** Bytes behind a password: the algorithm, and the encrypted bytes. */
+/** Encrypts bytes with a password. Returns a DER sequence of the algorithm and the ciphertext. */
 export async function locked(bytes: Uint8Array, password: string): Promise<Der> {
   const [salt, iv] = [randomBytes(8), randomBytes(16)];
   const content = await crypted(bytes, await derived(password, salt, rounds, 32), iv, 'encrypt');
@@ -47,7 +47,7 @@ export async function locked(bytes: Uint8Array, password: string): Promise<Der> 
   return sequence(sequence(oid(scheme), sequence(key, sequence(oid(ciphers.get(256)!), octets(iv)))), octets(content));
 }
 
-/** How bytes were put behind a password. Throws for ciphers other than AES. */
+/** Parses the parameters of a password-based encryption. Throws for ciphers other than AES. */
 export function lockOf(algorithm: Der | undefined) {
   const [name, settings] = parts(algorithm);
   const [key, encryption] = oidOf(name) === scheme ? parts(settings) : [];
@@ -60,7 +60,7 @@ export function lockOf(algorithm: Der | undefined) {
   return { size, hash, salt: contentOf(salt), count: numberOf(count), iv: contentOf(parts(encryption)[1]) };
 }
 
-/** The bytes that `locked` put behind a password; undefined for a wrong one. */
+/** Decrypts the output of `locked`. Returns undefined for a wrong password. */
 export async function unlocked([algorithm, content]: readonly Der[], password: string): Promise<Der | undefined> {
   const { size, hash, salt, count, iv } = lockOf(algorithm);
   const key = await derived(password, salt, count, size / 8, hash);

@@ -43,18 +43,21 @@ const numbers = {
 } as const;
 type Kind = keyof typeof numbers;
 
-/** A value with its kind in front; a bag has attributes, too. */
+/** Encodes a PKCS #12 value preceded by its type's OID and, for a bag, followed by its attributes. */
 const typed = (kind: Kind, value: Der, attributes?: Der): Der =>
   sequence(oid(numbers[kind]), numbered(0, value), attributes);
 const kindOf = (value: Der | undefined) =>
   (Object.keys(numbers) as Kind[]).find((kind) => numbers[kind] === oidOf(parts(value)[0]));
 const innerOf = (value: Der | undefined): Der => contentOf(parts(value)[1]);
 
-/** UTF-16 with the high byte first. */
+/** Encodes a string as big-endian UTF-16. */
 const wide = (text: string): Uint8Array =>
   Uint8Array.from(text.split('').flatMap((one) => [one.charCodeAt(0) >> 8, one.charCodeAt(0)]));
 
-/** The checksum of a store, with the key that RFC 7292, appendix B, makes of the password. One block of it is enough. */
+/**
+ * Computes the MAC of a PKCS #12 file, with the key derived from the password as in RFC 7292, appendix B. One hash
+ * block is enough for the key.
+ */
 function seal(
   hash: typeof sha1 | typeof sha256,
   password: string,
@@ -183,7 +186,7 @@ async function read(work: Work): Promise<void> {
   await work.write(options.value('out'), text, true);
 }
 
-/** `openssl pkcs12`: a key and certificates in one file, behind a password. */
+/** Implements `openssl pkcs12`, which reads and writes password-protected files with a key and certificates. */
 export const pkcs12: Command = [
   'export in= inkey= certfile= chain CAfile= name= caname= out= passin= passout= password= info noout nokeys nocerts clcerts cacerts nodes noenc noiter nomaciter keyex keysig ' +
     cipherNames.join(' '),

@@ -24,9 +24,9 @@ If you enter '.', the field will be left blank.
 -----
 `;
 
-/** `openssl req`: makes a request or a certificate, or shows a request. */
+/** Implements `openssl req`, which creates a signing request or a certificate, or prints a request. */
 class Requesting {
-  /** The key that was written. */
+  /** The PEM text of the newly generated key, once it has been written. */
   #pem = '';
 
   constructor(
@@ -42,7 +42,7 @@ class Requesting {
     return this.configuration.get(this.#setting(setting) ?? '') ?? new Map();
   }
 
-  /** The key of `-key`, or a new one, which is written. */
+  /** Returns the key that `-key` names, or generates a new one and writes it out. */
   async #key(): Promise<Key> {
     const { work } = this;
     const { options } = work;
@@ -63,7 +63,9 @@ class Requesting {
     return key;
   }
 
-  /** The answers to the questions of a section. Without input, each is the usual one. */
+  /**
+   * Asks the questions of a configuration section and returns the answers. Without input, each answer is the default.
+   */
   async #answers(section: Section): Promise<[part: string, text: string][]> {
     const { work } = this;
     const answers: [string, string][] = [];
@@ -140,7 +142,7 @@ class Requesting {
     } else if (options.has('text')) text += requestText(made, style);
     if (options.has('subject')) text += `subject=${nameText(made.subject, style)}\n`;
     if (options.has('modulus')) text += modulusText(made.publicKey);
-    // One file may take both the key and the certificate.
+    // `-out` and `-keyout` may name the same file, which then gets both the key and the certificate.
     const isBoth = options.has('out') && options.value('out') === options.value('keyout');
     await work.put((isBoth ? this.#pem : '') + text, isCertificate ? 'CERTIFICATE' : 'CERTIFICATE REQUEST', made.bytes);
   }

@@ -16,7 +16,7 @@ import { isPublic, shownChain } from './trust';
 import { chainOf, listed, problems, problemsOf } from './verify';
 import type { Command, Work } from './work';
 
-/** The shell asks the server for its certificates, and hands them to the machine's `program`, which shows them. */
+/** Fetches a server's certificates for `openssl s_client` and passes them to the host `program`, which prints them. */
 export function* handshake(process: Process, program: Program): Run {
   const [name = '', command = '', ...words] = process.argv;
   const value = (option: string) => (words.includes(option) ? words[words.indexOf(option) + 1] : undefined);
@@ -48,7 +48,10 @@ function entryText(one: Certificate, depth: number): string {
   );
 }
 
-/** Shows the certificates and whether they are trusted. No session follows, so the lines about one are left out. */
+/**
+ * Prints a server's certificates and whether they are trusted. There is no TLS session, so the session's lines are left
+ * out.
+ */
 async function run(work: Work): Promise<void> {
   const { options, process } = work;
   const shown = await work.list(undefined, "server's certificates", utf8(options.value('shown') ?? ''));
@@ -57,7 +60,7 @@ async function run(work: Work): Promise<void> {
   const about = (depth: number) => `depth=${depth} ${nameText(chain[depth]!.subject)}\n`;
   let last: keyof typeof problems | undefined;
   for await (const [number, depth] of problemsOf(work, chain, trusted)) {
-    // The machine has no files of public authorities, and trusts them as `curl` does.
+    // The machine has no CA bundle, so it trusts any public authority, as the simulated `curl` does.
     if (number === 20 && isPublic(shown[0]!)) continue;
     for (last of number === 20 && chain.length === 1 ? ([20, 21] as const) : [number])
       work.say(`${about(depth)}verify error:num=${last}:${problems[last]}\nverify return:1\n`);

@@ -8,7 +8,7 @@ import { nameText } from './names';
 
 const indented = (text: string, margin: number): string => text.replace(/^(?=.)/gm, ' '.repeat(margin));
 
-/** A title, and hexadecimal digits in rows below it, as openssl prints long numbers. */
+/** Formats a long number as openssl does: a title, then rows of hexadecimal bytes. */
 const rows = (title: string, bytes: Uint8Array, width = 15): string =>
   `${title}:\n${pairs(bytes)
     .toLowerCase()
@@ -16,11 +16,11 @@ const rows = (title: string, bytes: Uint8Array, width = 15): string =>
 
 const bothWays = (number: bigint): string => `${number} (0x${number.toString(16)})`;
 
-/** A number's digits without the zero that keeps it positive. */
+/** Formats a DER integer in hexadecimal, without the leading zero byte that keeps it positive. */
 export const digitsOf = (number: Der | undefined, mark = ''): string =>
   pairs(contentOf(number), mark).replace(new RegExp(`^00${mark}(?=.)`), '');
 
-/** `Dec  4 13:34:46 2026 GMT`. */
+/** Formats a date as openssl does, such as `Dec 14 13:34:46 2026 GMT`. */
 export function dateText(at: number): string {
   const [, day, month, year, time] = new Date(at).toUTCString().split(' ');
   return `${month} ${String(Number(day)).padStart(2)} ${time} ${year} GMT`;
@@ -37,7 +37,7 @@ export function keySize(publicKey: Der): number {
   return kind === 'RSA' ? bigOf(contentOf(rsaNumbers(publicKey)[0])).toString(2).length : (curve?.size ?? 256);
 }
 
-/** The numbers of a public key, or of the private key that belongs to it. */
+/** Formats the components of a public key, or of its private key if given, as `-text` prints them. */
 export function keyText(publicKey: Der, secret?: Der): string {
   const { kind, curve } = shapeOf(publicKey);
   const title = secret ? 'Private-Key:' : 'Public-Key:';
@@ -69,7 +69,7 @@ const algorithmText = (signed: Request): string =>
 const framed = (title: string, data: string, signed: Request): string =>
   `${title}:\n    Data:\n${indented(data, 8)}${indented(algorithmText(signed) + rows('Signature Value', bitsOf(parts(signed.bytes)[2]), 18), 4)}`;
 
-/** `openssl x509 -text`. */
+/** Formats a certificate as `openssl x509 -text` does. */
 export function certificateText(certificate: Certificate, style?: string): string {
   const { version, serial, issuer, from, until, extensions } = certificate;
   const number = contentOf(serial);
@@ -82,7 +82,7 @@ export function certificateText(certificate: Certificate, style?: string): strin
   return framed('Certificate', data, certificate);
 }
 
-/** `openssl req -text`. */
+/** Formats a signing request as `openssl req -text` does. */
 export function requestText(request: Request, style?: string): string {
   const { extensions } = request;
   const data =

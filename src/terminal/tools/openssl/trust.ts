@@ -30,13 +30,13 @@ import { fieldsOf, parseSubject } from './names';
 import { dateText } from './text';
 import { chainOf, isIssuer, problems } from './verify';
 
-/** Administrators add their own authorities to a machine here. */
+/** The paths where administrators add their own CA certificates to a machine. */
 const ownPlaces = [
   '/usr/local/share/ca-certificates',
   '/etc/pki/ca-trust/source/anchors',
   '/etc/ssl/certs/ca-certificates.crt',
 ];
-/** Public authorities write their address into each certificate, in this extension. */
+/** The OID of the Authority Information Access extension, which public authorities put in every certificate. */
 const authorityAccess = '1.3.6.1.5.5.7.1.1';
 
 export const isPublic = ({ extensions }: Certificate): boolean =>
@@ -59,7 +59,10 @@ const nameOf = (name: Uint8Array): string =>
     .map((field) => field.join('='))
     .join('; ');
 
-/** The number of openssl's complaint about a chain. The swarm's clock may be behind the user's, so no certificate is too new. */
+/**
+ * Returns openssl's error number for a chain, if it has a problem. It never reports "not yet valid", since the swarm's
+ * clock may lag behind the user's.
+ */
 function problemOf(chain: readonly Certificate[], trusted: readonly Certificate[], now: number, trustsPublic: boolean) {
   const top = chain.at(-1)!;
   const isKnown = chain.some((one) => trusted.some(({ bytes }) => isSame(bytes, one.bytes)));
@@ -67,7 +70,7 @@ function problemOf(chain: readonly Certificate[], trusted: readonly Certificate[
   return chain.some(({ until }) => now >= until) ? 10 : undefined;
 }
 
-/** The certificate that a server has made for itself. Its key and its signature are mere numbers. */
+/** Builds the PEM certificate that a server has generated for itself. Its key and signature are fake. */
 function madeUp({ name, subject, issuer, kind, from, hours, ...more }: OwnCertificate): string {
   const hash = sha256(utf8(`${from} ${name}`));
   const isRsa = kind === 'RSA';
@@ -98,7 +101,10 @@ function madeUp({ name, subject, issuer, kind, from, hours, ...more }: OwnCertif
   return toPem('CERTIFICATE', sequence(content, algorithm, bits(hash)));
 }
 
-/** The chain that a server shows for a name, from its answer to `tlsHello`. It is empty where one of them is only a stand-in. */
+/**
+ * Picks the chain that a server presents for a host name, from its answer to `tlsHello`. Returns '' if one of several
+ * chains is only a placeholder.
+ */
 export function shownChain(text: string, host: string): string {
   const chains = text
     .split(otherCertificates)
@@ -109,17 +115,19 @@ export function shownChain(text: string, host: string): string {
 }
 
 /**
- * Checks a server's certificates as `curl` and `wget` do, by issuers, dates and names, without signatures.
- * `authorities` is the file that the user trusts. The result is undefined for a text without real certificates.
+ * Checks a server's certificates as `curl` and `wget` do, by issuer, dates and names, but doesn't verify signatures.
+ * `authorities` is the user's CA file. Returns undefined if `text` has no real certificates.
  */
 export function checked(process: Process, text: string, host: string, authorities?: string): Handshake | undefined {
   const [leaf, ...others] = certificatesIn(shownChain(text, host));
   if (!leaf) return undefined;
   const given = authorities === undefined ? '' : (process.fs.read(normalizePath(authorities, process.cwd)) ?? '');
-  // A server's own authority has no file here. A script that meant to copy it names a file without certificates.
+  // A server's own CA has no file in the simulation, so a script that tried to copy it names a file without
+  // certificates.
   const meansOwn = authorities !== undefined && certificatesIn(given).length === 0;
   if (meansOwn && text.startsWith('own ') && !isIssuer(leaf, leaf)) return undefined;
-  // The simulation only assumes that a public authority has answered. The file may have the one that did.
+  // The simulation only pretends that a public authority issued the certificate, and the user's CA file may contain the
+  // real one.
   if (authorities !== undefined && isPublic(leaf) && text.includes('"isPublic"')) return undefined;
   const trusted = [...certificatesIn(given), ...ownAuthorities(process)];
   const number = problemOf(chainOf(leaf, trusted, others), trusted, process.sim.now / 1_000, given === '');

@@ -26,7 +26,7 @@ export const problems = {
 } as const;
 type Problem = readonly [number: keyof typeof problems, depth: number];
 
-/** After these, openssl looks no further. */
+/** The error numbers after which openssl stops verifying. */
 const final: readonly number[] = [2, 7, 9, 19, 20, 32, 62, 64];
 const purposes: Readonly<Record<string, string>> = {
   sslserver: '1.3.6.1.5.5.7.3.1',
@@ -34,7 +34,10 @@ const purposes: Readonly<Record<string, string>> = {
   any: '',
 };
 
-/** Whether the names and the kinds of key fit, and the keys' identifiers where both have them. */
+/**
+ * Returns true if `issuer` could have issued `issued`: the names and key types match, and so do the key identifiers if
+ * both have them.
+ */
 export function isIssuer(issuer: Certificate, issued: Certificate): boolean {
   const own = extensionOf(issuer.extensions, 'subjectKeyIdentifier');
   const named = extensionOf(issued.extensions, 'authorityKeyIdentifier');
@@ -47,7 +50,10 @@ export function isIssuer(issuer: Certificate, issued: Certificate): boolean {
   );
 }
 
-/** A certificate and its issuers, as far as they are known. Once an issuer is trusted, the rest must be. */
+/**
+ * Builds the chain from a certificate up through its known issuers. Above a trusted issuer, only trusted certificates
+ * are used.
+ */
 export function chainOf(
   leaf: Certificate,
   trusted: readonly Certificate[],
@@ -87,7 +93,7 @@ export async function* problemsOf(
       extensionOf(one.extensions, 'basicConstraints'),
       extensionOf(one.extensions, 'extendedKeyUsage'),
     ];
-    // A root may lack the constraints when it is of the first version, or when its key is for signing.
+    // A root needs no basicConstraints if it is version 1 or its key usage allows signing certificates.
     const { isAuthority, length } = constraints
       ? constraintsOf(constraints)
       : { isAuthority: one === top && (one.version === 1 || signs(one)), length: undefined };
@@ -106,7 +112,7 @@ export async function* problemsOf(
   }
 }
 
-/** The certificates in the files of some options. */
+/** Loads the certificates from the files that the given options name. */
 export async function listed(work: Work, ...names: readonly string[]): Promise<Certificate[]> {
   const found: Certificate[] = [];
   for (const path of names.flatMap((name) => work.options.values(name))) {
@@ -116,7 +122,7 @@ export async function listed(work: Work, ...names: readonly string[]): Promise<C
   return found;
 }
 
-/** `openssl verify`. It trusts the certificates that it is given, and no public authority. */
+/** Implements `openssl verify`. It trusts only the certificates that it is given, and no public authority. */
 async function run(work: Work): Promise<void> {
   const { options, process } = work;
   const [trusted, others] = [await listed(work, 'CAfile', 'trusted'), await listed(work, 'untrusted')];

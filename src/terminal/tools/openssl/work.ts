@@ -17,23 +17,23 @@ import type { Options } from './options';
 import { locked, unlocked } from './passwords';
 
 export const digestNames = ['md5', 'sha1', 'sha224', 'sha256', 'sha384', 'sha512'] as const;
-/** Options that put a key behind a password. All of them encrypt with AES-256 here. */
+/** The options that encrypt a key with a password. In the simulation, all of them use AES-256. */
 export const cipherNames = ['des3', 'aes128', 'aes192', 'aes256', 'aes-128-cbc', 'aes-256-cbc'];
 
-/** Stands for the password that the reader of a tutorial would type. */
+/** The password used in place of one that a tutorial's reader would type. */
 const madeUp = 'swarmscope';
 
-/** openssl's line for a missing file, without its thread and its place in the sources. */
+/** openssl's error line for a missing file, without the thread ID and source location. */
 const notFound = 'error:80000002:system library:file_open:No such file or directory';
 
-/** A command: the options that it knows, as `Options` wants them, and what it does. */
+/** An openssl subcommand: its options, in the format that `Options` takes, and its implementation. */
 export type Command = readonly [options: string, run: (work: Work) => Promise<void>];
 
-/** One run of a command: its options and files. */
+/** One invocation of an openssl subcommand, with helpers for its options, files and passwords. */
 export class Work {
-  /** Its exit status, as far as nothing throws. */
+  /** The exit code, unless the command throws. */
   status = 0;
-  /** Input that was read and not yet used. */
+  /** Input that has been read but not yet consumed. */
   #typed: Uint8Array = new Uint8Array();
 
   constructor(
@@ -41,7 +41,7 @@ export class Work {
     readonly options: Options,
   ) {}
 
-  /** The digest that the options name. */
+  /** The last digest named in the options, such as `sha256`. */
   get digest(): (typeof digestNames)[number] | undefined {
     return digestNames.find((name) => name === this.options.flags.findLast((flag) => /^(md5|sha\d+)$/.test(flag)));
   }
@@ -50,7 +50,7 @@ export class Work {
     this.process.stderr.write(text);
   }
 
-  /** The bytes of a file; without a path those of the input. Undefined when the file can't be read. */
+  /** Reads a file, or stdin if there is no path. Returns undefined if the file can't be read. */
   async find(path: string | undefined): Promise<Uint8Array | undefined> {
     const { cwd, files, stdin } = this.process;
     if (path === '/dev/null') return new Uint8Array();
@@ -73,7 +73,10 @@ export class Work {
     throw new Failure(text);
   }
 
-  /** Reads a file with `read`, which gives undefined for one that doesn't hold `what`. `after` follows the message. */
+  /**
+   * Loads a file and parses it with `read`, which returns undefined if the file doesn't contain `what`. `after` is
+   * appended to the error message.
+   */
   async load<Result>(
     path: string | undefined,
     what: string,
@@ -86,7 +89,7 @@ export class Work {
     return (await read(file)) ?? this.fail(`Could not read ${what} from ${path ?? '<stdin>'}${after}`);
   }
 
-  /** The certificates in the file of a path, which must hold some. */
+  /** Loads the certificates in a file, and fails if there are none. */
   async list(path: string | undefined, what: string, read?: Uint8Array): Promise<Certificate[]> {
     const file =
       read ??
@@ -96,7 +99,7 @@ export class Work {
     return all.length > 0 ? all : this.fail(`Could not read any ${what} from ${path ?? '<stdin>'}`);
   }
 
-  /** The certificates in a file. */
+  /** Parses all certificates in a file's content. */
   async certificates(file: Uint8Array): Promise<Certificate[]> {
     const found: (Certificate | undefined)[] = [];
     for (const block of blocksOf(file, /^CERTIFICATE$/))
@@ -110,7 +113,7 @@ export class Work {
     return this.load(path, what, async (file) => (await this.certificates(file))[0], `\nUnable to load ${what}`);
   }
 
-  /** The private key in a file, with the password of `-passin` or one that is typed. */
+  /** Parses the private key in a file, decrypting it with the `-passin` password or a typed one. */
   async keyIn(file: Uint8Array, path: string | undefined): Promise<Key | undefined> {
     if (decoded(file).includes('Proc-Type: 4,ENCRYPTED'))
       throw new Error("encrypted keys in the old form aren't simulated: those in PKCS #8 are");
@@ -127,7 +130,10 @@ export class Work {
     return this.load(path, what, (file) => this.keyIn(file, path), after);
   }
 
-  /** The configuration in a file. The machine's own has the usual settings where the file is missing. Debian's in `/usr/lib` is a link to it. */
+  /**
+   * Loads a configuration file. If the system's openssl.cnf is missing, built-in defaults apply. Debian's copy in
+   * `/usr/lib` is a link to the one in `/etc`.
+   */
   async configuration(path: string | undefined): Promise<Configuration> {
     const isUsual = path === undefined || /^\/(etc\/ssl|etc\/pki\/tls|usr\/lib\/ssl)\/openssl\.cnf$/.test(path);
     const file = isUsual
@@ -137,7 +143,7 @@ export class Work {
     return readConfiguration(file ? decoded(file) : usualSettings, this.process.env, where);
   }
 
-  /** Writes a file, or the output without a path. Only its owner may read a file with a secret. */
+  /** Writes a file, or stdout if there is no path. A file with a secret is readable only by its owner. */
   async write(path: string | undefined, content: string | Uint8Array, isSecret = false): Promise<void> {
     const { cwd, files, stdout } = this.process;
     if (path === undefined || path === '-' || path === '/dev/stdout') return stdout.write(content);
@@ -151,7 +157,7 @@ export class Work {
     });
   }
 
-  /** Writes to `-out`: a text, and a value in the form of `-outform` unless `-noout` forbids it. */
+  /** Writes `text` to `-out`, along with `value` in the `-outform` format unless `-noout` is given. */
   async put(text: string, label: string, value: Der): Promise<void> {
     const { options } = this;
     const isDer = /^der$/i.test(options.value('outform') ?? '');
@@ -160,7 +166,7 @@ export class Work {
     await this.write(options.value('out'), content, label.endsWith('PRIVATE KEY'));
   }
 
-  /** The label and the bytes of a private key behind a password, which an option names or the user types. */
+  /** Encrypts a private key with a password from an option or the user. Returns the PEM label and the bytes. */
   async lock(secret: Der, given?: string): Promise<readonly [label: string, value: Der]> {
     const password =
       (await this.password('passout')) ??
@@ -170,7 +176,7 @@ export class Work {
     return ['ENCRYPTED PRIVATE KEY', await this.here(locked(secret, password))];
   }
 
-  /** The next line of the input; undefined at its end. */
+  /** Reads the next line of input, or undefined at the end of input. */
   async line(): Promise<string | undefined> {
     const end = () => this.#typed.indexOf(10);
     while (end() < 0) {
@@ -183,7 +189,7 @@ export class Work {
     return line;
   }
 
-  /** Asks for a password. `option` is the one that would name it. */
+  /** Prompts for a password. `option` is the option that could supply it instead. */
   async ask(prompt: string, option: string): Promise<string> {
     this.say(prompt);
     const password = this.process.stdin.isTerminal ? await secretLine(this.process.stdin) : await this.line();
@@ -200,7 +206,10 @@ export class Work {
     return password === (await this.ask(`Verifying - ${prompt}`, option)) ? password : this.fail('Verify failure');
   }
 
-  /** The password that an option names: `pass:TEXT`, `env:NAME`, `file:PATH` or `stdin`. Undefined without the option. */
+  /**
+   * Reads a password option: `pass:TEXT`, `env:NAME`, `file:PATH` or `stdin`. Returns undefined if the option isn't
+   * given.
+   */
   async password(option: string): Promise<string | undefined> {
     const source = this.options.value(option);
     if (source === undefined) return undefined;
@@ -214,7 +223,7 @@ export class Work {
     return (await this.line()) ?? failed('Error reading password from BIO');
   }
 
-  /** Keys and signatures are made by this machine, not by the swarm: its time stands meanwhile. */
+  /** Pauses the swarm's clock while the real machine computes a key or a signature. */
   here<Result>(work: Promise<Result>): Promise<Result> {
     return this.process.clock.hold?.(work) ?? work;
   }

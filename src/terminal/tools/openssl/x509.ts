@@ -11,7 +11,7 @@ import { certificateText, dateText, digitsOf, modulusText } from './text';
 import type { Command, Work } from './work';
 import { digestNames } from './work';
 
-/** The request of `-in`. `failure` is the command's line for a file that has none. */
+/** Loads the signing request from `-in`. `failure` is the error message for a file that contains none. */
 export async function requestOf(work: Work, failure: string): Promise<Request> {
   const path = work.options.value('in');
   const file =
@@ -19,7 +19,10 @@ export async function requestOf(work: Work, failure: string): Promise<Request> {
   return attempt(() => readRequest(blocksOf(file, /CERTIFICATE REQUEST$/)[0]!)) ?? work.fail(failure);
 }
 
-/** The serial number of `-set_serial`, the next one of the authority's file, or a random one. */
+/**
+ * Returns the serial number for a new certificate: that of `-set_serial`, the next one in the CA's serial file, or a
+ * random one.
+ */
 async function nextSerial(work: Work): Promise<bigint> {
   const { options } = work;
   const given = options.number('set_serial');
@@ -37,7 +40,7 @@ async function nextSerial(work: Work): Promise<bigint> {
   return serial;
 }
 
-/** Makes a certificate of a request. The authority of `-CA` signs it, or else the subject's own key. */
+/** Issues a certificate for a request, signed by the `-CA` authority or else by the subject's own key. */
 export async function issue(
   work: Work,
   request: Request,
@@ -68,7 +71,7 @@ export async function issue(
   return work.here(makeCertificate(wanted));
 }
 
-/** `openssl x509 -req`. */
+/** Implements `openssl x509 -req`, which signs a request. */
 async function signRequest(work: Work): Promise<Certificate> {
   const { options } = work;
   const file = options.value('extfile');
@@ -78,7 +81,7 @@ async function signRequest(work: Work): Promise<Certificate> {
     work.say('Warning: ignoring -extensions option without -extfile\n');
   const failure = `Error checking extension section ${named}`;
   const section = file === undefined ? [] : (configuration.get(named) ?? work.fail(failure));
-  // Wrong words are found before anything is read.
+  // Check the extensions first, so that invalid values are reported before the key and the request are read.
   const words = [...section].filter(([name]) => !name.endsWith('KeyIdentifier'));
   makeExtensions(words, { configuration, publicKey: new Uint8Array() }, failure);
   const path = options.value('signkey') ?? options.value('key');

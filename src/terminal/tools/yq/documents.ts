@@ -1,10 +1,13 @@
-// Documents of YAML that keep their comments, quotes and numbers as they were written.
+// Parses and edits YAML documents for yq, preserving their comments, quotes and number formats.
 
 import type { Node, Scalar, ScalarTag, Tags } from 'yaml';
 import { Document, isCollection, isMap as isMapping, isNode, isScalar, parse, parseAllDocuments } from 'yaml';
 import { isRecord } from '../../../formats/collections';
 
-/** `0440` and `1.10` mean something else to other programs without their zeros. `given` has the texts of new numbers. */
+/**
+ * Makes numbers print as they were written, since `0440` and `1.10` mean something else without their zeros. `given`
+ * has the source text of new numbers.
+ */
 const keepingNumbers =
   (given: ReadonlyMap<unknown, string>) =>
   (tags: Tags): Tags =>
@@ -14,9 +17,9 @@ const keepingNumbers =
       return /:(?:int|float)$/.test(tag.tag) ? { ...tag, stringify } : tag;
     });
 
-/** The documents of a text; an empty one has a document without contents. */
+/** Parses a text into YAML documents. An empty text yields one empty document. */
 export function documentsOf(text: string, file: string, numbers: ReadonlyMap<unknown, string>): readonly Document[] {
-  // A mode or a version keeps its text when it moves, too, unless the same number stands there without its zeros.
+  // A file mode or version also keeps its zeros when it is moved, unless the document has the same number without them.
   const written = new Set(text.match(/(?<![\w.])\d+(?:\.\d+)?\b/g));
   const moved = (text.match(/(?<=: )(?:0\d{3}|\d+\.[1-9]+0+)(?=\s|$)/g) ?? [])
     .map((word) => [Number(word), word] as const)
@@ -32,7 +35,7 @@ export function documentsOf(text: string, file: string, numbers: ReadonlyMap<unk
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
-/** Changes the values of a document that differ, so that all others keep their comments and form. */
+/** Updates only the values that differ in a document, so that the others keep their comments and formatting. */
 export function change(document: Document, path: readonly (number | string)[], old: unknown, now: unknown): void {
   if (isSame(old, now)) return;
   const node = document.getIn(path, true);
@@ -57,7 +60,7 @@ export function change(document: Document, path: readonly (number | string)[], o
   } else document.setIn(path, typeof now === 'object' || path.length === 0 ? document.createNode(now) : now);
 }
 
-/** A result as YAML. One that stands at `path` in its document looks as it does there. */
+/** Formats a result as YAML. A value found at `path` in the document keeps its original formatting. */
 export function yamlOf(
   document: Document,
   value: unknown,

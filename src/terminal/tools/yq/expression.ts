@@ -1,8 +1,8 @@
-// The expressions of yq, in jq's words.
+// Translates yq expressions into jq.
 import { parse } from 'yaml';
 import type { Filter } from '../../../simulation/unix/jq/syntax';
 
-/** Functions that jq lacks, or that mean something else there. */
+/** jq definitions of the yq functions that jq lacks or defines differently. */
 export const definitions = `def tag: if type == "number" then (if . == floor then "!!int" else "!!float" end)
     else {object: "!!map", array: "!!seq", string: "!!str", boolean: "!!bool", "null": "!!null"}[type] end;
   def _has(key): try has(key) catch false; def has(key): _has(key);
@@ -22,7 +22,10 @@ const stepsOf = (filter: Filter): Filter[] =>
   filter.type === 'pipe' ? [filter.left, filter.right].flatMap(stepsOf) : [filter];
 const piped = (steps: readonly Filter[]): Filter => steps.reduce((left, right) => ({ type: 'pipe', left, right }));
 
-/** In yq a scalar has no members, `+` takes values of two kinds, and `key` names the place of a value. */
+/**
+ * Rewrites a jq filter to follow yq's rules: a scalar has no members, `+` accepts mixed types, and `key` returns a
+ * value's key.
+ */
 export function withYqRules(filter: Filter): Filter {
   if (filter.type === 'literal') return filter;
   if (filter.type === 'define') return { ...filter, body: withYqRules(filter.body) };
@@ -46,7 +49,7 @@ const testOf = (pattern: string): string =>
 const text = /"(?:\\.|[^"\\])*"/.source;
 const path = /(?:\.[\w-]+)/.source;
 
-/** Texts, and the words that jq lacks or means otherwise. */
+/** Matches string literals, and the yq syntax that jq lacks or reads differently. */
 const foreign = new RegExp(
   [
     `(?<map>${path}*)\\.(?:"(?<keys>[^"\\\\]*\\*[^"\\\\]*)"|\\*)`,
@@ -62,12 +65,15 @@ const foreign = new RegExp(
   'g',
 );
 
-/** Keys keep their order and may have dashes or stars, texts are patterns, and a missing list is an empty one. */
+/**
+ * Translates a yq expression to jq. In yq, keys keep their order and may contain dashes or `*`, compared strings are
+ * glob patterns, and a missing list is empty.
+ */
 export function inJq(expression: string, env: ReadonlyMap<string, string>): string {
   return (
     expression
       .replace(/\beval\(strenv\((\w+)\)\)/g, (_, name) => `(${env.get(name) ?? '.'})`)
-      // In yq each member has its own default.
+      // In yq, `//` applies its default to each array element separately.
       .replace(/^([\w.-]+\[\])(?=\.[\w.-]+ *\/\/)/, '$1 | ')
       .replace(foreign, (all, ...rest) => {
         const { map, keys = '*', left, sign, right, old, isText, name, dashed, index } = rest.at(-1);
@@ -77,7 +83,7 @@ export function inJq(expression: string, env: ReadonlyMap<string, string>): stri
           return `(${inJq(left, env)} | ((scalars | values | tostring | ${testOf(right)}) // false) ${sign}= true)`;
         if (old) return `gsub(${old};`;
         if (dashed || index) return dashed ? `."${dashed}"` : `[${index}]`;
-        // Scripts for the yq of Python compare with jq's own names.
+        // Scripts written for the Python yq compare `type` with jq's type names.
         if (all === 'type') return /"(?:array|number|object|string)"/.test(expression) ? all : 'tag';
         if (!name) return { keys: 'keys_unsorted', '[]': '[]?' }[all] ?? all;
         const value = env.get(name) ?? '';
@@ -87,14 +93,14 @@ export function inJq(expression: string, env: ReadonlyMap<string, string>): stri
   );
 }
 
-/** Whether each step of an expression changes the document. */
+/** Returns true if every step of a yq expression modifies the document. */
 export function isEdit(expression: string): boolean {
   let outer = expression.replace(new RegExp(text, 'g'), '');
   for (let depth = 0; depth < 20; depth++) outer = outer.replace(/\([^()]*\)/g, '');
   return outer.split(/\|(?!=)/).every((step) => /(?<![=!<>])=(?!=)|^\s*(?:del|with|\.)\s*$/.test(step));
 }
 
-/** The numbers of an expression and its variables, each with its text: `1.20` keeps its zero. */
+/** Maps the numbers in an expression and its variables to their source text, so that `1.20` keeps its zero. */
 export function numbersIn(expression: string, env: ReadonlyMap<string, string>): ReadonlyMap<unknown, string> {
   const filled = expression
     .replace(new RegExp(text, 'g'), '')

@@ -11,7 +11,7 @@ import { given } from '../../../simulation/unix/programs/given';
 import { change, documentsOf, yamlOf } from './documents';
 import { definitions, inJq, isEdit, numbersIn, withYqRules } from './expression';
 
-/** The results of a filter, or the error that ended it. */
+/** Runs a jq filter and returns its results, or the error that stopped it. */
 function jq({ env, sim, stderr }: Process, filter: string, input: unknown): unknown[] | Error {
   const world = { next: () => undefined, say: stderr, now: sim.now / second, file: undefined, line: () => 0 };
   try {
@@ -22,10 +22,10 @@ function jq({ env, sim, stderr }: Process, filter: string, input: unknown): unkn
   }
 }
 
-/** A result, with its place in the document if it has one. */
+/** A result of a yq expression, with its path in the document if it has one. */
 type Result = readonly [value: unknown, path: readonly unknown[] | undefined];
 
-/** Works an expression out, and changes the document where that is an edit. */
+/** Evaluates a yq expression on a document, and modifies the document if the expression is an edit. */
 function resultsOf(
   process: Process,
   expression: string,
@@ -43,16 +43,16 @@ function resultsOf(
     change(document, [], old, values[0]);
     return [[values[0], []]];
   }
-  // A text is printed bare, wherever it stands.
+  // Strings are always printed without quotes, so they need no path.
   const paths = values.some((value) => typeof value !== 'string') ? jq(process, `path(${filter})`, old) : [];
   const fits = Array.isArray(paths) && paths.length === values.length;
   return values.map((value, at) => [value, fits ? (paths[at] as unknown[]) : undefined]);
 }
 
-/** Steps that take comments or aliases away. */
+/** Matches the expression steps that strip comments or expand aliases. */
 const plainly = /\.\.\. *comments *= *""(?= *\|)|\bexplode\(\.\)(?= *\|)/g;
 
-/** `yq [eval] [-i] [-n] [-e] [-o json] EXPRESSION [FILE...]`, for the expressions that jq can work out. */
+/** Implements `yq` for the expressions that can be translated to jq. */
 export const yq: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'ienrjPMNVyY',
@@ -86,7 +86,7 @@ export const yq: Program = function* (process) {
     process.fs.stat(normalizePath(first, process.cwd))?.kind === 'file';
   const [written = '.', ...files] = isFile ? ['.', ...words] : words;
   const input = options.value('p')?.replace('=', '') ?? (files[0]?.endsWith('.json') ? 'json' : 'yaml');
-  // Debian has another program of this name, which needs these options to print YAML.
+  // Debian's `yq` is a different program, written in Python, which needs `-y` or `-Y` to print YAML.
   const isOfPython = options.has('y') || options.has('Y');
   const format =
     options.value('o')?.replace('=', '') ??
