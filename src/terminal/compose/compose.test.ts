@@ -6,14 +6,14 @@ const project = (name: string, compose: string) =>
   `mkdir ${name}; cd ${name}; c() { ${compose} "$@"; }; up() { echo "{services: {db: {$1}}, volumes: {data: }}" > docker-compose.yml; c up -d "\${@:2}" > /dev/null; }`;
 const mounts = `m() { docker inspect -f '{{.Name}}{{range .Mounts}} {{len .Name}}:{{.Destination}}{{end}}' $(c ps -q); }`;
 
-it('docker-compose config gives variables the values that they pass on', async () => {
+it('docker-compose config fills in passed-through variables, and prints null for unset ones', async () => {
   const { out } =
     await run(`printf 'services:\\n  web:\\n    image: nginx\\n    environment: [SET, UNSET]\\n' > passed.yml
     SET=a docker-compose -f passed.yml config | grep SET`);
   expect(out).toBe('      SET: a\n      UNSET: null\n');
 });
 
-it('Compose gives a new container the mounts and the name of its file', async () => {
+it('docker compose recreates a container with the mounts and container_name of the changed file', async () => {
   const { out } = await run(`${project('p', 'docker compose')}; ${mounts}
     up 'image: redis, volumes: [/x]'; up "image: redis, volumes: ['data:/data'], container_name: one"; m
     up 'image: redis'; m; up 'image: nginx'; m
@@ -22,7 +22,7 @@ it('Compose gives a new container the mounts and the name of its file', async ()
   expect(out).toBe('/one 6:/data\n/p-db-1 6:/data\n/p-db-1\ndb-1  | hi\n');
 });
 
-it('Compose 1 keeps the volume of an image in front of a new one, and warns of that', async () => {
+it("Compose 1 keeps an image's anonymous volume instead of a newly named one, and warns about it", async () => {
   const { out, err } = await run(`${project('o', 'docker-compose')}; ${mounts}
     up 'image: redis'; up "image: redis, volumes: ['data:/data'], container_name: one"; m
     up "image: redis, volumes: ['data:/data'], container_name: one" -V; m`);
@@ -30,13 +30,13 @@ it('Compose 1 keeps the volume of an image in front of a new one, and warns of t
   expect(err).toContain('Host mapping "o_data" has no effect');
 });
 
-it('Compose 1 makes a container again for a new image', async () => {
+it('Compose 1 recreates a container when its image is rebuilt', async () => {
   const { out } = await run(`${project('n', 'docker-compose')}; printf 'FROM nginx\\nCOPY f /' > Dockerfile
     for n in 1 2; do echo $n > f; up 'build: .' --build; done; c exec -T db cat /f`);
   expect(out).toBe('2\n');
 });
 
-it('Compose keeps the objects that have the hashes of earlier releases', async () => {
+it("docker compose keeps containers, networks and volumes that have an earlier release's config hash", async () => {
   const { out } = await run(`mkdir /opt/pj; cd /opt/pj; l=--label=com.docker.compose
     echo '{services: {web: {image: nginx, volumes: [data:/d], environment: {A: b}}}, volumes: {data: {labels: {x: y}}}}' > compose.yml
     { docker pull nginx; docker volume create --label x=y $l.project=pj $l.config-hash=927669bb pj_data
@@ -52,7 +52,7 @@ it.each([
   ['a key', 'name: shop', 'ps'],
   ['an option', '', 'up -d --wait'],
   ['a command', '', 'ls'],
-])('docker-compose becomes Compose 2 at %s that only it knows', async (_, line, words) => {
+])('docker-compose switches to Compose 2 when it meets %s that only Compose 2 knows', async (_, line, words) => {
   expect(
     await printed(`printf 'services: {web: {image: nginx, colour: red}}\\n' > wrong.yaml
     { docker-compose -f wrong.yaml ps; docker-compose ps --colour; } &> /dev/null; docker-compose version --short
@@ -61,7 +61,7 @@ it.each([
   ).toBe('1.29.2\n2.36.2\n');
 });
 
-it('docker-compose reads a file from a pipe', async () => {
+it('docker-compose reads the Compose file from stdin', async () => {
   expect(
     await printed(
       `for f in - /dev/stdin; do echo 'services: {web: {image: nginx}}' | docker-compose -f $f config --services; done`,
@@ -69,7 +69,7 @@ it('docker-compose reads a file from a pipe', async () => {
   ).toBe('web\nweb\n');
 });
 
-it('Compose builds a dockerfile whose name is in lower case, and declare -xf exports a function', async () => {
+it('docker compose builds a lowercase dockerfile, and declare -xf exports a function', async () => {
   const { out } = await run(`
     mkdir low; cd low; printf 'FROM alpine\\nCMD ["echo", "built"]\\n' > dockerfile; echo 'services: {app: {build: .}}' > compose.yaml
     docker compose build > /dev/null; docker run --rm low-app; cd ..; rm -r low
@@ -77,14 +77,14 @@ it('Compose builds a dockerfile whose name is in lower case, and declare -xf exp
   expect(out).toBe('built\nexported\n1\n');
 });
 
-it('docker-compose warns of an external secret', async () => {
+it('docker-compose warns about an external secret', async () => {
   const { err } = await run(
     `echo '{services: {a: {image: nginx, secrets: [s]}}, secrets: {s: {external: true}}}' >s.yml; docker-compose -f s.yml up -d`,
   );
   expect(err).toContain('Service "a" uses secret "s" which is external.');
 });
 
-it('docker-compose names the service that does not start, and systemctl shows the engine', async () => {
+it("docker-compose names the service that fails to start, and systemctl shows dockerd's PID", async () => {
   const { out, err } = await run(`mkdir c; cd c; docker run -dq -p 90:80 nginx >/dev/null
     echo 'services: {aa: {image: nginx, ports: ["90:80"]}}' > docker-compose.yml; docker-compose up -d
     [ $(systemctl show docker -p MainPID --value) = $(pidof dockerd) ] && echo same`);
@@ -92,13 +92,13 @@ it('docker-compose names the service that does not start, and systemctl shows th
   expect(out).toBe('same\n');
 });
 
-it('Compose 1 warns of a port that several containers want', async () => {
+it('Compose 1 warns when a scaled service publishes a fixed host port', async () => {
   const { err } = await run(`mkdir s; cd s; echo 'services: {w: {image: nginx, ports: ["80:80"]}}' > docker-compose.yml
     docker-compose up -d --scale w=2`);
   expect(err).toContain('The "w" service specifies a port on the host');
 });
 
-it('Compose 1 builds in the order of its file, and a folder of VirtualBox says that it stays empty', async () => {
+it('Compose 1 builds services in file order, and mounting a VirtualBox share prints a warning', async () => {
   const { out, err } = await run(
     `mkdir app; printf 'FROM alpine\\nCMD sleep 999\\n' > app/Dockerfile
 cat > s.yml <<EOF
@@ -118,7 +118,7 @@ EOF
   expect(err).toContain("share isn't mounted");
 });
 
-it('secrets and configs of a Compose file come from files', async () => {
+it('docker compose mounts a secret from a file into the container', async () => {
   const { out } = await run(`
     echo hidden > tok.txt
     echo 'services: {a: {image: alpine, command: cat /run/secrets/tok, secrets: [tok]}}' > compose.yml
@@ -127,7 +127,7 @@ it('secrets and configs of a Compose file come from files', async () => {
   expect(out).toContain('hidden');
 });
 
-it('docker compose up builds what it can, though the image has a name of its own', async () => {
+it('docker compose up builds an unpublished image, and pulls one whose build folder is missing', async () => {
   const { out, err } = await run(`
     mkdir -p own/web; cd own; printf 'FROM nginx\nRUN echo mine > /usr/share/nginx/html/index.html\n' > web/Dockerfile
     echo 'services: {web: {build: ./web, image: me/own, ports: ["8080:80"]}, far: {build: ./gone, image: me/far}}' > compose.yaml
@@ -137,7 +137,7 @@ it('docker compose up builds what it can, though the image has a name of its own
   expect(err).toContain(' far Pulled \n');
 });
 
-it('docker-compose builds with BuildKit, into the folder that an image works in', async () => {
+it("docker-compose builds with BuildKit and copies files into the image's working directory", async () => {
   const { out } = await run(`
     mkdir app; cd app; echo '<?php echo "mine";' > index.php
     printf 'FROM php:8-apache\\nCOPY index.php /var/www/html\\nRUN touch /var/www/html/x && ls /var/www/html > /list\\n' > Dockerfile

@@ -1,4 +1,4 @@
-// The answers of docker-machine and multipass that scripts act on.
+// Tests the output and exit codes of docker-machine and multipass that scripts depend on.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../program/sh/testing/run';
 
@@ -21,7 +21,7 @@ it.each([
   ['stop n2 gone 2> /dev/null; docker-machine status n2', 'Running\n0'],
   ['stop n2 > /dev/null; docker-machine ip n2 n10', '192.168.99.104\nError getting IP address: Host is not running\n1'],
   ['scp /etc/hostname gone: 2> /dev/null; echo $?; docker-machine ls -q | grep -c gone', '1\n0\n1'],
-])('docker-machine %s', async (words, expected) => {
+])('docker-machine %s has the expected output and exit code', async (words, expected) => {
   expect((await run(`${made}; { docker-machine ${words}; } 2>&1; echo $?`, '--no-init')).out).toBe(`${expected}\n`);
 });
 
@@ -37,11 +37,11 @@ it.each([
   ['launch -n a_b 2> /dev/null', '2'],
   ['transfer -p - m1:a/b/c <<< text; multipass exec m1 cat a/b/c', 'text\n0'],
   ['get local.driver', 'qemu\n0'],
-])('multipass %s', async (words, expected) => {
+])('multipass %s has the expected output and exit code', async (words, expected) => {
   expect((await run(`${launched}; { multipass ${words}; } 2>&1; echo $?`, '--no-init')).out).toBe(`${expected}\n`);
 });
 
-it("docker-machine rm leaves keys that it didn't write", async () => {
+it("docker-machine rm keeps key files that it didn't write", async () => {
   const { out } =
     await run(`export HOME=$PWD/other; keys=$HOME/.docker/machine/machines/m; mkdir -p $keys; echo real > $keys/key.pem
     { docker-machine create m; docker-machine rm -y m; } > /dev/null; ls $keys`);

@@ -1,4 +1,4 @@
-// Machines that scripts make, log in to and change.
+// Tests the machines that scripts create, log in to and modify.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -7,7 +7,7 @@ import { runScript, scriptFolder } from '../../program/sh/testing/run';
 
 const { cwd, run } = scriptFolder();
 
-it('other machines keep what is copied and written there', async () => {
+it('remote machines keep the files that scp copies and ssh commands write there', async () => {
   const { out } = await run(`
     mkdir -p far/conf; cd far; echo one > conf/a; echo 'services: {web: {image: nginx}}' > stack.yml
     scp -r conf docker@swarm-2:/srv/; docker-machine scp stack.yml swarm-1:stack2.yml; docker-machine scp stack.yml swarm-3:~/s.yml
@@ -20,7 +20,7 @@ it('other machines keep what is copied and written there', async () => {
   );
 });
 
-it('servers in the network of a machine are on its ports', async () => {
+it("a host-network container listens on the machine's own ports", async () => {
   const { out } = await run(`
     docker run -d -q --name web --network host nginx > /dev/null; sleep 2; docker ps --format '{{.Names}} [{{.Ports}}]'
     for place in localhost swarm-1 localhost:81; do curl -s -o /dev/null -w '%{http_code}\\n' $place; done
@@ -28,7 +28,7 @@ it('servers in the network of a machine are on its ports', async () => {
   expect(out).toBe('web []\n200\n200\n000\n1\n');
 });
 
-it('folders are made on each machine that a script logs in to', async () => {
+it('folders created over ssh on each machine can be bind-mounted by a global service', async () => {
   const { out } = await run(`
     mkdir here; for n in 1 2 3; do ssh swarm-$n sudo mkdir -p /data-of-test/a/b $PWD/here; done
     docker service create -d --name all --mode global --mount type=bind,source=/data-of-test/a/b,target=/x \\
@@ -37,7 +37,7 @@ it('folders are made on each machine that a script logs in to', async () => {
   expect(out).toBe('3/3\n');
 });
 
-it('machines that a script logs in to are there, with the addresses that it names', async () => {
+it('ssh in a script creates unknown machines, except for Git hosts and placeholders', async () => {
   const script = `
     manager=192.168.2.41; ssh root@$manager docker swarm init --advertise-addr $manager > /dev/null
     token=$(ssh root@$manager docker swarm join-token -q worker); ssh hand.local "hostname; docker swarm join --token $token $manager:2377"
@@ -54,14 +54,14 @@ it('machines that a script logs in to are there, with the addresses that it name
   );
 });
 
-it('a machine has its own /etc/hosts, and folders of Docker', async () => {
+it('a simulated machine has its own writable /etc/hosts and /etc/docker', async () => {
   const { out } = await run(`
     grep swarm /etc/hosts; hostname -i; [ -f /.dockerenv ] && echo container; echo '10.9.9.9 db' | sudo tee -a /etc/hosts > /dev/null; getent hosts db
     echo '{}' > /etc/docker/daemon.json; ls /etc/docker; docker run --rm -q -v /etc/hosts:/h alpine tail -1 /h`);
   expect(out).toBe('192.168.99.101\tswarm-1\n192.168.99.101\n10.9.9.9        db\ndaemon.json\n10.9.9.9 db\n');
 });
 
-it('rsync copies folders to other places and machines', async () => {
+it('rsync copies folders locally and to other machines, with --exclude and --delete', async () => {
   const { out } = await run(`
     mkdir -p from/a; echo 1 > from/a/x; echo 2 > from/y; echo 3 > from/z.log; rsync -av --exclude '*.log' from/ to | sed 's/[0-9,.]* bytes.*//'
     touch to/old; rsync -a --delete from/ to/; rsync -a from to; find to -type f | sort; rsync from/y new; cat new
@@ -72,7 +72,7 @@ it('rsync copies folders to other places and machines', async () => {
   );
 });
 
-it('sudo, systemctl and sites that tell an address answer as on a real machine', async () => {
+it('sudo, systemctl, ufw and curl ifconfig.me respond as on a real machine', async () => {
   const { out, err } = await run(`
     sudo -u root TAG=1 printenv TAG; sudo none || echo $?; sudo systemctl restart ssh; sudo systemctl enable --now shop || echo $?
     service none start || echo $?; systemctl show docker -p ActiveState | head -1; sudo ufw status; curl -s ifconfig.me; echo; open http://swarm-1
@@ -91,12 +91,12 @@ it('a reboot stops the engine first, unless it is forced', async () => {
   expect(out).toMatch(/^\n"task: non-zero exit \(255\)"\n"No such container: web\.1\./);
 });
 
-it('docker info warns of two managers', async () => {
+it('docker info warns about a swarm with two managers', async () => {
   const { err } = await run('docker node promote swarm-2; sleep 10; docker info');
   expect(err).toContain('WARNING: Running Swarm in a two-manager configuration.');
 });
 
-it('a machine whose engine stopped can be logged in to, and one without power cannot', async () => {
+it('ssh reaches a machine whose engine is stopped, but not one that is powered off', async () => {
   const { out, err } = await run(`
     ssh swarm-2 sudo systemctl stop docker docker.socket; ssh swarm-2 'docker ps; systemctl start docker; systemctl is-active docker'
     ssh swarm-2 sudo reboot; sleep 10; ssh swarm-2 hostname; ssh swarm-3 sudo shutdown -h now; ssh swarm-3 hostname || echo $?`);
@@ -107,7 +107,7 @@ it('a machine whose engine stopped can be logged in to, and one without power ca
   );
 });
 
-it('ufw keeps rules, and 0.0.0.0 is the machine itself', async () => {
+it('ufw adds, lists and deletes rules, and curl to 0.0.0.0 reaches the local machine', async () => {
   const { out } = await run(`
     ufw allow 2377/tcp; ufw allow from 10.0.0.0/8 to any port 7946 proto udp; ufw --force enable; ufw allow 2377/tcp; ufw status | tr -s ' '
     ufw delete allow 2377/tcp; ufw disable; ufw status; ifconfig eth0 | awk '/inet /{print $2}'
@@ -121,7 +121,7 @@ it('ufw keeps rules, and 0.0.0.0 is the machine itself', async () => {
   );
 });
 
-it('machines have an interface by any usual name, and the folders of Docker', async () => {
+it("ip and ifconfig accept any common interface name, and machines have Docker's folders", async () => {
   const { out } = await run(`
     ip -br -4 addr show ens33; ifconfig eth1 | awk '/inet /{print $2}'; ip route get 1 | awk '{print $7; exit}'; ip route show default
     ip route | awk '/dev eth0.*src/{print $9}'; ssh swarm-2 'echo "{}" | sudo tee /etc/docker/daemon.json; ls /var/lib/docker; mkdir -p /srv/a/b; stat -c %y /srv | cut -c1-4'`);
@@ -131,13 +131,13 @@ it('machines have an interface by any usual name, and the folders of Docker', as
   );
 });
 
-it('ssh takes the input of a loop around it, without -n', async () => {
+it('ssh consumes the input of a surrounding while-read loop, unless -n is given', async () => {
   const { out } = await run(`
     for option in '' -n; do printf '2\\n3\\n' | while read -r n; do ssh $option swarm-$n hostname; done; done`);
   expect(out).toBe('swarm-2\nswarm-2\nswarm-3\n');
 });
 
-it('an image that a service names by its ID is on the machine that built it alone', async () => {
+it('a service that names its image by ID runs only on the machine that built the image', async () => {
   const { out } = await run(`
     id=$(printf 'FROM nginx\\nENV a=b\\n' | docker build -q - 2> /dev/null)
     docker service create -d --name one --mode global $id > /dev/null; sleep 8
@@ -145,7 +145,7 @@ it('an image that a service names by its ID is on the machine that built it alon
   expect(out).toBe('swarm-1 \nswarm-2 "No such image: sha256\nswarm-3 "No such image: sha256\n');
 });
 
-it('multipass runs the files and commands of a cloud-config', async () => {
+it("multipass launch --cloud-init writes the config's files and runs its commands", async () => {
   const { out, err } = await run(`multipass launch -n boss --cloud-init - <<'EOF'
 write_files: [{ path: /opt/start, permissions: 0755, content: "docker swarm init; whoami > /opt/who" }]
 runcmd: [[/opt/start], curl -so /opt/tool https://example.org/tool.sh]
@@ -156,7 +156,7 @@ EOF
   expect(err).toMatch(/example\.org isn't in the simulated internet.*bad file: none\.yml/s);
 });
 
-it('multipass makes machines, and runs commands on them', async () => {
+it('multipass launches machines, runs commands on them, and deletes, recovers and purges them', async () => {
   const { out } = await run(`
     for name in boss hand; do multipass launch 24.04 --name $name --cpus 2; done
     multipass exec boss -- docker swarm init --advertise-addr $(multipass info boss | grep IPv4 | awk '{print $2}') > /dev/null
@@ -171,7 +171,7 @@ it('multipass makes machines, and runs commands on them', async () => {
   );
 });
 
-it('docker-machine lists and inspects by templates; the name stands behind all options', async () => {
+it('docker-machine takes the name after driver options, and ls and inspect apply templates', async () => {
   const { out } = await run(`
     docker-machine create -d linode --linode-token=x --linode-create-private-ip far > /dev/null
     docker-machine ls --filter name=far --format '{{.Name}} {{.State}}'; docker-machine inspect -f '{{.Driver.PrivateIPAddress}}' far
@@ -179,7 +179,7 @@ it('docker-machine lists and inspects by templates; the name stands behind all o
   expect(out).toBe('far Running\n192.168.99.100\nAgent pid  killed\n');
 });
 
-it('what a script writes in folders of the system is on the simulated machine alone', async () => {
+it("a script's writes to system folders go to the simulated machine, not to the real disk", async () => {
   const { out } = await run(`
     sudo mkdir -p /data-of-test/www; echo one | sudo tee /data-of-test/www/a > /dev/null; echo two >> /data-of-test/www/a
     docker run --rm -v /data-of-test/www:/www alpine cat /www/a 2> /dev/null; ls /data-of-test
@@ -188,7 +188,7 @@ it('what a script writes in folders of the system is on the simulated machine al
   expect(fs.existsSync('/data-of-test')).toBe(false);
 });
 
-it('hostnamectl and hostname give a machine another name, which its swarm has, too', async () => {
+it('hostnamectl and hostname rename a machine, and the swarm shows the new name', async () => {
   const { out } = await run(
     `sudo hostnamectl set-hostname manager; hostname; bash -c 'echo $HOSTNAME'; docker swarm init > /dev/null
     J=$(docker swarm join-token worker | grep join); ssh 10.0.0.7 "sudo hostname worker; $J" > /dev/null
@@ -199,7 +199,7 @@ it('hostnamectl and hostname give a machine another name, which its swarm has, t
   expect(out).toBe('manager\nmanager\nworker\nworker\nmanager\nworker\nother\nother\nworker\n');
 });
 
-it('a machine answers at the address that it tells its swarm', async () => {
+it('a machine is reachable at the address that it advertises to its swarm', async () => {
   const { out } = await run(
     `docker swarm init --advertise-addr 192.168.1.10 > /dev/null; docker service create -qp 80:80 nginx > /dev/null
     curl -s 192.168.1.10 | grep -c title; ping -qc1 192.168.1.10 | grep -o '1 received'; ssh 192.168.1.10 hostname
@@ -209,7 +209,7 @@ it('a machine answers at the address that it tells its swarm', async () => {
   expect(out).toBe('1\n1 received\nswarm-1\nThis node joined a swarm as a worker.\n1\n2\n');
 });
 
-it('a backup of the folder of a swarm brings it back, and without the folder the machine is in none', async () => {
+it('restoring /var/lib/docker/swarm restores the swarm, and deleting it leaves the node inactive', async () => {
   const { out } = await run(
     `docker swarm init > /dev/null; docker service create -q --name web nginx > /dev/null; ssh other "$(docker swarm join-token worker | grep join)" > /dev/null
     sudo systemctl stop docker; sudo tar -czf state.tgz -C /var/lib/docker swarm; sudo rm -rf /var/lib/docker/swarm
@@ -232,7 +232,7 @@ it('systemctl stops and starts the engine of its machine', async () => {
   );
 });
 
-it('machines have the names of --nodes, and scripts make others by DOCKER_HOST and at the addresses of /etc/hosts', async () => {
+it('--nodes names the machines, and scripts create more through DOCKER_HOST and /etc/hosts', async () => {
   const script = `
     hostname; docker swarm init > /dev/null; token=$(docker swarm join-token -q worker)
     for n in 2 3; do DOCKER_HOST=tcp://node$n:2375 docker swarm join --token $token node1:2377; done
@@ -246,7 +246,7 @@ it('machines have the names of --nodes, and scripts make others by DOCKER_HOST a
   await expect(run('true', '--nodes', 'a,a')).rejects.toThrow("a isn't a valid machine name, or appears twice");
 });
 
-it('root has the engine of its machine after a login, and machines that a shell made and removed are gone', async () => {
+it("sudo docker in a login uses that machine's engine, and a removed machine is no longer listed", async () => {
   const { out } = await run(`
     DOCKER_HOST=ssh://swarm-2 sudo docker info -f '{{.Name}}'; ssh swarm-2 sudo docker info -f '{{.Name}}'
     docker-machine create m1 > /dev/null; docker-machine ssh m1 'sudo sh -c "docker info -f {{.Name}}"'`);
@@ -256,7 +256,7 @@ it('root has the engine of its machine after a login, and machines that a shell 
   ).toMatch(/Successfully removed m1\n$/);
 });
 
-it('a swarm is advertised at whichever network card its script names', async () => {
+it('swarm init --advertise-addr accepts common interface names and refuses an unknown one', async () => {
   const { out } = await run(
     "for card in ens33:2377 eth1 card7; do docker swarm init --advertise-addr $card 2>&1 | sed -n '/join --token\\|Error/s/.* //p'; docker swarm leave -f > /dev/null 2>&1; done",
     '--no-init',
@@ -264,7 +264,7 @@ it('a swarm is advertised at whichever network card its script names', async () 
   expect(out).toBe('192.168.99.101:2377\n192.168.99.101:2377\nnumber)\n');
 });
 
-it('a machine reaches containers at their addresses on its bridges, and published ports behind that of the ingress network', async () => {
+it('a machine reaches a task and the ingress sandbox at their docker_gwbridge addresses', async () => {
   const { out } = await run(`
     docker service create -q --name web --publish 8080:80 traefik/whoami > /dev/null
     docker network inspect docker_gwbridge -f '{{range .Containers}}{{println .Name .IPv4Address}}{{end}}' | sort | tr / ' ' | while read name ip _; do
@@ -272,7 +272,7 @@ it('a machine reaches containers at their addresses on its bridges, and publishe
   expect(out).toBe('Hostname\nHostname\n');
 });
 
-it('nodes get the names that a script has for them, unless its machines have names', async () => {
+it('nodes are renamed to the names that a script uses, unless --nodes has named them', async () => {
   const script = `
     docker service create -q --name web --replicas 3 nginx > /dev/null; docker node update --availability drain worker1; sleep 5
     docker service ps web -f desired-state=running --format '{{.Node}}' | grep -c worker1; docker node update --label-add a=b master
@@ -289,7 +289,7 @@ it('nodes get the names that a script has for them, unless its machines have nam
   expect(failover.out).toBe('swarm-1 Ready\nswarm-3 Ready\nworker1 Down\n');
 });
 
-it('this machine answers for the nodes of a script’s author, whose addresses no machine has', async () => {
+it('the local machine answers for an unknown IP address in a script, but not on a Docker subnet', async () => {
   const { out, err } = await run(`
     docker service create -q --name web --publish 80:80 nginx > /dev/null; curl -sI 192.168.56.17 | head -n 1
     docker network create --subnet 192.168.50.0/24 lan > /dev/null; docker run -d --net lan --ip 192.168.50.9 redis > /dev/null 2>&1
@@ -300,7 +300,7 @@ it('this machine answers for the nodes of a script’s author, whose addresses n
   );
 });
 
-it('nodes of a script’s author answer at any address and name, but services on their networks do not', async () => {
+it("swarm nodes stand in for a script's unknown hosts, but not for virtual IPs or container addresses", async () => {
   const { out, err } = await run(`
     docker service create -q --name web --publish 8080:80 nginx > /dev/null
     for node in 10.10.10.60 172.31.45.44 198.51.100.57 worker1; do curl -sI $node:8080 | head -n 1; done
@@ -313,7 +313,7 @@ it('nodes of a script’s author answer at any address and name, but services on
   expect(err.match(/curl: \((?:7|28)\)/g)).toHaveLength(4);
 });
 
-it('the next machine joins when a script types docker swarm join on a manager, and then a new one', async () => {
+it('when a script runs swarm join on a manager, the next free machine or a new one joins instead', async () => {
   const script = `
     docker swarm init --advertise-addr 192.168.99.100 > /dev/null; docker swarm join --token SWMTKN-1-of-the-author 192.168.99.100:2377
     docker swarm join --token $(docker swarm join-token -q manager) 192.168.99.100:2377; docker swarm join --token x 192.168.99.100:2377
@@ -340,7 +340,7 @@ it('the next machine joins when a script types docker swarm join on a manager, a
   expect((await joins('worker', 'manager')).out).toBe('This node joined a swarm as a worker.\n');
 });
 
-it('a token of the author’s swarm stands for one of the script’s own, and machines that joined get the names that it uses', async () => {
+it("a script's foreign join token is replaced by the swarm's own, and joined nodes get its names", async () => {
   const token = `SWMTKN-1-${'a1'.repeat(25)}-${'b2'.repeat(12)}c`;
   const { out, err } = await run(
     `docker swarm init --advertise-addr 10.64.137.201 > /dev/null; docker swarm join --token ${token} 10.64.137.201:2377
@@ -354,7 +354,7 @@ it('a token of the author’s swarm stands for one of the script’s own, and ma
   expect(err).toContain('# This token is of another swarm: the one of swarm-1 is taken instead\n');
 });
 
-it('a name goes to the node that the script means by it, and a misspelt one to none', async () => {
+it('an unknown node name in a script renames the best-matching node, but a misspelt one fails', async () => {
   const { out, err } = await run(`docker node ps box-c -q; docker node ps manager01 -q
     docker node ps manater01; docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'`);
   expect(out).toBe('box-c \nmanager01 Leader\nswarm-2 \n');
@@ -363,7 +363,7 @@ it('a name goes to the node that the script means by it, and a misspelt one to n
   expect((await run('docker node ps ip-192-168-99-103')).err).toContain('# swarm-3 is called');
 });
 
-it('any number of machines join with shortened tokens, but none without a token', async () => {
+it('any number of machines can join with an abbreviated token, but none without a token', async () => {
   const join = 'docker swarm join --token SWMTKN-1-14...';
   const { out, err } = await run(
     `docker swarm init --advertise-addr 10.0.0.1 > /dev/null; ${join} 10.0.0.1:2377; ${join} --availability drain 10.0.0.1:2377
@@ -374,7 +374,7 @@ it('any number of machines join with shortened tokens, but none without a token'
   expect(err).toContain('A valid join token is necessary');
 });
 
-it('a container of the author’s tasks is the one of the same service and number, but one of this swarm is itself', async () => {
+it('docker exec maps a foreign task name to the same service and slot, but not a removed local one', async () => {
   const { out, err } = await run(`
     docker service create -q --name web --replicas 3 nginx > /dev/null
     for slot in 1 2 3 4; do docker exec web.$slot.7k2wfu4gr6yn1pj9h3bt52x46 hostname | wc -l; done
@@ -384,13 +384,13 @@ it('a container of the author’s tasks is the one of the same service and numbe
   expect(err.match(/No such container: web\./g)).toHaveLength(2);
 });
 
-it('nodes get the names that AWS and tutorials give to machines', async () => {
+it('node inspect in a script accepts typical AWS and tutorial host names, but not arbitrary ones', async () => {
   const { out } = await run(`
     for name in swarm-manager ip-172-31-4-7; do docker node inspect -f '{{.Spec.Role}}' $name; done; docker node inspect nosuch 2>&1 | tail -1`);
   expect(out).toBe('manager\nworker\nError response from daemon: node nosuch not found\n');
 });
 
-it('machines of docker-machine that a script expects are there, unless it makes its own', async () => {
+it('docker-machine creates the machines that a script expects, until the script creates one itself', async () => {
   const script = `
     ip=$(docker-machine ip lead); docker-machine ssh lead docker swarm init --advertise-addr $ip > /dev/null
     token=$(docker-machine ssh lead docker swarm join-token -q worker); eval $(docker-machine env other)
@@ -405,14 +405,14 @@ it('machines of docker-machine that a script expects are there, unless it makes 
   expect((await run('eval $(docker-machine env worker1); docker info -f {{.Name}}')).out).toBe('worker1\n');
 });
 
-it('systemctl --quiet tells by its status alone, also of services that a swarm has no use for', async () => {
+it('systemctl is-active --quiet reports only by exit code, also for services such as chrony', async () => {
   const { out } = await run(`
     systemctl is-active --quiet docker; echo $?; systemctl -q is-active chrony; echo $?; systemctl is-active -q none; echo $?
     sudo systemctl enable --now fail2ban && systemctl is-active fail2ban`);
   expect(out).toBe('0\n0\n3\nactive\n');
 });
 
-it('machines of docker-machine have the addresses that tutorials show', async () => {
+it('docker-machine assigns addresses from 192.168.99.100 upwards, as tutorials show', async () => {
   fs.writeFileSync(
     path.join(cwd, 'machines.sh'),
     `for name in one two; do docker-machine create $name > /dev/null; done; docker-machine ip one two
@@ -428,7 +428,7 @@ it('machines of docker-machine have the addresses that tutorials show', async ()
   expect(out).toBe('192.168.99.100\n192.168.99.101\nThis node joined a swarm as a worker.\n1\n');
 });
 
-it('engines at addresses of a script’s author are those of new machines, but containers have none', async () => {
+it('docker -H with an unknown IP address creates a machine, except in the container address range', async () => {
   const { out, err } = await run(
     `docker -H tcp://10.0.7.10:2375 swarm init | head -1 | cut -c1-17
     export DOCKER_HOST=10.0.7.11:2375; docker swarm join --token $(docker -H 10.0.7.10:2375 swarm join-token -q worker) 10.0.7.10:2377
@@ -440,7 +440,7 @@ it('engines at addresses of a script’s author are those of new machines, but c
   expect(err).toBe('10.0.7.10 10.0.7.11 '.replace(/(\S+) /g, '# $1 is a new machine of the simulation, with Docker\n'));
 });
 
-it('the machines of a project with a Vagrantfile have its folder', async () => {
+it("in a project with a Vagrantfile, every machine has the project's folder at /vagrant", async () => {
   const { out } = await run(`
     mkdir -p boxes/scripts; touch boxes/Vagrantfile
     echo 'docker swarm join --token $(cat /vagrant/token) $1:2377' > boxes/scripts/join.sh`);
@@ -454,14 +454,14 @@ it('the machines of a project with a Vagrantfile have its folder', async () => {
   expect(out + joined).toBe('This node joined a swarm as a worker.\nVagrantfile\nscripts\ntoken\njoin.sh\n');
 });
 
-it('mount says which folders of servers outside the simulation are not there', async () => {
+it("mount warns that NFS shares of servers outside the simulation aren't mounted", async () => {
   const { out, err } = await run(`
     mount -t tmpfs none /mnt; mount -t nfs files:/srv /mnt && echo on; echo 'boss:/srv/nfs /opt nfs defaults 0 0' >> /etc/fstab; mount -a`);
   expect(out).toBe('on\n');
   expect(err.match(/(?<=# )\S+(?= isn't mounted)/g)).toEqual(['files:/srv', 'boss:/srv/nfs']);
 });
 
-it('logins have home folders and aliases, and docker-machine tells how they ended', async () => {
+it('ssh provides home folders and host aliases, and docker-machine ssh prints a failed exit status', async () => {
   const { out } = await run(`
     mkdir -p homes/conf homes/.ssh; cd homes; echo one > a; ssh guest-of-test@swarm-1 cat /home/guest-of-test/a
     ssh swarm-2 'mkdir conf && echo made; mkdir conf 2> /dev/null || echo twice'
@@ -470,7 +470,7 @@ it('logins have home folders and aliases, and docker-machine tells how they ende
   expect(out).toBe('one\nmade\ntwice\nswarm-2\nme\nexit status 3\n1\n');
 });
 
-it('the engine stays down with settings that it refuses', async () => {
+it('the engine fails to restart with an invalid or conflicting daemon.json', async () => {
   const { out, err } = await run(`
     again() { echo "$1" > /etc/docker/daemon.json; systemctl restart docker; echo $? $(systemctl is-active docker); }
     again '{"live-restore": true}'; again '{} {}'; again '{"hosts": ["fd://"]}'
@@ -481,7 +481,7 @@ it('the engine stays down with settings that it refuses', async () => {
 
 const down = `down() { sleep 25; echo "down: $(docker node ls | awk '/Down/{print $2}' | xargs)"; }`;
 
-it('a signal ends the engine, and systemd starts it again', async () => {
+it('killing dockerd stops its containers, and systemd starts the engine again', async () => {
   const { out } = await run(`${down}
     ssh swarm-2 'systemctl stop docker; pgrep dockerd'; down; docker-machine status swarm-2
     docker-machine ssh swarm-2 sudo /etc/init.d/docker start; down
@@ -492,7 +492,7 @@ it('a signal ends the engine, and systemd starts it again', async () => {
   expect(out).toBe(`down: swarm-2\nRunning\ndown: \n1\n${'exited\n'.repeat(4)}Stopped\n`);
 });
 
-it('a machine of VirtualBox has two interfaces, and no systemd', async () => {
+it("a VirtualBox machine has NAT and host-only interfaces, and doesn't restart a killed dockerd", async () => {
   const { out } = await run(
     `exec 2>&1; for m in one two; do docker-machine create $m > /dev/null; done
     docker-machine ssh one 'ip -br a | grep eth; docker run -q --net host alpine ip route | head -1
@@ -507,7 +507,7 @@ it('a machine of VirtualBox has two interfaces, and no systemd', async () => {
   );
 });
 
-it("a machine lists its containers' processes, and signals reach them", async () => {
+it("ps on a machine lists its containers' processes, and kill and pkill reach them", async () => {
   const { out, err } = await run(`
     docker service create -q --name web --constraint node.hostname==swarm-2 nginx > /dev/null
     docker run -dq --name own --restart always alpine sh -c 'sleep 1000; echo next; sleep 2000' > /dev/null
@@ -518,7 +518,7 @@ it("a machine lists its containers' processes, and signals reach them", async ()
   expect(err).toMatch(/^pkill: .* use docker pause\n.*kill: \(9\) - No such process\n$/);
 });
 
-it('an interface that is down cuts its machine off, until it is up or the machine starts again', async () => {
+it('taking an interface down cuts the machine off until ifup or a reboot', async () => {
   const { out } = await run(`${down}
     ssh swarm-2 'ip link set dev eth0 down; ip -br l show eth0 | grep -o DOWN'; ssh swarm-3 ifconfig ens33 down; down
     ping -c 1 swarm-2 > /dev/null || nc -z -w 1 swarm-2 22 || echo silent
@@ -527,7 +527,7 @@ it('an interface that is down cuts its machine off, until it is up or the machin
   expect(out).toBe('DOWN\ndown: swarm-2 swarm-3\nsilent\ndown: \nsuccess\ndown: swarm-2 swarm-3\n');
 });
 
-it('rules of iptables cut a machine off where they drop the packets of its swarm', async () => {
+it('iptables rules that drop swarm traffic cut a machine off from the swarm', async () => {
   const { out } = await run(`${down}
     iptables -A INPUT -s swarm-3 -j DROP; ssh swarm-2 iptables -A INPUT -p tcp --dport 2377 -j DROP; down; iptables -S INPUT
     iptables -D INPUT --source swarm-3 -j DROP; ssh swarm-2 'iptables -N out; iptables -A OUTPUT -j out; iptables -I out -p tcp --dport 2377 -j REJECT'; down
@@ -546,7 +546,7 @@ it('rules of iptables cut a machine off where they drop the packets of its swarm
   expect(parted.out).toBe('down: \n');
 });
 
-it("changes of a machine that aren't simulated say so", async () => {
+it("commands for machine changes that aren't simulated, such as date -s, print a notice", async () => {
   const commands = [
     ...['ip route add blackhole 192.168.99.102', 'ip addr del 192.168.99.101/24 dev eth0', 'ip link set docker0 down'],
     ...['ufw deny 2377', 'ufw enable', 'firewall-cmd --set-default-zone=drop', 'iptables -I DOCKER-USER -j DROP'],
@@ -556,14 +556,14 @@ it("changes of a machine that aren't simulated say so", async () => {
   expect(err.match(/^.*simulat/gm)).toHaveLength(commands.length);
 });
 
-it('long options do what their letters do, and a wrong one is refused', async () => {
+it('the long options of cat, uname, id and others match the short ones, and unknown ones are refused', async () => {
   const { out } = await run(`echo a | cat --number; uname --kernel-name; hostname --ip-address; id --groups --name
     seq 2 > --silent; cmp --silent -- --silent /dev/null; echo $?; rm -- --silent; echo a | nl --number-width=1
     hostname --bogus; echo $?; pkill --bogus; echo $?; pgrep -c nothing; pgrep -c -u 0 -i DOCKERD`);
   expect(out).toBe('     1\ta\nLinux\n192.168.99.101\nroot\n1\n1\ta\n1\n2\n0\n1\n');
 });
 
-it('ssh-keygen finds known hosts and public keys, and passwd and addgroup succeed', async () => {
+it('ssh-keygen -F finds known hosts and -y prints the public key, and passwd and addgroup succeed', async () => {
   const { out } = await run(`ssh-keyscan -q one > hosts; ssh-keyscan -qH two >> hosts
     for host in one two three; do ssh-keygen -F $host -f hosts | grep -c . ; done
     HOME=$PWD ssh-keygen -q -t ed25519 -N '' -f .ssh/pair; ssh-keygen -y -f .ssh/pair | cmp - .ssh/pair.pub && rm -r .ssh hosts || exit
@@ -571,19 +571,19 @@ it('ssh-keygen finds known hosts and public keys, and passwd and addgroup succee
   expect(out).toBe('2\n2\n0\ndone\n');
 });
 
-it('an update that rolls back by itself is awaited, however often its first task fails', async () => {
+it('service update waits for the automatic rollback, however often the first task fails', async () => {
   const { out, status } = await run(`docker service create -q --name app --replicas 2 --update-delay 2m acme/app:1
     docker service update -q --update-failure-action rollback --update-max-failure-ratio 0.6 --image acme/app:broken app
     docker service inspect -f {{.UpdateStatus.State}} app`);
   expect([out.split('\n').at(-2), status]).toEqual(['rollback_completed', 0]);
 });
 
-it('an image that is not described has the programs of Debian once apt-get installs them', async () => {
+it("apt-get install adds Debian's programs to a container of an unknown image", async () => {
   const { out } = await run(`docker run -q acme/app sh -c 'apt-get update; apt-get install -y wget; wget --version'`);
   expect(out).toContain('GNU Wget');
 });
 
-it('docker info lists its plugins, and an old Redis logs its own words', async () => {
+it("docker info lists the CLI plugins, and Redis 3.0 logs its own version's startup message", async () => {
   const { out } =
     await run(`docker info | grep -A1 compose:; docker info -f '{{range .ClientInfo.Plugins}}{{.Name}} {{end}}'
     docker run -qd --name old redis:3.0.6 --port 7000 > /dev/null; sleep 1; docker logs --tail 1 old | cut -d'*' -f2`);

@@ -4,20 +4,20 @@ import type { HostProgram } from '../host-process';
 import { testMachine } from '../shell/testing/testbed';
 import { Session } from './session';
 
-/** Catches Ctrl-C and ends with 130, as `docker logs -f` does. */
+/** A program that catches Ctrl-C and exits with 130, as `docker logs -f` does. */
 const follow: HostProgram = async ({ signal, stdout }) => {
   stdout.write('ready\n');
   await new Promise((resolve) => signal.addEventListener('abort', resolve));
   return 130;
 };
 
-/** A terminal whose folder has some scripts. */
+/** Opens a terminal whose folder contains the given scripts. */
 function open(files: Readonly<Record<string, string>> = {}) {
   const machine = testMachine({ programs: { 'docker-compose': follow, other: follow } });
   for (const [name, text] of Object.entries(files)) machine.files.write(`/home/me/${name}`, text);
   let [screen, passed] = ['', 0];
   const session = new Session(
-    // With a standing clock the shell takes no rest between `ready` and the command behind it.
+    // With the wall clock frozen, the shell doesn't yield between `ready` and the next command.
     { ...machine, timers: { ...machine.timers, now: () => passed } },
     {
       env: { HOME: '/home/me', PS1: '$ ' },
@@ -30,7 +30,7 @@ function open(files: Readonly<Record<string, string>> = {}) {
       ended: () => {},
     },
   );
-  /** Runs a command, and does each act after a line `ready`. Gives the output and the status. */
+  /** Runs a command and calls the next of `acts` after each `ready` line. Returns the output and the exit code. */
   const run = async (command: string, ...acts: (() => void)[]): Promise<string> => {
     screen = '';
     const status = session.run(command);
@@ -66,12 +66,12 @@ it.each([
   ['docker-compose; echo menu $?', 'menu 130|next 0|0'],
   ['other; echo no', '130'],
   ['docker-compose 1>&2 | cat; echo menu', 'menu|next 0|0'],
-])('treats Ctrl-C in a script as bash does: %s', async (script, outcome) => {
+])('the shell handles Ctrl-C in a script as bash does: %s', async (script, outcome) => {
   const { run, ctrlC } = open({ script });
   expect(await run('bash script; echo next $?', ctrlC)).toBe(outcome);
 });
 
-it('ends dash at Ctrl-C, and reports the line of make', async () => {
+it('Ctrl-C ends an sh script at once, and make reports the interrupted or failed line', async () => {
   const { run, ctrlC } = open({
     script: `${cleans}; docker-compose; echo no`,
     Makefile: `all:\n\t@${waits}\nb:\n\t@nosuch a`,
@@ -81,7 +81,7 @@ it('ends dash at Ctrl-C, and reports the line of make', async () => {
   expect(await run('make b')).toBe('make: nosuch: No such file or directory|make: *** [Makefile:4: b] Error 127|2');
 });
 
-it('always has a way out of a loop', async () => {
+it('a second Ctrl-C or endCommands ends a loop that catches or ignores SIGINT', async () => {
   const { session, run, ctrlC, atOnce } = open({ script: `trap "" INT; ${waits}; echo no` });
   const end = () => session.endCommands();
   expect(await run('while true; do docker-compose; done', ctrlC, atOnce)).toBe('130');
@@ -89,7 +89,7 @@ it('always has a way out of a loop', async () => {
   expect(await run('trap : INT; while true; do docker-compose; done', ctrlC, end)).toBe('130');
 });
 
-it('gives scripts the size and the modes of the terminal', async () => {
+it("stty and tput report the terminal's size and modes, and Ctrl-C restores the modes", async () => {
   const { session, run, ctrlC } = open();
   expect(await run('stty size')).toBe('30 100|0');
   session.resize({ columns: 120, rows: 20 });
@@ -102,7 +102,7 @@ it('gives scripts the size and the modes of the terminal', async () => {
   expect(await run('stty')).toBe(`${usual}|0`);
 });
 
-it('names the line of a script that misses a command or a file', async () => {
+it("bash and sh report the script's line number for a missing command or file", async () => {
   const { run } = open({ script: '#!/bin/sh\ngerp\n. vars\necho $a', vars: 'a=1' });
   expect(await run('gerp')).toBe('bash: gerp: command not found. Did you mean grep?|127');
   expect(await run('bash script')).toBe('script: line 2: gerp: command not found|1|0');
@@ -110,12 +110,12 @@ it('names the line of a script that misses a command or a file', async () => {
   expect(await run('PATH=$PATH:. sh script 2>&-')).toBe('1|0');
 });
 
-it('reads a here-string in a substitution, and finds the mistake of a long script quickly', async () => {
+it("the shell parses a here-string in $(...), and quickly finds a long script's syntax error", async () => {
   const { run } = open({ script: `x=$(\n  cat <<<"hi"\n)\necho $x\nif true; then\n${'echo no\n'.repeat(6_000)}` });
   expect(await run('bash script')).toBe('hi|script: line 6006: syntax error: unexpected end of file|2');
 });
 
-it('drops the rest of a block after Ctrl-C alone, and keeps its commands one by one', async () => {
+it('only Ctrl-C drops the rest of a pasted block, and each command gets its own history entry', async () => {
   const { run, ctrlC } = open({ script: `trap 'exit 0' INT; ${waits}` });
   expect(await run('bash script\necho no', ctrlC)).not.toMatch(/\|no\|/);
   await run('echo a > f\n(exit 130)\necho b >> f\necho c >> g');

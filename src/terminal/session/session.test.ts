@@ -20,10 +20,10 @@ const keys: HostProgram = async ({ stdin, stdout }) => {
   return 0;
 };
 
-/** Aliases as the editor's settings have them. */
+/** The aliases in the editor's settings. */
 let settings: Record<string, string> = {};
 
-/** A session on a real terminal's screen, without a window. */
+/** Opens a session on a headless xterm.js terminal. */
 function open(
   options: {
     columns?: number;
@@ -86,20 +86,20 @@ function open(
 const paste = (text: string): string => `\x1b[200~${text}\x1b[201~`;
 const [left, up, home, wordLeft] = ['\x1b[D', '\x1b[A', '\x1b[H', '\x1b[1;5D'];
 
-describe('typing commands', () => {
-  it('runs them, and shows the next prompt', async () => {
+describe('editing a command at the prompt', () => {
+  it('the terminal runs a typed command and shows the next prompt', async () => {
     const { type } = open();
     expect(await type('echo hello\r')).toEqual(['$ echo hello', 'hello', '$']);
   });
 
-  it('edits like bash: words, cuts, what was cut, undo', async () => {
+  it("the line editor supports bash's keys for moving by word, cutting, yanking and undo", async () => {
     const { type } = open();
     expect(await type(`echo two one${wordLeft}\x17\x05 \x19\r`)).toContain('one two');
     expect(await type(`abc${home}echo \x05d${left}\x7fx\r`)).toContain('abxd');
     expect(await type('echo a b\x15echo c\x1f\x1f\x1f\x1f\x1f\x1f\x1f\r')).toContain('a b');
   });
 
-  it('wraps long lines, also with wide characters, and keeps the cursor right', async () => {
+  it('the line editor wraps long lines with wide characters and keeps the cursor in place', async () => {
     const { type, cursor } = open({ columns: 10 });
     expect(await type('echo 中文字中')).toEqual(['$ echo 中', '文字中']);
     expect(cursor()).toEqual({ row: 1, column: 6 });
@@ -108,18 +108,18 @@ describe('typing commands', () => {
     expect(await type('\r')).toEqual(['$ echo 中', '文x字中', '中文x字中', '$']);
   });
 
-  it('a line that fills its last row ends well', async () => {
+  it("a command that exactly fills the terminal's row adds no blank line when it runs", async () => {
     const { type } = open({ columns: 10 });
     expect(await type('echo 123')).toEqual(['$ echo 123', '']);
     expect(await type('\r')).toEqual(['$ echo 123', '123', '$']);
   });
 
-  it('deletes an emoji with all its parts', async () => {
+  it('Backspace deletes a multi-part emoji as one character', async () => {
     const { type } = open();
     expect(await type('echo 👩‍👩‍👧é\x7f\x7fx\r')).toContain('x');
   });
 
-  it('follows the size of the window', async () => {
+  it('the line editor rewraps the line when the terminal is resized', async () => {
     const { type, resize } = open({ columns: 40 });
     await type('echo 1 2 3 4 5 6 7 8 9 10 11 12');
     expect(await resize(20)).toEqual(['$ echo 1 2 3 4 5 6 7', ' 8 9 10 11 12']);
@@ -128,8 +128,8 @@ describe('typing commands', () => {
   });
 });
 
-describe('several lines', () => {
-  it('go on behind a backslash, in quotes and in loops, and are one command of the history', async () => {
+describe('multi-line commands at the prompt', () => {
+  it('a command continues after a backslash, in quotes and in loops, and is one history entry', async () => {
     const { type, saved } = open();
     expect(await type('echo a \\\rb\r')).toEqual(['$ echo a \\', '> b', 'a b', '$']);
     expect(await type("echo 'x\ry'\r")).toContain('y');
@@ -139,13 +139,13 @@ describe('several lines', () => {
     expect((await type(`${up}${up}\x05 3\r`)).slice(-4)).toEqual(['n1', 'n2', 'n3', '$']);
   });
 
-  it('that are pasted wait for Enter, and steer nothing', async () => {
+  it('pasted lines wait for Enter, and control characters in them are ignored', async () => {
     const { type } = open();
     expect(await type('\x1b[200~echo one\recho two\x03\r\x1b[201~')).toEqual(['$ echo one', '> echo two']);
     expect(await type('\r')).toEqual(['$ echo one', '> echo two', 'one', 'two', '$']);
   });
 
-  it('that are pasted keep their tabs', async () => {
+  it('pasted lines keep their tabs', async () => {
     const { type, cursor } = open();
     expect(await type(paste('cat <<-E\r\ta\tb'))).toEqual(['$ cat <<-E', '>       a       b']);
     await type(`${left}${left}`);
@@ -153,7 +153,7 @@ describe('several lines', () => {
     expect((await type(`\x05${paste('\r\tE')}\r`)).slice(-2)).toEqual(['a       b', '$']);
   });
 
-  it('that are pasted fail one by one, lose their prompts, and end with Ctrl-C', async () => {
+  it('pasted commands lose their $ prompts and fail independently, and Ctrl-C drops the rest', async () => {
     const { type } = open({ columns: 80 });
     const shown = await type(`${paste('$ echo a\r$ ls <name>\r$ A=$? eval \'echo "$A\r$ b"\'')}\r`);
     expect(shown.slice(4)).toEqual(['a', "bash: syntax error near unexpected token `newline'", '2', '$ b', '$']);
@@ -163,7 +163,7 @@ describe('several lines', () => {
   });
 });
 
-it('read hides a password, takes single keys, and offers a text', async () => {
+it('read -s hides the input, -n 1 takes a single key, and -ei prefills the text', async () => {
   const { type } = open({ columns: 80 });
   await type('read -sp P: a; read -n 1 b; read -ei web c; echo $a $b $c\r');
   await type('secret\r');
@@ -173,7 +173,7 @@ it('read hides a password, takes single keys, and offers a text', async () => {
   expect((await type('read a\rab\x7fc')).at(-1)).toBe('ac');
 });
 
-it('htpasswd asks twice, and shows no password', async () => {
+it('htpasswd asks for the password twice without echoing it', async () => {
   const { type } = open({ columns: 80 });
   await type('htpasswd -c users bob\r');
   await type('pw\r');
@@ -186,7 +186,7 @@ it('htpasswd asks twice, and shows no password', async () => {
   expect(await type('a\rb\r')).toContain('htpasswd: password verification error');
 });
 
-it('says when jobs begin and end, and they keep their numbers', async () => {
+it("the shell reports when background jobs start and end, and their job numbers don't change", async () => {
   const { type } = open({ columns: 80 });
   expect((await type('endless >a & endless >b &\r')).slice(1, 3).join()).toMatch(/^\[1\] \d+,\[2\] \d+$/);
   await type('kill -9 %1\r');
@@ -197,7 +197,7 @@ it('says when jobs begin and end, and they keep their numbers', async () => {
   expect(await type('kill -9 %2\r')).toContain('[2]+  Killed                  endless >b');
 });
 
-it('Ctrl-D ends a here-document, Ctrl-Z gives a hint, and Ctrl-C ends the job of fg', async () => {
+it('Ctrl-D ends a here-document, Ctrl-Z prints a hint, and Ctrl-C ends a job after fg', async () => {
   const { type } = open({ columns: 120 });
   expect((await type('cat <<E\ra\r\x04')).slice(3)).toEqual([
     "bash: warning: here-document at line 1 delimited by end-of-file (wanted `E')",
@@ -211,14 +211,14 @@ it('Ctrl-D ends a here-document, Ctrl-Z gives a hint, and Ctrl-C ends the job of
   expect((await type('jobs\r')).slice(-2)).toEqual(['$ jobs', '$']);
 });
 
-it("ends the prompt of root's shell with #", async () => {
+it('the prompt of a root shell ends with #', async () => {
   const { type } = open();
   expect((await type('unset PS1; sudo -s\r')).at(-1)).toMatch(/ #$/);
   expect((await type('exit\r')).at(-1)).toBe('swarm-1 ~ $');
 });
 
-describe('history', () => {
-  it('is kept over sessions, and found with Ctrl-R', async () => {
+describe("the terminal's command history", () => {
+  it('the command history persists across sessions, and Ctrl-R searches it', async () => {
     const { type, saved } = open({ history: ['echo first', 'ls', 'echo second'] });
     expect(await type('\x12fir')).toEqual(["(reverse-i-search)'fir': echo first"]);
     expect(await type('\r')).toEqual(['$ echo first', 'first', '$']);
@@ -229,7 +229,7 @@ describe('history', () => {
     expect(await type('history 2\r')).toContain('    5  history 2');
   });
 
-  it('replaces !! and !$ where they are words of their own', async () => {
+  it('history expansion replaces !! and !$ only as separate, unquoted words', async () => {
     const { type, saved } = open({ columns: 80, history: ['echo a "b c"'] });
     expect(await type('echo !$\r')).toEqual(['$ echo !$', 'echo "b c"', 'b c', '$']);
     await type('command !!\r');
@@ -237,31 +237,31 @@ describe('history', () => {
     expect((await type(`[ ! a != a ] && echo 'a !! b' "c !! d" e!! $((!!2))\r`)).at(-2)).toBe('a !! b c !! d e!! 1');
   });
 
-  it('takes commands by number or by their start, and replaces a word', async () => {
+  it('history expansion recalls a command by number or prefix, and ^old^new replaces a word', async () => {
     const { type, saved } = open({ columns: 80, history: ['echo one', 'true'] });
     for (const line of ['!1 a', '!-2', '!ec !1', '^one^two']) await type(`${line}\r`);
     expect((await type('!no\r')).at(-2)).toBe('bash: !no: event not found');
     expect(saved().slice(2)).toEqual(['echo one a', 'true', 'echo one a !1', 'echo two a !1']);
   });
 
-  it('gives the last word of the last command', async () => {
+  it('Alt-. inserts the last argument of earlier commands', async () => {
     const { type } = open({ history: ['cat a.txt', 'ls b'] });
     expect(await type('echo \x1b.')).toEqual(['$ echo b']);
     expect(await type('\x1b.')).toEqual(['$ echo a.txt']);
   });
 });
 
-describe('TALK-19: Tab', () => {
+describe('TALK-19: Tab completion at the prompt', () => {
   const choices = { my: ['mysql', 'mycat'], mys: ['mysql'], '--a': ['--add', '--all'] };
 
-  it('fills in what is certain, and lists the choices once', async () => {
+  it('Tab completes the common prefix and lists the choices once', async () => {
     const { type } = open({ choices });
     expect(await type('docker rmi my\t\t')).toEqual(['$ docker rmi my', 'mysql  mycat', '$ docker rmi my']);
     expect((await type('s\t')).at(-1)).toBe('$ docker rmi mysql');
   });
 });
 
-it('TALK-23: knows the aliases of the settings, as they are at each command, and keeps those typed here', async () => {
+it('TALK-23: aliases follow the settings at each command, and typed aliases are kept', async () => {
   settings = { hi: 'echo hello' };
   const { type } = open({ columns: 100 });
   await type("alias own='echo mine'\r");
@@ -270,7 +270,7 @@ it('TALK-23: knows the aliases of the settings, as they are at each command, and
   expect((await type('hi; own\r')).slice(-3)).toEqual([expect.stringContaining('hi: command not found'), 'mine', '$']);
 });
 
-it('a new alias works at a prompt that is already shown; the user’s names come before the suggested ones', async () => {
+it("a new alias works at the current prompt, and the user's definitions override suggested aliases", async () => {
   const { type } = open({ columns: 100 });
   expect((await type('drls\r')).at(-2)).toBe('suggested');
   settings = { drls: 'echo own' };
@@ -281,14 +281,14 @@ it('a new alias works at a prompt that is already shown; the user’s names come
   expect((await type('drls\r')).at(-2)).toBe('function');
 });
 
-it('an alias of the settings with arguments in its text is a function', async () => {
+it('an alias from the settings that uses $1 or $@ works as a function', async () => {
   settings = { pair: 'echo "$2=$1"', hi: 'echo hello "$@"' };
   const { type } = open({ columns: 100 });
   expect((await type('pair a b | tr = +; hi you\r')).slice(-3)).toEqual(['b+a', 'hello you', '$']);
   settings = {};
 });
 
-it('TALK-23: says what is wrong with the first alias of the talk, and what is right', async () => {
+it('TALK-23: the terminal suggests -q for an alias that passes a whole table to docker rmi', async () => {
   const { type } = open({ columns: 100 });
   const lines = await type("alias drmai='docker rmi $(docker images -a)'\r");
   expect(lines.slice(1, 3)).toEqual([
@@ -297,8 +297,8 @@ it('TALK-23: says what is wrong with the first alias of the talk, and what is ri
   ]);
 });
 
-describe('Ctrl-C and Ctrl-D', () => {
-  it('leave a line, stop a program, end the shell', async () => {
+describe('Ctrl-C and Ctrl-D in the terminal', () => {
+  it('Ctrl-C discards the line or stops a program, and Ctrl-D exits the shell', async () => {
     const { type, ended } = open();
     expect(await type('echo no\x03')).toEqual(['$ echo no^C', '$']);
     await type('endless\r');
@@ -310,7 +310,7 @@ describe('Ctrl-C and Ctrl-D', () => {
     expect(ended()).toBe(0);
   });
 
-  it('reach a program that takes the keys as they are', async () => {
+  it('a program in raw mode receives Ctrl-C and Enter as plain keys', async () => {
     const { type } = open();
     await type('keys\r');
     expect((await type('\x03')).at(-2)).toBe('"\\u0003"');
@@ -319,10 +319,10 @@ describe('Ctrl-C and Ctrl-D', () => {
   });
 });
 
-it('Ctrl-C drops a command that waits for its files, but not the next one', async () => {
+it('Ctrl-C during the file sync drops the waiting command, but not the next one', async () => {
   let arrive = () => {};
   const terminal = open({ syncAtPrompt: () => new Promise((resolve) => (arrive = resolve)) });
-  /** Presses keys while the shell waits for the files, and lets them arrive. */
+  /** Types keys while the shell waits for the file sync, then lets the sync finish. */
   const meanwhile = (keys: string) =>
     terminal
       .type(keys)
@@ -335,7 +335,7 @@ it('Ctrl-C drops a command that waits for its files, but not the next one', asyn
   expect((await meanwhile('')).filter((line) => /[a-z]\d/.test(line))).toEqual(['ran130']);
 });
 
-it('runs a command for the editor, and gives its exit status', async () => {
+it('Session.run types a command at the prompt and returns its exit code', async () => {
   const { session, type } = open();
   expect(await session.run('false')).toBe(1);
   expect(await session.run('echo a\necho b')).toBe(0);

@@ -2,9 +2,9 @@
 const most = 5_000;
 
 /** Matches an escape sequence, a character that moves the cursor, or a run of plain text. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: these are what steers a terminal
+// biome-ignore lint/suspicious/noControlCharactersInRegex: terminal escape sequences consist of control characters
 const piece = /\x1b\[([0-9;?]*)([@-~])|\x1b\][^\x07]*\x07|\x1b[^[\]]|[\r\n\b\x07]|[^\x1b\r\n\b\x07]+/g;
-// biome-ignore lint/suspicious/noControlCharactersInRegex: as above
+// biome-ignore lint/suspicious/noControlCharactersInRegex: an escape sequence starts with ESC
 const unfinished = /\x1b(?:\[[0-9;?]*|\][^\x07]*)?$/;
 
 /**

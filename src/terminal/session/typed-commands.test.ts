@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { commandsOf } from './typed-commands';
 
-it('cuts a pasted text only between commands', () => {
+it('pasted text is split only between complete commands', () => {
   const commands = [
     'a \\\n  -b \\\n  c',
     'cat <<E |\n$ z\nE\nb',

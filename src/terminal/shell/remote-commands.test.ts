@@ -1,4 +1,4 @@
-// docker in containers that have the engine's socket: a shell runs it, and a replay does without the shell.
+// Tests `docker` in containers that mount the engine's socket. A shell runs it, but a replay needs no shell.
 import { expect, it } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
@@ -9,7 +9,7 @@ import { runScript, testMachine } from './testing/testbed';
 
 const config = { nodes: 2, managers: 1 };
 
-/** Runs a script beside a swarm of its own; `after` looks at a cluster that was made again from the journal, without a shell. */
+/** Runs a script against a new swarm. `after` then inspects a cluster replayed from the journal, without a shell. */
 async function replayed(script: string, after: (client: EngineClient) => Promise<void>) {
   const simulation = await openSimulation({ config, host: nodeTimers, speed: 1_000 });
   const machine = (name: string) => new EngineClient(simulation.transportFor(name));
@@ -26,7 +26,7 @@ async function replayed(script: string, after: (client: EngineClient) => Promise
   return outcome;
 }
 
-it('what docker printed in a container is in the history', async () => {
+it('the output of docker inside a container survives a replay of the journal', async () => {
   const { out, code } = await replayed(
     `docker run --name cli -v /var/run/docker.sock:/var/run/docker.sock docker:cli sh -c '
       echo word | docker secret create s - > /dev/null; docker secret ls --format {{.Name}}
@@ -42,7 +42,7 @@ it('what docker printed in a container is in the history', async () => {
   expect({ out, code }).toEqual({ out: 's\nCreating service shop_web\n1\n', code: 1 });
 });
 
-it('engines in containers make a swarm of their own, and stop with their containers', async () => {
+it('Docker-in-Docker engines form their own swarm, and stop when their containers stop', async () => {
   const { out } = await replayed(
     `for n in one two; do docker run -d --privileged --name $n -h $n docker:dind > /dev/null 2>&1; done
     ip=$(docker inspect -f '{{.NetworkSettings.IPAddress}}' one)

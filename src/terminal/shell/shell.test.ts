@@ -25,7 +25,7 @@ const where: HostProgram = async ({ args, env, cwd, stdout, files }) => {
   stdout.write(`${args.join('|')} ${env.X} ${cwd} ${(await files.list(cwd)).join()}\n`);
   return 7;
 };
-/** A character of three bytes in two pieces, and a byte that is no text. */
+/** Writes a three-byte character in two chunks, and a byte that is invalid UTF-8. */
 const pieces: HostProgram = async ({ stdout }) => {
   stdout.write(Uint8Array.of(0xe4, 0xb8));
   stdout.write(Uint8Array.of(0xad, 0xff));
@@ -33,8 +33,8 @@ const pieces: HostProgram = async ({ stdout }) => {
 };
 const machine = () => testMachine({ programs: { upper, endless, stubborn, fails, where, pieces, openssl } });
 
-describe('the shell of containers on the user’s machine', () => {
-  it('runs programs that live in promises, in pipes, substitutions and loops', async () => {
+describe("the simulated shell on the user's machine", () => {
+  it('the shell runs async host programs in pipes, substitutions and loops', async () => {
     expect(await runScript(machine(), 'for i in a b; do echo $i | upper; done; echo "<$(echo c | upper)>"')).toEqual({
       code: 0,
       out: 'A\nB\n<C>\n',
@@ -42,52 +42,52 @@ describe('the shell of containers on the user’s machine', () => {
     });
   });
 
-  it('gives them arguments, exported variables and the folder, and takes their exit status', async () => {
+  it('host programs get their arguments, exported variables and folder, and return an exit code', async () => {
     const script = 'export X=1; mkdir -p a; cd a; touch f; where "b c" d || echo $?';
     expect((await runScript(machine(), script)).out).toBe('b c|d 1 /home/me/a f\n7\n');
   });
 
-  it('takes more words and lines than a container may have', async () => {
+  it("the machine's shell handles more words and lines than a container's shell allows", async () => {
     const script =
       'for i in $(seq 30000); do :; done; echo $i; seq 210000 | grep -c 7; seq 700000 | grep 99 | wc -l; x=$(seq 700000); echo "$x" | wc -l';
     expect(await runScript(machine(), script)).toEqual({ code: 0, out: '30000\n85341\n25837\n700000\n', err: '' });
   });
 
-  it('hashes passwords as openssl and htpasswd do', async () => {
+  it('openssl passwd and htpasswd compute the same hashes as the real tools', async () => {
     const script =
       'cd -- /tmp; openssl passwd -apr1 -salt abcdefgh secret; echo secret | openssl passwd -1 -salt abcdefgh -stdin; htpasswd -nbB me secret; pwd';
     const { out } = await runScript(machine(), script);
-    // The first two are what openssl 3 prints.
+    // The first two hashes are the output of the real openssl 3.
     const known = '$apr1$abcdefgh$h9FWgUz3n9YxylKLlR5SQ/\n$1$abcdefgh$cHJi5PXp/ki/ktXzqlk6I1\nme:';
     expect(out.slice(0, known.length)).toBe(known);
     const [, hash = ''] = /^me:(\$2y\$05\$\S{53})\n\n\/tmp\n$/m.exec(out) ?? [];
     expect(compareSync('secret', hash)).toBe(true);
   });
 
-  it('prints characters that are given by their octets', async () => {
+  it('printf and echo -e decode UTF-8 characters from hexadecimal and octal escapes', async () => {
     const script = String.raw`printf '\xe2\x9c\x93\303\266'; echo -e '\xe2\x9c\x93'; printf '\377' | wc -c`;
     expect((await runScript(machine(), script)).out).toBe('✓ö✓\n1\n');
   });
 
-  it('says why a script that was saved on Windows fails', async () => {
+  it('the shell explains why a script with CRLF line endings or in UTF-16 fails', async () => {
     const crlf = await runScript(machine(), String.raw`printf 'echo a\r\n' > a.sh; bash a.sh`);
     expect(crlf).toMatchObject({ out: 'a\r\n', err: expect.stringContaining('save it with LF') });
     const wide = await runScript(machine(), String.raw`printf 'e\0c\0' > a.sh; bash a.sh; echo $?`);
     expect(wide).toMatchObject({ out: '126\n', err: expect.stringContaining('cannot execute binary file') });
   });
 
-  it('searches while lines come', async () => {
+  it('grep and sed process lines as they arrive from an endless program', async () => {
     expect(await runScript(machine(), 'endless | grep tick | sed s/t/T/ | head -n 2')).toMatchObject({
       code: 0,
       out: 'Tick\nTick\n',
     });
   });
 
-  it('stops a program when its reader is gone', async () => {
+  it('a host program stops when the reader of its pipe exits', async () => {
     expect(await runScript(machine(), 'endless | head -n 2')).toEqual({ code: 0, out: 'tick\ntick\n', err: '' });
   });
 
-  it('Ctrl-C lets a program stop as it likes; a second one ends what does not', async () => {
+  it('Ctrl-C lets a program clean up, and a second Ctrl-C ends one that ignores the first', async () => {
     const stopped = await runScript(machine(), 'endless', { during: (shell) => setTimeout(() => shell.typed(2), 20) });
     expect(stopped).toMatchObject({ code: 130, out: expect.stringMatching(/^(tick\n)+stopped\n$/) });
     const ended = await runScript(machine(), 'stubborn', {
@@ -99,7 +99,7 @@ describe('the shell of containers on the user’s machine', () => {
     expect(ended.code).toBe(130);
   });
 
-  it('tells what went wrong in a program, and goes on', async () => {
+  it("the shell reports a program's exception or an unknown command, and continues", async () => {
     expect(await runScript(machine(), 'fails; echo $?; nothere; echo $?; gerp x')).toEqual({
       code: 127,
       out: '1\n127\n',
@@ -107,13 +107,13 @@ describe('the shell of containers on the user’s machine', () => {
     });
   });
 
-  it('keeps bytes that are no text', async () => {
+  it('redirection and cat preserve bytes that are invalid UTF-8', async () => {
     const own = machine();
     await runScript(own, 'pieces > f; cat f f > g');
     expect(own.files.read('/home/me/g')).toBe('中\udcff中\udcff');
   });
 
-  it('a script that never rests gives way', async () => {
+  it('a busy shell loop yields to the event loop, so Ctrl-C can end it', async () => {
     let turns = 0;
     const timer = setInterval(() => turns++, 1);
     const outcome = await runScript(machine(), 'while :; do :; done', {
@@ -124,9 +124,9 @@ describe('the shell of containers on the user’s machine', () => {
     expect(turns).toBeGreaterThan(2);
   });
 
-  it('nor does a search through many files hold others up', async () => {
+  it('grep -r and find over many files yield to the event loop', async () => {
     const { timers, ...others } = machine();
-    // Each look at this clock takes a millisecond, however quick the machine is.
+    // Each read of this clock advances it by a millisecond, however fast the machine is.
     let [now, turns] = [0, 0];
     const schedule: typeof timers.schedule = (...given) => {
       turns++;
@@ -134,7 +134,7 @@ describe('the shell of containers on the user’s machine', () => {
     };
     const own = { ...others, timers: { ...timers, now: () => (now += 1_000), schedule } };
     for (let index = 0; index < 400; index++) own.files.write(`/home/me/f${index}`, `${'text\n'.repeat(20)}${index}\n`);
-    // What loads the library is no part of it.
+    // Run grep once first, so that loading its library isn't counted.
     await runScript(own, 'grep x /dev/null');
     turns = 0;
     const { out } = await runScript(own, 'grep -rl 399 . ; find . -name "f39*" | wc -l');
@@ -142,7 +142,7 @@ describe('the shell of containers on the user’s machine', () => {
     expect(turns).toBeGreaterThan(10);
   });
 
-  it('knows sudo and openssl rand, as the pages of Docker write them', async () => {
+  it("sudo and openssl rand work as Docker's documentation uses them", async () => {
     const script =
       'openssl rand -base64 20 | sudo -E upper | wc -c; openssl rand -hex 40; openssl rand -base64 60; openssl x';
     const { out, err } = await runScript(machine(), script);
@@ -150,7 +150,7 @@ describe('the shell of containers on the user’s machine', () => {
     expect(err).toContain("x isn't simulated");
   });
 
-  it('signs certificates for secrets, which say whom they are for', async () => {
+  it('openssl signs a certificate with a CA and prints its subject, issuer and serial number', async () => {
     const script = [
       'cd /tmp; openssl req -x509 -newkey rsa:1024 -nodes -keyout ca.key -out ca.crt -subj /O=Acme/CN=ca',
       'openssl req -new -newkey rsa:1024 -nodes -keyout web.key -out web.csr -subj /CN=web',
@@ -163,7 +163,7 @@ describe('the shell of containers on the user’s machine', () => {
     expect(out).toBe('subject=CN = web\nissuer=O = Acme, CN = ca\n1\n');
   });
 
-  it('does not run what only a real machine can', async () => {
+  it('the shell runs shell and Python scripts, but refuses binaries and Ruby scripts', async () => {
     const own = machine();
     own.files.write('/home/me/tool', '\x7fELF...');
     own.files.write('/home/me/x.py', '#!/usr/bin/env python3\nprint(1)\n');
@@ -174,7 +174,7 @@ describe('the shell of containers on the user’s machine', () => {
     expect(err).toMatch(/tool: is a program of this machine.*\n.*x.rb: is a script for ruby/);
   });
 
-  it('finds its own programs by path, where systems have them, and no others', async () => {
+  it('the shell finds its built-in programs under /bin and /usr/bin, but not at other paths', async () => {
     const own = machine();
     own.files.write('/usr/local/bin/ls', '#!/bin/sh\necho "own $1"\n');
     own.files.change('/usr/local/bin/ls', { mode: 0o755 });

@@ -1,11 +1,11 @@
-// The machine's programs speak as Ubuntu's do.
+// Tests that the machine's programs print the same as Ubuntu's.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 const web = 'docker run -d -p 80:80 nginx > /dev/null 2>&1; sleep 1; ';
 
-it('curl shows its meter while it writes to a file or pipe', async () => {
+it('curl shows its progress meter when it writes to a file or pipe', async () => {
   const head =
     '  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n' +
     '                                 Dload  Upload   Total   Spent    Left  Speed\n' +
@@ -19,7 +19,7 @@ it('curl shows its meter while it writes to a file or pipe', async () => {
   expect((await run('curl -s localhost; curl --no-progress-meter localhost > x')).err).not.toContain('%');
 });
 
-it('TALK-21: an image that is built on an -onbuild tag runs the application in its folder', async () => {
+it('TALK-21: an image built from an -onbuild tag runs the application in the build folder', async () => {
   const { out } = await run(`mkdir onbuild; cd onbuild; echo 'FROM node:8-onbuild' > Dockerfile
     echo '{"scripts": {"start": "node app.js"}}' > package.json
     echo 'require("http").createServer((_, answer) => answer.end("mine")).listen(8888)' > app.js
@@ -27,7 +27,7 @@ it('TALK-21: an image that is built on an -onbuild tag runs the application in i
   expect(out).toBe('mine');
 });
 
-it('images and tools tell what the real ones do, or that they cannot', async () => {
+it("nginx, Traefik, uname and openssl print real values, and gpg says what isn't simulated", async () => {
   const { out, err } = await run(`${web}curl -s localhost/none | grep -o 'nginx/[0-9]'; uname -o
     for tag in v2.10 v3.1.2; do docker run -q traefik:$tag version | head -2 | xargs; done
     docker run -q nicolaka/netshoot sh -c 'echo a | openssl dgst -md5'
@@ -42,7 +42,7 @@ MD5(stdin)= 60b725f10c9c85c70d97880dfe8191b3
   expect(err).toContain("gpg: the question for a passphrase isn't simulated");
 });
 
-it('wget is GNU’s', async () => {
+it("the machine's wget has the output and exit codes of GNU wget", async () => {
   const { out, err } = await run(`${web}
     wget http://localhost; wget -q localhost; wget -nv localhost/nosuch; echo $?; wget --spider -q localhost; echo $?
     wget -q -t 2 --retry-connrefused localhost:81; echo $?; ls index*; rm index*`);
@@ -56,7 +56,7 @@ it('wget is GNU’s', async () => {
   );
 });
 
-it('tar leaves out what patterns name, and says what isn’t compressed', async () => {
+it('tar honours --exclude, and tar xz fails on an uncompressed archive', async () => {
   const { out, err } = await run(`
     mkdir -p app/node_modules/x app/log; touch app/log/a.log app/log/b
     tar czf app.tgz --exclude='*.log' --exclude=node_modules app; tar tzf app.tgz
@@ -65,21 +65,21 @@ it('tar leaves out what patterns name, and says what isn’t compressed', async 
   expect(err).toContain('gzip: stdin: not in gzip format\ntar: Child returned status 1\n');
 });
 
-it('files have times of the swarm’s clock', async () => {
+it("file modification times follow the simulation's clock", async () => {
   const { out } = await run(`
     echo > one; sleep 3600; touch -d '9 days ago' old; find . -mtime +7 -name old; find . -mmin -30 -name one
     echo $(( $(date +%s) - $(stat -c %Y one) )); rm one old`);
   expect(out).toBe('./old\n3600\n');
 });
 
-it('docker compose config names the contents of images, and leaves variables for docker stack deploy', async () => {
+it('docker compose config supports --no-interpolate and --resolve-image-digests', async () => {
   const { out } = await run(`
     printf 'services: {a: {image: "nginx:\${T-1}"}}' > compose.yml
     docker compose config --no-interpolate | grep image:; docker compose config --resolve-image-digests | grep image:`);
   expect(out).toMatch(/^ {4}image: nginx:\$\{T-1\}\n {4}image: docker.io\/library\/nginx:1@sha256:[0-9a-f]{64}\n$/);
 });
 
-it('lsof names the program on a port, and package managers those that are there', async () => {
+it('lsof names the program on a port, and apt-get and yum report installed packages', async () => {
   const { out } = await run(`${web}
     sudo lsof -i :80; lsof -nP -iTCP:80 -sTCP:LISTEN | wc -l; kill -0 $(lsof -ti:80) 2> /dev/null; lsof -i :81 || echo free
     apt-get install -qq curl; apt-get install -y curl | tail -2; apt-get upgrade -y | tail -2; yum install -y docker-ce | head -1`);
@@ -93,14 +93,14 @@ it('lsof names the program on a port, and package managers those that are there'
   );
 });
 
-it('sudo runs a command as root, and keeps the person’s variables only where it is told to', async () => {
+it("sudo runs a command as root, and keeps the user's variables only with -E or --preserve-env", async () => {
   const { out } = await run(`
     export TAG=1; sudo bash -c 'echo "[$TAG] $EUID $USER $LOGNAME \${SUDO_USER:+asked}"'
     sudo -E bash -c 'echo $TAG'; sudo --preserve-env=TAG printenv TAG; sudo -u nobody whoami; sudo apt-get update | tail -1`);
   expect(out).toBe('[] 0 root root asked\n1\n1\nnobody\nReading package lists...\n');
 });
 
-it('the units of a script run their commands, on the machine that has them', async () => {
+it('systemd units that a script writes run their commands on the machine that has the unit', async () => {
   const { out, err } = await run(`
     unit() { printf '%s\\n' '[Service]' "\${@:2}" > /etc/systemd/system/$1.service; }; export N=script
     unit net Type=oneshot RemainAfterExit=yes Environment=N=own 'ExecStart=/usr/bin/docker network create \${N}' 'ExecStop=docker network rm $N'
@@ -112,7 +112,7 @@ it('the units of a script run their commands, on the machine that has them', asy
   expect(err).toMatch(/^# This shell lacks a program of far.service.*\nJob for bad.service failed/);
 });
 
-it('imagetools shows the digest that a service gets, and a digest alone does not mean the newest version', async () => {
+it("imagetools inspect shows the digest that a service pins, and a bare digest doesn't mean latest", async () => {
   const { out, err } = await run(`
     digest=$(docker buildx imagetools inspect nginx --format '{{json .Manifest}}' | jq -r .digest); docker service create -dq --name w nginx > /dev/null
     docker service inspect w | grep -c "latest@$digest"; docker buildx imagetools inspect nginx@$digest | grep -c "^Digest: *$digest"
@@ -121,13 +121,13 @@ it('imagetools shows the digest that a service gets, and a digest alone does not
   expect([out, err]).toEqual(['1\n1\n1\n', 'ERROR: docker.io/library/nginx:broken: not found\n']);
 });
 
-it('tail follows a file until a process ends, and Node reads its program from the input', async () => {
+it('tail -f --pid ends with the process, and node - reads its program from stdin', async () => {
   const { out } = await run(`
     : > log; { sleep 90; echo late >> log; } & tail -f log --pid=$!; echo 'console.log(process.argv[2])' | node - word`);
   expect(out).toBe('late\nword\n');
 });
 
-it('docker in a container does nothing more once it is killed', async () => {
+it('a docker command inside a container creates nothing after it is killed', async () => {
   const { out } = await run(`
     docker run -qd --name cli -v /var/run/docker.sock:/var/run/docker.sock docker:cli sleep 999 > /dev/null
     docker exec cli timeout -s KILL 0.3 docker run -qd --name late nginx; echo $?
@@ -135,21 +135,21 @@ it('docker in a container does nothing more once it is killed', async () => {
   expect(out).toBe('137\n');
 });
 
-it('an image that may have any file has no secret that it was not given', async () => {
+it("an unknown image pretends to have any file, except a secret that it wasn't given", async () => {
   const { out } = await run(
     `docker run -q acme/app sh -c 'cat /app/any; echo $?; cat /run/secrets/key; echo $?; cat < /run/secrets/key; echo $?'`,
   );
   expect(out).toBe('0\n1\n1\n');
 });
 
-it('a program in Python that handles a signal and then comes to its end succeeds', async () => {
+it('a Python program that handles SIGTERM and then finishes exits with 0', async () => {
   const { out, err } = await run(`
     printf 'import signal, time\\nsignal.signal(15, lambda *_: print("heard"))\\ntime.sleep(3)\\n' > p.py
     python3 p.py & sleep 1; kill $!; wait $!; echo $?; jq . /dev/null`);
   expect([out, err]).toEqual(['heard\n0\n', '']);
 });
 
-it('a machine gets users, and knows the services whose units a script wrote', async () => {
+it("useradd, usermod and userdel manage a machine's users, and systemctl finds a script's unit", async () => {
   const { out, err } = await run(`
     sudo useradd -m -s /bin/bash -G docker joe; echo joe:x | sudo chpasswd; ls -d /home/joe; id -nG joe; sudo userdel -r joe; id joe
     sudo groupadd docker; echo $?; sudo usermod -aG docker nobody; id -nG nobody | grep -c docker
@@ -159,14 +159,14 @@ it('a machine gets users, and knows the services whose units a script wrote', as
   expect(err).toBe("id: 'joe': no such user\ngroupadd: group 'docker' already exists\n");
 });
 
-it('sh runs the entrypoint of an image, and journalctl tells how the engine started', async () => {
+it("sh can run an image's entrypoint, and journalctl shows the engine's startup", async () => {
   const { out } = await run(`
     docker run -dq --name stack redis/redis-stack sh /entrypoint.sh > /dev/null; sleep 2; docker ps --format '{{.Names}}'
     sudo journalctl -u docker --no-pager -n 1 | cut -d ' ' -f 4-6; journalctl -u nginx; sudo apt-add-repository ppa:x`);
   expect(out).toBe('stack\nswarm-1 systemd[1]: Started\n-- No entries --\n');
 });
 
-it('ssh tells of new hosts who keeps no keys of them', async () => {
+it('ssh and scp warn about a new host key each time if the known hosts file is /dev/null', async () => {
   const { out, err } = await run(`
     O='-o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null'; echo > f; scp $O f root@swarm-2:f; ssh $O swarm-2 'docker ps -q; ls f'
     ssh -q $O swarm-3 hostname`);
@@ -174,7 +174,7 @@ it('ssh tells of new hosts who keeps no keys of them', async () => {
   expect(err).toBe("Warning: Permanently added 'swarm-2' (ED25519) to the list of known hosts.\r\n".repeat(2));
 });
 
-it('a machine gets a file to swap to, and holds packages', async () => {
+it('setting up a swap file and running apt-mark hold succeed on a machine', async () => {
   const { out, err } = await run(`set -e
     sudo fallocate -l 2G /swapfile; sudo chmod 600 /swapfile; sudo mkswap /swapfile; sudo swapon /swapfile; stat -c %a /swapfile
     echo '/swapfile none swap sw 0 0' | sudo tee -a /etc/fstab; sudo apt-mark hold docker-ce; sudo apt-mark unhold docker-ce`);
@@ -182,7 +182,7 @@ it('a machine gets a file to swap to, and holds packages', async () => {
   expect(err).toBe('');
 });
 
-it('the machine has its daemons, and makes keys that ssh reads', async () => {
+it("ps lists the machine's daemons, and ssh-keygen creates keys that ssh-copy-id accepts", async () => {
   const { out } = await run(`
     pidof dockerd; ps -ef | grep -c '[/]usr/bin/dockerd -H fd://'; ps | tail -n +2 | wc -l
     ssh-keygen -t ed25519 -N '' -f key -C me | tail -1; cut -d ' ' -f 1,3 key.pub; stat -c %a key; ssh-keygen -lf key.pub | grep -o '(.*'
@@ -193,7 +193,7 @@ it('the machine has its daemons, and makes keys that ssh reads', async () => {
   );
 });
 
-it('docker-machine heeds its own options, and names the driver that was asked for', async () => {
+it('docker-machine accepts its global options, and reports the driver that was requested', async () => {
   const { out } = await run(
     `docker-machine --debug create -d hyperv one > /dev/null; docker-machine -s /tmp ls --filter driver=hyperv -q
     docker-machine inspect -f '{{.DriverName}}' one; docker-machine rm -f one | tail -1`,
@@ -202,7 +202,7 @@ it('docker-machine heeds its own options, and names the driver that was asked fo
   expect(out).toBe('one\nhyperv\nSuccessfully removed one\n');
 });
 
-it('docker-machine makes machines of any name, and passes over those that are gone', async () => {
+it('docker-machine rm -f skips unknown machines, and create accepts a built-in name only once', async () => {
   const { out, err, status } = await run(
     `set -e; docker-machine rm -f swarm-1 old > /dev/null; docker-machine create -d virtualbox swarm-2 | tail -1
     docker-machine ls -q; docker-machine create swarm-2`,
@@ -215,7 +215,7 @@ it('docker-machine makes machines of any name, and passes over those that are go
   expect(status).toBe(1);
 });
 
-it('docker speaks with the engine of a container through its published port', async () => {
+it('docker -H reaches a Docker-in-Docker engine through its published port', async () => {
   const { out } = await run(`
     T=$(docker swarm join-token -q worker); IP=$(docker info -f '{{.Swarm.NodeAddr}}')
     docker run -d --privileged --name inner --hostname inner -p 12375:2375 docker:dind > /dev/null 2>&1; sleep 5
@@ -226,41 +226,41 @@ it('docker speaks with the engine of a container through its published port', as
   );
 });
 
-it('df counts in the blocks that are asked for, and redis-cli shows one section of INFO', async () => {
+it('df uses the requested block size, and redis-cli prints a single section of INFO', async () => {
   const { out } = await run(`
     df -BG / | awk '{print $2, $4}'; df --block-size=1M / | awk 'NR == 1 {print $2}'; df -B1G --output=avail / | tail -1
     docker run -d --name store redis > /dev/null 2>&1; sleep 2; docker exec store redis-cli info replication | head -n 2`);
   expect(out).toBe('1G-blocks Available\n59G 47G\n1M-blocks\n       47\n# Replication\r\nrole:master\r\n');
 });
 
-it('curl refuses a pattern that stands for too many URLs', async () => {
+it('curl refuses a URL range that expands to too many URLs', async () => {
   const { out, err } = await run("curl 'localhost/[1-999999999]'; echo $?; curl 'localhost/[1-9999][1-9999]'; echo $?");
   expect(out).toBe('3\n3\n');
   expect(err).toMatch(/bad range in URL position 12[\s\S]*range overflow in URL position/);
 });
 
-it('Dockerfiles give accounts of an image other numbers', async () => {
+it("usermod and groupmod in a Dockerfile change the IDs of an image's accounts", async () => {
   const { out } = await run(`
     printf 'FROM nginx\\nRUN groupmod -o -g 0 nginx && usermod -o -u 1000 nginx && groupmod -g 1000 -n web nginx\\n' | docker build -q -t own - > /dev/null
     docker run --rm own id nginx; docker run --rm own groupmod -g 1 none 2>&1`);
   expect(out).toBe("uid=1000(nginx) gid=1000(web) groups=1000(web)\ngroupmod: group 'none' does not exist\n");
 });
 
-it('docker-compose wants numbers for its scale', async () => {
+it('docker-compose refuses a scale argument without a number', async () => {
   const { out } = await run(`
     echo 'services: {web: {image: nginx}}' > scale.yml
     docker-compose -f scale.yml up -d --scale web 2>&1 | tail -1; docker-compose -f scale.yml scale web=x 2>&1 | tail -1`);
   expect(out).toBe('Arguments to scale should be in the form service=num\n'.repeat(2));
 });
 
-it('yum brings programs into a running container', async () => {
+it('yum and dnf install programs in a running container, but only with -y', async () => {
   const { out } = await run(`docker run -qd --name box rockylinux:9 sleep 999 > /dev/null
     docker exec box yum install iproute; docker exec box ip a > /dev/null 2>&1 || echo missing
     docker exec box dnf -y install iproute | tail -1; docker exec box ip -br a | wc -l`);
   expect(out).toBe('Is this ok [y/N]: Operation aborted.\nmissing\nComplete!\n2\n');
 });
 
-it('Redis tells its role, its replicas and its settings', async () => {
+it("redis-cli reports a server's role, replicas and configuration", async () => {
   const { out } = await run(`docker network create pair > /dev/null
     start() { docker run -qd --net pair --name $1 redis redis-server "\${@:2}" > /dev/null; sleep 3; }
     start copy --replicaof main 6379 --masterauth pw; docker exec copy redis-cli info replication | grep link
@@ -279,7 +279,7 @@ it('Redis tells its role, its replicas and its settings', async () => {
   ]);
 });
 
-it('Redis tells when it saved, and lists its keys', async () => {
+it('Redis reports the time of its last save, and --scan lists matching keys', async () => {
   const { out } =
     await run(`docker run -qd --name store redis > /dev/null; sleep 3; ask() { docker exec store redis-cli "$@"; }
     ask mset a 1 b 2; before=$(ask lastsave); ask bgsave; echo $(( $(ask lastsave) > before ))
@@ -287,7 +287,7 @@ it('Redis tells when it saved, and lists its keys', async () => {
   expect(out).toBe('OK\nBackground saving started\n1\n2\na\n');
 });
 
-it('backups go through docker cp, zip and unzip', async () => {
+it('files survive a backup through docker cp, zip and unzip', async () => {
   const { out } = await run(`
     mkdir -p zipped/all; cd zipped; docker run -d --name db postgres:16-alpine sleep 99 2>&1 | grep -c Extracting
     docker exec db bash -c 'mkdir -p /d/e; echo one > /d/a; echo two > /d/e/b.log'; docker cp db:/d/. all
@@ -299,7 +299,7 @@ it('backups go through docker cp, zip and unzip', async () => {
   );
 });
 
-it('a downloaded Compose is the one of its address', async () => {
+it('a downloaded docker-compose reports the version in its URL', async () => {
   const { out } = await run(`
     for version in 1.25.4 v2.24.0; do
       curl -sL https://github.com/docker/compose/releases/download/$version/docker-compose-linux-x86_64 -o /usr/local/bin/docker-compose
@@ -308,14 +308,14 @@ it('a downloaded Compose is the one of its address', async () => {
   expect(out).toBe('docker-compose version 1.25.4, build unknown\nDocker Compose version v2.24.0\n0\n');
 });
 
-it('a file that is missing hinders its mount, and a folder the old Compose', async () => {
+it('mounting a missing file onto a file fails, and Compose 1 refuses a missing build folder', async () => {
   const { err } = await run(`mkdir lacking; cd lacking; docker run -qd -v $PWD/a.conf:/etc/nginx/nginx.conf nginx
     echo 'services: {a: {build: none}}' > docker-compose.yml; docker-compose push`);
   expect(err).toContain('Are you trying to mount a directory onto a file');
   expect(err).toMatch(/build path .*none either does not exist/);
 });
 
-it('set-up scripts add keys, list bridges, and use the tools of older images', async () => {
+it('apt-key, bridge link and consul members work, and only registry 2.7.0 includes htpasswd', async () => {
   const { out } = await run(`
     exec 2> /dev/null; echo key | apt-key add -
     docker run -d --name agent consul consul agent -dev > /dev/null; sleep 2; docker exec agent consul members | grep -c alive
@@ -324,7 +324,7 @@ it('set-up scripts add keys, list bridges, and use the tools of older images', a
   expect(out).toBe('OK\n1\n1\n1\n0\n0\n');
 });
 
-it('machines of VirtualBox share the folder of the user', async () => {
+it("VirtualBox machines share the user's folder, but generic machines don't", async () => {
   const { out } = await run(`
     mkdir -p box; echo shared > box/a; docker-machine create one > /dev/null; docker-machine create -d generic far > /dev/null
     eval $(docker-machine env one); docker swarm init --advertise-addr eth1 > /dev/null
@@ -333,14 +333,14 @@ it('machines of VirtualBox share the folder of the user', async () => {
   expect(out).toBe('shared\n');
 });
 
-it('read -n takes its characters and no more, and curl takes no blanks in an address', async () => {
+it('read -n consumes only the given number of characters, and curl refuses spaces in a URL', async () => {
   const { out } = await run(`
     printf y | { read -n 1 a; echo $? $a; }; printf 'y\\nn\\n' | { read -n 1 a; read -n 1 b; read -n 1 c; echo "$a,$b,$c"; }
     curl -sS 'http://localhost/a b' 2>&1`);
   expect(out).toBe('0 y\ny,,n\ncurl: (3) URL rejected: Malformed input to a URL function\n');
 });
 
-it('nodes get the names of a script that types its commands on another machine', async () => {
+it('a node gets the name that a script uses for it in a command over ssh', async () => {
   const { out } = await run(
     `ssh 10.7.0.1 docker swarm init > /dev/null; ssh 10.7.0.1 docker node update --label-add a=b node2`,
     '--no-init',
@@ -350,7 +350,7 @@ it('nodes get the names of a script that types its commands on another machine',
   expect(out).toBe('node2\n');
 });
 
-it('Compose tells of the layers that it pushes, and set -o lists the options of bash', async () => {
+it("docker compose push reports each layer, and set -o lists bash's options", async () => {
   const { out } = await run(`
     mkdir -p pushed; cd pushed; echo 'FROM alpine' > Dockerfile; echo 'services: {a: {build: ., image: me/a}, b: {image: redis}}' > compose.yml
     docker compose build &> /dev/null; docker compose push 2>&1 | sed -E 's/[0-9a-f]{12}/ID/' | sort -u; docker compose push -q 2>&1
@@ -360,7 +360,7 @@ it('Compose tells of the layers that it pushes, and set -o lists the options of 
   );
 });
 
-it('an application says that a call of its API is not simulated, and curl tells headers and all its values', async () => {
+it("Grafana says when an API call isn't simulated, and curl -w prints headers and JSON", async () => {
   const { out } = await run(`docker service create -q -p 3000:3000 grafana/grafana > /dev/null; sleep 10
     curl -s -d '{}' localhost:3000/api/annotations; curl -s localhost:3000/api/health | jq -r .database
     curl -so /dev/null -w '%header{location} %{time_appconnect}\\n' localhost:3000
@@ -368,12 +368,12 @@ it('an application says that a call of its API is not simulated, and curl tells 
   expect(out).toMatch(/^The simulation doesn't know this part of the API of Grafana.*\nok\n\/login 0.000000\n200\n$/);
 });
 
-it('traceroute reaches another machine, and journalctl has no lines of other programs', async () => {
+it('traceroute reaches another machine, and journalctl -t has no entries for an unknown tag', async () => {
   const { out } = await run('traceroute -n swarm-2 | tail -n +2 | cut -c -18; journalctl -t backup');
   expect(out).toBe(' 1  192.168.99.102\n-- No entries --\n');
 });
 
-it('/dev/tty is the terminal of a script, also within a pipe', async () => {
+it("with --tty, /dev/tty is the script's terminal even inside a pipe", async () => {
   const script = `echo 'echo asked > /dev/tty; test -t 0 < /dev/tty; echo $?' | bash 2> /dev/null`;
   expect(await run(script, '--tty')).toMatchObject({ out: '0\n', err: 'asked\n' });
   expect((await run(script)).out).toBe('1\n');

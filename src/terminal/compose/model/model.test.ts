@@ -16,7 +16,7 @@ interface Opened {
   readonly warnings: readonly string[];
 }
 
-/** Opens the project of a folder that has these files. */
+/** Loads the project of a folder that contains the given files. */
 async function open(
   given: Readonly<Record<string, string>>,
   options: { files?: string[]; profiles?: string[]; name?: string; env?: Record<string, string> } = {},
@@ -55,15 +55,15 @@ const refusal = (text: string, more: Readonly<Record<string, string>> = {}) =>
     (error: Error) => error.message,
   );
 
-describe('variables', () => {
-  it('become numbers where the format has them, under any name of ulimits', async () => {
+describe('interpolation of variables in Compose files', () => {
+  it('variables in numeric Compose fields become numbers, for any ulimit name', async () => {
     const { a } = (
       await one('services: {a: {image: x, ulimits: {nofile: "$N", nproc: {soft: "$N", hard: 9}}}}', { N: '5' })
     ).services;
     expect(a!.ulimits).toEqual({ nofile: 5, nproc: { soft: 5, hard: 9 } });
   });
 
-  it('come from the .env beside the file that COMPOSE_FILE names as well', async () => {
+  it('Compose also reads the .env next to the file that COMPOSE_FILE names', async () => {
     const { project } = await open({
       '.env': 'COMPOSE_FILE=sub/compose.yaml\nA=1',
       'sub/.env': 'A=2\nB=3',
@@ -82,11 +82,11 @@ describe('variables', () => {
     ['${B:-${C:-${A}}}z', '1z'],
     ['x${A:+a}${E:+b}${E+c}', 'xac'],
     ['x$$A', 'x$A'],
-  ])('%s', async (text, expected) => {
+  ])('Compose interpolates the variables in %s', async (text, expected) => {
     expect(await image(text, { A: '1', E: '' })).toBe(expected);
   });
 
-  it('tells of those that nobody set, and refuses what cannot be read or must be set', async () => {
+  it('Compose warns about unset variables, and refuses bad syntax and missing required ones', async () => {
     const { warnings } = await open({ 'compose.yaml': 'services: {a: {image: x$NO}}' });
     expect(warnings).toEqual(['The "NO" variable is not set. Defaulting to a blank string.']);
     expect(await refusal('services: {a: {image: "${A"}}')).toContain(
@@ -98,12 +98,12 @@ describe('variables', () => {
     expect(await refusal('services: {a: {image: x, scale: "$$A"}}')).toContain('failed to cast to expected type');
   });
 
-  it('come from .env as well, where the environment wins', async () => {
+  it('Compose reads variables from .env, but the environment overrides them', async () => {
     const files = { 'compose.yaml': 'services: {a: {image: "$A$B"}}', '.env': 'A=file\nB=file' };
     expect((await open(files, { env: { A: 'own' } })).project.services.a!.image).toBe('ownfile');
   });
 
-  it('are read from files as Compose reads them', () => {
+  it('the .env parser handles quotes, comments and references, and reports invalid lines', () => {
     const text = `# no\nA=1 # why\nexport B='x $A'\nC="a\\n$A"\nD=$A-\${B}\nE\nF: yaml\nG="two\nlines"\nH=a#b`;
     expect(parseDotEnv(text, (name) => (name === 'E' ? 'outside' : undefined))).toEqual({
       A: '1',
@@ -120,7 +120,7 @@ describe('variables', () => {
   });
 });
 
-describe('several files', () => {
+describe('merging several Compose files', () => {
   const base = `
 services:
   web:
@@ -134,7 +134,7 @@ services:
 volumes: {data: , other: }
 `;
 
-  it('lie over each other: lists grow, what is the same is replaced', async () => {
+  it("an override file adds to a service's lists and replaces entries with the same key", async () => {
     const over = `
 services:
   web:
@@ -153,14 +153,14 @@ services:
     expect(web!.depends_on).toEqual({ db: { condition: 'service_healthy', required: true } });
   });
 
-  it('may take away what stands below', async () => {
+  it('!reset and !override discard the values of earlier Compose files', async () => {
     const over = 'services:\n  web:\n    environment: !reset null\n    ports: !override ["90:80"]\n';
     const { project } = await open({ 'compose.yaml': base, 'compose.override.yaml': over });
     expect(project.services.web!.environment).toBeUndefined();
     expect(project.services.web!.ports!.map(({ published }) => published)).toEqual(['90']);
   });
 
-  it('may be extended and included, with paths of their own', async () => {
+  it('extends and include resolve paths relative to the other Compose file', async () => {
     const { project } = await open({
       'compose.yaml':
         'include: [sub/more.yml]\nservices: {web: {extends: {file: sub/base.yml, service: base}, image: b}}',
@@ -177,7 +177,7 @@ services:
     expect(project.services.db).toMatchObject({ image: 'db:1', environment: { X: '1' } });
   });
 
-  it('may not go in circles', async () => {
+  it('Compose refuses cycles in extends, include and depends_on', async () => {
     const circle = 'services: {a: {extends: b}, b: {extends: a}}';
     expect(await refusal(circle)).toMatch(/^Circular reference:\n {2}a in .*\n {2}extends b in .*\n {2}extends a in/);
     expect(await refusal('include: [compose.yaml]')).toContain('include cycle detected');
@@ -186,32 +186,32 @@ services:
   });
 });
 
-describe('as Compose 2.33 and 2.38 read them', () => {
+describe('Compose files are parsed as Compose 2.33 and 2.38 parse them', () => {
   it.each([
     ['a b&&c', ['a', 'b']],
     ['a 2>/dev/null', ['a']],
     ['a x2>b', ['a', 'x2']],
     ['a #b "c;d" e\\;f $$(x | y) `p; q` z;w', ['a', '#b', 'c;d', 'e;f', '$(x | y)', '`p; q`', 'z']],
     [String.raw`a "b\"c\n" 'd\e' "" f\ g`, ['a', 'b"cn', 'd\\e', '', 'f g']],
-  ])('a command ends at the first operator: %s', async (line, words) => {
+  ])('Compose splits a command and drops everything from the first shell operator: %s', async (line, words) => {
     expect((await one(`services: {a: {image: x, command: ${JSON.stringify(line)}}}`)).services.a?.command).toEqual(
       words,
     );
   });
 
-  it('a later item of a list replaces an earlier one', async () => {
+  it("in a service's environment, ports and volumes, a later duplicate replaces an earlier one", async () => {
     const lists = 'environment: [A=1, A=1, A=2], ports: [80, 80, 80/tcp], volumes: ["./a:/b", "./c:/b"]';
     const { environment, ports, volumes } = (await one(`services: {a: {image: x, ${lists}}}`)).services.a!;
     expect([environment, ports?.length, volumes?.map(({ source }) => source)]).toEqual([{ A: '2' }, 1, ['/shop/c']]);
   });
 
-  it('a dollar in .env gets a warning', async () => {
+  it('Compose warns when a dollar sign in .env refers to an unset variable', async () => {
     const { warnings } = await open({ 'compose.yaml': 'services: {}', '.env': 'PASSWORD=pa$word' });
     expect(warnings).toEqual([expect.stringContaining("line 1: the value of PASSWORD uses a variable that isn't set")]);
   });
 });
 
-describe('what does not fit together', () => {
+describe('errors for invalid Compose projects', () => {
   it.each([
     [
       'services: {a: {image: x, foo: 1}}',
@@ -233,17 +233,17 @@ describe('what does not fit together', () => {
     ['services:\n  web:\n  image: x', 'services.image must be a mapping'],
     ['services: {a: {volumes: [./a: /b]}}', 'service volume services.a.volumes.[0] is missing a mount target'],
     ['- a', 'top-level object must be a mapping'],
-  ])('%s', async (text, expected) => {
+  ])('Compose refuses an invalid file with the real error message: %s', async (text, expected) => {
     expect(await refusal(text)).toBe(expected);
   });
 
-  it('is told for a missing file of variables, unless it is optional', async () => {
+  it('Compose refuses a missing env_file, unless it is optional', async () => {
     expect(await refusal('services: {a: {image: x, env_file: no.env}}')).toMatch(/^env file \/shop\/no.env not found/);
     expect(await refusal('services: {a: {image: x, env_file: [{path: no.env, required: false}]}}')).toBe('accepted');
   });
 });
 
-describe('services', () => {
+describe('selecting the services of a Compose project', () => {
   const text = `
 services:
   web: {image: a, depends_on: [db], networks: [front]}
@@ -252,7 +252,7 @@ services:
 networks: {front: , back: , unused: }
 `;
 
-  it('with a profile are there when it is active, or when they are named', async () => {
+  it('a Compose service with a profile is enabled if the profile is active or the service is named', async () => {
     const project = await one(text);
     expect(Object.keys(project.services)).toEqual(['db', 'web']);
     expect(Object.keys(withEnabled(project, ['tool']).services)).toContain('tool');
@@ -260,7 +260,7 @@ networks: {front: , back: , unused: }
     expect(Object.keys(active.services)).toContain('tool');
   });
 
-  it('bring those that they need, and only what is used', async () => {
+  it('selecting a Compose service includes its dependencies, and unused networks are dropped', async () => {
     const project = await one(text);
     expect(Object.keys(withSelected(project, ['web']).services)).toEqual(['db', 'web']);
     expect(Object.keys(withSelected(project, ['web'], true).services)).toEqual(['web']);
@@ -270,7 +270,7 @@ networks: {front: , back: , unused: }
   });
 });
 
-it('names a project by its option, its environment, its files or its folder', async () => {
+it("a Compose project's name comes from the option, the environment, the file or the folder", async () => {
   const files = { 'compose.yaml': 'name: in-file\nservices: {a: {image: "$COMPOSE_PROJECT_NAME"}}' };
   expect((await open(files)).project.name).toBe('in-file');
   expect((await open(files, { env: { COMPOSE_PROJECT_NAME: 'env' } })).project.name).toBe('env');
@@ -279,7 +279,7 @@ it('names a project by its option, its environment, its files or its folder', as
   await expect(open(files, { name: 'No Good' })).rejects.toThrow('invalid project name "No Good"');
 });
 
-it('prints what docker compose config prints', async () => {
+it('a project is printed in the same YAML and JSON as docker compose config prints', async () => {
   const project = await one(`
 services:
   web:

@@ -1,16 +1,16 @@
-// The expected texts are those of Compose 2.33 and 2.38 at an engine 28.
+// The expected output was recorded from Compose 2.33 and 2.38 with Docker Engine 28.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-/** Runs commands beside a file, in which `c` is `docker compose` and `q` is the same without output. */
+/** Writes a Compose file and runs commands, in which `c` is `docker compose` and `q` is the same without output. */
 const project = (file: string, commands: string) =>
   run(`export COMPOSE_PROJECT_NAME=app; cat > compose.yaml <<'END'\n${file}\nEND
     c() { docker compose "$@"; }; q() { c "$@" > /dev/null 2>&1; }; edit() { sed -i "$1" compose.yaml; }
     ${commands}`);
 
-it('up replaces a container that shares the network of a replaced one, and stops those that follow it', async () => {
+it("compose up recreates containers that share a recreated one's network, and restarts linked ones", async () => {
   const { out } = await project(
     `services:
   db: {image: nginx, environment: [A=1]}
@@ -25,7 +25,7 @@ it('up replaces a container that shares the network of a replaced one, and stops
   ]);
 });
 
-it('up follows changes of networks and volumes, and asks before a volume loses its data', async () => {
+it('compose up applies changes to networks and volumes, and asks before it recreates a volume', async () => {
   const { out } = await project(
     `services: {web: {image: nginx, networks: [back], volumes: ["data:/d"]}}
 networks: {back: {}}
@@ -37,7 +37,7 @@ volumes: {data: {}}`,
   expect(out).toMatch(/^true\nVolume "other" exists but doesn't match .* \(data will be lost\)\?new\n$/);
 });
 
-it('up refuses secrets without content, and several containers of one name', async () => {
+it('compose up refuses missing secrets, a scaled container_name and an invalid image name', async () => {
   const { out, err } = await project(
     `services:
   a: {image: nginx, secrets: [{source: file, mode: 0400}]}
@@ -61,7 +61,7 @@ networks: {old: {external: {name: older}}}`,
     expect(err).toContain(text);
 });
 
-it('exec ignores -t, and down takes only what it is asked for', async () => {
+it("compose exec ignores -t, and compose down SERVICE removes only that service's network", async () => {
   const { out } = await project(
     `services:
   a: {image: nginx, deploy: {restart_policy: {delay: 5s}}}
@@ -75,7 +75,7 @@ networks: {own: {}}`,
   );
 });
 
-it('up shows the output of a container without a log, and logs warns about it', async () => {
+it('with the log driver none, compose up still shows the output and compose logs warns', async () => {
   const { out, err } = await project(
     'services: {a: {image: alpine, command: echo hello, logging: {driver: none}}}',
     'c up; c logs; echo $?',
@@ -84,7 +84,7 @@ it('up shows the output of a container without a log, and logs warns about it', 
   expect(err).toContain("Can't retrieve logs for");
 });
 
-it('build goes by depends_on and prints on stdout; pull fails for an image that must be built', async () => {
+it('compose build follows depends_on, and compose pull fails for an image that must be built', async () => {
   const { out } = await project(
     `services:
   a: {build: {dockerfile_inline: "FROM localhost:5000/base\\nRUN test ! -f /fail"}, depends_on: [b]}
@@ -106,14 +106,14 @@ it('build goes by depends_on and prints on stdout; pull fails for an image that 
   ]);
 });
 
-it("update refuses a quota beside --cpus, and save names a missing folder as it's typed", async () => {
+it('docker update refuses a CPU quota after --cpus, and docker save names a missing folder as typed', async () => {
   const { err } = await run(`docker run -d --name web --cpus 0.5 nginx; docker update --cpu-quota 5000 web
     docker save -o absent/a.tar nginx`);
   expect(err).toContain('CPU Quota cannot be updated as NanoCPUs has already been set');
   expect(err).toContain('stat absent: no such file');
 });
 
-it('a config with content has its owner and place, and a dollar in env_file gets a warning', async () => {
+it('compose writes an inline config with its owner and target, and warns about $ in an env_file', async () => {
   const { out, err } = await project(
     `services: {a: {image: nginx, env_file: a.env, configs: [{source: c, target: own, uid: "7"}], expose: [1-2]}}
 configs: {c: {content: text}}`,
@@ -123,7 +123,7 @@ configs: {c: {content: text}}`,
   expect(err).toContain("the value of A uses a variable that isn't set");
 });
 
-it('a container publishes its ports only while one of its networks is not internal', async () => {
+it("a container publishes its ports only while it is on a network that isn't internal", async () => {
   const { out } = await run(`{ docker network create --internal in; docker network create out
     docker run -d --name web --network in -p 8080:80 nginx; } > /dev/null
     look() { sleep 3; curl -so /dev/null localhost:8080; echo $? $(docker ps --format {{.Ports}}); }
@@ -131,12 +131,12 @@ it('a container publishes its ports only while one of its networks is not intern
   expect(out).toBe('7\n0 0.0.0.0:8080->80/tcp, [::]:8080->80/tcp\n7\n');
 });
 
-it('up --wait fails with one line for a container that has ended', async () => {
+it('compose up --wait fails with a one-line error when a container has exited', async () => {
   const { err } = await project('services: {a: {image: alpine, command: "true"}}', 'c up --wait');
   expect(err).toMatch(/Waiting\ncontainer app-a-1 exited \(0\)\n$/);
 });
 
-it('config --no-normalize adds no network and no names', async () => {
+it('compose config --no-normalize adds neither the default network nor object names', async () => {
   const { out } =
     await run(`printf 'services: {w: {image: a, environment: [A], volumes: [data:/v]}}\\nvolumes: {data: }' > bare.yml
     A=1 docker compose -p p -f bare.yml config --no-normalize`);

@@ -3,7 +3,7 @@ import { emptyFolder } from '../../../program/sh/testing/empty-folder';
 
 const { run, printed } = emptyFolder();
 
-it("chattr and openssl passwd don't succeed in silence", async () => {
+it('chattr and openssl passwd print an error or a notice instead of silently succeeding', async () => {
   expect(
     await printed(
       `exec 2>&1; touch f; chattr -R -a none; echo $?; chattr -i f; chattr +i f | grep -c .; openssl passwd -apr1 < /dev/null; echo $?`,
@@ -21,14 +21,14 @@ it('openssl reads the keys that ssh-keygen writes in PEM', async () => {
   );
 });
 
-it('openssl asks for a password twice, and ssh says that it has no terminal', async () => {
+it("openssl passwd needs the same password twice, and ssh warns when stdin isn't a terminal", async () => {
   const { out, err } = await run(`for typed in 'a\\na' 'a\\nb' a; do echo -e $typed | openssl passwd -apr1 | wc -l; done
     echo true | ssh swarm-2; echo true | ssh -T swarm-2`);
   expect(out).toBe('1\n0\n0\n');
   expect(err.match(/Pseudo-terminal will not be allocated/g)).toHaveLength(1);
 });
 
-it("openssl shows the certificate of a machine's node", async () => {
+it("openssl x509 shows a node's swarm certificate with its cluster ID, role and node ID", async () => {
   const { out } = await run(`
     show="openssl x509 -in /var/lib/docker/swarm/certificates/swarm-node.crt -noout -subject"
     $show | grep -c "^subject=O = $(docker info -f '{{.Swarm.Cluster.ID}}'), OU = swarm-manager, CN = $(docker info -f '{{.Swarm.NodeID}}')$"
@@ -37,7 +37,7 @@ it("openssl shows the certificate of a machine's node", async () => {
   expect(out).toBe('1\n1\nNo such file or directory\n');
 });
 
-it("openssl finds that the swarm's present root has issued a node's certificate", async () => {
+it("openssl verify accepts a node's certificate only against the swarm's current root", async () => {
   const { out } = await run(`
     kept=/var/lib/docker/swarm/certificates; check() { openssl verify -CAfile $1 $kept/swarm-node.crt > /dev/null 2>&1; echo $?; }
     docker swarm ca > old; check old; check $kept/swarm-root-ca.crt

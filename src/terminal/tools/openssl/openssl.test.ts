@@ -6,7 +6,7 @@ import { openssl } from '.';
 
 const run = (script: string) => runScript(testMachine({ programs: { openssl } }), `cd /tmp\n${script}`);
 
-it('shows what a certificate says, as openssl 3 does', async () => {
+it("openssl x509 prints a certificate's fields as OpenSSL 3 does", async () => {
   const { out } = await run(`
     openssl req -x509 -newkey rsa:1024 -nodes -keyout k -out c -days 9 -subj /C=US/CN=web -addext subjectAltName=DNS:web,IP:10.0.0.1 -addext keyUsage=critical,digitalSignature
     openssl x509 -in c -noout -text | grep -v '^ *[0-9a-f:]*$'; openssl x509 -in c -noout -ext subjectAltName
@@ -51,7 +51,7 @@ fit
 `);
 });
 
-it('encrypts files and keys with a password, and reads them with that one alone', async () => {
+it('openssl encrypts files and keys with a password, and decrypts them only with that password', async () => {
   const { out } = await run(`
     echo secret | openssl enc -aes-256-cbc -pbkdf2 -pass pass:one -a > x; head -c 10 x; echo
     openssl enc -d -aes-256-cbc -pbkdf2 -pass pass:one -a -in x; openssl enc -d -aes-256-cbc -pbkdf2 -pass pass:two -a -in x | grep -c secret
@@ -68,7 +68,7 @@ it.each([
   ['ecparam -genkey -noout -name secp384r1', 'EC PRIVATE KEY'],
   ['genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-521 -aes256 -pass pass:word', 'ENCRYPTED PRIVATE KEY'],
   ['genpkey -algorithm ed25519', 'PRIVATE KEY'],
-])('Node reads the key of `%s`, and the certificate that it signs', async (command, label) => {
+])('Node.js can read the key from `openssl %s` and the certificate signed with it', async (command, label) => {
   const { out } = await run(`
     openssl ${command} | tee k; echo =:=
     openssl req -x509 -key k -passin pass:word -sha384 -days 20000 -set_serial 200 -subj '/O=a, b/CN=web' -addext subjectAltName=IP:::1`);
@@ -85,14 +85,14 @@ it.each([
   expect(certificate.checkIP('::1')).toBe('::1');
 });
 
-/** A root, an authority below it, and a server's certificate. */
+/** Commands that create a root CA, an intermediate CA and a server certificate. */
 const chain = `
   new() { openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $1.key -subj /CN=$1 "\${@:2}"; }
   new root -x509 -out root
   new mid | openssl x509 -req -CA root -CAkey root.key -extfile <(echo basicConstraints=CA:TRUE) -out mid
   new web -addext 'subjectAltName=DNS:*.a.test' | openssl x509 -req -CA mid -CAkey mid.key -copy_extensions copy -days 2 -out web`;
 
-it('follows a chain of certificates, and says where it breaks', async () => {
+it('openssl verify follows a certificate chain and reports where it breaks', async () => {
   const { out } = await run(`${chain}
     check() { openssl verify "$@" 2>&1 | grep -e OK -e lookup; }
     check -CAfile root -untrusted mid -verify_hostname www.a.test web
@@ -112,7 +112,7 @@ error 7 at 0 depth lookup: certificate signature failure
 `);
 });
 
-it('packs a key and its certificates as PKCS #12, which Node opens', async () => {
+it('openssl pkcs12 exports a key and its certificates in a file that Node.js can open', async () => {
   const { out } = await run(`${chain}
     openssl pkcs12 -export -in web -inkey web.key -certfile mid -name site -passout pass:word -out p; stat -c %a p web.key web
     openssl pkcs12 -in p -passin pass:word -nodes | grep -e ^subject -e Name -e BEGIN.P
@@ -124,7 +124,7 @@ Mac verify error: invalid password?\nNo cert in -in file 'web' matches private k
   expect(() => createSecureContext({ pfx: Buffer.from(packed, 'base64'), passphrase: 'word' })).not.toThrow();
 });
 
-it("reads a configuration's variables and questions, and counts serial numbers", async () => {
+it("openssl req uses a config file's variables and prompts, and x509 increments the serial file", async () => {
   const { out } = await run(`${chain}
     printf '%s\\n' 'base = test' '[req]' 'distinguished_name = dn' 'req_extensions = more' '[dn]' 'O = Firm' 'O_default = Acme' 'CN = Host' \\
       '[more]' 'subjectAltName = @names # all' '[names]' 'DNS.1 = \${ENV::HOST}.$base' 'email = a@b' > c
@@ -138,7 +138,7 @@ it("reads a configuration's variables and questions, and counts serial numbers",
 Error checking request extension section none\nreq: Error adding subject name attribute "/C=USA"\n`);
 });
 
-it('asks for the password of a key, and says so when it takes its own', async () => {
+it("openssl prompts for a key's password, and says so when it falls back to its default", async () => {
   const { out, err } = await run(`
     printf 'word\\nword\\n' | openssl req -newkey ed25519 -keyout k -subj /CN=x -noout; openssl pkey -in k -passin pass:word -noout -check
     openssl genrsa -aes256 -out k 1024; openssl rsa -in k -noout -check; openssl rand -base64 -out r 756; wc -c < r`);
