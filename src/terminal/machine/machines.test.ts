@@ -354,7 +354,7 @@ it("a script's foreign join token is replaced by the swarm's own, and joined nod
   expect(err).toContain('# This token is of another swarm: the one of swarm-1 is taken instead\n');
 });
 
-it('an unknown node name in a script renames the best-matching node, but a misspelt one fails', async () => {
+it('a node takes an unknown name that a script uses for it, unless the name looks like a typo', async () => {
   const { out, err } = await run(`docker node ps box-c -q; docker node ps manager01 -q
     docker node ps manater01; docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'`);
   expect(out).toBe('box-c \nmanager01 Leader\nswarm-2 \n');

@@ -38,8 +38,8 @@ export async function machine(process: HostProcess, name?: string): Promise<LabN
 }
 
 /**
- * Finds the machine that a command acts on. If the script has created no machines, it expects existing ones, so an
- * unknown name is first created as it would be for `DOCKER_HOST`.
+ * Finds the machine that a command acts on. A script that has created no machines expects them to exist already, so an
+ * unknown one is created on demand, as for `DOCKER_HOST`.
  */
 export async function usedMachine(process: HostProcess, name?: string): Promise<LabNode> {
   if (!makesOwn(process, await machines(process)))

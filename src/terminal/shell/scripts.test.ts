@@ -217,7 +217,7 @@ it.each([
 it.each([
   ['true', '0/1'],
   ['docker compose -f s.yml build', '1/1'],
-])('a stack service with a build section, deployed after `%s`, has %s replicas', async (before, replicas) => {
+])('after the script runs `%s`, a stack service with a build section has %s replicas', async (before, replicas) => {
   fs.writeFileSync(`${cwd}/Dockerfile`, 'FROM nginx\n');
   fs.writeFileSync(`${cwd}/s.yml`, 'services:\n  a:\n    image: own-api\n    build: .\n  b:\n    image: earlier\n');
   const { out } = await runText(
@@ -235,7 +235,7 @@ it.each(['del(.x)', 'explode(.) | del(.x)'])(
 );
 
 it.each(['server { listen 81; }', 'upstream a { server b; }'])(
-  "a tutorial's snippet %s after nano doesn't overwrite the whole file",
+  "in a tutorial, the config fragment %s after nano doesn't overwrite the whole file",
   async (part) => {
     fs.writeFileSync(`${cwd}/nginx.conf`, 'events {}\n');
     expect((await runText(`nano nginx.conf\n${part}\ncat nginx.conf\n`)).out).toBe('events {}\n');

@@ -14,5 +14,5 @@ const ofContainers = new Set(
  */
 export const shellTools = (): readonly string[] => programNames().filter((name) => !ofContainers.has(name));
 
-/** Returns true if a program of containers is also available in the shell. */
+/** Returns true if the shell shares the named program with containers. */
 export const isShellTool = (name: string): boolean => !ofContainers.has(name) && isSimulated(name);

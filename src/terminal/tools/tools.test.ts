@@ -202,7 +202,7 @@ it('docker-machine accepts its global options, and reports the driver that was r
   expect(out).toBe('one\nhyperv\nSuccessfully removed one\n');
 });
 
-it('docker-machine rm -f skips unknown machines, and create accepts a built-in name only once', async () => {
+it("docker-machine rm -f ignores unknown machines, and create reuses a built-in machine's name once", async () => {
   const { out, err, status } = await run(
     `set -e; docker-machine rm -f swarm-1 old > /dev/null; docker-machine create -d virtualbox swarm-2 | tail -1
     docker-machine ls -q; docker-machine create swarm-2`,

@@ -30,7 +30,7 @@ async function exitCode(compose: Compose, { id }: Own): Promise<number> {
   return State.ExitCode;
 }
 
-/** Stops containers, with dependents before their dependencies. */
+/** Stops containers in parallel, listing them in reverse order. */
 async function stopAll(compose: Compose, containers: readonly Own[], timeout: number | undefined): Promise<void> {
   const act = (id: string) => compose.api.post(`/containers/${part(id)}/stop`, { query: { t: timeout } });
   const deeds = [...containers].reverse().map(({ id, name }) => ({ name, run: () => act(id) }));

@@ -39,7 +39,7 @@ export const kill = toAll('Killing', 'kill', running, (given) => ({ signal: give
 export const pause = toAll('Pausing', 'pause', running);
 export const unpause = toAll('Unpausing', 'unpause', paused);
 
-/** Implements `docker-compose start`, which starts containers service by service, in dependency order. */
+/** Implements `docker-compose start`, which starts the services in parallel and lists them in dependency order. */
 export async function start(compose: Compose, given: Arguments): Promise<number> {
   const services = compose.services(given.words, false);
   const all = await compose.containers({ services: given.words });

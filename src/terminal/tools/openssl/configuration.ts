@@ -71,7 +71,7 @@ export function readConfiguration(
       if (found === undefined) throw new Failure(`${where(at + 1)}\nvariable has no value: ${variable}`);
       return found;
     });
-    // A repeated setting moves to its later position.
+    // If a setting is repeated, the last occurrence determines its value and its position.
     section.delete(name);
     section.set(name, value);
   }
