@@ -1,4 +1,5 @@
-// All guests, a line each. `src/simulation/daemon/guest.ts` has their interface.
+// Exports all guests (imitated servers and languages), one per line. Their interface is in
+// `src/simulation/daemon/guest.ts`.
 export { languages } from './languages/apps';
 export { phpFpm } from './languages/php';
 export { caddy } from './proxies/caddy';

@@ -1,4 +1,4 @@
-// A program imports this file once, and its clusters and shells have all guests.
+// Importing this file once registers all guests with a program's clusters and shells.
 
 import { addGuest } from '../../simulation/daemon/installed-guests';
 import { installPrograms } from '../../simulation/unix';

@@ -8,7 +8,10 @@ import { buildJava } from '../guests/languages/java/build';
 import { buildPages } from '../guests/languages/node/front-end';
 import { changeProject, readManifest } from '../guests/languages/node/npm';
 
-/** Tools that make what a Dockerfile copies into an image. They do as much as that needs, and refuse the rest. */
+/**
+ * Build tools that create the files that a Dockerfile copies into an image. They do only that much, and refuse
+ * everything else.
+ */
 const refused: Program = (process) => {
   const { argv, stderr } = process;
   const version = versionProgram(argv);
@@ -17,7 +20,7 @@ const refused: Program = (process) => {
   return 1;
 };
 
-/** A tool whose files only look like those of the real one. They never take the place of the user's files. */
+/** Wraps a build tool that writes only placeholder files. These never replace the user's real files. */
 export const withStandIns =
   (program: Program): Program =>
   (process) => {
@@ -33,7 +36,10 @@ export const withStandIns =
     return program(derive(process, { fs: { ...fs, write } }));
   };
 
-/** Whether the machine has all programs of a script, and of those that it runs. One that stops halfway may have removed something by then. */
+/**
+ * Returns true if the machine has every program that a package script and its nested scripts need. A script that
+ * stopped halfway might already have removed files.
+ */
 function canRun(
   process: Process,
   scripts: ReadonlyMap<string, string>,
@@ -54,7 +60,10 @@ function canRun(
   return lines?.every(isKnown) ?? false;
 }
 
-/** Lets `npm run NAME` and `yarn NAME` run a project's script whose programs the machine has. `other` does all else. */
+/**
+ * Makes `npm run NAME` and `yarn NAME` run a project's script if the machine has its programs. `other` handles all
+ * other cases.
+ */
 export const withScripts = (other: Program): Program =>
   function* (process) {
     const [tool, ...words] = process.argv;
@@ -78,10 +87,10 @@ export const withScripts = (other: Program): Program =>
     return 0;
   };
 
-/** `npm init -y`, `npm install express`, `yarn add express`, and `npm run build` of pages. */
+/** Imitates `npm init -y`, `npm install express`, `yarn add express`, and `npm run build` for web pages. */
 export const npm: Program = (process) => (changeProject(process) || buildPages(process) ? 0 : refused(process));
 
-/** `go mod init`, `go get` and `go build`. */
+/** Imitates `go mod init`, `go get` and `go build`. */
 export const go: Program = (process) => {
   const { argv, cwd, fs, stderr } = process;
   const [, verb = '', what, name] = argv;
@@ -98,12 +107,12 @@ export const go: Program = (process) => {
   }
   if (verb === 'build') return buildGo(process) ? 0 : refused(process);
   if (verb !== 'get' && !(verb === 'mod' && /^(?:tidy|download)$/.test(what ?? ''))) return refused(process);
-  // Dockerfiles copy both files.
+  // Creates `go.sum`, because Dockerfiles copy it along with `go.mod`.
   if (!fs.exists(normalizePath('go.sum', cwd))) fs.write(normalizePath('go.sum', cwd), '');
   return 0;
 };
 
-/** `mvn package`, `gradle build` and `javac`. */
+/** Imitates `mvn package`, `gradle build` and `javac`. */
 export const javaBuilder: Program = (process) => {
   if (asksVersion(process.argv) || !buildJava(process)) return refused(process);
   const name = toolName(process.argv[0]!);
@@ -112,10 +121,10 @@ export const javaBuilder: Program = (process) => {
   return 0;
 };
 
-/** `pip install`: programs in Python run only in containers. */
+/** Accepts `pip install` and does nothing, because Python apps run only in containers. */
 export const pip: Program = (process) => (process.argv[1] === 'install' ? 0 : refused(process));
 
-/** `python3 -m venv DIR`: the folder, with an `activate` that scripts can read. */
+/** Imitates `python3 -m venv DIR`: creates the folder with an `activate` script that can be sourced. */
 export function makeVenv({ argv, cwd, fs }: Process): number {
   const folder = normalizePath(argv.at(-1)!, cwd);
   fs.makeFolder(normalizePath('bin', folder));

@@ -9,10 +9,10 @@ import { environment } from './systemd/units';
 const folder = '/var/spool/cron/crontabs';
 const pidFile = '/run/systemd/cron.pid';
 
-/** `crontab -e`, with the other options as its arguments. */
+/** The shell script that implements `crontab -e`. It gets the other options as arguments. */
 const editing = 'f=/run/crontab; crontab "$@" -l > $f 2> /dev/null; editor $f && crontab "$@" $f; s=$?; rm $f; exit $s';
 
-/** `crontab` of a machine, whose cron starts with the first job. */
+/** Imitates a machine's `crontab`. The cron daemon starts when the first job is added. */
 export const crontab: Program = function* (process): Run {
   const { argv, fs, processes } = process;
   if (argv.includes('-e') && process.hasTool('editor'))

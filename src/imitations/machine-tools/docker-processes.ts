@@ -20,7 +20,10 @@ export const dockerd = {
   user: 'root',
 };
 
-/** Gives the machine's engine a signal. When it ends, systemd starts it again; the system of VirtualBox's machines doesn't. */
+/**
+ * Sends a signal to the machine's Docker engine. If the engine exits, systemd restarts it, except on VirtualBox
+ * machines.
+ */
 export function* signalEngine(process: Process, number: number): Run<void> {
   const own = yield* ownMachine(process);
   if (own?.power === 'on' && number === 1 && mistakeIn(process.fs.read(settingsFile) ?? '') === undefined) {
@@ -32,7 +35,7 @@ export function* signalEngine(process: Process, number: number): Run<void> {
   yield* switchEngine(process, own.hasNat || (yield* whyNoStart(process)) ? [end] : [end, 'on']);
 }
 
-/** `dockerd` shows its version and checks its settings. The machine's service runs the only engine there. */
+/** Imitates `dockerd --version` and `--validate`. It starts no engine: only the machine's service does. */
 export const engineProgram: Program = function* (process) {
   const { argv, stderr } = process;
   if (argv.includes('--version') || argv.includes('-v'))
@@ -49,7 +52,7 @@ export const engineProgram: Program = function* (process) {
   return 1;
 };
 
-/** A program that lists processes or gives them signals. It also gets those of the engine and its containers. */
+/** Wraps a program that lists or signals processes, so that it also sees the engine and its containers' processes. */
 export const withDockerProcesses = (program: Program): Program =>
   function* (process) {
     const { hostname, processes } = process;
@@ -71,7 +74,7 @@ export const withDockerProcesses = (program: Program): Program =>
       if (number === 19) throw new Error("the simulation can't freeze a process: use docker pause");
       if (pid === dockerd.pid) yield* signalEngine(process, number);
       else {
-        // An earlier signal may have ended it.
+        // An earlier signal may have ended the process.
         yield* waitFor(
           labOf(process)
             .signal(hostname, pid, number)

@@ -133,13 +133,13 @@ const programs: MachineTools['programs'] = {
   dialog: whiptail,
 };
 
-/** The tools that imitate a machine's administration. A shell receives them with its machine. */
+/** The imitated administration tools of a machine. A shell gets them together with its machine. */
 export const machineTools: MachineTools = {
   programs,
   wrappers: { docker: withSocket, 'docker-compose': withSocket },
   installed: installedProgram,
-  // Alpine's commands run on any machine, but a script that looks for them finds them only there.
-  // Boxes need a terminal: without one a script takes its other way.
+  // Alpine's commands run on any machine, but a script that looks for them finds them only on Alpine. `dialog` and
+  // `whiptail` are hidden without a terminal, so a script uses its fallback.
   hides: (name, process) =>
     (/^(?:rc-|setup-apk)/.test(name) && !isAlpine(process.fs)) ||
     (/^(?:dialog|whiptail)$/.test(name) && !terminalOf(process)),

@@ -12,18 +12,24 @@ import { linksOf, portsOf } from '../../terminal/tools/namespace-links';
 import { enteredBy, namespaceOf } from '../../terminal/tools/namespaces';
 import { cutsBy, ownMachine, setCard, setLink } from '../../terminal/tools/own-machine';
 
-/** Names that the interface of a machine has on one system or another. */
+/** Common names of a machine's network interface on different systems. */
 const usual = /^(?:eth\d|en(?:[ps]|o)\w+)$/;
 
-/** Commands that take an interface down or up. */
+/** Matches commands that take an interface down or up. */
 const switching =
   /^(?:ip (?:-\S+ )*l\w* se?t? (?:dev )?|ifconfig )(\S+) (?:.* )?(down|up)(?: |$)|^if(down|up) (?:-\S+ )*(\S+)/;
 
-/** Other commands that part a real machine from its swarm. Beside these, it may delete its own address or one of the engine's bridges. */
+/**
+ * Matches other commands that would disconnect a real machine from its swarm. Deleting its address or an engine bridge
+ * is checked separately.
+ */
 const parting =
   /^ip (?:-\S+ )*(?:a\w* flush|r\w* (?:flush (?!cache)|del\w* default|\w+ (?:blackhole|prohibit|unreachable)))/;
 
-/** Changes the machine's network, where a command would change what its swarm shows; undefined for other commands. */
+/**
+ * Runs a command that changes the machine's network in a way that affects its swarm. Returns undefined for other
+ * commands.
+ */
 function* changed(process: Process, own: LabNode): Run<number | undefined> {
   const line = process.argv.join(' ');
   const [, first, state, way = state, name = first ?? ''] = switching.exec(line) ?? [];
@@ -46,8 +52,8 @@ function* changed(process: Process, own: LabNode): Run<number | undefined> {
 }
 
 /**
- * A program that shows or changes interfaces, for a simulated machine: `eth0`, or what a script calls it, has the machine's address,
- * and the engine's bridges follow.
+ * Wraps a program that shows or changes interfaces, for a simulated machine. `eth0` (or the name that the script uses)
+ * has the machine's address, followed by the engine's bridges.
  */
 export function ofMachine(program: Program): Program {
   return function* (process) {
@@ -76,7 +82,7 @@ export function ofMachine(program: Program): Program {
   };
 }
 
-/** `ip neigh` in an overlay's namespace shows the entries that the engine made for endpoints on other nodes. */
+/** Makes `ip neigh` in an overlay's namespace show the engine's entries for endpoints on other nodes. */
 export const withPeers = (ip: Program): Program =>
   function* (process) {
     const namespace = /^n(?:e\w*)?$/.test(process.argv[1] ?? '') ? yield* namespaceOf(process) : undefined;
@@ -86,7 +92,10 @@ export const withPeers = (ip: Program): Program =>
     return 0;
   };
 
-/** `bridge link` on a machine: the ports of the engine's bridges. `bridge fdb` in an overlay's namespace: the node behind each hardware address. */
+/**
+ * Imitates `bridge link` on a machine (the ports of the engine's bridges) and `bridge fdb` in an overlay's namespace
+ * (the node of each MAC address).
+ */
 export const bridge: Program = function* (process) {
   const namespace = yield* namespaceOf(process);
   if (!namespace && /^link(?: show)?$/.test(process.argv.slice(1).join(' '))) {
@@ -114,7 +123,7 @@ export const bridge: Program = function* (process) {
   return 0;
 };
 
-/** `brctl show`: the engine's bridges and what is plugged into them. */
+/** Imitates `brctl show`, which lists the engine's bridges and their interfaces. */
 export const brctl: Program = function* (process) {
   if (process.argv[1] !== 'show') {
     process.stderr('Usage: brctl show\n');

@@ -4,7 +4,7 @@ import { nodeFile, nodeLine } from '../guests/languages/node/node';
 import { pythonProgram } from '../guests/languages/python/python';
 import { makeVenv, withStandIns } from './builders';
 
-/** `python3` and `node` of the machine: as much of them as runs in containers. */
+/** Imitates a machine's `python3` and `node`, with the same subset that runs in containers. */
 export const interpreter: Program = (process) => {
   if (process.argv[1] === '-m' && process.argv[2] === 'venv' && process.argv[3]) return withStandIns(makeVenv)(process);
   const program =

@@ -1,4 +1,4 @@
-// Programs that report on a machine. They take their numbers from those of `free`, `df`, `top` and `uptime`.
+// Programs that report on a machine. Their numbers agree with `free`, `df`, `top` and `uptime`.
 
 import { second } from '../../simulation/runtime';
 import type { Process, Program } from '../../simulation/unix';
@@ -24,7 +24,7 @@ function optionsOf(words: readonly string[], spec: OptionSpec) {
   return options;
 }
 
-/** `w` lists no logins, as `who` doesn't. */
+/** Imitates `w`. Like `who`, it lists no logins. */
 const w: Program = function* (process): Run {
   if (optionsOf(process.argv, { flags: 'hiu', long: { 'no-header': 'h' } }).has('h')) return 0;
   yield* finish(uptime, derive(process, { argv: ['uptime'] }));
@@ -32,7 +32,7 @@ const w: Program = function* (process): Run {
   return 0;
 };
 
-/** `last` knows the machine's latest start. */
+/** Imitates `last`, which shows only the machine's latest boot. */
 const last: Program = (process) => {
   const words = process.argv.filter((word) => !/^-\d+$/.test(word));
   const options = optionsOf(words, { flags: 'aFiwx', values: 'n' });
@@ -46,7 +46,7 @@ const last: Program = (process) => {
   return 0;
 };
 
-/** `lsblk` shows one disk, whose partition has the file system of `df`. */
+/** Imitates `lsblk`: one disk, whose partition holds the file system that `df` shows. */
 const lsblk: Program = function* (process): Run {
   const { argv, stdout, stderr } = process;
   const long = { fs: 'f', list: 'l', nodeps: 'd', noheadings: 'n', output: 'o', paths: 'p', raw: 'r' };
@@ -85,7 +85,7 @@ const lsblk: Program = function* (process): Run {
   return 0;
 };
 
-/** `vmstat [-S UNIT] [DELAY [COUNT]]`. The simulation counts no blocks, interrupts or switches. */
+/** Imitates `vmstat [-S UNIT] [DELAY [COUNT]]`. Blocks, interrupts and context switches are always 0. */
 const vmstat: Program = function* (process): Run {
   const options = optionsOf(process.argv, { flags: 'nw', values: 'S', long: { unit: 'S', wide: 'w' } });
   const unit = { k: 1_000, K: 1_024, m: 1_000_000, M: 1_024 ** 2 }[options.value('S') ?? 'K'];
@@ -116,13 +116,15 @@ const vmstat: Program = function* (process): Run {
 
 const modulesFile = '/run/modprobe.loaded';
 
-/** The modules of a machine's kernel. At first, these are the ones that a swarm needs. */
+/** Returns a machine's loaded kernel modules. Initially these are the ones that a swarm needs. */
 const modulesOf = ({ fs }: Process): readonly string[] =>
   (fs.read(modulesFile) ?? 'ip_vs_rr ip_vs vxlan veth nf_nat nf_conntrack br_netfilter bridge overlay').split(' ');
 
 const isOfIpvs = (module: string): boolean => module.startsWith('ip_vs');
 
-/** `modprobe` takes any name, and changes the list of `lsmod`. Loading IPVS heals a machine that lacks it. */
+/**
+ * Imitates `modprobe`, which accepts any name and changes the `lsmod` list. Loading IPVS removes a missing-IPVS fault.
+ */
 const modprobe: Program = function* (process): Run {
   const long = { all: 'a', 'dry-run': 'n', remove: 'r' };
   const { has, operands } = readOptions(process.argv.slice(1), { flags: 'anr', long });

@@ -1,19 +1,22 @@
 import type { HttpReply } from '../../../simulation/daemon/guest';
 import type { HttpOutcome, HttpRequest } from '../../../simulation/unix';
 
-/** A server behind a proxy: its name in the settings, and where it is. */
+/** An upstream server of a proxy: its host name in the configuration, its address and its port. */
 interface Place {
   readonly host: string;
   readonly address: string;
   readonly port: number;
 }
 
-/** The headers of an answer without those about the connection to its server, which a proxy keeps to itself. */
+/** Returns a response's headers without `Connection` and `Keep-Alive`, which a proxy doesn't pass on. */
 export function passedHeaders({ connection: _, 'keep-alive': __, ...rest }: Readonly<Record<string, string>>) {
   return rest;
 }
 
-/** The answer of the first server that gives one, or `failure`, with the way that the request went. `finish` changes a server's answer. */
+/**
+ * Tries the upstream servers in order and returns the first response, or else `failure`, with the request's hops.
+ * `finish` may change a server's response.
+ */
 export function passOn<Server extends Place>(
   process: { readonly hostname: string; http(address: string, port: number, request: HttpRequest): HttpOutcome },
   proxy: string,

@@ -1,29 +1,31 @@
 import type { TlsAnswer } from '../../../api';
 import type { HttpReply } from '../../../simulation/daemon/guest';
 
-/** The image's description answers in place of the server. */
+/** The reply for a request that a server doesn't simulate. The image's definition then supplies the response. */
 export const unknownReply: HttpReply = { status: 200, body: '', isUnknown: true };
 
-/** A server has no certificate for the name that its client asks for. */
+/** Returns a failed TLS handshake, for a server that has no certificate for the requested name. */
 export const withoutHandshake = (tls: TlsAnswer): HttpReply => ({ status: 200, body: '', raw: '', tls });
 
-/** An answer in JSON. */
+/** Returns a response with a JSON body. */
 export function json(status: number, value: unknown): HttpReply {
   return { status, headers: { 'content-type': 'application/json' }, body: `${JSON.stringify(value)}\n` };
 }
 
-/** The answer to a call that isn't simulated. Its status lets a set-up script go on. */
+/** The response to an API call that isn't simulated. Its status is 200, so that a setup script can continue. */
 export const unknownApi = json(200, {
   note: "The simulation doesn't know this part of the API: nothing was read or changed",
 });
 
-/** An answer as servers in Go write it: their own headers in order, then the date and the length. */
+/**
+ * Returns a response with its headers in Go's order: the given ones sorted by name, then `Date` and `Content-Length`.
+ */
 export function ofGo(status: number, body: string, headers: Readonly<Record<string, string>> = {}): HttpReply {
   const own = Object.entries(headers).sort(([a], [b]) => (a < b ? -1 : 1));
   return { status, headers: { ...Object.fromEntries(own), date: '', 'content-length': '' }, body };
 }
 
-/** A refusal in Go's plain words. */
+/** Returns a plain-text error response, like Go's `http.Error`. */
 export const goError = (status: number, text: string, headers: Readonly<Record<string, string>> = {}): HttpReply =>
   ofGo(status, `${text}\n`, {
     'content-type': 'text/plain; charset=utf-8',
@@ -31,7 +33,7 @@ export const goError = (status: number, text: string, headers: Readonly<Record<s
     ...headers,
   });
 
-/** A path with its query taken apart. Names that come twice keep the first value. */
+/** Splits a request target into its path and query parameters. A repeated parameter keeps its first value. */
 export function parsePath(path: string): { readonly path: string; readonly query: ReadonlyMap<string, string> } {
   const [before = '', after = ''] = path.split(/\?(.*)/s);
   const query = new Map<string, string>();
@@ -43,7 +45,7 @@ export function parsePath(path: string): { readonly path: string; readonly query
   return { path: decoded(before), query };
 }
 
-/** Text of a URL; what is not well encoded stays as it is. */
+/** Decodes a URL component. Badly encoded text is returned unchanged. */
 function decoded(text: string): string {
   try {
     return decodeURIComponent(text.replaceAll('+', ' '));

@@ -1,4 +1,4 @@
-// Helps servers that keep JSON from requests in a file.
+// Helpers for servers that store JSON from requests in a file.
 
 import type { HttpReply } from '../../../simulation/daemon/guest';
 import { hashText } from '../../../simulation/runtime/hash';
@@ -10,14 +10,14 @@ export type Fields = Readonly<Record<string, unknown>>;
 export const fieldsOf = (value: unknown): Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
 
-/** The fields with their names in lower case, as Go reads the names in any case. */
+/** Returns an object's fields with lower-case names, because Go ignores case in JSON field names. */
 export const lowered = (value: unknown): Fields =>
   Object.fromEntries(Object.entries(fieldsOf(value)).map(([name, one]) => [name.toLowerCase(), one]));
 
 const isWithin = (value: unknown, depth: number): boolean =>
   typeof value !== 'object' || (depth > 0 && Object.values(value ?? {}).every((one) => isWithin(one, depth - 1)));
 
-/** The object in a text. It is empty for a text with a mistake, and for one with more than 100 levels. */
+/** Parses a text as an object. Returns an empty object if the text is invalid or nested more than 100 levels deep. */
 export function objectIn(text = '', parse: (text: string) => unknown = JSON.parse): Fields {
   try {
     const value = parse(text);
@@ -27,15 +27,15 @@ export function objectIn(text = '', parse: (text: string) => unknown = JSON.pars
   }
 }
 
-/** Whether a machine that is assumed may have put any file at a path, or below it. */
+/** Returns true if a mount of an assumed host folder, whose content is unknown, may supply files at or below a path. */
 export const isAssumed = ({ machine }: Process, path: string): boolean =>
   (machine?.mounts ?? []).some(
     ({ assumed, target }) => assumed && (`${path}/`.startsWith(`${target}/`) || target.startsWith(`${path}/`)),
   );
 
-/** A server's data in a file. The first line is a checksum, which vouches for the form of the rest. */
+/** Stores a server's data in a JSON file. The first line is a checksum, so the rest needs no validation. */
 export class Kept<Data> {
-  /** The text that the server wasn't allowed to write. It lasts as long as the server. */
+  /** The file's new text, if writing it failed. It stays in memory until the server stops. */
   #unwritten: string | undefined;
 
   constructor(
@@ -45,7 +45,7 @@ export class Kept<Data> {
     private readonly first: () => Data,
   ) {}
 
-  /** Lets `work` read and change the data. A change that exceeds the limit is dropped and refused. */
+  /** Lets `work` read and change the data. A change that exceeds the size limit is dropped, with status 507. */
   use(work: (data: Data) => HttpReply): HttpReply {
     const { file, megabytes, process } = this;
     const [sum, before] = (this.#unwritten ?? process.fs.read(file))?.split('\n', 2) ?? [];
@@ -62,7 +62,8 @@ export class Kept<Data> {
       process.fs.write(file, this.#unwritten);
       this.#unwritten = undefined;
     } catch {
-      // A real server wouldn't have started, but the folder's owner may be a guess of the simulation.
+      // Ignores the failed write. A real server wouldn't have started, but the simulation may have guessed the folder's
+      // owner wrongly.
     }
     return reply;
   }

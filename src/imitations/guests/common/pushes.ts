@@ -1,10 +1,11 @@
-// Wakes the workers that poll a list of Redis, and the subscribers of Mosquitto, so that an idle swarm has no events.
+// Callbacks that wake Redis list workers and Mosquitto subscribers. They replace polling, so an idle swarm has no
+// events.
 import type { Simulation } from '../../../simulation/runtime';
 import type { Wait } from '../../../simulation/unix';
 
 const waiting = new WeakMap<Simulation, Set<() => void>>();
 
-/** Waits until a client adds to a list of any Redis, or publishes at any Mosquitto. */
+/** Waits until a client pushes to a list on any Redis server, or publishes to any Mosquitto broker. */
 export const nextPush =
   (sim: Simulation): Wait =>
   (resume) => {

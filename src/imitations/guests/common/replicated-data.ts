@@ -4,10 +4,10 @@ import type { Process } from '../../../simulation/unix';
 import { hostAddresses, httpRequest, parseUrl } from '../../../simulation/unix';
 import { Kept } from './json-file';
 
-/** The servers of a cluster share their data. Each keeps a copy on its volume, and the newest copy counts. */
+/** Replicates data among the servers of a cluster. Each server keeps a copy on its volume, and the newest copy wins. */
 export function shared<Data>(process: Process, file: string, cluster: string, label: string, first: () => Data) {
   const kept = new Kept(process, file, 8, () => ({ changes: 0, data: first() }));
-  // A copy travels behind a checksum, which vouches for its form and its cluster.
+  // Puts a checksum before a copy. The checksum shows that the copy is well formed and comes from this cluster.
   const sealed = (text: string) => `${hashText(cluster + text)}\n${text}`;
   const takeNewer = (copy: { changes: number }, given = '') => {
     const text = given.slice(given.indexOf('\n') + 1);
@@ -23,7 +23,10 @@ export function shared<Data>(process: Process, file: string, cluster: string, la
   return {
     answerPeer: (given: string): HttpReply =>
       kept.use((copy) => ({ status: 200, headers: { cluster, label }, body: takeNewer(copy, given) })),
-    /** Lets `work` use the newest data. It gets the labels of the peers that answer, and needs a majority to write. */
+    /**
+     * Calls `work` with the newest data and the labels of the peers that respond. `work` may write only with a
+     * majority.
+     */
     use(peers: readonly string[], work: (data: Data, labels: (string | undefined)[]) => HttpReply): HttpReply {
       const answers = peers.map((url) => ask(url));
       const labels = answers.map((one) => one?.headers.label);

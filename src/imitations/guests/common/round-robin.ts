@@ -1,9 +1,9 @@
-/** Servers take turns by their weights, evenly mixed: with 3 and 1, every fourth request goes to the second. This is nginx's way. */
+/** Smooth weighted round robin, as in nginx: with weights 3 and 1, every fourth request goes to the second server. */
 export class Turns {
-  /** How far each server of a group is ahead. */
+  /** The running weight of each server, by group. The server with the highest is chosen next. */
   readonly #leads = new Map<string, number[]>();
 
-  /** The index of a group's next server; -1 where none has a weight. Other weights begin a new round. */
+  /** Returns the index of a group's next server, or -1 if all weights are 0. Changed weights start a new round. */
   next(group: string, weights: readonly number[]): number {
     const key = `${group} ${weights.join()}`;
     const leads = weights.map((weight, at) => (this.#leads.get(key)?.[at] ?? 0) + weight);

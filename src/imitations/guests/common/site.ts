@@ -6,13 +6,16 @@ import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { mediaTypes } from '../../../simulation/unix/programs/http/file-server';
 import { httpDate } from '../../../simulation/unix/programs/http/http-client';
 
-/** The name that a client asks for, without a port. */
+/** Returns the request's host name, in lower case and without the port. */
 export const askedHost = ({ headers }: HttpRequest): string => (headers.host ?? '').replace(/:\d+$/, '').toLowerCase();
 
-/** The path that a client asks for, without its query. */
+/** Returns the request's path without the query string. */
 export const askedPath = ({ path }: HttpRequest): string => path.split('?')[0]!;
 
-/** When a file was changed, as headers tell it; `tag` is made of that time (microseconds) and the size. */
+/**
+ * Returns `Last-Modified`, `ETag` and `Accept-Ranges` for a file. `tag` builds the ETag from the modification time
+ * (microseconds) and the size.
+ */
 export function headersOfFile(
   { fs }: Process,
   path: string,
@@ -28,19 +31,28 @@ export function typeOf(path: string, other = 'application/octet-stream'): string
   return types[path.replace(/^.*\./, '').toLowerCase()] ?? other;
 }
 
-/** The pause between two turns of a server's own work: `usual` where its settings have none, or one in which no time would pass. */
+/**
+ * Returns the interval of a server's periodic work: the configured one, or `usual` if that is missing or below a
+ * millisecond.
+ */
 export const pauseOf = (given: Micros, usual: Micros): Micros => (given >= millisecond ? given : usual);
 
-/** A path below a folder: what leads out of it leads nowhere. */
+/** Joins a folder and a path. `..` in the path can't leave the folder. */
 export const below = (folder: string, path: string): string => normalizePath(`${folder}/${normalizePath(path)}`);
 
-/** Whether only root may read a file. The workers of a server that root has started run as another user, unless `settings` name root. */
+/**
+ * Returns true if a server's workers can't read a file that only root may read. A server started by root runs its
+ * workers as another user, unless the `settings` file says `user root`.
+ */
 export function isOfRootAlone({ fs, user }: Process, file: string, settings = ''): boolean {
   const stat = fs.stat(file);
   if (stat?.uid !== 0 || stat.gid !== 0 || stat.mode & 0o004 || !/^(?:root|0|)$/.test(user)) return false;
   return !/^\s*user\s+root\b/m.test(fs.read(settings) ?? '');
 }
 
-/** A proxy's health check. It comes with each request here, so it takes no turn of a balancer: that would skip tasks. */
+/**
+ * Builds a proxy's health check request. The simulation sends one with each request, so it must not advance a load
+ * balancer, which would then skip tasks.
+ */
 export const checkRequest = (path: string, host: string): HttpRequest =>
   httpRequest(path, { headers: { host }, isProbe: true, isSequel: true, isConfigured: true });

@@ -1,4 +1,4 @@
-// Parts of a start that several servers share.
+// Startup helpers that several servers share.
 
 import type { Container } from '../../../simulation/daemon/containers/container';
 import { hasCapability } from '../../../simulation/daemon/containers/validation/capabilities';
@@ -6,33 +6,36 @@ import type { FailedStart, GuestHost, GuestServer, Start } from '../../../simula
 import type { Process } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 
-/** Whether a user may have changed a server's files. The image's makers have tried those that only the image has. */
+/** Returns true if a user may have changed a server's files. An image's own files are assumed to work. */
 export const isCustom = ({ definition, files, given, hostConfig, mounts, task }: Container): boolean =>
   Boolean(given.User || hostConfig.ReadonlyRootfs || mounts.length > 0 || task?.files || files || definition.servers);
 
 export const failsWith = (said: string | false | undefined): FailedStart | undefined => (said ? { said } : undefined);
 
-/** Whether the entry script of an official image starts its server. */
+/** Returns true if the server is started by the entry script of the given official image. */
 export const isOfficial = ({ container }: GuestHost, { byEntryScript }: Start, image: string): boolean =>
   byEntryScript && container.definition.name === image;
 
-/** Whether root lacks a capability that it needs to hand a server to its own user. */
+/**
+ * Returns true if the process runs as root but lacks one of the capabilities that it needs to switch to the server's
+ * user.
+ */
 export const rootLacks = ({ container: { hostConfig }, process }: GuestHost, ...names: string[]): boolean =>
   Boolean(hostConfig.CapDrop) &&
   /^(?:root|0)?(?::|$)/.test(process.user) &&
   !names.every((one) => hasCapability(hostConfig, one));
 
-/** Whether a hardened container can't write a file. */
+/** Returns true if a path is read-only in a container that has a read-only root or dropped capabilities. */
 export const isReadOnly = ({ container: { hostConfig }, process }: GuestHost, path: string): boolean =>
   Boolean((hostConfig.ReadonlyRootfs || hostConfig.CapDrop) && process.fs.isReadOnly?.(path));
 
-/** Changes only the first lines of a server's log. */
+/** Returns a log hook that changes only a server's startup lines. */
 export const startLog =
   (change: (usual: string, host: GuestHost) => string): GuestServer['log'] =>
   (usual, host, part) =>
     part === 'logs' && usual ? change(usual, host) : usual;
 
-/** Whether a database's flags close a port to others. Its own clients have a socket file, whatever the flags say. */
+/** Returns true if a database's flags close a port to other hosts. Local clients can always use its socket file. */
 export function isClosed(argv: readonly string[], port: number): boolean {
   const line = `${argv.filter((word) => !word.includes(' ')).join(' ')} `;
   const told = / (?:-p |--port[ =]|-c port=)(\d+) /.exec(line)?.[1];
@@ -40,12 +43,15 @@ export function isClosed(argv: readonly string[], port: number): boolean {
   return isLocal || Number(told ?? port) !== port;
 }
 
-/** Whether a later server may find a container's data. A task never starts again, and its anonymous volumes go with it. */
+/**
+ * Returns true if a container's data can outlive its process. A task never restarts, and its anonymous volumes are
+ * removed with it.
+ */
 export const keepsData = ({ mounts, task }: Container): boolean => !task || mounts.some(({ anonymous }) => !anonymous);
 
-/** The first variable that has a value, by itself or in a file. */
+/** Returns the value of the first of these environment variables that is set, directly or through `NAME_FILE`. */
 export function givenTo({ cwd, env, fs }: Pick<Process, 'cwd' | 'env' | 'fs'>, ...names: readonly string[]): string {
-  // MariaDB takes its own names before those of MySQL, which callers name first.
+  // MariaDB prefers its own variables to MySQL's, which callers list first.
   for (const name of env.has('MARIADB_VERSION') ? names.toReversed() : names) {
     const value = env.get(name) || fs.read(normalizePath(env.get(`${name}_FILE`) ?? '', cwd))?.trimEnd();
     if (value) return value;
@@ -53,7 +59,7 @@ export function givenTo({ cwd, env, fs }: Pick<Process, 'cwd' | 'env' | 'fs'>, .
   return '';
 }
 
-/** Writes a file of a server's first start, unless it has content. The file belongs to the owner of its folder. */
+/** Writes a file at a server's first start, unless it already has content. The file gets the owner of its folder. */
 export function keepFirst({ fs }: Pick<Process, 'fs'>, path: string, text: string): void {
   try {
     if (fs.read(path)) return;
@@ -61,6 +67,6 @@ export function keepFirst({ fs }: Pick<Process, 'fs'>, path: string, text: strin
     const folder = fs.stat(normalizePath(`${path}/..`));
     if (folder) fs.change(path, { uid: folder.uid, gid: folder.gid });
   } catch {
-    // The first request tells of a folder that can't be written.
+    // If the folder isn't writable, the server reports that at the first request.
   }
 }

@@ -5,7 +5,7 @@ import type { HttpRequest, Process, Program } from '../../../simulation/unix';
 import { hostAddresses, sleep } from '../../../simulation/unix';
 import type { Run } from '../../../simulation/unix/run-command';
 
-/** Output and exit status of a server's own tool. */
+/** The output and exit code of a server's command-line tool. */
 export interface ToolReply {
   readonly out?: string;
   readonly err?: string;
@@ -15,19 +15,19 @@ export interface ToolReply {
 export interface Tool {
   readonly port: number;
   readonly time: number;
-  /** The host and port of its server, where that is in another container. */
+  /** Returns the host and port of the tool's server, if that is in another container. */
   remote?(process: Process): readonly string[] | undefined;
-  /** Its words with the texts that it reads for them, or its message where it can't. */
+  /** Returns the tool's arguments with input from files or stdin filled in, or an error message if reading fails. */
   words?(process: Process): Run<readonly string[] | string>;
-  /** The seconds for which it tries again after a failure. */
+  /** Returns the number of seconds for which the tool retries after a failure. */
   retries?(argv: readonly string[], isFirst: boolean): number;
-  /** A program that isn't simulated may have started its server. */
+  /** True if the tool's server may have been started by a program that isn't simulated. */
   readonly hasUnknownServers?: boolean;
-  /** Its message while no server answers. */
+  /** Returns the tool's output for the case that no server responds. */
   refusal(process: Process, argv: readonly string[]): ToolReply;
 }
 
-/** The request of a tool to its server; undefined for any other. */
+/** Returns the arguments that a command-line tool sent to its server, or undefined for any other request. */
 export function toolRequest({ method, body }: HttpRequest): readonly string[] | undefined {
   return method === 'TOOL' ? (JSON.parse(body) as readonly string[]) : undefined;
 }
@@ -38,7 +38,9 @@ export const toolAnswer = (reply: ToolReply): HttpReply => ({
   body: JSON.stringify(reply),
 });
 
-/** The program of a tool that asks its image's own server, such as `rabbitmqctl`. */
+/**
+ * Returns the program for a command-line tool, such as `rabbitmqctl`, that sends its arguments to its image's server.
+ */
 export function serverTool(tool: Tool, { name, first }: Command): Program {
   return function* (process) {
     yield sleep(process.sim, tool.time);
@@ -66,7 +68,10 @@ export function serverTool(tool: Tool, { name, first }: Command): Program {
   };
 }
 
-/** Finds a server's tools, except in a build: no server runs there, so they work on files. */
+/**
+ * Looks up a server's command-line tools, except during an image build: no server runs there, so the tools work on
+ * files.
+ */
 export const outsideBuilds =
   (find: (command: Command, image: ImageDefinition) => Program | false | undefined): Guest['command'] =>
   (command) =>

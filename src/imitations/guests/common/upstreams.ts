@@ -1,11 +1,14 @@
-// The connections and addresses that proxies keep of the servers behind them.
+// The open connections and cached addresses that proxies keep for their upstream servers.
 import { Connections } from '../../../simulation/network/connections';
 import { noteTroubles } from '../../../simulation/network/troubles';
 import type { HttpOutcome, HttpRequest, Process } from '../../../simulation/unix';
 import { candidatesOf, known } from '../../../simulation/unix/programs/dns/dns-client';
 import { staysOpen } from '../../../simulation/unix/programs/http/kept-connections';
 
-/** A proxy's keep-alive. It closes a connection after `idleLimit` seconds of silence. `setting` spreads the requests. */
+/**
+ * A proxy's pool of keep-alive connections, which close after `idleLimit` idle seconds. `setting` names the option that
+ * would spread the requests instead.
+ */
 export class KeepAlive {
   readonly #connections = new Connections();
 
@@ -20,10 +23,10 @@ export class KeepAlive {
     const { proxy, idleLimit, setting } = this.terms;
     const kept = this.#connections.to(address, port, process.sim.now, idleLimit);
     let outcome = process.http(address, port, { ...request, isSequel: false, kept });
-    // A server that stops closes its idle connections, and the proxy opens a new one.
+    // A stopping server closes its idle connections, so the proxy retries on a new one.
     if (kept && outcome.kind === 'refused' && !outcome.broken)
       outcome = process.http(address, port, { ...request, isSequel: false, kept: undefined });
-    // The client's header `Connection` is only about its own connection.
+    // The client's `Connection` header doesn't apply to the upstream connection.
     const { backend, hasOthers } =
       outcome.kind === 'answer' && staysOpen({ ...request, headers: {} }, outcome) ? outcome : {};
     this.#connections.used(address, port, process.sim.now, backend);
@@ -32,7 +35,7 @@ export class KeepAlive {
   }
 }
 
-/** Explains an address that a proxy still uses, although its name has lost it. */
+/** Records a hint if a proxy still uses a cached address that the name no longer resolves to. */
 export function noteCachedAddress(
   process: Process,
   proxy: string,

@@ -1,4 +1,5 @@
-// nginx and HAProxy as packages of a machine. A shell starts them, and the machine's disk says that they run.
+// Runs nginx and HAProxy that are installed as packages on a machine. A shell starts them, and a marker file on the
+// machine's disk records that they run.
 
 import type { MachineServer, StartedServer } from '../../../formats/machine-servers';
 import { readStarted, serverAt, serverMark, serverVersions } from '../../../formats/machine-servers';
@@ -14,12 +15,15 @@ import { certificatesIn, tlsHello } from '../../../simulation/unix/programs/http
 import { Haproxy } from './haproxy/haproxy';
 import { Nginx } from './nginx/nginx';
 
-/** A server that passes requests on to itself must end. */
+/** The maximum nesting of requests, which stops a server that proxies to itself. */
 const deepest = 4;
 
 type Surroundings = Pick<Process, 'fs' | 'hostname' | 'http' | 'sim' | 'stderr' | 'stdout'>;
 
-/** The process of a server. It has only the parts that these two servers use, and finds names as it did at its start. */
+/**
+ * Builds a minimal process for nginx or HAProxy, with only the parts they use. Host names resolve as they did when the
+ * server started.
+ */
 export function serverProcess(name: MachineServer, { file, hosts }: StartedServer, around: Surroundings): Process {
   const { fs, hostname, http, sim, stderr, stdout } = around;
   const names = [...hosts].map(([host, address]) => `${address} ${host}\n`).join('');
@@ -47,13 +51,13 @@ export function serverProcess(name: MachineServer, { file, hosts }: StartedServe
   } as Process;
 }
 
-/** The servers of one machine. Each reads its configuration with the first request after a start or a reload. */
+/** The servers of one machine. Each loads its configuration at the first request after a start or reload. */
 class MachineServers {
   readonly #opened = new Map<MachineServer, { readonly mark: string | undefined; readonly site: Server | undefined }>();
-  /** How many of its requests are waiting for an answer. */
+  /** The number of requests in progress. */
   #depth = 0;
 
-  /** `http` asks a server from this machine. */
+  /** `http` sends a request from this machine. */
   constructor(
     private readonly sim: Simulation,
     private readonly fs: Files,
@@ -61,7 +65,7 @@ class MachineServers {
     private readonly http: (host: string, port: number, request: HttpRequest) => HttpOutcome,
   ) {}
 
-  /** Undefined where no server listens. */
+  /** Handles a request to a port. Returns undefined if no server listens there. */
   answer(port: number, request: HttpRequest): HttpOutcome | undefined {
     const name = serverAt(this.fs, port);
     if (name === undefined || this.#depth >= deepest) return undefined;
@@ -114,7 +118,7 @@ class MachineServers {
     try {
       return name === 'nginx' ? new Nginx(process) : new Haproxy(process);
     } catch {
-      // Somebody broke its files after the start.
+      // The configuration became invalid after the server started.
       return undefined;
     }
   }

@@ -2,13 +2,13 @@ import { unitMark } from '../../../formats/paths';
 import type { Program } from '../../../simulation/unix';
 import { cutsBy, setCuts } from '../../../terminal/tools/own-machine';
 
-/** The note for a rule that would hold back packets of a swarm. */
+/** Returns the note that is printed for a firewall rule that would block swarm traffic but has no effect. */
 const unheeded = (name: string): string =>
   `# ${name} holds nothing back in the simulation. To cut a machine off, use: iptables -A INPUT -j DROP\n`;
 
 const zoneFile = '/etc/firewalld/public';
 
-/** `firewall-cmd`: lists the ports and services that it was given, and holds back packets only in a panic. */
+/** Imitates `firewall-cmd`. It records and lists ports and services, but blocks packets only with `--panic-on`. */
 export const firewallCommand: Program = function* (process) {
   const { argv, fs, stdout, stderr } = process;
   if (fs.exists(unitMark('firewalld', 'stopped'))) {

@@ -10,7 +10,7 @@ import { derive, finish } from '../../../simulation/unix/run-command';
 import { enteredBy } from '../../../terminal/tools/namespaces';
 import { changeFilter, filterOf } from './packet-filter';
 
-/** Chains with their rules, as `iptables -S` prints them. */
+/** An iptables table: each chain with its rules, as `iptables -S` prints them. */
 type Table = Readonly<Record<string, readonly string[]>>;
 
 const noMarks: Table = { PREROUTING: [], INPUT: [], FORWARD: [], OUTPUT: [], POSTROUTING: [] };
@@ -23,7 +23,7 @@ const meshOf = ({ namespaces }: Kernel) => namespaces.find((one): one is Balance
 const bridgeTo = ({ bridges }: Kernel, address: string) =>
   bridges.find((one) => overlaps(one.address, `${address}/32`))?.name;
 
-/** The machine's own table `nat`: published ports lead to containers, or into the ingress sandbox. */
+/** Builds the machine's `nat` table, which sends published ports to containers or to the ingress sandbox. */
 function ofMachine(kernel: Kernel): Table {
   const { bridges, forwards } = kernel;
   const { links = [], services = [] } = meshOf(kernel) ?? {};
@@ -54,7 +54,9 @@ function ofMachine(kernel: Kernel): Table {
   };
 }
 
-/** The machine's own table `filter`: the user's rules, and those of the engine, which let packets reach published ports alone. */
+/**
+ * Builds the machine's `filter` table: the user's rules plus the engine's, which admit packets only to published ports.
+ */
 function withEngines({ FORWARD = [], ...own }: Table, kernel: Kernel): Table {
   const names = kernel.bridges.map(({ name }) => name);
   const replies = '-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT';
@@ -98,7 +100,10 @@ function withEngines({ FORWARD = [], ...own }: Table, kernel: Kernel): Table {
   };
 }
 
-/** A balancer's table `mangle`: packets to a service's port or address get the mark of its virtual server. */
+/**
+ * Builds a load balancer's `mangle` table, which marks packets to a service's port or virtual IP with its virtual
+ * server's mark.
+ */
 function ofBalancer({ services }: Balancer): Table {
   const marked = (mark: number) => `-j MARK --set-xmark 0x${mark.toString(16)}/0xffffffff`;
   return {
@@ -112,7 +117,10 @@ function ofBalancer({ services }: Balancer): Table {
 
 const resolver = '127.0.0.11';
 
-/** The table `nat` in a namespace: port 53 leads to the engine's resolver, and a published port to the task's own. */
+/**
+ * Builds a namespace's `nat` table, which sends port 53 to the engine's resolver and a published port to the task's
+ * target port.
+ */
 function inNamespace(namespace: Namespace, kernel: Kernel): Table {
   const empty = { PREROUTING: [], INPUT: [], OUTPUT: [], POSTROUTING: [] };
   if (namespace.kind === 'overlay' || (namespace.kind === 'container' && !namespace.hasResolver)) return empty;
@@ -140,7 +148,7 @@ function inNamespace(namespace: Namespace, kernel: Kernel): Table {
   };
 }
 
-/** A rule as a row of `iptables -L`. Nothing counts packets. */
+/** Formats a rule as a row of `iptables -L`. The packet counters are always 0. */
 function row(rule: string, isNumeric: boolean, isVerbose: boolean): string {
   const part = (option: string, usual = '') => {
     const [, not = '', value = usual] = new RegExp(`(?:^| )(?:(!) )?${option} (\\S+)`).exec(rule) ?? [];
@@ -165,7 +173,7 @@ function row(rule: string, isNumeric: boolean, isVerbose: boolean): string {
   return `${isVerbose ? '    0     0 ' : ''}${part('-j').padEnd(10)} ${part('-p', 'all').padEnd(4)} -- ${ways && ` ${ways}`}${places}${more.map((text) => ` ${text}`).join('')}`;
 }
 
-/** `iptables`: lists the rules that lead to services, and changes the user's own rules of the table `filter`. */
+/** Imitates `iptables`: lists the engine's rules for services, and changes the user's rules in the `filter` table. */
 export const iptables: Program = function* (process) {
   const { argv, stdout, stderr } = process;
   if (/^(?:-V|--version)$/.test(argv[1] ?? '')) {
@@ -230,7 +238,7 @@ export const iptables: Program = function* (process) {
   return 0;
 };
 
-/** `iptables-save [-t TABLE]`: the rules that `iptables -S` lists. */
+/** Imitates `iptables-save [-t TABLE]`, with the same rules as `iptables -S`. */
 export const iptablesSave: Program = function* (process) {
   const wanted = readOptions(process.argv.slice(1), { values: 't', long: { table: 't' } }).value('t');
   const stdout = (text: string) =>

@@ -12,7 +12,7 @@ import type { Cut } from '../../../terminal/tools/own-machine';
 import { labOf, ownMachine, setCuts } from '../../../terminal/tools/own-machine';
 import { ufwChain } from './ufw/chains';
 
-/** The table `filter` of a machine, without Docker's own rules. */
+/** A machine's `filter` table, without Docker's own rules. */
 interface Filter {
   readonly chains: Record<string, string[]>;
   readonly policies: Record<string, string>;
@@ -21,7 +21,7 @@ interface Filter {
 export const filterOf = ({ fs }: Pick<Process, 'fs'>): Filter =>
   JSON.parse(fs.read(filterFile) ?? '{"chains":{"INPUT":[],"OUTPUT":[]},"policies":{}}');
 
-/** The rules of ufw, behind those of the user that let packets pass. */
+/** Returns ufw's rules as a filter table, after the user's own ACCEPT rules. */
 function ufwFilterOf(machine: Pick<Process, 'fs'>): Filter {
   const chainOf = (name: 'INPUT' | 'OUTPUT') => [
     ...(filterOf(machine).chains[name] ?? []).filter((rule) => rule.includes('-j ACCEPT')),
@@ -30,10 +30,10 @@ function ufwFilterOf(machine: Pick<Process, 'fs'>): Filter {
   return { chains: { INPUT: chainOf('INPUT'), OUTPUT: chainOf('OUTPUT') }, policies: {} };
 }
 
-/** Bytes of a packet that opens a connection or carries a ping, at most. */
+/** The maximum size in bytes of a packet that opens a connection or carries a ping. */
 const smallPacket = 200;
 
-/** Chains for the packets of containers. They keep the user's rules, which have no effect. */
+/** The chains for container traffic. User rules in them are stored but have no effect. */
 const forwarding = /^(?:FORWARD|DOCKER-USER)$/;
 
 interface Packet {
@@ -42,12 +42,14 @@ interface Packet {
   readonly to: LabNode;
   readonly sport: number;
   readonly dport: number;
-  /** It belongs to a connection that both sides have used. */
+  /** True if the packet belongs to an established connection. */
   readonly isEstablished?: boolean;
   readonly length?: number;
 }
 
-/** Whether a packet meets a condition of a rule; undefined for a condition that the simulation can't tell. */
+/**
+ * Returns true if a packet meets one condition of a rule, or undefined if the simulation can't evaluate the condition.
+ */
 function meets(option: string, value: string, packet: Packet, machines: readonly LabNode[]): boolean | undefined {
   const some = (fits: (one: string) => boolean) => value.split(',').some(fits);
   const isAt = (node: LabNode) =>
@@ -56,7 +58,7 @@ function meets(option: string, value: string, packet: Packet, machines: readonly
     );
   const isInRange = (number: number) =>
     some((range) => Number(range.split(':')[0]) <= number && number <= Number(range.split(':').at(-1) || 65_535));
-  // A script may name the addresses of its author's nodes.
+  // An unknown address can't be evaluated: a script may use the addresses of its author's real nodes.
   if (option === '-s' || option === '-d')
     return machines.some(isAt) ? isAt(option === '-s' ? packet.from : packet.to) : undefined;
   if (option === '-p') return ['all', packet.protocol].includes(value.toLowerCase().replace(/^50$/, 'esp'));
@@ -69,7 +71,10 @@ function meets(option: string, value: string, packet: Packet, machines: readonly
   return /^(?:-m|-j|--comment|--reject-with)$/.test(option) || undefined;
 }
 
-/** The target that a chain has for a packet. In doubt the packet passes. */
+/**
+ * Returns a chain's verdict for a packet, such as ACCEPT or DROP. Conditions that can't be evaluated let the packet
+ * pass.
+ */
 function targetOf(filter: Filter, chain: string, packet: Packet, machines: readonly LabNode[]): string | undefined {
   for (const rule of filter.chains[chain] ?? []) {
     const [, target = ''] = /-j (\S+)/.exec(rule) ?? [];
@@ -81,7 +86,7 @@ function targetOf(filter: Filter, chain: string, packet: Packet, machines: reado
     );
     if (!fits) continue;
     if (target === 'RETURN') break;
-    // No chain is entered twice, so rules can't lead in a circle.
+    // No chain is entered twice, so rules can't loop.
     const others = { ...filter, chains: { ...filter.chains, [chain]: [] }, policies: {} };
     const found = /^(?:ACCEPT|DROP|REJECT)$/.test(target) ? target : targetOf(others, target, packet, machines);
     if (found) return found;
@@ -89,7 +94,7 @@ function targetOf(filter: Filter, chain: string, packet: Packet, machines: reado
   return filter.policies[chain];
 }
 
-/** The target with which the rules of two machines stop a connection to one of the swarm's ports; undefined where they let it pass. */
+/** Returns DROP or REJECT if either machine's rules block a connection to a swarm port, or undefined if it passes. */
 export function* stopOf(
   process: Process,
   from: LabNode,
@@ -107,7 +112,7 @@ export function* stopOf(
   return targets.find((target) => target === 'DROP' || target === 'REJECT');
 }
 
-/** The cuts that a machine's rules make between it and the other machines. */
+/** Returns the network cuts that a machine's firewall rules cause between it and the other machines. */
 function cutsOf(filter: Filter, own: LabNode, machines: readonly LabNode[]): Cut[] {
   const others = machines.filter(({ Hostname }) => Hostname !== own.Hostname);
   const any = 49_152;
@@ -119,10 +124,10 @@ function cutsOf(filter: Filter, own: LabNode, machines: readonly LabNode[]): Cut
   const fails = (from: LabNode, to: LabNode, dport: number, isEstablished = false) =>
     drops('tcp', from, to, { dport, isEstablished }) || drops('tcp', to, from, { sport: dport, isEstablished: true });
   const planes: Record<LabPlane | 'cable', (from: LabNode, to: LabNode) => boolean> = {
-    // A node's session with its manager is open already.
+    // A node's session with its manager is already open, so it counts as established.
     control: (from, to) => to.isManager === true && fails(from, to, 2_377, true),
     gossip: (from, to) => fails(from, to, 7_946) && drops('udp', from, to, { sport: 7_946, dport: 7_946 }),
-    // An answer in VXLAN comes from another port, so no packet counts as established.
+    // A VXLAN reply comes from another port, so no packet counts as established.
     data: (from, to) => drops('udp', from, to, { dport: port }),
     esp: (from, to) => drops('esp', from, to, { sport: 0, dport: 0 }),
     cable: (from, to) => ['icmp', 'tcp', 'udp'].every((protocol) => drops(protocol, from, to, { isEstablished: true })),
@@ -133,14 +138,14 @@ function cutsOf(filter: Filter, own: LabNode, machines: readonly LabNode[]): Cut
       : { from: cut.map(({ Hostname }) => Hostname) };
   const parted = (plane: keyof typeof planes) =>
     others.filter((one) => planes[plane](own, one) || planes[plane](one, own));
-  // A machine that lets the swarm's ports through keeps its cable.
+  // A machine is cut off completely only if the swarm's ports are blocked too.
   const whole = parted('cable').filter((one) => parted('gossip').includes(one) && parted('data').includes(one));
   const cuts = ([undefined, 'control', 'gossip', 'data', 'esp'] as const).flatMap((plane) => {
     const cut = plane ? parted(plane) : whole;
     if (cut.length === (plane ? whole.length : 0)) return [];
     return [{ ...(plane && { plane }), ...(plane === 'data' && { port }), ...scopeOf(cut) }];
   });
-  // The verdict on a packet's length changes only at a number that a rule names.
+  // The verdict can change only at packet lengths that a rule names, so only those are tested.
   const lengths = [
     ...Object.values(filter.chains)
       .join(' ')
@@ -166,7 +171,7 @@ const short: Readonly<Record<string, string>> = {
   ...{ '--out-interface': '-o', '--destination-port': '--dport', '--source-port': '--sport' },
 };
 
-/** `iptables -A`, `-I`, `-D`, `-C`, `-F`, `-P` and `-N`: rules that drop the packets of a swarm cut the machine off. */
+/** Imitates `iptables -A`, `-I`, `-D`, `-C`, `-F`, `-P` and `-N`. Rules that drop swarm traffic cut the machine off. */
 export function* changeFilter(process: Process): Run {
   const line = process.argv
     .map((word) => short[word] ?? word)
@@ -201,7 +206,9 @@ export function* changeFilter(process: Process): Run {
   return yield* setFilter(process, filter);
 }
 
-/** `iptables-restore [-n] [FILE]` sets all rules of the table `filter` at once. The engine's own stay as they are. */
+/**
+ * Imitates `iptables-restore [-n] [FILE]`, which sets all rules of the `filter` table at once. The engine's rules stay.
+ */
 export function* restoreFilter(process: Process): Run {
   const { argv, cwd, fs } = process;
   const file = argv.slice(1).find((word) => !/^-|^\d+$/.test(word));
@@ -236,7 +243,7 @@ function* setFilter(process: Process, filter: Filter): Run {
   return 0;
 }
 
-/** Makes the rules of iptables and ufw stop the swarm's packets. ufw loads its rules again at each boot. */
+/** Applies the iptables and ufw rules to the swarm's traffic. Only ufw's rules survive a reboot. */
 export function* applyFilter(process: Process): Run<void> {
   const own = yield* ownMachine(process);
   if (!own) return;
@@ -249,7 +256,7 @@ export function* applyFilter(process: Process): Run<void> {
   );
 }
 
-/** Heals the faults that close a port of this machine, where new rules allow that port. */
+/** Removes the faults that block a port of this machine, if the new rules allow that port. */
 export function* openPorts(process: Process, rules: readonly string[]): Run<void> {
   const own = yield* ownMachine(process);
   if (!own) return;

@@ -4,14 +4,14 @@ import { optionValue } from '../../../simulation/unix/option-value';
 import type { ShellOutside } from '../../../terminal/tools/own-machine';
 import { Repository } from './repository';
 
-/** Options that have a value in the next word. */
+/** Git options that take the next argument as their value. */
 const valued =
   /^(?:-[bcCjou]|--(?:branch|config|depth|filter|git-dir|jobs|origin|reference|separate-git-dir|shallow-since|template|upload-pack|work-tree))$/;
 
 const operandsOf = (words: readonly string[]): string[] =>
   words.filter((word, index) => !word.startsWith('-') && !valued.test(words[index - 1] ?? ''));
 
-/** `git clone ADDRESS [FOLDER]`: the repository that the script is in can be cloned. */
+/** Imitates `git clone ADDRESS [FOLDER]`. Only the repository that the script is in can be cloned. */
 function clone(process: Process, words: readonly string[]): number | undefined {
   const { cwd, fs, stderr } = process;
   const [address = '', folder = address.replace(/\/+$/, '').replace(/^.*[/:]|\.git$/g, '')] = operandsOf(words);
@@ -40,7 +40,7 @@ function clone(process: Process, words: readonly string[]): number | undefined {
   return 0;
 }
 
-/** `git rev-parse`: commits by their names, and where the repository is. */
+/** Imitates `git rev-parse`: resolves names to commits, and prints the repository's location. */
 function revParse({ stdout, stderr }: Process, repository: Repository, words: readonly string[]): number {
   const short = words.find((word) => word.startsWith('--short'));
   const length = short === undefined ? 64 : Number(short.split('=')[1] ?? 7);
@@ -64,7 +64,7 @@ function revParse({ stdout, stderr }: Process, repository: Repository, words: re
   return 0;
 }
 
-/** `git diff --quiet` and `--name-only`: what differs from the index, or from HEAD where that is named. */
+/** Imitates `git diff --quiet` and `--name-only`, comparing against the index, or against HEAD if that is given. */
 function diff(process: Process, repository: Repository, words: readonly string[]): number | undefined {
   const isQuiet = words.includes('--quiet');
   if (!isQuiet && !words.includes('--name-only')) return undefined;
@@ -81,7 +81,10 @@ function diff(process: Process, repository: Repository, words: readonly string[]
   return isQuiet && (isStaged || changed.length > 0) ? 1 : 0;
 }
 
-/** `git log -1` and `git show -s` with a format that asks for the hash alone: all else stands in packed objects. */
+/**
+ * Imitates `git log -1` and `git show -s` for formats that need only the hash. All other commit data is in packed
+ * objects, which aren't read.
+ */
 function logged(repository: Repository, words: readonly string[]): string | undefined {
   const isOne = /(?:^| )(?:-1|-n ?1|--max-count=1|-s|--no-patch)(?: |$)/.test(words.join(' '));
   const [, kind, format = '%'] = /--(?:format|pretty)=(t?format:)?(.*)/.exec(words.join('\n')) ?? [];
@@ -90,7 +93,7 @@ function logged(repository: Repository, words: readonly string[]): string | unde
   return `${format.replaceAll('%H', commit).replaceAll('%h', commit.slice(0, 7))}${kind === 'format:' ? '' : '\n'}`;
 }
 
-/** Answers a question of scripts from a repository's plain files; undefined for questions that these can't answer. */
+/** Runs a git subcommand using only the repository's plain files. Returns undefined if those aren't enough. */
 function asked(process: Process, repository: Repository, verb: string, words: readonly string[]): number | undefined {
   const { stdout, stderr } = process;
   const operands = operandsOf(words);
@@ -133,19 +136,19 @@ function asked(process: Process, repository: Repository, verb: string, words: re
       const commit = repository.commitOf('HEAD') ?? '';
       const [tag] = [...tags].find(([, one]) => one === commit) ?? [];
       const end = words.includes('--dirty') && !isClean() ? '-dirty' : '';
-      // How far the last tag is away stands in packed objects.
+      // The distance to the last tag is in packed objects, which aren't read.
       if (tag !== undefined || tags.size > 0) return tag === undefined ? undefined : tell(`${tag}${end}`);
       if (words.includes('--always')) return tell(`${commit.slice(0, 7)}${end}`);
       stderr('fatal: No names found, cannot describe anything.\n');
       return 128;
     }
-    // The folder is taken to be up to date: nothing comes from a network.
+    // The repository is assumed to be up to date, so nothing is fetched.
     case 'fetch':
       return 0;
     case 'pull':
       stdout('Already up to date.\n');
       return 0;
-    // These succeed where they have nothing to do.
+    // These subcommands succeed only if they have nothing to do.
     case 'reset': {
       const commit = repository.commitOf(operands[0] ?? 'HEAD');
       if (!words.includes('--hard') || !commit || commit !== repository.commitOf('HEAD') || !isClean())
@@ -158,7 +161,7 @@ function asked(process: Process, repository: Repository, verb: string, words: re
       return process.fs.exists(`${repository.folder}/.gitmodules`) ? undefined : 0;
     case 'checkout':
     case 'switch':
-      // The files of this commit are there already.
+      // Checking out a tag on the current commit changes no files.
       if (
         operands.length === 1 &&
         repository.references('refs/tags').get(operands[0]!.replace(/^(?:refs\/)?tags\//, '')) ===
@@ -180,7 +183,10 @@ function asked(process: Process, repository: Repository, verb: string, words: re
   return undefined;
 }
 
-/** `git`, as scripts of deployments use it: what a repository's plain files tell, and clones of the repository that is here. */
+/**
+ * Imitates `git` for deployment scripts: it answers queries from a repository's plain files, and clones the local
+ * repository.
+ */
 export const git: Program = (process) => {
   const { argv, cwd, fs, stdout, stderr } = process;
   const begin = argv.findIndex((word, index) => index > 0 && !word.startsWith('-') && !valued.test(argv[index - 1]!));
@@ -189,7 +195,7 @@ export const git: Program = (process) => {
     stdout('git version 2.47.3\n');
     return 0;
   }
-  // Settings that a script makes of its own make no difference here.
+  // Setting a config value succeeds but has no effect.
   if (verb === 'config' && operandsOf(words).length === 2) return 0;
   const place = normalizePath(optionValue(argv.slice(0, begin), '-C') ?? '.', cwd);
   const repository = Repository.around(fs, place);

@@ -4,7 +4,10 @@ import { bytesOf } from '../../../formats/octets';
 import type { Process } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 
-/** `git@github.com:One/two.git` and `https://github.com/one/two/` -> `github.com/one/two`. */
+/**
+ * Normalizes a remote address: `git@github.com:One/two.git` and `https://github.com/one/two/` both become
+ * `github.com/one/two`.
+ */
 const placeOf = (address: string): string =>
   address
     .toLowerCase()
@@ -12,10 +15,10 @@ const placeOf = (address: string): string =>
     .replace(':', '/')
     .replace(/\/*$|\.git\/*$/, '');
 
-/** The repository's name without its owner, which a fork has as well. */
+/** Returns the repository's name without its owner, so that forks have the same name. */
 const nameOf = (address: string): string => placeOf(address).replace(/^.*\//, '');
 
-/** A repository as the plain files of its `.git` folder show it: branches, tags, settings and tracked paths. */
+/** Reads a repository's branches, tags, settings and tracked paths from the plain files in its `.git` folder. */
 export class Repository {
   private constructor(
     private readonly fs: Process['fs'],
@@ -23,7 +26,7 @@ export class Repository {
     readonly gitFolder: string,
   ) {}
 
-  /** The repository that a folder is in. */
+  /** Finds the repository that contains a folder. */
   static around(fs: Process['fs'], cwd: string): Repository | undefined {
     for (let at = cwd; ; at = normalizePath('..', at)) {
       const gitFolder = normalizePath('.git', at);
@@ -32,7 +35,9 @@ export class Repository {
     }
   }
 
-  /** The repository of an address, or a fork of it, where the process is in a clone of it or its shell began in one. */
+  /**
+   * Finds a local clone of an address, or of a fork of it, around the current folder or the shell's starting folder.
+   */
   static at(address: string, { cwd, fs, outside }: Process): Repository | undefined {
     return [cwd, outside?.folder ?? cwd]
       .map((folder) => Repository.around(fs, folder))
@@ -43,12 +48,12 @@ export class Repository {
     return this.fs.read(`${this.gitFolder}/${path}`) ?? '';
   }
 
-  /** The name of the branch that is checked out; undefined where HEAD is a commit. */
+  /** The current branch's name, or undefined if HEAD is detached. */
   get branch(): string | undefined {
     return /^ref: refs\/heads\/(.+)$/m.exec(this.#read('HEAD'))?.[1];
   }
 
-  /** Names in a folder of references, as `refs/tags`, with their commits. */
+  /** Returns the references in a folder such as `refs/tags`, each with its commit. */
   references(folder: string): ReadonlyMap<string, string> {
     const found = new Map<string, string>();
     let last = '';
@@ -69,7 +74,7 @@ export class Repository {
     return found;
   }
 
-  /** Files in the `.git` folder of a clone, by path. */
+  /** The files for a clone's `.git` folder, by path. */
   get plainFiles(): ReadonlyMap<string, string> {
     const packed = ['refs/heads', 'refs/tags'].flatMap((folder) =>
       [...this.references(folder)].map(([name, commit]) => `${commit} ${folder}/${name}\n`),
@@ -80,7 +85,7 @@ export class Repository {
     ]);
   }
 
-  /** The commit that a name means. */
+  /** Resolves a name to a commit hash. */
   commitOf(name: string): string | undefined {
     if (name === 'HEAD' || name === '@') {
       const { branch } = this;
@@ -94,7 +99,7 @@ export class Repository {
     return undefined;
   }
 
-  /** A setting of the repository, as `remote.origin.url`. */
+  /** Returns a config value of the repository, such as `remote.origin.url`. */
   setting(name: string): string | undefined {
     const [, section = '', key = ''] = /^(.*)\.([^.]+)$/.exec(name.toLowerCase()) ?? [];
     let isHere = false;
@@ -108,12 +113,12 @@ export class Repository {
     return found;
   }
 
-  /** Paths of what it tracks, with the hashes of files' content, by its index. Links and submodules have none. */
+  /** The tracked paths from the index, each with its blob hash. The hash is empty for symlinks and submodules. */
   get tracked(): ReadonlyMap<string, string> {
     const index = bytesOf(this.#read('index'));
     const view = new DataView(index.buffer, index.byteOffset, index.length);
     const found = new Map<string, string>();
-    // Later formats shorten the names, and git writes them when it is told to alone.
+    // Index version 4 compresses the paths and isn't parsed. Git writes it only on request.
     if (index.length < 12 || view.getUint32(4) > 3) return found;
     for (let at = 12, left = view.getUint32(8); left > 0; left--) {
       const begin = at + ((view.getUint16(at + 60) & 0x4000) === 0 ? 62 : 64);
@@ -121,18 +126,18 @@ export class Repository {
       const isFile = view.getUint32(at + 24) >> 12 === 0o10;
       const hash = isFile ? bytesToHex(index.subarray(at + 40, at + 60)) : '';
       found.set(new TextDecoder().decode(index.subarray(begin, end)), hash);
-      // At least one zero follows a name, and as many as make the length a multiple of eight.
+      // Each entry is padded with at least one zero byte to a multiple of eight bytes.
       at += Math.floor((end - at) / 8 + 1) * 8;
     }
     return found;
   }
 
-  /** Whether the index has changes that are in no commit: git takes its note of the whole tree away with the first. */
+  /** True if the index has uncommitted changes. Git invalidates the index's cached tree at the first such change. */
   get isStaged(): boolean {
     return /TREE.{4}\0-1 /s.test(this.#read('index'));
   }
 
-  /** Tracked files that aren't as the index has them. */
+  /** The tracked files that differ from the index. */
   get changed(): readonly string[] {
     return [...this.tracked].flatMap(([path, hash]) => {
       if (hash === '') return [];

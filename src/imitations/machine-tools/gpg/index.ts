@@ -1,4 +1,4 @@
-// `gpg` for the keys of package sources, and for files behind a passphrase.
+// Imitates `gpg` for package repository keys and for files encrypted with a passphrase.
 import { messageOf } from '../../../api/errors';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import { millisecond } from '../../../simulation/runtime';
@@ -19,7 +19,7 @@ import { ciphers, countOf, locked, lockOf, noData } from './message';
 
 const each = (letter: string, names: string) => Object.fromEntries(names.split(' ').map((name) => [name, letter]));
 
-/** `X` and `Y` stand for options that change nothing here, with and without a value. */
+/** `X` stands for ignored options with a value, and `Y` for ignored options without one. */
 const spec = {
   flags: 'acdeqsvBDJY',
   values: 'orzCFNPSX',
@@ -32,7 +32,7 @@ const spec = {
   },
 };
 
-/** The bytes of a key or message in its text form; undefined for other texts. */
+/** Decodes an ASCII-armored key or message. Returns undefined for other text. */
 function dearmored(text: string): Uint8Array | undefined {
   const body = /^-----BEGIN.*\n(?:.+\n)*\n([\w+/=\n]*?)(?:=.{4}\n)?-----END/m.exec(text.replaceAll('\r\n', '\n'))?.[1];
   return body === undefined ? undefined : fromBase64(body.replace(/\s/g, ''));
@@ -48,7 +48,7 @@ function armored(bytes: Uint8Array): string {
   return `-----BEGIN PGP MESSAGE-----\n\n${toBase64(bytes).replace(/.{1,64}/g, '$&\n')}=${check}\n-----END PGP MESSAGE-----\n`;
 }
 
-/** The passphrase that the options name, and the process with the input that is left. */
+/** Reads the passphrase that the options specify. Also returns the process with the remaining input. */
 function* passphraseOf(process: Process, options: Options): Run<readonly [Uint8Array, Process]> {
   const [word, file, number] = ['P', 'F', 'N'].map((letter) => options.value(letter));
   if (word !== undefined) return [bytesOf(word), process];
@@ -62,7 +62,7 @@ function* passphraseOf(process: Process, options: Options): Run<readonly [Uint8A
   return [bytesOf(line), isInput ? derive(process, { stdin: textInput(rest) }) : process];
 }
 
-/** The text that `-c` or `-d` makes; undefined after it was told that the input is missing. */
+/** Returns the output of `-c` or `-d`. If the input is missing, prints an error and returns undefined. */
 function* crypted(process: Process, options: Options): Run<string | undefined> {
   if (options.wrong) throw new Error(`${options.wrong.replace(/.* '(.*)'/, '$1')} isn't simulated`);
   const [passphrase, reader] = yield* passphraseOf(process, options);
@@ -91,7 +91,7 @@ function* work(process: Process, options: Options): Run {
   if (options.has('e') || (options.has('c') && options.has('s')))
     throw new Error("work with keys isn't simulated: gpg -c encrypts with a passphrase");
   const hasPassphrase = ['P', 'F', 'N'].some((letter) => options.value(letter) !== undefined);
-  // Without a command it decrypts a file into one beside it.
+  // Without a command, gpg decrypts a file into a new file next to it.
   const isBare = hasPassphrase && !options.wrong && /\.(?:asc|gpg|pgp)$/.test(file) && !options.has('s');
   if (!isKey && !options.has('c') && !options.has('d') && !isBare) return 0;
   const beside = options.has('c') ? `${file}.${options.has('a') ? 'asc' : 'gpg'}` : file.replace(/\.\w+$/, '');
@@ -108,7 +108,7 @@ function* work(process: Process, options: Options): Run {
   return writeFile(process, target === '-' ? '/dev/stdout' : target, key ? contentOf(key) : text) ? 0 : 2;
 }
 
-/** `gpg --dearmor`, `-c` and `-d`. Other work with keys makes no difference. */
+/** Imitates `gpg --dearmor`, `-c` and `-d`. Other key operations have no effect. */
 export const gpg: Program = function* (process) {
   try {
     return yield* work(process, readOptions(process.argv.slice(1), spec));

@@ -1,4 +1,4 @@
-// Messages of OpenPGP behind a passphrase, as GnuPG 2.2 writes them (RFC 4880).
+// OpenPGP messages encrypted with a passphrase, as GnuPG 2.2 writes them (RFC 4880).
 import { cfb } from '@noble/ciphers/aes.js';
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { sha1 } from '@noble/hashes/legacy.js';
@@ -9,7 +9,7 @@ import type { Wait } from '../../../simulation/unix';
 import type { Run } from '../../../simulation/unix/run-command';
 
 const tags = { key: 3, compressed: 8, literal: 11, encrypted: 18 };
-/** The ciphers by their numbers: the name, and the bytes of a key. */
+/** Each cipher's name and key size in bytes, by OpenPGP algorithm ID. */
 export const ciphers = new Map([
   [7, ['AES', 16] as const],
   [8, ['AES192', 24] as const],
@@ -21,17 +21,17 @@ const hashes = new Map<number, typeof sha1 | typeof sha256 | typeof sha512>([
   [10, sha512],
 ]);
 const block = 16;
-/** The head of the packet that ends the encrypted bytes with their checksum. */
+/** The header of the checksum packet at the end of the encrypted data. */
 const checkHead = Uint8Array.of(0xd3, 20);
-/** Bytes that are hashed between two rests. */
+/** The number of bytes to hash before yielding to other work. */
 const slice = 1 << 18;
 
 export const noData = 'no valid OpenPGP data found.';
 
-/** The bytes that a key's hash takes in, by their code. */
+/** Decodes an S2K count: the number of bytes to hash when deriving a key. */
 export const countOf = (code: number): number => (16 + (code & 15)) << ((code >> 4) + 6);
 
-/** The key of a passphrase. `head` is the packet that names cipher, hash, salt and count. */
+/** Derives the key from a passphrase. `head` is the packet with the cipher, hash, salt and count. */
 function* keyOf(head: Uint8Array, passphrase: Uint8Array, rest: () => Wait): Run<Uint8Array> {
   const [version, cipher, kind, hashNumber] = head;
   const [hash, size] = [hashes.get(hashNumber!), ciphers.get(cipher!)?.[1]];
@@ -58,7 +58,7 @@ const packet = (tag: number, ...parts: Uint8Array[]): Uint8Array => {
   return concatBytes(Uint8Array.of(0xc0 | tag, 255, ...fourBytes(body.length)), body);
 };
 
-/** The bodies of packets by their tags. Throws for other bytes. */
+/** Splits bytes into OpenPGP packet bodies, keyed by tag. Throws for invalid data. */
 function packetsIn(bytes: Uint8Array): ReadonlyMap<number, Uint8Array> {
   const found = new Map<number, Uint8Array>();
   let at = 0;
@@ -84,7 +84,7 @@ function packetsIn(bytes: Uint8Array): ReadonlyMap<number, Uint8Array> {
   return found;
 }
 
-/** A content behind a passphrase. `count` is the code of the hashed bytes; `rest` lets others work meanwhile. */
+/** Encrypts content with a passphrase. `count` is the encoded S2K count; `rest` yields to other work. */
 export function* locked(
   content: Uint8Array,
   passphrase: Uint8Array,
@@ -93,7 +93,7 @@ export function* locked(
 ): Run<Uint8Array> {
   const head = Uint8Array.of(4, cipher, 3, 8, ...randomBytes(8), count);
   const start = randomBytes(block);
-  // Binary data without a name and a time.
+  // A literal packet of binary data, with no file name or time.
   const literal = packet(tags.literal, Uint8Array.of(0x62, 0, 0, 0, 0, 0), content);
   const plain = concatBytes(start, start.subarray(-2), literal, checkHead);
   const key = yield* keyOf(head, passphrase, rest);
@@ -101,7 +101,7 @@ export function* locked(
   return concatBytes(Uint8Array.of(0x8c, head.length), head, packet(tags.encrypted, Uint8Array.of(1), hidden));
 }
 
-/** The name of a message's cipher, and a function that opens the message. Both throw in GnuPG's words. */
+/** Returns a message's cipher name and a function that decrypts the message. Errors are thrown with GnuPG's wording. */
 export function lockOf(message: Uint8Array) {
   const packets = packetsIn(message);
   const [head, body] = [packets.get(tags.key), packets.get(tags.encrypted)];

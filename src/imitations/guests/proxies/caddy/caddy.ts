@@ -21,27 +21,33 @@ import { partsOf, readCaddyfiles, unknownDirective } from './caddyfile';
 import { caddyfileOf } from './labels';
 import { fitsHost, fitsStars, meantFor, reachedIn, withMatchers } from './matchers';
 
-/** An answer. `handle_errors` may replace one that is Caddy's own error. */
+/** A response. `isError` marks Caddy's own errors, which `handle_errors` may replace. */
 type Reply = HttpReply & { readonly isError?: boolean };
-/** A request. Within `handle_errors` it has the status of its error. */
+/** A request. Inside `handle_errors`, `error` is the status code being handled. */
 type Asked = HttpRequest & { readonly error?: number };
 
 const own = { server: 'Caddy' };
 const ofCaddyfile = { 'content-type': 'text/caddyfile' };
 const usualFile = '/etc/caddy/Caddyfile';
 
-/** Settings with which Caddy tries another server, or leaves out one that fails. Without them it answers 502. */
+/** Options that make Caddy try another upstream or skip a failing one. Without them it responds with 502. */
 const avoidsFailures = /^(?:(?:lb_)?try_duration|lb_retries|health_\w+|fail_(?:duration|timeout)|import)$/;
 
-/** Settings that may bring certificates for other names than those of the sites, and lists of names that go on in the next line. */
+/**
+ * Matches options that may add certificates for names other than the sites', and name lists that continue on the next
+ * line.
+ */
 const addsNames =
   /^\s*(?:(?:default|fallback)_sni|on_demand|get_certificate|load|import\s+\S*[./*]\S*|tls[ \t]+\S+[ \t]+[^\s#]\S+)(?!\S)|,\s*$/m;
 const lacksHttp2 = /^\s*(?:protocols(?=.*\bh1\b)|alpn\b)(?!.*\bh2\b)/m;
 
-/** The port at which Caddy is told what to do, on its own machine alone. */
+/** The port of Caddy's admin API, which listens only on localhost. */
 const adminPort = 2019;
 
-/** Settings of a Caddyfile, also for commands that have none. */
+/**
+ * Returns the Caddyfile's text, or builds one for commands such as `caddy file-server`. Undefined for a JSON or missing
+ * file.
+ */
 function settingsOf({ argv, cwd, fs }: Process): string | undefined {
   if (argv.includes('reverse-proxy'))
     return `${optionValue(argv, '--from') ?? 'localhost'} {\nreverse_proxy ${optionValue(argv, '--to')}\n}`;
@@ -60,7 +66,7 @@ function settingsOf({ argv, cwd, fs }: Process): string | undefined {
   return file.endsWith('.json') ? undefined : fs.read(file);
 }
 
-/** A password's hash, which older files have in Base64. */
+/** Returns a password hash, decoding the Base64 that older Caddyfiles use. */
 function hashOf(text = ''): string {
   try {
     return text.startsWith('$') ? text : atob(text);
@@ -69,7 +75,7 @@ function hashOf(text = ''): string {
   }
 }
 
-/** A text with the request's values in place of `{host}` and its like. Unknown names stay, as in Caddy. */
+/** Replaces placeholders such as `{host}` with the request's values. Unknown placeholders stay, as in Caddy. */
 function filled(text: string, request: Asked, hostname: string): string {
   const { client = '127.0.0.1', error, headers, method, path } = request;
   const known = new Map(
@@ -98,7 +104,10 @@ function filled(text: string, request: Asked, hostname: string): string {
   });
 }
 
-/** Headers after lines such as `X-Real-IP {remote_host}` and `-Cookie`. One keeps its value where the new one has a placeholder that isn't known here. */
+/**
+ * Applies header lines such as `X-Real-IP {remote_host}` and `-Cookie`. A value with an unsupported placeholder leaves
+ * the header unchanged.
+ */
 function changedHeaders(
   headers: HttpReply['headers'],
   fields: readonly (readonly string[])[],
@@ -114,10 +123,10 @@ function changedHeaders(
   return changed;
 }
 
-/** The path after `rewrite`. The query stays unless the new one has its own. */
+/** Returns the path after a `rewrite`. The old query string stays unless the new path has one. */
 const rewritten = (old: string, next: string): string => (next.includes('?') ? next : next + old.replace(/^[^?]*/, ''));
 
-/** The path after a line of `uri`. */
+/** Applies a `uri` directive to a path. */
 function changedUri(path: string, [action, text = '', other = '']: readonly string[]): string {
   if (action === 'strip_suffix')
     return path.replace(/^[^?]*/, (old) => (text && old.endsWith(text) ? old.slice(0, -text.length) : old));
@@ -125,7 +134,7 @@ function changedUri(path: string, [action, text = '', other = '']: readonly stri
   return action === 'strip_prefix' && path.startsWith(text) ? path.slice(text.length).replace(/^\/?/, '/') : path;
 }
 
-/** The servers of `dynamic a NAME PORT`, whose words may stand in a block as well. */
+/** Resolves the upstreams of `dynamic a NAME PORT`. The name and port may also be given in a block. */
 function dynamicUpstreams(process: Process, { words, block }: Directive): readonly string[] {
   if (words[0] !== 'dynamic' || words[1] !== 'a') return [];
   const given = (name: string) => block.find((one) => one.words[0] === name)?.words[1];
@@ -135,7 +144,9 @@ function dynamicUpstreams(process: Process, { words, block }: Directive): readon
     .map((address) => `${address}:${port}`);
 }
 
-/** An answer without the headers that lines such as `-Server` and `-X-*` name. Caddy's own errors keep theirs. */
+/**
+ * Removes the response headers named by lines such as `-Server` and `-X-*`. Caddy's own errors keep all their headers.
+ */
 function withoutHeaders(reply: Reply, fields: readonly (readonly string[])[]): Reply {
   const { isError, headers = {} } = reply;
   if (isError) return reply;
@@ -149,22 +160,22 @@ const fieldsOf = (request: HttpRequest, block: readonly Directive[]): (readonly 
 
 const readsLabels = ({ argv }: Process): boolean => argv.includes('docker-proxy');
 
-/** Whether this Caddy has settings that are read here. */
+/** Returns true if the simulation can read this Caddy's configuration, from a Caddyfile or from labels. */
 export const hasCaddyfile = (process: Process): boolean => readsLabels(process) || settingsOf(process) !== undefined;
 
-/** Whether a container has the official image, which has no plugins. */
+/** Returns true if a container runs the official Caddy image, which has no plugins. */
 export const isPlainCaddy = ({ config, definition }: Pick<Container, 'config' | 'definition'>): boolean =>
   !definition.steps && /^caddy(?:$|[:@])/.test(config.Image ?? '');
 
-/** The reason why such a Caddy doesn't start. */
+/** Returns the error that stops a Caddy without plugins from starting, if there is one. */
 export const caddyTrouble = (process: Process): string | undefined =>
   unknownDirective(optionValue(process.argv, '--config') ?? usualFile, settingsOf(process) ?? '', process.env);
 
-/** Caddy with the Caddyfile that its container has, or with the labels around it. */
+/** Imitates Caddy, configured by its container's Caddyfile or by the labels of other services and containers. */
 export class Caddy implements Server {
   readonly #turns = new Turns();
   #kept: KeepAlive | undefined;
-  /** The settings that it read last. */
+  /** The Caddyfile text that was loaded last. */
   #text: string | undefined;
 
   constructor(
@@ -174,7 +185,7 @@ export class Caddy implements Server {
     this.#text = settingsOf(process);
   }
 
-  /** Since version 2.11, USR1 makes it read its file again. */
+  /** Reloads the Caddyfile on SIGUSR1, as Caddy does since version 2.11. */
   hears(signal: number): boolean {
     if (signal === 10) this.#text = settingsOf(this.process);
     return signal === 10;
@@ -183,7 +194,7 @@ export class Caddy implements Server {
   get #sites(): readonly CaddySite[] {
     const { process, neighbours } = this;
     if (process.argv.some((word) => /^(?:--watch|-w)$/.test(word))) this.#text = settingsOf(process);
-    // It reaches a manager's engine through another service, or gets its settings from a controller that does.
+    // True if Caddy reaches a manager's API through another service, or is configured by a controller that does.
     const isRemote = process.env.has('DOCKER_HOST') || process.env.get('CADDY_DOCKER_MODE') === 'server';
     if (!readsLabels(process)) return readCaddyfiles([this.#text ?? ''], process.env);
     const asked = isRemote ? 'a manager' : 'here';
@@ -215,14 +226,17 @@ export class Caddy implements Server {
     const places = readsLabels(this.process)
       ? []
       : this.#sites.flatMap(({ directives }) => directives.flatMap(placesIn));
-    // Matchers, sockets, placeholders and ranges of ports name no single server.
+    // Skips matchers, sockets, placeholders and port ranges, which don't name a single server.
     return places
       .filter((place) => /^(?:https?:\/\/)?[\w.-]+(?::\d+)?$/.test(place))
       .map(partsOf)
       .map(({ scheme, host, port }) => ({ host, port: Number(port ?? (scheme === 'https' ? 443 : 80)), declaredAt }));
   }
 
-  /** Its own authority certifies local names, and sites with `tls internal`. Other certificates aren't known. */
+  /**
+   * Returns a certificate from Caddy's local CA for local names and for sites with `tls internal`. Other certificates
+   * are unknown.
+   */
   certificates(port: number, request: HttpRequest): string {
     const name = askedHost(request);
     const site = this.#sites.find(({ addresses }) =>
@@ -251,10 +265,10 @@ export class Caddy implements Server {
     const isSure = !/^\s*auto_https\s+off/m.test(text) && all.some((one) => one.isSecure && one.port === port);
     if (isSure && request.isPlain) return ofGo(400, wantsTls);
     const { tls } = request;
-    // Without a name, Caddy looks for a certificate of its own address.
+    // If the client sends no server name, Caddy looks for a certificate for its own IP address.
     const certifies = ({ host, port: at }: (typeof all)[number]) =>
       host === '' ? at === port : tls?.name ? fitsHost(host, tls.name) : /^[\d.]+$/.test(host);
-    // Labels may add to a file that isn't read here.
+    // With labels, a base Caddyfile that isn't read here may define more names.
     const knowsAll = isSure && !addsNames.test(text) && !readsLabels(this.process);
     if (knowsAll && tls && !all.some(certifies)) return withoutHandshake('internal error');
     return { ...this.#page(sites, port, request), tls: tls?.hasHttp2 && !lacksHttp2.test(text) ? 'h2' : undefined };
@@ -267,7 +281,7 @@ export class Caddy implements Server {
       .filter((one) => fitsHost(one.host, host))
       .sort((a, b) => b.host.replace('*', '').length - a.host.replace('*', '').length);
     const site = places.find((one) => one.port === port);
-    // A site for all names comes after the ways to HTTPS. Without one, all names are led there.
+    // HTTPS redirects take precedence over a catch-all site. Without a catch-all site, all names are redirected.
     const secure = site ? places : sites.flatMap(({ addresses }) => addresses).filter((one) => one.host);
     const redirects = !/^\s*auto_https\s+(?:off|disable_redirects)/m.test(this.#text ?? '');
     if (port === 80 && !site?.host && redirects && secure.some(({ isSecure }) => isSecure))
@@ -294,7 +308,10 @@ export class Caddy implements Server {
     return reply && withoutHeaders(reply, fieldsOf(request, block));
   }
 
-  /** Directives act in Caddy's own order. In a `route`, `rewrite` and `uri` keep that of the file, and the first answer counts. */
+  /**
+   * Runs a block's directives in Caddy's standard order. In a `route`, `rewrite` and `uri` run in file order, and the
+   * first response wins.
+   */
   #act(block: readonly Directive[], given: Asked, above: string, isRoute: boolean): Reply | undefined {
     let request = given;
     const reached = () => (isRoute ? reachedIn(block, request) : block);
@@ -332,7 +349,7 @@ export class Caddy implements Server {
       if (found) request = { ...request, path: rewritten(request.path, found.replace(/^\/?/, '/')) };
     }
     for (const { rest, lines } of all('basic_auth', 'basicauth')) {
-      // Version 1 has the password itself behind the user.
+      // In Caddy 1, the plain password follows the user name.
       const isOld = rest.length === 2 && !/^(?:argon2id|[bs]crypt)$/.test(rest[0]!);
       const users = isOld
         ? [`${rest[0]}:{PLAIN}${rest[1]}`]
@@ -389,7 +406,7 @@ export class Caddy implements Server {
     const places = upstreams.flatMap((text) => {
       const { scheme, host, port } = partsOf(text);
       const [address] = /^[\d.]+$/.test(host) ? [host] : hostAddresses(this.process, host || 'localhost');
-      // A name without an address has its turn, too.
+      // An upstream whose name doesn't resolve still gets its turn.
       const counts = address || (!goesOn && /^[\w.-]+$/.test(host));
       return counts ? [{ host, address: address ?? '', port: Number(port ?? (scheme === 'https' ? 443 : 80)) }] : [];
     });
@@ -429,7 +446,7 @@ export class Caddy implements Server {
       failure,
       (reply) => ({
         ...reply,
-        // Go has its own spelling of the names.
+        // Go normalizes the case of header names.
         spellings: undefined,
         headers: { ...changed(passedHeaders(reply.headers ?? {}), 'header_down'), via: '1.1 Caddy', ...set },
       }),
@@ -457,7 +474,10 @@ export class Caddy implements Server {
   }
 }
 
-/** `caddy validate`, and `caddy reload` beside the server: sends it the file of `--config`, or the Caddyfile of the current folder. */
+/**
+ * Imitates `caddy validate` and `caddy reload`. `reload` sends the local server the `--config` file, or the Caddyfile
+ * in the current folder.
+ */
 export const caddyCommand =
   (isPlain: boolean): Program =>
   (process) => {

@@ -2,15 +2,15 @@
 export interface Directive {
   readonly words: readonly string[];
   readonly block: readonly Directive[];
-  /** It has braces, maybe with nothing between them. */
+  /** True if the line has a block in braces, even an empty one. */
   readonly isOpen: boolean;
 }
 
-/** Address of a site: without a host it answers to all names. */
+/** A site's address. An empty host matches all names. */
 interface Address {
   readonly host: string;
   readonly port: number;
-  /** It has a certificate of its own, and port 80 leads to it. */
+  /** True if the site has its own certificate and port 80 redirects to it. */
   readonly isSecure: boolean;
 }
 
@@ -35,7 +35,7 @@ function blockOf(lines: string[]): Directive[] {
   return found;
 }
 
-/** The parts of `https://example.com:8443`, each of which may be missing. */
+/** Splits an address like `https://example.com:8443` into scheme, host and port. Each may be missing. */
 export function partsOf(text: string) {
   const [, scheme, host = '', port] = /^(?:(https?):\/\/)?([^:/]*)(?::(\d+))?/.exec(text) ?? [];
   return { scheme, host, port };
@@ -47,7 +47,7 @@ function addressOf(text: string): Address {
   return { host: host.toLowerCase(), port: Number(port ?? (isPlain ? 80 : 443)), isSecure: !isPlain };
 }
 
-/** The lines of a snippet with the words behind its `import` in place of `{args[0]}` and the older `{args.0}`. */
+/** Fills the arguments of an `import` into a snippet's `{args[0]}` placeholders, or the older `{args.0}`. */
 const withArguments = (lines: readonly Directive[], given: readonly string[]): Directive[] =>
   lines.map(({ words, block, isOpen }) => ({
     words: words.map((word) => word.replace(/\{args[.[](\d+)\]?\}/g, (all, at) => given[Number(at)] ?? all)),
@@ -55,7 +55,7 @@ const withArguments = (lines: readonly Directive[], given: readonly string[]): D
     isOpen,
   }));
 
-/** The lines of a Caddyfile, with the values of variables such as `{$DOMAIN:localhost}`. */
+/** Parses a Caddyfile into directives, after expanding variables such as `{$DOMAIN:localhost}`. */
 function linesOf(text: string, env: ReadonlyMap<string, string>): Directive[] {
   const filled = text.replace(
     /\{(?:\$([^}:]+)(?::([^}]*))?|env\.([^}]+))\}/g,
@@ -64,7 +64,7 @@ function linesOf(text: string, env: ReadonlyMap<string, string>): Directive[] {
   return blockOf(filled.split(/\r?\n/));
 }
 
-/** The sites of Caddyfiles, with the snippets of all of them in place. */
+/** Parses Caddyfiles into sites. A site may import a snippet from any of the files. */
 export function readCaddyfiles(texts: readonly string[], env: ReadonlyMap<string, string>): readonly CaddySite[] {
   const files = texts.map((text) => linesOf(text, env));
   const snippets = new Map(files.flat().map(({ words, block }) => [/^\((.*)\)$/.exec(words[0] ?? '')?.[1], block]));
@@ -74,13 +74,13 @@ export function readCaddyfiles(texts: readonly string[], env: ReadonlyMap<string
         ? whole(withArguments(snippets.get(words[1]) ?? [], words.slice(2)), depth + 1)
         : [{ words, block: whole(block, depth), isOpen }],
     );
-  // The block without a name has settings for all; a file may also be one site without braces.
+  // Skips the unnamed block of global options. A file may also be a single site without braces.
   const sites = files.flatMap((top): readonly Omit<Directive, 'isOpen'>[] => {
     const named = top.filter(({ words }) => words.length > 0 && !words[0]!.startsWith('('));
     const [first, ...rest] = named;
     return first && !first.isOpen ? [{ words: first.words, block: rest }] : named;
   });
-  // Several files may add to one site.
+  // Several files may add directives to the same site.
   const joined = new Map<string, readonly Directive[]>();
   for (const { words, block } of sites) joined.set(words.join(','), [...(joined.get(words.join(',')) ?? []), ...block]);
   return [...joined].map(([names, block]) => ({
@@ -104,10 +104,10 @@ const namesIn = (directives: readonly Directive[]): string[] =>
     ...(/^(?:handle|route)/.test(name) ? namesIn(block) : []),
   ]);
 
-/** Caddy's refusal of a file with a directive that it doesn't know. */
+/** Returns Caddy's error message if a Caddyfile has an unknown directive. */
 export function unknownDirective(file: string, text: string, env: ReadonlyMap<string, string>): string | undefined {
   const lines = text.split('\n');
-  // Texts of several lines and imported files aren't read, so their words may be anything.
+  // Multi-line strings and imported files aren't parsed, so a Caddyfile that has them isn't checked.
   const isOpen = (line: string) => /<<|["`]/.test(line.replace(/"(?:\\.|[^"\\])*"|`[^`]*`|#.*/g, ''));
   if (lines.some((line) => isOpen(line) || /[,\\]\s*$/.test(line))) return undefined;
   const top = blockOf([...lines]);

@@ -1,6 +1,9 @@
 import type { Labelled } from '../../../../simulation/daemon/containers/network/neighbours';
 
-/** The Caddyfile that caddy-docker-proxy makes of labels: `caddy=HOST` and `caddy.reverse_proxy={{upstreams 80}}`. */
+/**
+ * Builds the Caddyfile that caddy-docker-proxy generates from labels such as `caddy=HOST` and
+ * `caddy.reverse_proxy={{upstreams 80}}`.
+ */
 export function caddyfileOf(all: readonly Labelled[]): string {
   return all
     .flatMap(({ name, labels, port }) => {

@@ -4,24 +4,24 @@ import { askedHost, askedPath } from '../../common/site';
 import { isWithin, patternOf } from '../haproxy/rules';
 import type { Directive } from './caddyfile';
 
-/** A directive that is for a request: its words without the matcher that says so. */
+/** A directive that matches a request, split into its matcher, its other arguments and its block. */
 interface Meant {
   readonly matcher: string;
   readonly rest: readonly string[];
   readonly lines: readonly Directive[];
 }
 
-/** Whether a name fits that of a site, such as `*.example.com`. */
+/** Returns true if a host name matches a site's name, such as `*.example.com`. */
 export const fitsHost = (wanted: string, host: string): boolean =>
   wanted === '' || wanted === host || (wanted.startsWith('*.') && host.replace(/^[^.]+/, '*') === wanted);
 
-/** Whether a text fits a pattern with stars, such as `/api/*` and `*.css`. */
+/** Returns true if a text matches a wildcard pattern, such as `/api/*` or `*.css`. */
 export const fitsStars = (wanted: string, text: string): boolean =>
   new RegExp(`^${wanted.replace(/[^\w*]/g, '\\$&').replace(/\*+/g, '.*')}$`).test(text);
 
 const privateRanges = ['10.0.0.0/8', '127.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16'];
 
-/** The conditions of a matcher or of `not`: one behind its first word, or those of its block. */
+/** Returns the conditions of a named matcher or of `not`: the one on the same line, or those in its block. */
 const conditionsOf = ({ words, block, isOpen }: Directive): readonly Directive[] =>
   words.length > 1 ? [{ words: words.slice(1), block, isOpen }] : block;
 
@@ -60,7 +60,10 @@ function holds(condition: Directive, request: HttpRequest): boolean {
   }
 }
 
-/** Lines of one kind are a choice, as are those for one header or parameter. All else must hold. */
+/**
+ * Returns true if a request meets a matcher's conditions. Conditions of the same kind (or for the same header or
+ * parameter) are ORed, and all others are ANDed.
+ */
 function holdAll(conditions: readonly Directive[], request: HttpRequest): boolean {
   const keyOf = ({ words: [kind, first] }: Directive, at: number) =>
     kind === 'not' ? at : kind === 'header' || kind === 'query' ? `${kind} ${first?.split('=')[0]}` : kind;
@@ -68,38 +71,38 @@ function holdAll(conditions: readonly Directive[], request: HttpRequest): boolea
   return conditions.every((one, at) => met.has(keyOf(one, at)));
 }
 
-/** Whether a request fits a path, or the lines of a matcher such as `@api`. */
+/** Returns true if a request matches a path, or a named matcher such as `@api`. */
 function fits(matcher: string, block: readonly Directive[], request: HttpRequest): boolean {
   if (matcher.startsWith('/')) return fitsStars(matcher, askedPath(request));
   return holdAll(block.filter(({ words }) => words[0] === matcher).flatMap(conditionsOf), request);
 }
 
-/** The directives of a block that have one of these names and are for the request: those for the longest path come first. */
+/** Returns a block's directives that have one of these names and match the request, longest path first. */
 export function meantFor(request: HttpRequest, block: readonly Directive[], ...names: readonly string[]): Meant[] {
   const found = block.flatMap(({ words: [name = '', ...rest], block: lines }): Meant[] => {
     if (!names.includes(name)) return [];
     const [matcher = ''] = rest;
     const isValue = rest.length === 1 && (name === 'redir' || name === 'root');
     if (isValue || !/^(?:[/@]|\*$)/.test(matcher)) return [{ matcher: '', rest, lines }];
-    // In version 1, a path stands for all that is below it.
+    // In Caddy 1, a path matches as a prefix.
     const isOld = name === 'proxy' || (name === 'basicauth' && rest.length === 3);
     const isMeant = matcher === '*' || (isOld ? askedPath(request).startsWith(matcher) : fits(matcher, block, request));
     return isMeant ? [{ matcher, rest: rest.slice(1), lines }] : [];
   });
-  // Named matchers keep the order of the file.
+  // Directives with named matchers stay in file order.
   const rank = ({ matcher }: Meant) => (matcher.startsWith('@') ? 1 : matcher.length * 2 * Number(matcher !== '*'));
   return found.sort((a, b) => rank(b) - rank(a));
 }
 
 const isMatcher = ({ words }: Directive): boolean => words[0]?.startsWith('@') ?? false;
 
-/** The lines of an inner block, and the matchers around it that it doesn't define again. */
+/** Returns an inner block's lines, plus the outer block's named matchers that it doesn't redefine. */
 export const withMatchers = (inner: readonly Directive[], outer: readonly Directive[]): readonly Directive[] => [
   ...inner,
   ...outer.filter((line) => isMatcher(line) && !inner.some(({ words }) => words[0] === line.words[0])),
 ];
 
-/** Whether a line of a block answers a request. */
+/** Returns true if a directive would send the response to a request. */
 function answers(line: Directive, block: readonly Directive[], request: HttpRequest): boolean {
   const [name = ''] = line.words;
   const isFinal = /^(?:handle|handle_path|route)$/.test(name)
@@ -109,7 +112,7 @@ function answers(line: Directive, block: readonly Directive[], request: HttpRequ
   return isFinal && meantFor(request, withMatchers([line], block), name).length > 0;
 }
 
-/** The lines of a `route` up to the first that answers a request, and its matchers. */
+/** Returns a `route`'s directives up to the first that responds to the request, plus its named matchers. */
 export function reachedIn(route: readonly Directive[], request: HttpRequest): readonly Directive[] {
   const last = route.findIndex((line) => answers(line, route, request));
   return last < 0 ? route : withMatchers(route.slice(0, last + 1), route);

@@ -14,7 +14,7 @@ import type { Member } from './members';
 import { askAgent, idOf, joinTargets, membersText, othersOf, selfOf, tableOf, votersOf } from './members';
 import { goFlags, hasUi, joinNames, needsOthers } from './settings';
 
-/** The beginnings of the paths that a real agent has. */
+/** Matches the API paths that a real Consul agent serves. */
 const realPaths =
   /^\/v1\/(?:acl|agent\/(?:check|connect|force-leave|health|host|join|leave|maintenance|members|metrics|monitor|reload|self|service|token|version)|catalog\/(?:connect|datacenters|(?:de)?register|gateway-services|node|service)|config|connect|coordinate|discovery-chain|event|(?:ex|im)ported-services|health\/(?:checks|connect|ingress|node|service|state)|internal|operator|peering|query|session|snapshot|status\/(?:leader|peers)|txn)/;
 
@@ -26,34 +26,34 @@ interface Pair {
 }
 
 const file = '/consul/data/kv.json';
-/** Bytes of a value at most. */
+/** The maximum size of a value, in bytes. */
 const largest = 512 * 1024;
 
-/** The method with which agents exchange their state. */
+/** The HTTP method that simulated agents use to exchange their state. */
 const sharing = 'PEER';
 
 const raftAddress = ({ Address }: Member): string => `${Address}:8300`;
 
-/** What the HTTP interface of Consul gives of its key-value store, as far as proxies need it (TALK-17). */
+/** Imitates the HTTP API of Consul's key-value store, as far as proxies need it (TALK-17). */
 export class Consul implements Server {
   readonly #pairs = new Map<string, Pair>();
-  /** The time at which each key was last written or deleted. Agents take the newer one from each other. */
+  /** The time at which each key was last written or deleted. When agents exchange state, the newer change wins. */
   readonly #changed = new Map<string, number>();
-  /** Addresses of the agents that it has joined, or that have joined it. */
+  /** The addresses of the agents that this agent has joined, or that have joined it. */
   readonly #peers = new Set<string>();
-  /** The most servers that have been in its cluster at a time. */
+  /** The largest number of servers that the cluster has had at the same time. */
   #servers = 0;
   #index = 1;
-  /** Its log names a leader. */
+  /** True once the agent has logged the election of a leader. */
   #isLed: boolean;
 
-  /** `-dev` keeps all in memory; other agents find their data again on their volume. */
+  /** With `-dev`, the agent keeps everything in memory. Otherwise it loads its data from its volume. */
   constructor(
     private readonly process: Process,
     known?: unknown,
   ) {
     const kept = known === undefined && !this.#inMemory ? process.fs.read(file) : undefined;
-    // Earlier releases wrote the list of pairs alone.
+    // Earlier Swarmscope releases stored only the array of key-value pairs.
     const state = fieldsOf(known ?? objectIn(kept?.startsWith('[') ? `{"pairs":${kept}}` : kept));
     this.#index = Number(state.index) || 1;
     this.#isLed = known !== undefined && state.isLed !== false;
@@ -65,14 +65,14 @@ export class Consul implements Server {
     return { index: this.#index, pairs, peers: [...this.#peers], servers: this.#servers, isLed: this.#isLed };
   }
 
-  /** Joins the agents that its flags name. It tries for five minutes. */
+  /** Joins the agents named in the flags, retrying for up to five minutes. */
   *work(): Generator<Wait, undefined, void> {
     this.#logLeader();
     if (joinNames(this.process).length === 0) return;
     for (let turn = 0; turn < 150 && this.#share() === 0; turn++) yield sleep(this.process.sim, 2 * second);
   }
 
-  /** Exchanges keys and addresses with other agents, and counts those that answer. */
+  /** Exchanges keys and addresses with the other agents. Returns the number of agents that respond. */
   #share(others = this.#others): number {
     const { process } = this;
     if (others.size === 0) return 0;
@@ -108,7 +108,7 @@ export class Consul implements Server {
     return votersOf(this.process, this.#members, this.#servers);
   }
 
-  /** Takes the newer keys and the addresses of a file or of another agent. */
+  /** Merges the addresses and the newer keys from a stored state or from another agent. */
   #take({ pairs, peers, servers }: Fields): void {
     for (const address of listOf(peers).map(textOf)) if (isAddress(address)) this.#peers.add(address);
     this.#servers = Math.max(this.#servers, Number(textOf(servers)) || 0);
@@ -185,7 +185,7 @@ export class Consul implements Server {
     }
   }
 
-  /** `consul members`, `consul kv get KEY` and their like. */
+  /** Runs a command such as `consul members` or `consul kv get KEY`. */
   #tool([command = '', action = '', ...words]: readonly string[]): ToolReply {
     const { flags, operands } = goFlags(words);
     const [key = '', value = ''] = operands;
@@ -303,7 +303,7 @@ export class Consul implements Server {
     return { ...json(200, pairs), headers: this.#headers() };
   }
 
-  /** With `cas` only when the pair is as the client saw it last; 0: only when there is none. */
+  /** Writes a key. With `cas`, writes only if the key's modify index equals that value; `cas=0` requires a new key. */
   #write(key: string, query: ReadonlyMap<string, string>, value: string): boolean {
     const old = this.#pairs.get(key);
     const expected = query.get('cas');
@@ -319,7 +319,7 @@ export class Consul implements Server {
     return true;
   }
 
-  /** The keys with a prefix. They end at the first `separator` behind it. */
+  /** Returns the keys that start with a prefix, each cut after the first `separator` that follows the prefix. */
   #below(prefix: string, separator = ''): string[] {
     const keys = [...this.#pairs.keys()].filter((key) => key.startsWith(prefix));
     const cut = (key: string) => (separator && key.slice(0, key.indexOf(separator, prefix.length) + 1)) || key;
@@ -338,7 +338,7 @@ export class Consul implements Server {
     return this.process.argv.includes('-dev');
   }
 
-  /** Saves a change, and gives it to the other agents. */
+  /** Saves a change and sends it to the other agents. */
   #keep(): void {
     if (this.#share() === 0) this.#save();
   }

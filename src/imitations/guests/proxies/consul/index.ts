@@ -10,7 +10,7 @@ import { Consul } from './consul';
 const tool: Tool = {
   port: 8_500,
   time: 30 * millisecond,
-  // Consul's own DNS isn't simulated, so the local agent answers for its names.
+  // Consul's DNS isn't simulated, so requests for `.consul` names go to the local agent.
   remote: ({ argv, env }) =>
     /^(?:http:\/\/)?(?!localhost|127\.|0\.0|.*\.consul:)([\w.-]+):(\d+)\/?$/
       .exec(optionValue(argv, '-http-addr', '--http-addr') ?? env.get('CONSUL_HTTP_ADDR') ?? '')

@@ -7,7 +7,7 @@ import { hostAddresses, httpRequest } from '../../../../simulation/unix';
 import { fieldsOf, objectIn } from '../../common/json-file';
 import { flags, isSet, joinNames } from './settings';
 
-/** An agent asks this many addresses at most. */
+/** The maximum number of addresses that an agent contacts. */
 const most = 200;
 
 export interface Member {
@@ -18,7 +18,7 @@ export interface Member {
   readonly Build: string;
 }
 
-/** Facts that an agent gives about itself. */
+/** Returns an agent's own member record, built from its flags and configuration. */
 export function selfOf(process: Process): Member {
   const { env, hostname, sandbox } = process;
   const own = ['advertise', 'bind']
@@ -35,7 +35,7 @@ export function selfOf(process: Process): Member {
   };
 }
 
-/** Addresses of the agents that it was told to join. */
+/** Resolves the addresses of the agents that this agent is configured to join. */
 export function joinTargets(process: Process): readonly string[] {
   return joinNames(process).flatMap((name) => {
     const tasks = hostAddresses(process, `tasks.${name}`);
@@ -43,17 +43,17 @@ export function joinTargets(process: Process): readonly string[] {
   });
 }
 
-/** The body of another agent's answer; undefined where it gives none. */
+/** Sends a request to another agent. Returns the response body, or undefined unless the status is 200. */
 export function askAgent(process: Process, address: string, method: string, path: string, body = '') {
   const outcome = process.http(address, 8_500, httpRequest(path, { method, body }));
   return outcome.kind === 'answer' && outcome.status === 200 ? outcome.body : undefined;
 }
 
-/** The other agents of a cluster by their addresses: the `known` ones that answer, and those that they know. */
+/** Finds the cluster's other agents, keyed by address: the `known` ones that respond, and their peers. */
 export function othersOf(process: Process, known: Iterable<string>): ReadonlyMap<string, Member> {
   const found = new Map<string, Member>();
   const { Node: own } = selfOf(process);
-  // The loop also visits the addresses that it adds.
+  // The loop also visits the addresses that are added while it runs.
   const addresses = new Set(known);
   for (const address of addresses) {
     const { Member: member, Peers: peers } = objectIn(askAgent(process, address, 'GET', '/v1/agent/self'));
@@ -66,7 +66,10 @@ export function othersOf(process: Process, known: Iterable<string>): ReadonlyMap
   return found;
 }
 
-/** The servers that vote, the leader first; none until the agent has `seen` as many as it waits for, or without most of those. */
+/**
+ * Returns the voting servers, leader first. Returns none until the agent has `seen` `bootstrap-expect` servers, or if a
+ * majority of that number is missing.
+ */
 export function votersOf(process: Process, members: readonly Member[], seen: number): readonly Member[] {
   const servers = members.filter(({ Server }) => Server);
   const expected = Number(flags(process, 'bootstrap-expect')[0] ?? 1);

@@ -2,7 +2,7 @@ import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 
-/** The text of an agent's settings in JSON or HCL, without comments. */
+/** Returns the text of an agent's JSON or HCL configuration, without comments. */
 function settingsOf({ argv, cwd, env, fs }: Process): string {
   const places = ['/consul/config', ...given(argv, 'config-(?:dir|file)')].map((path) => normalizePath(path, cwd));
   const inside = (path: string) =>
@@ -11,7 +11,7 @@ function settingsOf({ argv, cwd, env, fs }: Process): string {
   return [env.get('CONSUL_LOCAL_CONFIG'), ...texts].join('\n').replace(/^\s*(?:#|\/\/).*/gm, '');
 }
 
-/** The values of a flag, which may be given more than once. */
+/** Returns all values of a flag that may be repeated. */
 function given(argv: readonly string[], name: string): string[] {
   return argv.flatMap((word, index) => {
     const [, value] = new RegExp(`^--?${name}(?:=(.*))?$`).exec(word) ?? [undefined, undefined];
@@ -20,7 +20,7 @@ function given(argv: readonly string[], name: string): string[] {
   });
 }
 
-/** The values of a flag, and then those of the setting that means the same. */
+/** Returns a flag's values, followed by those of the equivalent configuration key. */
 export function flags(process: Process, name: string, key = name.replaceAll('-', '_')): string[] {
   const found = settingsOf(process).matchAll(new RegExp(`\\b${key}"?\\s*[:=]\\s*(\\[[^\\]]*|"[^"]*|\\w+)`, 'g'));
   return [...given(process.argv, name), ...[...found].flatMap(([, text]) => text!.match(/[^\s",[]+/g) ?? [])];
@@ -31,14 +31,20 @@ export const isSet = (process: Process, name: string): boolean =>
 
 export const hasUi = (process: Process): boolean => /-dev\b|\bui/.test(process.argv.join(' ') + settingsOf(process));
 
-/** Whether the simulation follows all joins of an agent. Addresses may be those of an author's machines, and `-hcl` isn't read. */
+/**
+ * Returns true if the simulation can resolve all of an agent's join targets. IP addresses may belong to a stack
+ * author's own machines, and `-hcl` isn't parsed.
+ */
 function followsJoins(process: Process): boolean {
   const names = joinNames(process);
   const isFound = (name: string) => /^(?:tasks\.)?[a-z][\w-]*$/i.test(name) && hostAddresses(process, name).length > 0;
   return names.length > 0 && names.every(isFound) && given(process.argv, 'hcl').length === 0;
 }
 
-/** Whether the agent surely misses servers while it has no leader. It may not see those that leave, or that ask at another address. */
+/**
+ * Returns true if an agent without a leader certainly lacks servers. The simulation may miss servers that leave, or
+ * that join at another address.
+ */
 export function needsOthers(process: Process, seen: number): boolean {
   const expected = Number(flags(process, 'bootstrap-expect')[0]);
   if (!(expected > 1) || isSet(process, 'leave_on_terminate')) return false;
@@ -48,11 +54,11 @@ export function needsOthers(process: Process, seen: number): boolean {
   );
 }
 
-/** The hosts that an agent is to join, without their ports. */
+/** Returns the hosts that an agent is configured to join, without their ports. */
 export const joinNames = (process: Process): readonly string[] =>
   [...flags(process, 'join', 'start_join'), ...flags(process, 'retry-join')].map((one) => one.replace(/:\d+$/, ''));
 
-/** Reads flags as Go does: they end at the first operand. */
+/** Parses flags as Go does: they end at the first operand. */
 export function goFlags(words: readonly string[]) {
   const [flags, operands] = [new Map<string, string>(), [...words]];
   while (/^-./.test(operands[0] ?? '')) {

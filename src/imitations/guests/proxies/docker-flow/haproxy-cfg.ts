@@ -23,7 +23,7 @@ defaults
     default-server init-addr last,libc,none
 `;
 
-/** The file that a real haproxy would be given: services in the order of their ACLs' names. */
+/** Builds the haproxy.cfg that the real proxy would generate, with the services sorted by ACL name. */
 export function haproxyConfig(services: readonly ProxyService[]): string {
   const ordered = inOrder(services);
   const ports = [80, 443, ...new Set(ordered.map((service) => service.srcPort).filter((port) => port > 0))];
@@ -51,7 +51,7 @@ backend ${service.serviceName}-be
   return `${head}\nfrontend services\n${[...binds, '    mode http', ...rules].join('\n')}\n${backends.join('')}`;
 }
 
-/** The first service in this order that serves a request gets it. */
+/** Sorts services by ACL name. A request goes to the first service in this order that matches. */
 export function inOrder(services: readonly ProxyService[]): ProxyService[] {
   return [...services].sort((a, b) => (a.aclName < b.aclName ? -1 : a.aclName > b.aclName ? 1 : 0));
 }

@@ -8,11 +8,13 @@ import { pauseOf } from '../../common/site';
 
 const api = '/v1/docker-flow-swarm-listener';
 
-/** Docker Flow: Swarm Listener. It tells others by HTTP which services have the label `com.df.notify`. */
+/**
+ * Imitates Docker Flow Swarm Listener, which sends HTTP notifications about services with the label `com.df.notify`.
+ */
 export class FlowListener implements Server {
-  /** Parameters that were told last, by the names of services. */
+  /** The parameters of the last notification, by service name. */
   readonly #told = new Map<string, string>();
-  /** Addresses that didn't answer. */
+  /** The notification URLs whose last request failed. */
   readonly #missed = new Set<string>();
 
   constructor(
@@ -57,7 +59,7 @@ export class FlowListener implements Server {
         this.#told.delete(name);
   }
 
-  /** Whether all who are to know it answered. Those who don't are asked again. */
+  /** Sends a notification to the configured URLs, and returns true if all accept it. The caller retries otherwise. */
   #tell(event: 'CREATE' | 'REMOVE', done: string, parameters: string): boolean {
     const { env, stdout } = this.process;
     const places = env.get(`DF_NOTIFY_${event}_SERVICE_URL`) ?? env.get(`DF_NOTIF_${event}_SERVICE_URL`) ?? '';
@@ -76,7 +78,7 @@ export class FlowListener implements Server {
   }
 }
 
-/** The service's name and its labels without `com.df.`, in the order of their names. */
+/** Builds a sorted query string from a service's name and its `com.df.` labels, without that prefix. */
 const parametersOf = (name: string, labels: Readonly<Record<string, string>>): string =>
   Object.entries({ 'com.df.distribute': 'true', ...labels, 'com.df.serviceName': name })
     .filter(([label]) => label.startsWith('com.df.') && label !== 'com.df.notify')

@@ -1,16 +1,16 @@
 /** One service behind the proxy, as a reconfigure request describes it. */
 export interface ProxyService {
   readonly serviceName: string;
-  /** Request paths it answers; empty when only its domains choose it. */
+  /** The request paths that lead to the service. Empty if it is matched only by domain. */
   readonly servicePath: readonly string[];
   readonly serviceDomain: readonly string[];
   readonly pathType: PathType;
-  /** Port of the service itself. */
+  /** The port on which the service listens. */
   readonly port: number;
-  /** Port of the proxy that leads to this service only; 0: any. */
+  /** The proxy port that leads only to this service, or 0 for any port. */
   readonly srcPort: number;
   readonly aclName: string;
-  /** Host name that the proxy asks in place of the service's name. */
+  /** The host name that the proxy connects to instead of the service's name. */
   readonly outboundHostname: string;
 }
 
@@ -18,14 +18,14 @@ type PathType = 'path_beg' | 'path' | 'path_end' | 'path_sub' | 'path_dir' | 'pa
 
 const pathTypes: readonly string[] = ['path_beg', 'path', 'path_end', 'path_sub', 'path_dir', 'path_reg'];
 
-/** What is wrong with a reconfigure request, in the proxy's words. */
+/** An invalid reconfigure request. The message is worded as by Docker Flow Proxy. */
 export class ProxyRequestError extends Error {}
 
-/** A word that can stand in haproxy.cfg and does nothing there but name something. */
+/** Matches a name that is safe to write into haproxy.cfg. */
 const word = /^[A-Za-z0-9_.:-]{1,253}$/;
 const plainPath = /^[\x21-\x7e]{1,1024}$/;
 
-/** Reads a reconfigure request. Whatever could change the meaning of haproxy.cfg is refused. */
+/** Parses a reconfigure request. Throws for any value that could change the meaning of haproxy.cfg. */
 export function readService(query: ReadonlyMap<string, string>): ProxyService {
   const serviceName = query.get('serviceName') ?? '';
   if (serviceName === '') throw new ProxyRequestError('serviceName parameter is mandatory.');
@@ -59,7 +59,7 @@ export function readService(query: ReadonlyMap<string, string>): ProxyService {
   return service;
 }
 
-/** Whether a request is for the service: by its port, its domain and its path, all that it names. */
+/** Returns true if a request matches the service's port, domain and path, as far as the service specifies them. */
 export function serves(service: ProxyService, port: number, host: string, path: string): boolean {
   if (service.srcPort !== 0 && service.srcPort !== port) return false;
   const name = host.split(':')[0]!.toLowerCase();
@@ -83,7 +83,7 @@ function matches(type: PathType, wanted: string, path: string): boolean {
     case 'path_dir':
       return `${path}/`.includes(`/${wanted.replace(/^\/|\/$/g, '')}/`);
     case 'path_reg':
-      // An expression of a stranger could run for ever: only the plain ones are followed, the others match nothing.
+      // An untrusted regular expression could run forever, so only simple ones are evaluated. Others never match.
       return /^\^?[\w/.-]*\$?$/.test(wanted) && new RegExp(wanted.replaceAll('.', '\\.')).test(path);
   }
 }

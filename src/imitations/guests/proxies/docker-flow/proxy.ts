@@ -11,7 +11,7 @@ import { ProxyRequestError, readService, serves } from './proxy-service';
 const configFile = '/cfg/haproxy.cfg';
 const api = '/v1/docker-flow-proxy';
 const apiPort = 8080;
-/** Tries to connect after the first one, as `retries` of haproxy.cfg says. */
+/** The number of connection attempts after the first, like `retries` in haproxy.cfg. */
 const retries = 3;
 const store = 'docker-flow';
 
@@ -22,8 +22,9 @@ const unavailable: HttpReply = {
 };
 
 /**
- * Docker Flow: Proxy (TALK-17): an HAProxy that is reconfigured through an API on port 8080. With CONSUL_ADDRESS its
- * routes are kept in Consul: replicas read them when they start, and the one that is told something tells the others.
+ * Imitates Docker Flow Proxy (TALK-17), an HAProxy that is reconfigured through an API on port 8080. With
+ * CONSUL_ADDRESS, it stores its routes in Consul: replicas load them at startup, and a replica that receives a change
+ * forwards it to the others.
  */
 export class FlowProxy implements Server {
   readonly #services = new Map<string, ProxyService>();
@@ -108,7 +109,10 @@ export class FlowProxy implements Server {
     return { ...json(200, { Status: 'OK', ServiceName: serviceName }), hops: this.#tellOthers(query, request) };
   }
 
-  /** HAProxy's part: the first service whose rules fit, tried again when a connection is refused. */
+  /**
+   * Forwards a request to the first service whose rules match, as HAProxy would, and retries if the connection is
+   * refused.
+   */
   #forward(port: number, request: HttpRequest): HttpReply {
     const { path } = parsePath(request.path);
     const me = this.process.hostname;
@@ -146,7 +150,7 @@ export class FlowProxy implements Server {
     return { ...unavailable, hops: [...hops, `haproxy on ${me}: no server answers, 503`] };
   }
 
-  /** Tells every other replica; those that are told do not tell on. */
+  /** Forwards an API request to every other replica, with `distribute=false` so that they don't forward it again. */
   #tellOthers(query: ReadonlyMap<string, string>, request: HttpRequest): string[] {
     const asked = query.get('distribute');
     if (asked === 'false' || (asked !== 'true' && this.#variable('CONSUL_ADDRESS') === '')) return [];
@@ -175,7 +179,7 @@ export class FlowProxy implements Server {
     return told === undefined ? [] : [`stored in consul at ${this.#variable('CONSUL_ADDRESS')}: ${told.status}`];
   }
 
-  /** The routes that other replicas stored. Without an answer this one goes on with what it knows. */
+  /** Loads the routes that other replicas stored in Consul. If Consul doesn't respond, the current routes stay. */
   #readStore(): void {
     this.#readListener();
     const names = this.#ask('GET', `/v1/kv/${store}/?keys`);
@@ -187,7 +191,7 @@ export class FlowProxy implements Server {
     }
   }
 
-  /** The routes that the swarm's listener knows. */
+  /** Loads the routes from Docker Flow Swarm Listener. */
   #readListener(): void {
     const host = this.#variable('LISTENER_ADDRESS').replace(/^https?:\/\/|:.*/g, '');
     const [address] = host === '' ? [] : hostAddresses(this.process, host);
@@ -220,7 +224,7 @@ export class FlowProxy implements Server {
   }
 }
 
-/** `host:port`, `http://host:port`; the port is Consul's when it is left out. */
+/** Parses `host:port` or `http://host:port`. The default port is Consul's, 8500. */
 function splitAddress(text: string): { readonly host: string; readonly port: number } {
   const [host = '', port = '8500'] = text
     .replace(/^https?:\/\//, '')
@@ -234,7 +238,7 @@ function asList(text: string): string[] {
   return Array.isArray(value) ? value.filter((item) => typeof item === 'string') : [];
 }
 
-/** A route as it was stored, checked like one that is asked for: anybody can write to the store. */
+/** Validates a stored route like a reconfigure request, because any client can write to the store. */
 function storedService(value: unknown): ProxyService | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const query = new Map(

@@ -13,17 +13,20 @@ const listOf = (text = ''): string[] =>
 const section = (title: string, lines: readonly string[]): string => `${[title, ...lines].join('\n  ')}\n`;
 const patternOf = (text: string): string => text.replaceAll('.', '[.]').replaceAll('*', '.*');
 
-/** The ID of the service that a server's container belongs to. */
+/** Returns the ID of the service that the proxy's container belongs to. */
 function ownService({ sandbox }: Process, neighbours: Neighbours): string | undefined {
   const own = neighbours.settings().find(({ endpoints }) => endpoints[0]?.id === sandbox?.endpoints[0]?.id);
   return own?.labels['com.docker.swarm.service.id'];
 }
 
-/** The swarm that its socket shows: only a manager's does. */
+/** Returns the swarm that is visible through the mounted Docker socket. Only a manager's socket shows it. */
 const seenSwarm = ({ machine }: Process, neighbours: Neighbours) =>
   machine?.mounts.some(({ target }) => target.endsWith('docker.sock')) && neighbours.swarm('here');
 
-/** The file that `dockercloud/haproxy` makes of the tasks that have `SERVICE_PORTS` and share a network with it. */
+/**
+ * Builds the haproxy.cfg that `dockercloud/haproxy` generates from the tasks that have `SERVICE_PORTS` and share a
+ * network with it.
+ */
 function haproxyOfServices(process: Process, neighbours: Neighbours): string {
   const { env, sandbox } = process;
   const own = ownService(process, neighbours);
@@ -109,7 +112,10 @@ const changeIn =
     return () => watch.stop();
   };
 
-/** `dockercloud/haproxy` as a service. Requests find the tasks as they are now; its file and its log follow five seconds after a change. */
+/**
+ * Imitates `dockercloud/haproxy` running as a service. Requests always use the current tasks; its file and log are
+ * updated five seconds after a change.
+ */
 class HaproxyOfServices extends Haproxy {
   constructor(
     private readonly own: Process,
@@ -133,7 +139,7 @@ class HaproxyOfServices extends Haproxy {
   }
 }
 
-/** The lines of its log about a new file. */
+/** Returns the lines that `dockercloud/haproxy` logs for a new configuration. */
 function logOf(text: string, isFirst: boolean): string {
   const tasks = [...new Set(text.match(/(?<=^ {2}server )\S+/gm))].sort();
   const reason = isFirst ? 'Initial start - Swarm Mode' : 'Tasks are updated';

@@ -16,12 +16,12 @@ import { Addresses, serversOf, slotsOf } from './servers';
 import type { Row } from './statistics';
 import { metrics, statistics } from './statistics';
 
-/** A server with the words of its line, and of `default-server`. */
+/** A backend server, with the options from its own line and from `default-server`. */
 interface Checked {
   readonly address: string;
   readonly port: number;
   readonly options: readonly string[];
-  /** Its name no longer leads to its address. */
+  /** True if the server's name no longer resolves to its address. */
   readonly isStale: boolean;
 }
 
@@ -31,12 +31,12 @@ const usualFile = '/usr/local/etc/haproxy/haproxy.cfg';
 const kinds =
   /^(global|defaults|frontend|backend|listen|resolvers|userlist|peers|program|cache|mailers|http-errors|ring|crt-store|fcgi-app|log-forward|log-profile|traces|acme)$/;
 
-/** First words of the lines of a proxy, in any version. */
+/** The keywords that may start a line of a proxy section, in any HAProxy version. */
 const keywords =
   /^(?:acl|appsession|backlog|balance|bind(?:-process)?|block|capture|cli\w+(?:-\w+)?|compression|contimeout|cookie|crt|declare|default[-_]\w+|description|disabled|dispatch|dynamic-cookie-key|email-alert|enabled|error[\w-]+|external-check|filter|force-[\w-]+|fullconn|grace|guid|hash-[\w-]+|http-[\w-]+|id|ignore-persist|load-server-state-from-file|log(?:-[\w-]+)?|max[\w-]+|mode|monitor(?:-\w+)?|no|option|persist|quic-initial|rate-limit|redirect|redisp\w*|re[qt][\w-]+|rsp\w+|server(?:-[\w-]+)?|source|srv[\w-]+|ssl-f-use|stats|stick(?:-table)?|tcp-\w+|timeout|transparent|unique-id-\w+|use[-_][\w-]+|\.\w+)$/;
 const isProxy = ({ kind }: Section) => /^(?:defaults|frontend|backend|listen)$/.test(kind);
 
-/** The file that its flags name. */
+/** Returns the configuration file given with `-f`, or the default file. */
 export function haproxyFile(argv: readonly string[]): string {
   return argv[argv.indexOf('-f') + 1 || -1] ?? usualFile;
 }
@@ -54,7 +54,7 @@ function sectionsOf(text: string): readonly Section[] {
   return sections;
 }
 
-/** Whether the level of a `log` line is above that of requests. */
+/** Returns true if a `log` line's level filters out requests, which are logged at level `info`. */
 const hidesRequests = (words: readonly string[]): boolean =>
   words.some((word) => /^(?:emerg|alert|crit|err|warning|notice)$/.test(word)) && !words.includes('info');
 
@@ -62,7 +62,10 @@ const unavailable = page(503, 'Service Unavailable', 'No server is available to 
 
 const closed: HttpReply = { status: 200, body: '', raw: '' };
 
-/** The headers that a server gets: without the proxy's own cookie, or its prefix. `manner`: the words behind the cookie's name. */
+/**
+ * Returns the request headers for a backend server, without the proxy's own cookie or cookie prefix. `manner` holds the
+ * options after the cookie's name.
+ */
 function withoutCookie(request: HttpRequest, name: string, manner: readonly string[]): HttpRequest['headers'] {
   const { cookie: _, ...others } = request.headers;
   const cookie = cookiesOf(request)
@@ -74,7 +77,10 @@ function withoutCookie(request: HttpRequest, name: string, manner: readonly stri
   return cookie ? { ...others, cookie } : others;
 }
 
-/** The headers of an answer with the cookie of its server. `isHeld`: the client has it already. */
+/**
+ * Adds the backend server's sticky cookie to the response headers. `isHeld` is true if the client already has the
+ * cookie.
+ */
 function withCookie(
   headers: HttpRequest['headers'],
   name: string,
@@ -94,17 +100,19 @@ function withCookie(
   return all.length > 0 ? { ...headers, 'set-cookie': all.join(', ') } : headers;
 }
 
-/** HAProxy with the file that its container has: frontends by port, rules, and servers in turn. */
+/**
+ * Imitates HAProxy with its container's configuration file: frontends by port, rules, and round robin over the servers.
+ */
 export class Haproxy implements Server {
   #sections: readonly Section[] = [];
   #text: string | undefined;
   readonly #turns = new Turns();
   readonly #addresses = new Addresses();
-  /** Requests so far, by `PROXY/SERVER`. */
+  /** The number of requests so far, keyed by `PROXY/SERVER`. */
   readonly #counts = new Map<string, number>();
   readonly #told = new Set<string>();
 
-  /** `make` gives the file of an image that writes its own, as it is now. */
+  /** `make` returns the current configuration, for an image that generates its own. */
   constructor(
     private readonly process: Process,
     private readonly image = '',
@@ -118,7 +126,10 @@ export class Haproxy implements Server {
     this.#text = text;
   }
 
-  /** Why it doesn't start: no file, a mistake in it, or a server whose name has no address yet. */
+  /**
+   * The error that stops HAProxy from starting: a missing file, an error in the file, or a server name that doesn't
+   * resolve yet.
+   */
   get trouble(): string | undefined {
     const { argv, fs } = this.process;
     const file = haproxyFile(argv);
@@ -141,7 +152,7 @@ export class Haproxy implements Server {
     return lost.length > 0 ? `${lost.join('')}${alert}Failed to initialize server(s) addr.\n` : undefined;
   }
 
-  /** Looks the names of its servers up, as HAProxy does at its start. */
+  /** Resolves the names of all backend servers, as HAProxy does at startup. */
   findServers(): void {
     for (const section of this.#sections) this.#places(section, false);
   }
@@ -150,7 +161,7 @@ export class Haproxy implements Server {
     const lines = (this.process.fs.read(normalizePath(file, this.process.cwd)) ?? '').split('\n');
     const isBackend = (name = '') =>
       this.#sections.some((one) => one.name === name && /^(?:backend|listen)$/.test(one.kind));
-    // Further files may have the backends.
+    // With several `-f` files, the backends may be defined in another file.
     const isAlone = !this.#hasMoreFiles;
     const found = this.#sections.filter(isProxy).flatMap(({ kind, name, lines }) =>
       lines.flatMap(({ words: [word = '', value = ''], number }) => {
@@ -184,7 +195,7 @@ export class Haproxy implements Server {
   }
 
   backends(): readonly Backend[] {
-    // A file that the image writes itself isn't the user's configuration.
+    // Reports no backends for a file that the image generates, because the user didn't write it.
     const slots = this.make ? [] : this.#sections.flatMap((section) => this.#places(section, false));
     return slots.flatMap(({ host, port, line, address, options, isTemplate }) => {
       const isKept = address !== '' && !options.includes('resolvers');
@@ -195,7 +206,10 @@ export class Haproxy implements Server {
     });
   }
 
-  /** The last line with these first words, in a section or in the defaults before it. */
+  /**
+   * Returns the arguments of the last line that starts with these keywords, in a section or in the `defaults` before
+   * it.
+   */
   #setting(section: Section, ...start: readonly string[]): readonly string[] | undefined {
     const lines = this.#withDefaults(section);
     const begins = (words: readonly string[]) => start.every((word, at) => words[at] === word);
@@ -208,13 +222,16 @@ export class Haproxy implements Server {
     return [...(before.findLast(({ kind }) => kind === 'defaults')?.lines ?? []), ...section.lines];
   }
 
-  /** A server's own words, then those of each `default-server`, the nearest first. */
+  /** Returns a server's own options, followed by those of each `default-server` line, nearest first. */
   #optionsOf(section: Section, own: readonly string[]): readonly string[] {
     const lines = this.#withDefaults(section).filter(({ words }) => words[0] === 'default-server');
     return [...own, ...lines.toReversed().flatMap(({ words }) => words.slice(1))];
   }
 
-  /** Without `mode http` it passes bytes on, and no rule sees them. Further files may have the mode. */
+  /**
+   * Returns true if a section is in HTTP mode. Otherwise HAProxy passes bytes on and applies no rules. With several
+   * files, another file may set the mode.
+   */
   #readsHttp(section: Section): boolean {
     const mode = this.#setting(section, 'mode')?.[0];
     return mode === undefined ? this.#hasMoreFiles : mode !== 'tcp';
@@ -230,13 +247,13 @@ export class Haproxy implements Server {
     });
     const reply = this.#route(port, frontend, passage);
     if (!request.isProbe) this.#note(frontend, request, passage.facts, reply);
-    // From version 2 on it writes all names in lower case.
+    // Since version 2, HAProxy writes all header names in lower case.
     const isOld = this.make !== undefined || env.get('HAPROXY_VERSION')?.startsWith('1.');
     if (isOld || !this.#readsHttp(frontend)) return reply;
     return { ...reply, spellings: [...Object.keys(reply.headers ?? {}), 'date', 'content-length', 'content-type'] };
   }
 
-  /** Counts a request, and writes its line where the log goes to the container's output. */
+  /** Counts a request, and logs it if the log goes to the container's stdout or stderr. */
   #note(frontend: Section, request: HttpRequest, facts: Passage['facts'], { status, body }: HttpReply): void {
     const [backend = frontend.name, server = '<NOSRV>'] = [facts.get('be_name'), facts.get('srv_name')];
     for (const key of [`${frontend.name}/FRONTEND`, `${backend}/BACKEND`, `${backend}/${server}`])
@@ -276,7 +293,7 @@ export class Haproxy implements Server {
     return (backend !== frontend && this.#enter(backend, passage)) || this.#pass(frontend, backend, passage);
   }
 
-  /** The answer of a section's own rules or statistics; undefined where the request goes on. */
+  /** Returns the response from a section's own rules or statistics page, or undefined if the request continues. */
   #enter(section: Section, passage: Passage): HttpReply | undefined {
     const reply = this.#readsHttp(section) ? passage.enter(section) : undefined;
     if (reply === exported) return metrics(passage.request.isProbe ? [] : this.#rows());
@@ -291,7 +308,7 @@ export class Haproxy implements Server {
     return statistics(path, passage.request.isProbe ? [] : this.#rows());
   }
 
-  /** The servers of a backend, each with its address, which may be empty, and the value of its cookie. */
+  /** Returns a backend's servers, each with its address (which may be empty) and its cookie value. */
   #places(backend: Section, isDynamic: boolean) {
     const slots = slotsOf(backend, (words) => this.#optionsOf(backend, words));
     return this.#addresses.of(this.process, backend.name, slots).map((server, index) => {
@@ -305,12 +322,16 @@ export class Haproxy implements Server {
     });
   }
 
-  /** A server's health check, made when its result is needed. One by TCP alone is made only where `isShown` or the address is stale: a request finds that out. */
+  /**
+   * Runs a server's health check on demand and returns its status. A plain TCP check runs only if `isShown` or the
+   * address is stale, since a request would find the failure anyway.
+   */
   #status(backend: Section, { address, port, options, isStale }: Checked, isShown = isStale): string {
     if (options.includes('disabled')) return 'MAINT';
     if (!address) return isStale && options.includes('check') ? 'DOWN' : 'MAINT (resolution)';
     if (!options.includes('check')) return 'no check';
-    // A check at another port mostly asks a helper that isn't simulated, such as Patroni: the server's own port counts then.
+    // A check on another port usually targets a helper that isn't simulated, such as Patroni, so the server's own port
+    // is checked instead.
     const isOwn = (Number(wordAfter(options, 'port')) || port) === port;
     const check = isOwn ? this.#setting(backend, 'option', 'httpchk') : undefined;
     if (!check && !isShown) return 'UP';
@@ -319,7 +340,7 @@ export class Haproxy implements Server {
     const outcome = this.process.http(address, port, checkRequest(path, address));
     if (outcome.kind !== 'answer') return 'DOWN';
     const [kind, wanted = ''] = this.#setting(backend, 'http-check', 'expect') ?? [];
-    // A server passes where the simulation doesn't know its pages or the expectation.
+    // The check passes if the simulation doesn't know the server's pages or can't evaluate the `expect` rule.
     if (!check || outcome.assumed || (kind && (kind !== 'status' || !/^\d+$/.test(wanted)))) return 'UP';
     return (kind ? outcome.status === Number(wanted) : outcome.status < 400) ? 'UP' : 'DOWN';
   }
@@ -330,7 +351,7 @@ export class Haproxy implements Server {
     const sections = [...new Set([backend, frontend])].filter((one) => this.#readsHttp(one));
     const [cookie, ...manner] = (sections.includes(backend) && this.#setting(backend, 'cookie')) || [];
     const places = this.#places(backend, manner.includes('dynamic')).filter(
-      // A check that leads to this proxy starts no further checks.
+      // A health check that arrives at this proxy triggers no further checks.
       (one) =>
         request.isProbe ? one.address && !one.options.includes('disabled') : !isOut(this.#status(backend, one)),
     );
@@ -343,7 +364,8 @@ export class Haproxy implements Server {
     const turn = bySource || held ? Number(client.split('.').at(-1)) || 0 : this.#turns.next(backend.name, weights);
     const order = first.map((_, index) => first[(turn + index) % first.length]!);
     const all = [...new Set([...(held ? [held] : []), ...order, ...places.filter(({ isBackup }) => isBackup)])];
-    // A server without a check counts as up: its failure ends the request, unless HAProxy may try another of its rank.
+    // A server without a health check counts as up. If it fails, the request fails, unless HAProxy may redispatch to
+    // another server of the same kind (primary or backup).
     const last = all.findIndex(({ options }) => !options.includes('check'));
     const tried = all.filter(
       ({ isBackup }, at) => last < 0 || at <= last || (this.#redispatches(backend) && isBackup === all[last]!.isBackup),
@@ -367,7 +389,9 @@ export class Haproxy implements Server {
     });
   }
 
-  /** Whether a failed connection is tried at another server. Further files may ask for that. */
+  /**
+   * Returns true if a failed connection is retried on another server. With several files, another file may enable that.
+   */
   #redispatches(backend: Section): boolean {
     const option = this.#setting(backend, 'option', 'redispatch') ?? this.#setting(backend, 'redispatch');
     return (option ? option[0] !== '0' : this.#hasMoreFiles) && this.#setting(backend, 'retries')?.[0] !== '0';
@@ -391,11 +415,14 @@ export class Haproxy implements Server {
   }
 }
 
-/** `haproxy -c -f FILE`; undefined for other commands. Since version 2.9 it is silent about a good file without `-V`. */
+/**
+ * Returns the program for `haproxy -c -f FILE`, or undefined for other commands. Since version 2.9, a valid file prints
+ * nothing without `-V`.
+ */
 export function haproxyCheck(argv: readonly string[], image: string): Program | undefined {
   if (!/(?:^|\/)haproxy$/.test(argv[0] ?? '') || !argv.includes('-c')) return undefined;
   return (process) => {
-    // The server of a health check has started with its file.
+    // In a health check the file must be valid, because the server has already started with it.
     const trouble = process.isProbe ? undefined : new Haproxy(process, image).trouble;
     if (trouble) process.stderr(trouble);
     else if (argv.includes('-V') || /:(?:1|2\.[0-8]\b)/.test(image)) process.stdout('Configuration file is valid\n');

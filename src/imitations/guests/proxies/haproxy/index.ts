@@ -3,7 +3,7 @@ import type { Guest, GuestHost } from '../../../../simulation/daemon/guest';
 import { failsWith, isCustom } from '../../common/start';
 import { Haproxy, haproxyCheck } from './haproxy';
 
-/** Reads the configuration and looks its servers up. Gives its mistake. */
+/** Loads the configuration and resolves its servers. Returns the error message, if any. */
 function read(host: GuestHost): string | undefined {
   if (hasUnknownSettings(host.container)) return undefined;
   const site = new Haproxy(host.process, host.image);

@@ -18,7 +18,7 @@ export interface Section {
 
 type Headers = Readonly<Record<string, string>>;
 
-/** The words behind `keyword` in each line that begins with it. */
+/** Returns the arguments of each line that starts with `keyword`. */
 export const linesOf = ({ lines }: Pick<Section, 'lines'>, keyword: string): string[][] =>
   lines.flatMap(({ words: [first, ...rest] }) => (first === keyword ? [rest] : []));
 
@@ -40,7 +40,7 @@ export const unauthorized = (realm: string): HttpReply =>
     'www-authenticate': `Basic realm="${realm}"`,
   });
 
-/** Stands for the page of metrics, which the server fills in. */
+/** A placeholder response that HAProxy replaces with its metrics page. */
 export const exported: HttpReply = { status: 200, body: '' };
 
 export const withHeader = (headers: Headers, name: string, value: string): Headers => ({
@@ -51,7 +51,7 @@ export const withHeader = (headers: Headers, name: string, value: string): Heade
 export const cookiesOf = ({ headers }: HttpRequest): string[][] =>
   (headers.cookie ?? '').split(/; */).flatMap((pair) => (pair ? [pair.split(/=(.*)/s, 2)] : []));
 
-/** Conditions that HAProxy has by itself. */
+/** HAProxy's predefined ACLs. */
 const builtIn: Readonly<Record<string, string>> = {
   TRUE: 'always_true',
   HTTP: 'always_true',
@@ -59,7 +59,7 @@ const builtIn: Readonly<Record<string, string>> = {
   LOCALHOST: 'src 127.0.0.0/8',
   METH_GET: 'method GET HEAD',
 };
-/** Variables of formats, as the samples that they stand for. */
+/** Maps format variables, such as `%ci`, to the equivalent sample fetches. */
 const short: Readonly<Record<string, string>> = {
   ci: 'src',
   fp: 'dst_port',
@@ -81,9 +81,11 @@ export function patternOf(text: string): RegExp {
   }
 }
 
-/** A request on its way through HAProxy's rules. `ignores` hears of each rule or sample that isn't simulated. */
+/**
+ * A request passing through HAProxy's rules. `ignores` is called for each rule or sample fetch that isn't simulated.
+ */
 export class Passage {
-  /** Samples that don't come from the request, such as `dst_port`. */
+  /** Sample values that don't come from the request, such as `dst_port`. */
   readonly facts = new Map([
     ['always_true', '1'],
     ['always_false', '0'],
@@ -97,7 +99,7 @@ export class Passage {
     private readonly ignores: (what: string) => void,
   ) {}
 
-  /** The value of a sample such as `req.hdr(host),lower`. */
+  /** Evaluates a sample expression such as `req.hdr(host),lower`. */
   #sample(text: string): string {
     const [, name = '', argument = '', rest = ''] = /^(?:req\.)?([\w.]*)(?:\(([^)]*)\))?(.*)/.exec(text)!;
     const { request } = this;
@@ -135,14 +137,16 @@ export class Passage {
     return value ?? '';
   }
 
-  /** A text with samples in it, as `%[src]` and `%ci`. */
+  /** Expands samples such as `%[src]` and `%ci` in a format string. */
   #filled(format = ''): string {
     return format.replace(/%(?:\[([^\]]*)\]|([A-Za-z]+)|%)/g, (_, sample?: string, letters?: string) =>
       (sample ?? letters) ? this.#sample(sample ?? short[letters!] ?? letters!) : '%',
     );
   }
 
-  /** `hdr(host) -i example.com`, `path_beg /api`: what is asked, how it is compared, and with which values. */
+  /**
+   * Evaluates an ACL test such as `hdr(host) -i example.com` or `path_beg /api`: a sample, a match method and values.
+   */
   #fits([what = '', ...rest]: readonly string[]): boolean {
     const ending = /^[\w.]+?_(beg|end|reg|dom|sub|dir)\b/.exec(what)?.[1];
     const sign = ending ?? wordAfter(rest, '-m');
@@ -163,7 +167,10 @@ export class Passage {
     });
   }
 
-  /** Conditions behind `if` or `unless`: names of `acl` lines or `{ ... }`, all of which must hold, with `||` between groups. */
+  /**
+   * Evaluates the condition after `if` or `unless`. Its ACL names and `{ ... }` tests are ANDed, and `||` separates
+   * alternatives.
+   */
   holds(words: readonly string[], section: Section): boolean {
     const at = words.findIndex((word) => word === 'if' || word === 'unless');
     if (at < 0) return true;
@@ -180,7 +187,7 @@ export class Passage {
     return found === (words[at] === 'if');
   }
 
-  /** The headers after a rule; undefined for a rule that isn't about them. */
+  /** Applies a header rule. Returns undefined if the rule isn't about headers. */
   #headers(headers: Headers, [action, given = '', first = '', second]: readonly string[]): Headers | undefined {
     const name = given.toLowerCase();
     const { [name]: old, ...others } = headers;
@@ -191,13 +198,15 @@ export class Passage {
     return old === undefined ? headers : { ...headers, [name]: this.#replaced(old, first, second) };
   }
 
-  /** The replacement takes the place of the whole text. */
+  /** If the pattern matches, replaces the whole text, not only the matching part. */
   #replaced(text: string, pattern: string, replacement = ''): string {
     const found = patternOf(pattern).exec(text);
     return found ? this.#filled(replacement).replace(/\\(\d)/g, (_, at) => found[at] ?? '') : text;
   }
 
-  /** Applies a section's `http-request` rules, then its `redirect` lines. Gives the answer of a rule that ends the request. */
+  /**
+   * Applies a section's `http-request` rules, then its `redirect` lines. Returns a response if a rule ends the request.
+   */
   enter(section: Section): HttpReply | undefined {
     for (const words of linesOf(section, 'http-request')) {
       if (!this.holds(words, section)) continue;
@@ -210,7 +219,7 @@ export class Passage {
     return moved && this.#apply(['redirect', ...moved], section);
   }
 
-  /** The lines `reqadd` or `rspadd` of version 1, as rules of today. */
+  /** Converts HAProxy 1's `reqadd` or `rspadd` lines to `add-header` rules. */
   #oldRules({ lines }: Section, start: 'req' | 'rsp'): string[][] {
     return lines.flatMap(({ words: [word = '', header = '', ...condition] }) => {
       if (word === `${start}add`) return [['add-header', ...header.split(/:\s*(.*)/, 2), ...condition]];
@@ -256,7 +265,7 @@ export class Passage {
     return undefined;
   }
 
-  /** A server's answer after a section's `http-response` rules. */
+  /** Applies a section's `http-response` rules to a server's response. */
   leave(section: Section, reply: HttpReply): HttpReply {
     this.#reply = reply;
     for (const words of [...linesOf(section, 'http-response'), ...this.#oldRules(section, 'rsp')]) {

@@ -13,17 +13,17 @@ interface Server {
   readonly line: Line;
 }
 
-/** A server, or one of those that a template makes. `options` has the words of `default-server`, too. */
+/** A server from a `server` or `server-template` line. `options` includes those of `default-server`. */
 interface Slot extends Server {
   readonly isTemplate: boolean;
   readonly options: readonly string[];
 }
 
 const mostSlots = 1_000;
-/** The size of a template whose number stands in a variable. */
+/** The number of servers assumed for a `server-template` whose count is a variable. */
 const usualSlots = 20;
 
-/** The lines of a section that name servers. */
+/** Parses a section's `server` and `server-template` lines. */
 export function serversOf({ lines }: Section): readonly Server[] {
   return lines.flatMap((line) => {
     const [word, name = '', ...rest] = line.words;
@@ -34,7 +34,7 @@ export function serversOf({ lines }: Section): readonly Server[] {
   });
 }
 
-/** A template makes as many servers as its number or range says. */
+/** Returns a section's servers, with each `server-template` expanded to its count or range. */
 export function slotsOf(section: Section, optionsOf: (words: readonly string[]) => readonly string[]): Slot[] {
   return serversOf(section).flatMap((server): Slot[] => {
     const { words } = server.line;
@@ -46,11 +46,17 @@ export function slotsOf(section: Section, optionsOf: (words: readonly string[]) 
   });
 }
 
-/** Each server has one address. It keeps the first that it finds, and with `resolvers` only as long as its name has that. */
+/**
+ * Caches one address per server. A server keeps the first address found; with `resolvers`, only while its name still
+ * resolves to it.
+ */
 export class Addresses {
   readonly #kept = new Map<string, string>();
 
-  /** The servers of a backend with their addresses; empty for one that has none. `isStale`: it has lost its address, or its name has. */
+  /**
+   * Returns a backend's servers with their addresses (empty if none). `isStale` is true if a server lost its address,
+   * or its name no longer resolves to it.
+   */
   of(process: Process, backend: string, slots: readonly Slot[]) {
     const lookUp = (host: string) => (/^[\d.]+$/.test(host) ? [host] : hostAddresses(process, host).toSorted());
     const names = new Map([...new Set(slots.map(({ host }) => host))].map((host) => [host, lookUp(host)]));
@@ -72,7 +78,7 @@ export class Addresses {
       taken.add(`${address}:${slot.port}`);
       if (address) this.#kept.set(keyOf(slot), address);
       if (address && !follows) noteCachedAddress(process, 'HAProxy', slot.host, address, 'server … resolvers docker');
-      // Without `resolvers` it had an address at its start, though a stored swarm doesn't tell which.
+      // Without `resolvers`, the server had an address at startup, although a stored swarm doesn't record which.
       const hadOne = !isSpare && (!follows || this.#kept.has(keyOf(slot)));
       return { ...slot, address, isStale: hadOne && !found.includes(address) };
     });

@@ -1,6 +1,6 @@
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 
-/** A line of HAProxy's statistics: a server, or `FRONTEND` or `BACKEND` for its proxy. */
+/** A row of HAProxy's statistics: a server, or a proxy's `FRONTEND` or `BACKEND` total. */
 export interface Row {
   readonly proxy: string;
   readonly name: string;
@@ -13,7 +13,7 @@ const columns =
   'pxname,svname,qcur,qmax,scur,smax,slim,stot,bin,bout,dreq,dresp,ereq,econ,eresp,wretr,wredis,status,weight,';
 const title = 'Statistics Report for HAProxy';
 
-/** The page of statistics. With `;csv` in its path it has the first 19 columns of the real one. */
+/** Renders HAProxy's statistics page. With `;csv` in the path, returns the first 19 columns of the real CSV. */
 export function statistics(path: string, rows: readonly Row[]): HttpReply {
   const reply = (type: string, body: string) => ({ status: 200, headers: { 'content-type': type }, body });
   if (path.includes(';csv')) {
@@ -35,7 +35,7 @@ export function statistics(path: string, rows: readonly Row[]): HttpReply {
 
 const states = { frontend: ['DOWN', 'UP'], backend: ['DOWN', 'UP'], server: ['DOWN', 'UP', 'MAINT', 'DRAIN', 'NOLB'] };
 
-/** The page for Prometheus. It has only the states and the numbers of sessions. */
+/** Renders the Prometheus metrics page. It has only the states and session counts. */
 export function metrics(rows: readonly Row[]): HttpReply {
   const parts = Object.entries(states).map(([kind, known]) => {
     const own = rows.filter(({ name }) => (/^(?:FRONT|BACK)END$/.test(name) ? name.toLowerCase() : 'server') === kind);

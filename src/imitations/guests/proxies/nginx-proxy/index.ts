@@ -24,7 +24,10 @@ proxy_set_header X-Original-URI $request_uri;
 const block = (name: string, lines: readonly (string | false | undefined)[]): string =>
   `${name} {\n${lines.flatMap((line) => (line ? `${line.trimEnd().replace(/^/gm, '    ')}\n` : [])).join('')}}\n`;
 
-/** `nginxproxy/nginx-proxy`: nginx with a server for each `VIRTUAL_HOST` of its engine's containers. It writes its file when a request comes. */
+/**
+ * Imitates `nginxproxy/nginx-proxy`: nginx with a server block for each `VIRTUAL_HOST` among the local containers. It
+ * regenerates its file when a request arrives.
+ */
 class NginxProxy implements Server {
   #text: string | undefined;
   #nginx: Nginx | undefined;
@@ -34,7 +37,7 @@ class NginxProxy implements Server {
     private readonly neighbours: Neighbours,
   ) {}
 
-  /** It doesn't start without the engine's socket. */
+  /** The startup error if the Docker socket isn't mounted. */
   get trouble(): string | undefined {
     const { env, machine } = this.process;
     const socket = /^unix:\/\/(.*)/.exec(env.get('DOCKER_HOST') ?? '')?.[1];
@@ -97,7 +100,7 @@ class NginxProxy implements Server {
     );
   }
 
-  /** After a mistake in a new file, nginx goes on with the one before. */
+  /** The nginx for the current configuration. If a new file has an error, the previous configuration stays in use. */
   get #current(): Nginx | undefined {
     const text = this.#configuration();
     if (text === this.#text) return this.#nginx;

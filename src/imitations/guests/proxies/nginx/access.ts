@@ -13,14 +13,14 @@ import type { Question, Scope } from './request';
 import { expanded, inherited, setting } from './request';
 import { page } from './response';
 
-/** Refuses requests that are too large or too many, and clients that may not ask. */
+/** Refuses requests that are too large or too frequent, and clients that aren't authorized. */
 export class Access {
-  /** For each zone and key of `limit_req`: the requests above the rate, and when they were counted. */
+  /** The number of requests above the rate and the time of the last count, for each `limit_req` zone and key. */
   readonly #buckets = new Map<string, { readonly excess: number; readonly at: Micros }>();
 
   constructor(private readonly process: Process) {}
 
-  /** `ask` gives the answer for another path, as `auth_request` wants it. */
+  /** Returns the error response if a request is refused. `ask` runs the subrequest for `auth_request`. */
   refusal(question: Question, own: Scope, ask: (path: string) => HttpReply): HttpReply | undefined {
     const { method } = question.request;
     const [{ args = [method], block = [] } = {}] = all(own[0], 'limit_except');
@@ -53,7 +53,7 @@ export class Access {
     return this.#refuse(question, 413, `client intended to send too large body: ${length} bytes`);
   }
 
-  /** A request counts once, also where it goes on to other locations. */
+  /** Applies `limit_req`. A request counts only once, even if it is redirected internally to other locations. */
   #ofRate(question: Question, scope: Scope): HttpReply | undefined {
     const limits =
       question.request.isProbe || question.variables.has('limit_req_status') ? [] : inherited(scope, 'limit_req');
@@ -80,7 +80,7 @@ export class Access {
     return undefined;
   }
 
-  /** `allow` or `deny`, of the first rule for the client. */
+  /** Returns `allow` or `deny`, from the first rule that matches the client's address. */
   #ofAddress({ request: { client = '127.0.0.1' } }: Question, scope: Scope): string | undefined {
     const rules = scope
       .map((block) => block.filter(({ name }) => name === 'allow' || name === 'deny'))

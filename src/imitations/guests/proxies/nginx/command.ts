@@ -5,7 +5,7 @@ import { readConfiguration } from './conf';
 import { emergency } from './log';
 import { configurationOf, Nginx } from './nginx';
 
-/** Why nginx would not start with its files; undefined when it would. */
+/** Returns the error that would stop nginx from starting with its current files, or undefined. */
 function trouble(process: Process): string | undefined {
   try {
     new Nginx(process).checkSurroundings();
@@ -15,7 +15,7 @@ function trouble(process: Process): string | undefined {
   }
 }
 
-/** Puts the texts of the main file and of those that it includes into `texts`. Throws at a mistake. */
+/** Adds the text of the main configuration file and of every included file to `texts`. Throws on a syntax error. */
 export function readTexts(fs: Process['fs'], file: string, texts: Map<string, string>): void {
   const read = (path: string) => {
     const text = fs.read(path);
@@ -27,20 +27,23 @@ export function readTexts(fs: Process['fs'], file: string, texts: Map<string, st
   });
 }
 
-/** The files of the configuration, as `nginx -T` prints them. */
+/** Returns all configuration files, as `nginx -T` prints them. */
 function dump({ fs, argv }: Process): string {
   const texts = new Map<string, string>();
   readTexts(fs, configurationOf(argv), texts);
   return [...texts].map(([path, text]) => `# configuration file ${path}:\n${text}\n`).join('');
 }
 
-/** Whether a command tests, shows or tells nginx something, and does not start it. */
+/** Returns true for a command that tests, queries or signals nginx instead of starting it. */
 export function isNginxCommand([name = '', ...words]: readonly string[]): boolean {
   if (toolName(name) === 'service') return /^nginx (?:reload|status|stop)$/.test(words.join(' '));
   return toolName(name) === 'nginx' && words.some((word) => /^-(?:q?[tT]q?|[vVs])$/.test(word));
 }
 
-/** `nginx -t`, `-v`, `-s reload` and `service nginx reload` beside the server; `reload` lets it read its files again. */
+/**
+ * Imitates `nginx -t`, `-v`, `-s reload` and `service nginx reload` in the server's container. `reload` makes the
+ * server reread its files.
+ */
 export function nginxCommand(signal: (number: number) => void, reload: () => void): Program {
   return (process) => {
     const { env, stdout, stderr } = process;

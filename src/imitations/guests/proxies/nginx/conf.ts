@@ -2,7 +2,7 @@ import type { Files } from '../../../../simulation/unix/files';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import directives from './directives.json';
 
-/** A line of nginx's configuration, with what stands in its braces. */
+/** A directive of nginx's configuration, with its block if it has one. */
 export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
@@ -13,30 +13,33 @@ export interface Directive {
 
 type Readable = Pick<Files, 'isFolder' | 'list' | 'read'>;
 
-/** The directives of a name in a block. */
+/** Returns a block's directives that have the given name. */
 export const all = (block: readonly Directive[] | undefined, name: string): readonly Directive[] =>
   (block ?? []).filter((one) => one.name === name);
 
-/** What nginx says of a configuration with which it does not start. */
+/** An error in the configuration that stops nginx from starting, with nginx's own message. */
 export class ConfigurationError extends Error {
   constructor(why: string, { file, line }: { readonly file: string; readonly line: number }) {
     super(`${why} in ${file}${file === commandLine ? '' : `:${line}`}`);
   }
 }
 
-/** Stands for the file of the directives of `-g`. */
+/** The file name reported for directives given with `-g`. */
 export const commandLine = 'command line';
 
 interface Token {
   readonly text: string;
   readonly line: number;
-  /** It was in quotes, so it is no sign. */
+  /** True if the token was quoted, so `{`, `}` and `;` are plain text. */
   readonly quoted: boolean;
 }
 
 const signs: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
 
-/** The blocks in which directives may stand, with the letters that they have in the table: `http` as `h`, a server of it as `s`. */
+/**
+ * The blocks that each context may contain, with their letters in directives.json: `h` for `http`, `s` for its
+ * `server`, and so on.
+ */
 const blocks: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   m: { events: 'e', http: 'h', mail: 'M', stream: 'H' },
   h: { server: 's', upstream: 'u' },
@@ -46,7 +49,10 @@ const blocks: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   M: { server: 'R' },
 };
 
-/** By name: the blocks of a directive, and the arguments that it takes: numbers, `+` for one or more, `f` for on or off. */
+/**
+ * Each directive's allowed contexts and arguments, by name. Arguments are given as counts, `+` for one or more, or `f`
+ * for on/off.
+ */
 let known: ReadonlyMap<string, readonly (readonly [places: string, takes: string])[]> | undefined;
 
 function rulesOf(name: string) {
@@ -67,7 +73,7 @@ function takesAsMany(takes: string, count: number): boolean {
   return takes.includes('f') ? count === 1 : takes.includes(String(count));
 }
 
-/** Why nginx refuses a directive at its place, in the order in which it looks. */
+/** Returns nginx's error for a directive in a given context, if any. The checks run in nginx's order. */
 function faultOf(name: string, args: readonly string[], opens: boolean, place: string): string | undefined {
   const rules = rulesOf(name);
   if (!rules) return `unknown directive "${name}"`;
@@ -82,9 +88,9 @@ function faultOf(name: string, args: readonly string[], opens: boolean, place: s
 }
 
 interface Reading {
-  /** The letter of the block that the file is included in; the main one when absent. */
+  /** The letter of the context that includes the file. Defaults to the main context. */
   readonly place?: string | undefined;
-  /** Whether a directive may be one of a module that was added to nginx. */
+  /** Returns true if a directive may belong to an add-on module. */
   readonly isAdded?: (name: string) => boolean;
   readonly depth?: number;
 }
@@ -103,7 +109,7 @@ function* tokens(text: string): Generator<Token> {
   }
 }
 
-/** The directives of a file, with those that it includes. Throws ConfigurationError. */
+/** Parses a configuration file and the files it includes. Throws ConfigurationError. */
 export function readConfiguration(
   files: Readable,
   file: string,
@@ -113,7 +119,7 @@ export function readConfiguration(
   if (text === undefined) throw new Error(`open() "${file}" failed (2: No such file or directory)`);
   const all = [...tokens(text)];
   let at = 0;
-  // Blocks such as `map` and `types` have lines of their own kind, and no letter.
+  // Blocks such as `map` and `types` have no context letter, because their lines aren't directives.
   const block = (inside: boolean, letter: string | undefined): Directive[] => {
     const directives: Directive[] = [];
     let words: Token[] = [];
@@ -152,7 +158,7 @@ export function readConfiguration(
         directives.push({ ...directive, block: block(true, letter && blocks[letter]?.[name.text]) });
       } else if (name.text === 'include' && depth < 10) {
         const paths = included(files, directive.args[0] ?? '');
-        // The line stays for a file that isn't here.
+        // Keeps the `include` directive if its file is missing.
         if (paths.length === 0 && !directive.args[0]?.includes('*'))
           directives.push({ ...directive, block: undefined });
         for (const path of paths)
@@ -163,10 +169,10 @@ export function readConfiguration(
   return block(false, first || undefined);
 }
 
-/** The files that `include` means: a name with `*` may mean none. */
+/** Returns the files that an `include` names. A pattern with `*` may match none. */
 function included(files: Readable, pattern: string): readonly string[] {
   const path = normalizePath(pattern, '/etc/nginx');
-  // What is not there was left out of the image, and holds nothing that matters here.
+  // A missing file is assumed to be left out of the simulated image, and to contain nothing relevant.
   if (!path.includes('*')) return files.read(path) === undefined ? [] : [path];
   const folder = path.slice(0, path.lastIndexOf('/'));
   const test = new RegExp(
@@ -182,6 +188,6 @@ function included(files: Readable, pattern: string): readonly string[] {
     .map((name) => `${folder}/${name}`);
 }
 
-/** The value of an argument `NAME=VALUE`. */
+/** Returns the value of a `NAME=VALUE` argument, or an empty string. */
 export const valueIn = (args: readonly string[], name: string): string =>
   args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';

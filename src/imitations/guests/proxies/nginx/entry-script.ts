@@ -1,4 +1,4 @@
-// The entry script of nginx's image runs scripts and fills templates before nginx starts.
+// Imitates the nginx image's entry script, which runs scripts and fills in templates before nginx starts.
 
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import { scriptOf } from '../../../../simulation/daemon/containers/processes/last-commands';
@@ -17,14 +17,17 @@ function log({ env, stdout }: Process, line: string): void {
   if (!env.get('NGINX_ENTRYPOINT_QUIET_LOGS')) stdout(`${line}\n`);
 }
 
-/** The paths of the files in a folder and below it, from that folder on. */
+/** Lists the files in a folder and its subfolders, as relative paths. */
 function filesIn(fs: Process['fs'], top: string, depth = 8): string[] {
   return (depth > 0 && fs.isFolder(top) ? fs.list(top) : []).flatMap((name) =>
     fs.isFolder(`${top}/${name}`) ? filesIn(fs, `${top}/${name}`, depth - 1).map((one) => `${name}/${one}`) : name,
   );
 }
 
-/** `NAME.template` becomes `conf.d/NAME`, with the values of the variables. `keeps`: what another script has written stays. */
+/**
+ * Writes each `NAME.template` to `conf.d/NAME` with its variables expanded. With `keeps`, skips files that another
+ * script has written.
+ */
 function fillTemplates(process: Process, keeps = false): number {
   const { fs, env, cwd } = process;
   const setting = (name: string, usual: string) => env.get(`NGINX_ENVSUBST_${name}`) || usual;
@@ -65,7 +68,7 @@ function findResolvers({ env, fs }: Process): number {
   return 0;
 }
 
-/** Runs a file in a shell, and gives the process the variables that this shell exports afterwards. */
+/** Sources a file in a shell, then copies the shell's exported variables to the process. */
 function* source(process: Process, path: string): Run {
   const mark = '--exported--';
   let said = '';
@@ -82,13 +85,19 @@ function* source(process: Process, path: string): Run {
   return status;
 }
 
-/** Whether a script of the user runs the image's own scripts, which aren't files here. */
+/**
+ * Returns true if a user's script runs the image's `docker-entrypoint.d` scripts, which aren't real files in the
+ * simulation.
+ */
 function callsScripts({ argv, config }: Container, { fs, cwd }: Process): boolean {
   const read = (word: string) => fs.read(normalizePath(word, cwd));
   return [argv, config.Cmd ?? []].some((words) => /^[^#\n]*docker-entrypoint\.d/m.test(scriptOf(words, read) ?? ''));
 }
 
-/** Runs the image's scripts and its user's by the order of their names, where `argv` asks for that. Gives the status of the first that fails. */
+/**
+ * Runs the image's and the user's startup scripts in name order, if `argv` calls for them. Returns the exit code of the
+ * first that fails, or 0.
+ */
 export function* runStartScripts(container: Container, first: Process, argv = container.argv): Run {
   const { definition, files, mounts, task } = container;
   const hasTemplates = definition.files?.['/etc/nginx/templates/'] !== undefined;
@@ -96,7 +105,7 @@ export function* runStartScripts(container: Container, first: Process, argv = co
   const script = argv.findIndex((word) => toolName(word) === 'docker-entrypoint.sh');
   if (script < 0 || !/^nginx(?:-debug)?$/.test(argv[script + 1] ?? ''))
     return callsScripts(container, first) ? fillTemplates(first, true) : 0;
-  // The scripts share their variables, and nginx doesn't get them.
+  // The scripts share their environment variables, but nginx doesn't inherit them.
   const process = derive(first, { env: new Map(first.env) });
   const { fs } = process;
   const given = filesIn(fs, folder).filter((one) => /\.(?:env)?sh$/.test(one));
@@ -119,7 +128,7 @@ export function* runStartScripts(container: Container, first: Process, argv = co
   return 0;
 }
 
-/** A command such as `nginx -t`, before which the scripts run as well. */
+/** Wraps a command such as `nginx -t` so that the startup scripts run first. */
 export const afterStartScripts = (container: Container, command: Program, argv?: readonly string[]): Program =>
   function* (process) {
     return (yield* runStartScripts(container, process, argv)) || (yield* finish(command, process));

@@ -5,20 +5,20 @@ import { valueIn } from './conf';
 export interface Backend {
   readonly address: string | undefined;
   readonly port: number;
-  /** The words of its line `server`. */
+  /** The arguments of the upstream's `server` directive. */
   readonly args: readonly string[];
 }
 
 const units = { ms: millisecond, s: second, m: 60 * second, h: 3_600 * second, d: 86_400 * second };
 
-/** Reads a time such as `10`, `500ms` or `1m30s`. */
+/** Parses a duration such as `10`, `500ms` or `1m30s`. */
 export function timeIn(text = ''): Micros | undefined {
   const parts = [...text.matchAll(/(\d+)(ms|[smhd])?/g)];
   const times = parts.map(([, number, unit = 's']) => Number(number) * units[unit as keyof typeof units]);
   return times.length > 0 ? times.reduce((sum, time) => sum + time) : undefined;
 }
 
-/** nginx leaves a server of a group out for `fail_timeout`, once it has failed `max_fails` times. */
+/** Counts upstream failures. nginx skips a server for `fail_timeout` once it has failed `max_fails` times. */
 export class Failures {
   readonly #counts = new Map<string, { readonly count: number; readonly at: Micros }>();
 

@@ -4,8 +4,8 @@ import { logError } from './log';
 import type { Question } from './request';
 
 /**
- * Makes the folder for the bodies of requests, and looks whether the file with the process's number can be written. Throws the reason
- * for the first that fails. `/var/cache/nginx` belongs to root in the image, and a Dockerfile may give it to another user.
+ * Creates the folder for request bodies and checks that the PID file is writable. Throws for the first failure. In the
+ * image, root owns `/var/cache/nginx`, but a Dockerfile may change that.
  */
 export function checkFolders(
   { user, fs }: Process,
@@ -26,7 +26,7 @@ export function checkFolders(
     throw new Error(`open() "${file}" failed (30: Read-only file system)`);
 }
 
-/** The value of `$realpath_root`. It is empty where nginx's own container lacks the folder, and the log says so. */
+/** Returns `$realpath_root`. If nginx's own container lacks the folder, logs an error and returns an empty string. */
 export function realRoot(process: Process, question: Question, root: string): string {
   if (root.includes('$') || process.fs.exists(root) || isAssumed(process, root)) return root;
   logError(process, question, `realpath() "${root}" failed (2: No such file or directory)`, undefined, 'crit');

@@ -16,7 +16,10 @@ import { emergency } from './log';
 import { configurationOf, leavesDaemon, Nginx } from './nginx';
 import { isQuiet, nginxStartLog } from './start';
 
-/** Reads the configuration, and gives its mistake. With `keeps`, later changes of the files wait for a reload. */
+/**
+ * Loads the configuration and returns its error message, if any. With `keeps`, later file changes take effect only
+ * after a reload.
+ */
 function read(host: GuestHost, keeps = true): string | undefined {
   const { argv, container, process } = host;
   const isUnknown = hasUnknownSettings(container);
@@ -26,7 +29,7 @@ function read(host: GuestHost, keeps = true): string | undefined {
     if (site.upstreams.hasAddresses || (keeps && !isUnknown)) host.keep(site);
     return undefined;
   } catch (error) {
-    // A machine that is assumed has all files that aren't here. Mistakes in those that are stay mistakes.
+    // A missing file may exist in an assumed host folder, so it isn't an error. Errors in existing files still count.
     const isElsewhere =
       !configurationOf(process.argv).startsWith('/etc/nginx/') && container.mounts.some(({ assumed }) => assumed);
     if ((isUnknown || isElsewhere) && !(error instanceof ConfigurationError)) return undefined;
@@ -41,13 +44,13 @@ function check(host: GuestHost, start: Start): FailedStart | undefined {
   if (said) return { said };
   if (isOfficial(host, start, 'nginx') && rootLacks(host, 'CHOWN'))
     return { said: 'nginx: [emerg] chown("/var/cache/nginx/client_temp", 101) failed (1: Operation not permitted)\n' };
-  // The image's script takes a flag for a program.
+  // The image's entry script treats a leading flag as a program name.
   const [script, flag = ''] = argv;
   if (definition.name === 'nginx' && script === '/docker-entrypoint.sh' && flag.startsWith('-'))
     return definition.base === 'alpine'
       ? { said: `${script}: exec: line 47: illegal option ${flag.slice(0, 2)}\n`, code: 2 }
       : { said: `${notFoundLine(container, flag)}\n`, code: 127 };
-  // Without `daemon off;` the command ends, and its container with it.
+  // Without `daemon off;`, the command exits and its container stops.
   const leaves = leavesDaemon(unwrapped(definition, process.argv), process) && !hasUnknownSettings(container);
   return leaves ? { said: '', code: 0 } : undefined;
 }
@@ -86,7 +89,7 @@ function commandIn(container: Container, signalFirst: (number: number) => void):
   );
 }
 
-/** The usual configuration gives nginx two workers, as its log says. */
+/** Returns the number of worker processes. The default configuration gets two, to match the startup log. */
 function nginxWorkers({ files, definition }: Container): number {
   const settings = files ? files.read('/etc/nginx/nginx.conf') : definition.files?.['/etc/nginx/nginx.conf'];
   const given = /^\s*worker_processes\s+(\w+)/m.exec(String(settings))?.[1] ?? 1;

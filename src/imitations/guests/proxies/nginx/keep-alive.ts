@@ -8,11 +8,14 @@ export const keepAliveTerms = {
   setting: 'zone tasks 64k; resolver 127.0.0.11 valid=5s; server tasks.SERVICE resolve;',
 };
 
-/** The settings that make nginx look a name up while it runs. */
+/** Returns the suggested directives that make nginx resolve a name at run time. */
 export const resolving = (host: string, port: number): string =>
   `resolver 127.0.0.11 valid=5s; set $backend ${host}; proxy_pass http://$backend:${port}; (in every location that names ${host})`;
 
-/** nginx keeps a connection only for an upstream with `keepalive`, and only if the request lets the server keep it too. */
+/**
+ * Returns true if nginx keeps an upstream connection open. That needs `keepalive` in the upstream, and a request that
+ * doesn't ask to close.
+ */
 export function keepsAlive(
   upstream: Directive | undefined,
   version: string | undefined,

@@ -10,7 +10,7 @@ export const serversAt = (port: number, block: readonly Directive[]): readonly D
     return ports.length === 0 ? port === 80 : ports.includes(port);
   });
 
-/** `http2` in one `listen` counts for all servers of the port. */
+/** Returns true if a server has `listen ... http2` on a port. That enables HTTP/2 for all servers on the port. */
 export const listensForHttp2 = (port: number, { block }: Directive): boolean =>
   all(block, 'listen').some(({ args }) => args.includes('http2') && args[0]?.split(':').at(-1) === String(port));
 
@@ -23,7 +23,10 @@ export function isOpenTo(client: string, server: Directive): boolean {
   );
 }
 
-/** The image's script adds IPv6 to the site of nginx's package, so one that looks like it may have that. */
+/**
+ * Returns true if a server may listen on IPv6. That includes any that looks like the default site, to which the image's
+ * script adds IPv6.
+ */
 export const mayHaveIPv6 = (server: Directive): boolean =>
   placesOf(server).some((text) => /^(?:\[|localhost)/.test(text)) ||
   (all(server.block, 'server_name')[0]?.args.join() === 'localhost' &&

@@ -8,7 +8,7 @@ import type { Question } from './request';
 import { expanded, expression, remember, setting } from './request';
 import { page } from './response';
 
-/** The location for a path, with those that it stands in. */
+/** Returns the location that matches a request's path, preceded by the locations that enclose it. */
 export function locationOf(question: Question, block: readonly Directive[]): readonly Directive[] {
   const { uri } = question;
   const locations = all(block, 'location');
@@ -31,7 +31,10 @@ export function locationOf(question: Question, block: readonly Directive[]): rea
   return best ? found(best) : [];
 }
 
-/** `set`, `rewrite`, `if` and `return`, in their order; `again`: the path is another one now. */
+/**
+ * Runs `set`, `rewrite`, `if` and `return` in order. Returns `again` if the path changed, so the location must be
+ * looked up again.
+ */
 export function runRewrites(
   process: Process,
   question: Question,
@@ -60,7 +63,7 @@ export function runRewrites(
       const status =
         args[2] === 'permanent' ? 301 : args[2] === 'redirect' || /^https?:/.test(target) ? 302 : undefined;
       const [uri = '/', more] = target.split(/\?(.*)/s);
-      // The query of the request stays, unless the target ends in a question mark.
+      // The request's query string is kept, unless the target ends in a question mark.
       const query = [more?.replace(/\?$/, ''), target.endsWith('?') ? '' : question.args].filter(Boolean).join('&');
       if (status) return page(status, query ? `${uri}?${query}` : uri);
       Object.assign(question, { uri, args: query });
@@ -71,7 +74,7 @@ export function runRewrites(
   return isChanged ? 'again' : undefined;
 }
 
-/** A condition of `if`: a variable alone, `=`, `!=`, `~`, `-f`. */
+/** Evaluates an `if` condition: a bare variable, `=`, `!=`, `~` or `-f`. */
 function holds(process: Process, args: readonly string[], question: Question): boolean {
   const words = args.map((word, index) => (index === 0 ? word.replace(/^\(/, '') : word));
   words[words.length - 1] = words.at(-1)!.replace(/\)$/, '');

@@ -1,4 +1,4 @@
-// The lines that nginx writes about a request.
+// nginx's access log and error log.
 
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
@@ -15,11 +15,17 @@ const combined =
 
 const usualLogs = /^\/var\/log\/nginx\/(?:access|error)\.log$/;
 
-/** The official image has links to its output there. A new volume gets them, and a machine's folder hides them. */
+/**
+ * Returns true if a log file is the official image's link to stdout or stderr. A new volume copies these links, and a
+ * bind mount hides them.
+ */
 const isLink = ({ env, fs }: Process, file: string): boolean =>
   env.has('NGINX_VERSION') && usualLogs.test(file) && !fs.isBound?.(file);
 
-/** The complaint about its settings. It goes to the usual error log as well, with a date. */
+/**
+ * Formats an `[emerg]` startup error. It appears twice if the default error log, which adds a date, goes to the
+ * container's output.
+ */
 export function emergency(process: Process, error: unknown): string {
   const { pid, sim } = process;
   const { message } = error as Error;
@@ -28,13 +34,16 @@ export function emergency(process: Process, error: unknown): string {
   return `${isShown ? dated : ''}nginx: [emerg] ${message}\n`;
 }
 
-/** A value in a log, by the format's `escape=`. */
+/** Escapes a log value according to the format's `escape=` option. */
 function escaped(value: string, how: string | undefined): string {
   if (how === 'escape=json') return JSON.stringify(value).slice(1, -1);
   return how === 'escape=none' ? value : value.replaceAll('"', '\\x22') || '-';
 }
 
-/** Writes a line into a log file, or to a stream of the container where the file leads there. Files get no lines of health checks. */
+/**
+ * Appends a line to a log file, or to the container's stdout or stderr if the file links there. Health checks aren't
+ * logged to files.
+ */
 function writeLine(
   process: Process,
   { check }: HttpRequest,
@@ -51,12 +60,12 @@ function writeLine(
     else if (!check) process[stream](line);
     else if (!isFile) check.log(stream, line);
   } catch {
-    // The real one wouldn't have started.
+    // Falls back to the container's output. A real nginx wouldn't have started with an unwritable log.
     process[stream](line);
   }
 }
 
-/** Writes the lines of the access logs. */
+/** Writes a request to the access logs. */
 export function logAnswer(process: Process, question: Question, { status, body }: HttpReply): void {
   const { request, scope = [], http } = question;
   if (request.isProbe && !request.check) return;
@@ -78,7 +87,7 @@ export function logAnswer(process: Process, question: Question, { status, body }
   }
 }
 
-/** Writes a line of the error log. */
+/** Writes a line to the error log. */
 export function logError(process: Process, question: Question, why: string, more?: string, level = 'error'): void {
   const { request } = question;
   if (request.isProbe && !request.check) return;
@@ -94,7 +103,7 @@ export function logError(process: Process, question: Question, why: string, more
   writeLine(process, request, file, `${time} [${level}] 29#29: *1 ${why}, ${about.join(', ')}\n`, 'stderr');
 }
 
-/** Logs that variables have left a `proxy_pass` without its host, and gives the answer's status. */
+/** Logs that a `proxy_pass` has no host after its variables were expanded. Returns the response status. */
 export function refuseUrl(process: Process, question: Question, url: string): number {
   const rest = /^https?:\/\/(.+)/.exec(url)?.[1];
   logError(process, question, rest ? `no host in upstream "${rest}"` : `invalid URL prefix in "${url}"`);

@@ -1,12 +1,12 @@
-// Mistakes that nginx finds in a configuration whose syntax is right.
+// Errors that nginx finds in a syntactically valid configuration.
 import type { Directive } from './conf';
 import { all, ConfigurationError } from './conf';
 
-/** Directives that a block may have once, of those that people repeat. */
+/** Directives that are allowed only once per block, but often repeated by mistake. */
 const single =
   /^(?:alias|auth_basic|charset|client_max_body_size|default_type|gzip|keepalive_timeout|proxy_(?:buffering|http_version|pass|(?:connect|read|send)_timeout)|root|sendfile|server_tokens|try_files)$/;
 
-/** The variables of nginx and of the modules in its images, or their beginnings. */
+/** Matches the built-in variables of nginx and of the modules in its images, by name or by prefix. */
 const builtIn = new RegExp(
   `^(?:\\d|(?:arg|cookie|http|sent_http|sent_trailer|upstream|ssl|proxy|fastcgi|geoip|quic|realip|request|remote|server|time|limit|connections?|content|document|tcpinfo|uid|secure_link|date|gzip)_|(?:${(
     'ancient_browser args binary_remote_addr body_bytes_sent bytes_received bytes_sent connection host hostname http2 http3 https ' +
@@ -30,11 +30,11 @@ function mistakeOfProxy({ args: [url = ''] }: Directive, around: Directive | und
   return '"proxy_pass" cannot have URI part in location given by regular expression, or inside named location, or inside "if" statement, or inside "limit_except" block';
 }
 
-/** The path of a location that no other one in its block may have. */
+/** Returns a location's path, which must be unique in its block. Undefined for regex and named locations. */
 const pathOf = ({ args }: Directive): string | undefined =>
   /^[~@]/.test(args[0]!) ? undefined : args.join('').replace(/^\^~/, '');
 
-/** The mistake of a directive, by those before it in its block. */
+/** Returns the error in a directive, if any, given the earlier directives in its block. */
 function mistakeOf(one: Directive, before: readonly Directive[], around: Directive | undefined): string | undefined {
   const { name, args, block } = one;
   const [first = ''] = args;
@@ -68,7 +68,7 @@ function checkBlock(block: readonly Directive[], around?: Directive): void {
   }
 }
 
-/** A port has one default server, and one that speaks TLS has a certificate. */
+/** Checks that each port has at most one default server, and that each TLS port has a certificate. */
 function checkPorts(http: readonly Directive[]): void {
   const lines = all(http, 'server').flatMap(({ block = [] }) =>
     all(block, 'listen').map((line) => ({
@@ -88,7 +88,10 @@ function checkPorts(http: readonly Directive[]): void {
   }
 }
 
-/** Formats of logs and variables are defined somewhere. nginx doesn't read the variables of its environment. */
+/**
+ * Checks that all log formats and variables are defined. Environment variables don't count, because nginx doesn't read
+ * them.
+ */
 function checkNames(directives: readonly Directive[]): void {
   const formats = ['combined', ...all(directives, 'log_format').map(({ args }) => args[0])];
   for (const one of all(directives, 'access_log')) {
@@ -114,11 +117,14 @@ function checkNames(directives: readonly Directive[]): void {
   }
 }
 
-/** Throws what nginx says of the first mistake in its block `http`. Modules that were added have variables of their own. */
+/**
+ * Throws nginx's message for the first error in the `http` block. With `isExtended`, unknown variables pass, since
+ * add-on modules define their own.
+ */
 export function checkHttp(http: readonly Directive[], isExtended: boolean): void {
   checkBlock(http);
   const directives = everyOne(http);
-  // A file that the simulation lacks may have what is missing.
+  // An included file that the simulation lacks may define the missing parts.
   if (all(directives, 'include').length > 0) return;
   checkPorts(http);
   if (!isExtended) checkNames(directives);

@@ -19,16 +19,16 @@ import { expanded, expression, inherited, remember, setting } from './request';
 import { fixedPages, ownNames, page, plainRequest, withHeaders } from './response';
 import { Upstreams } from './upstreams';
 
-/** The file that `nginx -c` names, or the usual one. */
+/** Returns the configuration file given with `nginx -c`, or the default file. */
 export const configurationOf = (argv: readonly string[]): string =>
   /(?:^|[ /])nginx (?:[^&|]* )?-c (\/[^\s;$]+)(?: |$)/.exec(argv.join(' '))?.[1] ?? '/etc/nginx/nginx.conf';
 
-/** Whether a command starts nginx in the background, and ends. */
+/** Returns true if a command starts nginx in the background and then exits. */
 export function leavesDaemon(argv: readonly string[], process: Process): boolean {
   const inFront = /\bdaemon\s+["']?off/;
   if (!/(?:^|\/)nginx$/.test(argv[0] ?? '') || inFront.test(argv.join(' '))) return false;
   const text = process.fs.read(configurationOf(argv))?.replace(/#.*/g, '');
-  // Files that it includes in front of `events` may have the directive.
+  // A file included before `events` may contain `daemon off`.
   return (
     text !== undefined &&
     !inFront.test(text) &&
@@ -36,13 +36,13 @@ export function leavesDaemon(argv: readonly string[], process: Process): boolean
   );
 }
 
-/** Rewrites that lead to others must end. */
+/** The maximum number of internal redirects, which stops rewrite loops. */
 const mostTurns = 10;
 
-/** Directives that change real answers, and none here. The log says so when a request meets one. */
+/** Directives that affect real responses but aren't simulated. The log says so when a request reaches one. */
 const ignored = /^(?:limit_(?:conn|rate)|proxy_cache|real_ip_header|mirror|\w+_by_lua\w*)$/;
 
-/** nginx as its configuration has it: servers, locations, files, proxies, answers and logs. */
+/** Imitates nginx according to its configuration: servers, locations, static files, proxying and logs. */
 export class Nginx implements Server {
   readonly upstreams: Upstreams;
   readonly #http: readonly Directive[];
@@ -52,14 +52,14 @@ export class Nginx implements Server {
   readonly #access: Access;
   readonly #told = new Set<string>();
 
-  /** Throws what nginx says when it can't start. */
+  /** Throws nginx's error message if it can't start. */
   constructor(
     private readonly process: Process,
     argv = process.argv,
   ) {
     const mainFile = configurationOf(argv);
     const text = process.fs.read(mainFile) ?? '';
-    // Modules bring directives of their own: those that a file loads, and those that OpenResty has.
+    // Add-on modules, from `load_module` or OpenResty, define their own directives.
     this.#isExtended = /^\s*load_module\s/m.test(text) || process.fs.exists('/usr/bin/openresty');
     const global = argv.includes('-g') ? argv[argv.indexOf('-g') + 1] : undefined;
     if (global && /[ ;]/.test(global) && global !== 'daemon off;')
@@ -76,7 +76,10 @@ export class Nginx implements Server {
     this.#pidFile = /\bpid +([^\s;]+)/.exec(argv.join(' '))?.[1] ?? all(main, 'pid')[0]?.args[0];
   }
 
-  /** Checks its settings, and opens certificates, addresses of upstreams and folders, as nginx does when it starts. Throws for the first mistake. */
+  /**
+   * Runs nginx's startup checks on the configuration, certificates, upstream addresses and folders. Throws for the
+   * first error.
+   */
   checkSurroundings(): void {
     checkHttp(this.#http, this.#isExtended);
     this.upstreams.checkHosts();
@@ -112,7 +115,7 @@ export class Nginx implements Server {
     return serversAt(port, this.#http);
   }
 
-  /** The server whose name a request asks for, else the default one of the port. */
+  /** Returns the server block whose name matches the host, or else the port's default server. */
   #server(port: number, host: string): Directive {
     const servers = this.#servers(port);
     const names = (one: Directive) => all(one.block, 'server_name').flatMap(({ args }) => args);
@@ -134,14 +137,14 @@ export class Nginx implements Server {
   speaksTls(port: number): boolean | undefined {
     const servers = this.#servers(port);
     const isSecure = ({ args }: Directive) => args.includes('ssl') && args[0]?.split(':').at(-1) === String(port);
-    // A server of `stream` passes on what its client speaks.
+    // Unknown for a `stream` server, which passes on whatever protocol its client uses.
     if (servers.length === 0) return undefined;
     return servers.some(
       ({ block = [] }) => all(block, 'listen').some(isSecure) || setting([block, this.#http], 'ssl')?.[0] === 'on',
     );
   }
 
-  /** Whether a switch is on in the server whose name a client gives when it starts TLS. */
+  /** Returns true if an on/off directive is on for the server that the client names in its TLS handshake. */
   #isOn(name: string, port: number, host: string): boolean {
     return setting([this.#server(port, host).block ?? [], this.#http], name)?.[0] === 'on';
   }
@@ -190,7 +193,8 @@ export class Nginx implements Server {
     logAnswer(this.process, question, reply.status === 444 ? { ...reply, body: '' } : reply);
     if (reply.status === 444) return { status: 200, body: '', raw: '', tls };
     const { 'last-modified': modified, location, ...others } = reply.headers ?? {};
-    // Paths become addresses with the port that nginx itself listens on, which may be another one than the published.
+    // Makes a relative `Location` absolute with the port that nginx listens on, which may differ from the published
+    // port.
     const isAbsolute = setting(question.scope ?? [], 'absolute_redirect')?.[0] !== 'off';
     const { scheme } = question;
     const own =
@@ -211,7 +215,7 @@ export class Nginx implements Server {
     return { ...reply, headers, spellings: [...(reply.spellings ?? []), ...ownNames], tls, hops: question.hops };
   }
 
-  /** `named`: a location with `@` that takes the request over. */
+  /** Finds the location for a request and builds the response. `named` selects an `@` location instead. */
   #respond(question: Question, turn: number, named?: string): HttpReply {
     const { server, uri } = question;
     const outer = [server.block ?? [], this.#http];
@@ -224,11 +228,11 @@ export class Nginx implements Server {
       : [...locationOf(question, server.block ?? [])].reverse();
     const [location] = blocks;
     if (named && !location) return page(500);
-    // A proxy for `/api/` leads `/api` there.
+    // A proxy location for `/api/` redirects `/api` to `/api/`.
     const proxy = locations.find(({ args, block }) => args.at(-1) === `${uri}/` && all(block, 'proxy_pass').length > 0);
     if (proxy && !named && location?.args.at(-1) !== uri)
       return page(301, `${uri}/${question.args && `?${question.args}`}`);
-    // A location inherits from those around it. An `if` that holds comes before all of them.
+    // A location inherits from the blocks around it. An `if` whose condition is true overrides them all.
     const scope = [...blocks.map(({ block }) => block ?? []), ...outer];
     question.scope = scope;
     if (turn === 0 && question.uri === uri && all(location?.block, 'internal').length > 0)
@@ -250,11 +254,11 @@ export class Nginx implements Server {
     };
     const refusal = done || question.isPart ? undefined : this.#access.refusal(question, own, ask);
     const reply = done ?? refusal ?? this.#content(question, location, own, turn);
-    // A location that took the request over has finished the answer.
+    // After an internal redirect, the other location has already finished the response.
     return question.scope === own ? this.#finished(question, own, reply, turn) : reply;
   }
 
-  /** An answer with its headers, or the page that `error_page` puts in its place. */
+  /** Adds the configured headers to a response, or replaces it with its `error_page`. */
   #finished(question: Question, scope: Scope, found: HttpReply, turn: number): HttpReply {
     const reply = found.status === 200 && question.status ? { ...found, status: question.status } : found;
     const pages = inherited(scope, 'error_page');
@@ -288,7 +292,7 @@ export class Nginx implements Server {
       const uri = expanded(attempt, question, this.process);
       const place = this.#place(uri, location, scope);
       const isThere = uri.endsWith('/') ? this.process.fs.isFolder(place) : this.process.fs.read(place) !== undefined;
-      // nginx takes the slash for a mark, and not for a part of the path.
+      // In `try_files`, a trailing slash only marks a folder and isn't part of the path.
       const found = attempt.endsWith('/') ? uri.slice(0, -1) || '/' : uri;
       if (isThere) return this.#file(Object.assign(question, { uri: found }), location, scope, turn);
     }
@@ -306,7 +310,7 @@ export class Nginx implements Server {
     return below(setting(scope, 'root')?.[0] ?? '/etc/nginx/html', uri);
   }
 
-  /** A page of PHP-FPM, by FastCGI. */
+  /** Passes a request to PHP-FPM over FastCGI. */
   #askPhp(question: Question, pass: Directive, scope: Scope): HttpReply {
     const { request, uri } = question;
     const root = setting(scope, 'root')?.[0] ?? '/etc/nginx/html';

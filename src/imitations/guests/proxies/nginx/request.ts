@@ -10,10 +10,10 @@ import { askedHost } from '../../common/site';
 import type { Directive } from './conf';
 import { all } from './conf';
 
-/** Blocks of directives, from the inside out. */
+/** Nested blocks of directives, innermost first. */
 export type Scope = readonly (readonly Directive[])[];
 
-/** One request on its way through the configuration. */
+/** The state of one request while nginx processes it. */
 export interface Question {
   readonly port: number;
   readonly scheme: 'http' | 'https';
@@ -21,15 +21,15 @@ export interface Question {
   readonly request: HttpRequest;
   readonly server: Directive;
   readonly http: readonly Directive[];
-  /** nginx asks itself, to decide on another request. */
+  /** True for a subrequest that nginx makes to authorize another request. */
   readonly isPart?: boolean;
-  /** The status of the failure for which it gets a page of `error_page`. */
+  /** The error status for which an `error_page` is being served. */
   readonly status?: number | undefined;
-  /** Another server has answered it. */
+  /** True if an upstream server sent the response. */
   isPassed?: boolean;
-  /** The blocks that it is in now. */
+  /** The blocks that currently apply to the request. */
   scope?: Scope;
-  /** The path without its query, as rewrites left it. */
+  /** The path after rewrites, without the query string. */
   uri: string;
   args: string;
   readonly variables: Map<string, string>;
@@ -44,7 +44,7 @@ export function expression(text: string, ignoreCase = false): RegExp | undefined
   }
 }
 
-/** The arguments of a directive where it is said first, from the inside out. */
+/** Returns a directive's arguments from the innermost block that has it. */
 export function setting(scope: Scope, name: string): readonly string[] | undefined {
   for (const block of scope) {
     const found = all(block, name)[0];
@@ -53,11 +53,13 @@ export function setting(scope: Scope, name: string): readonly string[] | undefin
   return undefined;
 }
 
-/** The directives of a name in the innermost block that has any. */
+/** Returns all directives with this name from the innermost block that has any. */
 export const inherited = (scope: Scope, name: string): readonly Directive[] =>
   scope.map((block) => all(block, name)).find(({ length }) => length > 0) ?? [];
 
-/** The value of `split_clients` for a text. The hash is the simulation's own, so a given text may get another one than in nginx. */
+/**
+ * Evaluates `split_clients` for a key. The simulation uses its own hash, so a key may get another value than in nginx.
+ */
 function shareOf({ block = [] }: Directive, text: string): string {
   let left = (hashText(text) % 10_000) / 100;
   for (const { name, args } of block) {
@@ -67,7 +69,7 @@ function shareOf({ block = [] }: Directive, text: string): string {
   return '';
 }
 
-/** The value of `geo` for an address: that of the smallest network that has it. */
+/** Evaluates `geo` for an address. The smallest network that contains the address wins. */
 function placeOf({ block = [] }: Directive, address: string): string {
   const networks = block
     .filter(({ name }) => /^[\d.]+(?:\/\d+)?$/.test(name) && /^[\d.]+$/.test(address))
@@ -77,7 +79,9 @@ function placeOf({ block = [] }: Directive, address: string): string {
   return (networks[0] ?? all(block, 'default')[0])?.args[0] ?? '';
 }
 
-/** A text with the values of its variables, also of those that `map`, `geo` and `split_clients` make; unknown ones are empty. */
+/**
+ * Expands the variables in a text, including those from `map`, `geo` and `split_clients`. Unknown variables are empty.
+ */
 export function expanded(
   text: string,
   question: Question,
@@ -104,13 +108,16 @@ export function expanded(
   });
 }
 
-/** `$1` and so on, and groups with names. */
+/** Stores a regex match's groups as the variables `$1`, `$2` and so on, and named groups under their names. */
 export function remember(match: RegExpExecArray, { variables }: Question): void {
   for (const [index, text = ''] of match.entries()) variables.set(String(index), text);
   for (const [name, text = ''] of Object.entries(match.groups ?? {})) variables.set(name, text);
 }
 
-/** Sets the variables `$upstream_…` after a server was asked. Address and status list all servers that were. */
+/**
+ * Sets the `$upstream_...` variables after an upstream request. The address and status list every server that was
+ * tried.
+ */
 export function noteUpstream(
   { variables }: Question,
   address: string,
@@ -122,13 +129,13 @@ export function noteUpstream(
     variables.set(`upstream_http_${name.replaceAll('-', '_')}`, value);
 }
 
-/** The name in a header `Authorization`, whether or not its password is right. */
+/** Returns the user name from an `Authorization` header, without checking the password. */
 function userOf(authorization = ''): string {
   const [, text = ''] = /^Basic ((?:[\da-z+/]{4})*(?:[\da-z+/]{2}==|[\da-z+/]{3}=)?)$/i.exec(authorization) ?? [];
   return atob(text).split(':')[0]!;
 }
 
-/** The value of a variable that nginx itself sets; empty for an unknown one. */
+/** Returns the value of a built-in nginx variable, or an empty string for an unknown one. */
 export function variable(
   name: string,
   { request, port, protocol, scheme, uri, args, server, scope }: Question,

@@ -1,4 +1,4 @@
-// nginx's own pages, and what it adds to any answer.
+// nginx's built-in pages, and the headers that it adds to responses.
 
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
@@ -8,22 +8,22 @@ import { expanded, inherited, setting } from './request';
 
 const titles: Readonly<Record<number, string>> = { 302: 'Found', 401: 'Authorization Required' };
 
-/** One transparent pixel. `\udcXX` is the byte XX. */
+/** A GIF of one transparent pixel. `\udcXX` stands for the byte XX. */
 const pixel =
   'GIF89a\x01\0\x01\0\udc80\x01\0\0\0\0\udcff\udcff\udcff!\udcf9\x04\x01\0\0\x01\0,\0\0\0\0\x01\0\x01\0\0\x02\x02L\x01\0;';
 const counters =
   'Active connections: 1 \nserver accepts handled requests\n 1 1 1 \nReading: 0 Writing: 1 Waiting: 0 \n';
 
-/** The answers of directives that always give the same. */
+/** The responses of directives that always return the same content. */
 export const fixedPages: ReadonlyMap<string, HttpReply> = new Map([
   ['empty_gif', { status: 200, headers: { 'content-type': 'image/gif' }, body: pixel }],
   ['stub_status', { status: 200, headers: { 'content-type': 'text/plain' }, body: counters }],
 ]);
 
-/** Headers that nginx writes itself, however another server has spelled them. */
+/** Headers that nginx always writes in this case, however the upstream server spelled them. */
 export const ownNames = ['Server', 'Date', 'Content-Type', 'Content-Length', 'Transfer-Encoding', 'Connection'];
 
-/** nginx's own page for a status. */
+/** Returns nginx's built-in page for a status code. */
 export function page(status: number, location?: string): HttpReply {
   const title = `${status} ${titles[status] ?? statusText(status, 'nginx')}`;
   return {
@@ -35,7 +35,7 @@ export function page(status: number, location?: string): HttpReply {
 
 const plainText = 'The plain HTTP request was sent to HTTPS port';
 
-/** The refusal of a request without TLS. `error_page` knows it as 497, and the client gets 400. */
+/** The response to plain HTTP on a TLS port. `error_page` sees status 497, and the client gets 400. */
 export const plainRequest: HttpReply = {
   ...page(400),
   status: 497,
@@ -44,7 +44,7 @@ export const plainRequest: HttpReply = {
 
 const hours: Readonly<Record<string, number>> = { m: 1 / 60, h: 1, d: 24, w: 168, M: 720, y: 8_760 };
 
-/** A text after the replacements of `sub_filter`. */
+/** Applies the `sub_filter` replacements to a response body. */
 function filtered(process: Process, question: Question, scope: Scope, { body, headers }: HttpReply): string {
   const types = ['text/html', ...(setting(scope, 'sub_filter_types') ?? [])];
   if (!types.includes('*') && !types.includes(headers?.['content-type']?.split(';')[0] ?? '')) return body;
@@ -55,7 +55,7 @@ function filtered(process: Process, question: Question, scope: Scope, { body, he
   }, body);
 }
 
-/** `charset`, `expires`, `add_header` and `sub_filter`. */
+/** Applies `charset`, `expires`, `add_header` and `sub_filter` to a response. */
 export function withHeaders(process: Process, question: Question, scope: Scope, reply: HttpReply): HttpReply {
   const headers = { ...reply.headers };
   const [charset = 'off'] = setting(scope, 'charset') ?? [];
@@ -72,7 +72,7 @@ export function withHeaders(process: Process, question: Question, scope: Scope, 
     const [name, value] = [args[0]!.toLowerCase(), expanded(args[1] ?? '', question, process)];
     if (!value || (reply.status >= 400 && args[2] !== 'always')) continue;
     spellings.push(args[0]!);
-    // A name stands once here, with all its values.
+    // A repeated header is stored once, with its values joined.
     headers[name] = headers[name] && name !== 'content-type' ? `${headers[name]}, ${value}` : value;
   }
   const body = filtered(process, question, scope, reply);

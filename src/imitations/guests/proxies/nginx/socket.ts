@@ -1,7 +1,10 @@
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 
-/** The answer of the server behind a socket file. The simulation has no such files, so it asks the usual port of PHP-FPM or Gunicorn in nginx's own container. */
+/**
+ * Passes a request to an upstream on a Unix socket. Socket files aren't simulated, so it uses the default port of
+ * PHP-FPM or Gunicorn in nginx's own container.
+ */
 export function throughSocket(process: Process, scheme: string, request: HttpRequest, hops: string[]): HttpReply {
   const outcome = process.http('127.0.0.1', scheme === 'fastcgi' ? 9_000 : 8_000, { ...request, isConfigured: true });
   if (outcome.kind !== 'answer')

@@ -4,7 +4,7 @@ import type { Process } from '../../../../simulation/unix';
 const site = '/etc/nginx/conf.d/default.conf';
 const ipv6 = '10-listen-on-ipv6-by-default.sh: info: ';
 
-/** The words of the image's script about the default site, where a mount or a config brings another one. */
+/** Returns the entry script's messages about `default.conf`, if a mount or a config replaces that file. */
 function aboutSite({ mounts, task }: Container, process: Process): readonly string[] | undefined {
   const mount = mounts.find(({ type, target }) => type === 'bind' && `${site}/`.startsWith(`${target}/`));
   if (mount?.assumed || !(mount || task?.files?.has(site))) return undefined;
@@ -13,13 +13,13 @@ function aboutSite({ mounts, task }: Container, process: Process): readonly stri
   return [`Getting the checksum of ${site}`, `${site} differs from the packaged version`];
 }
 
-/** Whether a build, a mount or a config brings a main file that doesn't ask for notices. */
+/** Returns true if a build, a mount or a config supplies an nginx.conf whose log level hides notices. */
 export function isQuiet({ definition, mounts, task }: Container, process: Process): boolean {
   const text = (definition.steps || task?.files || mounts.length > 0) && process.fs.read('/etc/nginx/nginx.conf');
   return Boolean(text) && !/\berror_log\s+\S+\s+(?:debug|info|notice)\b/.test(`${text} ${process.argv}`);
 }
 
-/** The log of nginx's start. The image's script writes its part only where it starts nginx itself. */
+/** Returns nginx's startup log. The entry script's lines appear only if that script starts nginx. */
 export function nginxStartLog(whole: string, container: Container, process: Process): string {
   const own =
     container.definition.base === 'alpine'

@@ -30,20 +30,23 @@ const usualPorts: Readonly<Record<string, number>> = { https: 443, fastcgi: 9000
 const placeOf = (scheme: string, authority: string): string =>
   (/:\d+$/.test(authority) ? authority : `${authority}:${usualPorts[scheme] ?? 80}`).toLowerCase();
 
-/** The servers behind nginx: their addresses, their turns, and the requests that it passes on to them. */
+/** nginx's upstream servers: resolves their addresses, balances among them and forwards requests. */
 export class Upstreams {
   readonly #kept: KeepAlive;
   readonly #turns = new Turns();
   readonly #failures = new Failures();
-  /** The server that has the latest connection of each stream. */
+  /** The upstream server of the latest connection, for each `stream` proxy. */
   readonly #connected = new Map<string, { readonly address: string; readonly port: number }>();
-  /** The addresses that the names in its files had when it read them. */
+  /** The addresses that host names resolved to when nginx loaded its configuration. */
   readonly #found = new Map<string, readonly string[]>();
 
-  /** Each `HOST:PORT` that a location names without a variable. A variable with that value gets the same addresses (DISC-115). */
+  /**
+   * Each `HOST:PORT` that a location names literally. A variable with the same value reuses its cached addresses
+   * (DISC-115).
+   */
   readonly #fixed = new Set<string>();
 
-  /** `directives`: those within `http` and `stream`. */
+  /** `directives` are the contents of the `http` and `stream` blocks. */
   constructor(
     private readonly process: Process,
     private readonly directives: readonly Directive[],
@@ -61,12 +64,12 @@ export class Upstreams {
     }
   }
 
-  /** It has looked names up, which a server that is opened later would find at other addresses. */
+  /** True if names have been resolved. An instance created later might get different addresses for them. */
   get hasAddresses(): boolean {
     return this.#found.size > 0;
   }
 
-  /** nginx looks a name up once, and keeps all its addresses until it reads its files again. */
+  /** Resolves a name once. nginx keeps all its addresses until the next reload. */
   #addressesOf(host: string): readonly string[] {
     if (/^[\d.]+$/.test(host)) return [host];
     const addresses = this.#found.get(host) ?? hostAddresses(this.process, host);
@@ -74,11 +77,11 @@ export class Upstreams {
     return addresses;
   }
 
-  /** Hosts of upstreams must have an address when nginx starts. */
+  /** Throws if an upstream host doesn't resolve, as nginx does at startup. */
   checkHosts(): void {
     const check = (directive: Directive, text: string): void => {
       const [, host = '', port] = /^(?:https?:\/\/)?([^:/;]*)(?::(\d+))?/i.exec(text) ?? [];
-      // Other names with dots are of the world, and there.
+      // Names with dots, except `tasks.NAME`, are treated as public names that resolve.
       if (!/^(?:tasks\.)?[\w-]+$/.test(host) || /^\d+$/.test(host) || text.includes('$') || host === 'unix') return;
       const namesUpstream = directive.name !== 'server' && this.#upstream(host);
       if (namesUpstream && port)
@@ -100,7 +103,9 @@ export class Upstreams {
     walk(this.directives);
   }
 
-  /** Lists the servers of each `proxy_pass` and its like. `outer` holds the directives of the enclosing blocks. */
+  /**
+   * Lists the servers of each `proxy_pass` and similar directive. `outer` holds the directives of the enclosing blocks.
+   */
   backends(block = this.directives, outer: readonly Directive[] = []): Backend[] {
     const scope = [...outer, ...block.filter(({ name }) => name === 'set' || name === 'resolver')];
     return block.flatMap((directive) => {
@@ -131,7 +136,7 @@ export class Upstreams {
     });
   }
 
-  /** A server of `stream` passes bytes on as they are, to databases as well. */
+  /** Forwards a request for a `stream` server, which passes bytes on unchanged, to databases too. */
   passOn({ block }: Directive, request: HttpRequest): HttpReply {
     const authority = all(block, 'proxy_pass')[0]?.args[0] ?? '';
     const open = request.isSequel && this.#connected.get(authority);
@@ -184,7 +189,7 @@ export class Upstreams {
     return { ...reply, headers: passed };
   }
 
-  /** The answer of the first that answers for an authority. */
+  /** Tries the servers of an upstream name or `host:port` in order, and returns the first response. */
   passTo(question: Question, scheme: string, authority: string, sent: HttpRequest, isVariable = false): HttpReply {
     const { hops } = question;
     const me = `nginx on ${this.process.hostname}`;
@@ -234,19 +239,22 @@ export class Upstreams {
     return page(status);
   }
 
-  /** The servers for an authority in turn. Each address of a name is a server of its own. */
+  /**
+   * Returns the servers of an upstream name or `host:port` in the order to try them. Each address of a name counts as a
+   * separate server.
+   */
   #backends(authority: string, usual: number, fill: (key: string) => string, isVariable = false) {
     const upstream = this.#upstream(authority);
     const lines = upstream ? all(upstream.block, 'server').map(({ args }) => args) : [[authority]];
     const listed = lines.flatMap((args) => {
       const [host = '', port] = (args[0] ?? '').split(':');
-      // Names from variables are looked up for each request.
+      // Names from variables are resolved for each request.
       const isKept = upstream ? !args.includes('resolve') : !isVariable || /^[\d.]+$/.test(host);
       const found = isKept ? this.#addressesOf(host) : hostAddresses(this.process, host).toSorted();
       const addresses = args.includes('down') ? [] : found.length > 0 ? found : [undefined];
       return addresses.map((address) => ({ host, address, port: Number(port) || usual, args }));
     });
-    // A server that has no other beside it, or that a variable names, is asked each time.
+    // Failures don't disable a server that is the only one, or that a variable names.
     const isCounted = listed.length > 1 && (upstream !== undefined || !isVariable);
     const servers = listed.filter((one) => !isCounted || !this.#failures.isOut(authority, one, this.process.sim.now));
     const usuals = servers.filter(({ args }) => !args.includes('backup'));

@@ -6,7 +6,7 @@ import { normalized } from './rule';
 import type { Setup } from './setup';
 import { has } from './setup';
 
-/** The state of a Traefik beside its routes. */
+/** The Traefik state that the API shows in addition to the routes. */
 export interface Overview {
   readonly setup: Setup;
   faultOf(router: Router, routes: Routes): string | undefined;
@@ -17,7 +17,7 @@ const providerOf = (name: string) => name.slice(name.lastIndexOf('@') + 1);
 
 type Entries = Readonly<Record<string, object>>;
 
-/** `/api/providers` of version 1, and the parts of its provider `docker`. Undefined for other pages. */
+/** Serves Traefik 1's `/api/providers` and its `docker` subpages. Returns undefined for other paths. */
 export function providersPage(
   path: string,
   routes: Routes,
@@ -63,7 +63,7 @@ function shownRouter(router: Router, routes: Routes, { setup, faultOf }: Overvie
     ...entryPoints.flatMap((one) => (using.includes(one) ? [] : `entryPoint "${one}" doesn't exist`)),
     ...(fault ? [fault] : []),
   ];
-  // The priorities of its own routers have more digits than a number has here.
+  // Omits the priorities of Traefik's internal routers, which are too large for a JavaScript number.
   const hasPriority = priority < 2 ** 52 && (setup.version >= 300 || options.has('priority'));
   return {
     entryPoints,
@@ -81,7 +81,7 @@ function shownRouter(router: Router, routes: Routes, { setup, faultOf }: Overvie
   };
 }
 
-/** The routers, services and middlewares of one protocol, as the API lists them. */
+/** Returns the routers, services and middlewares of one protocol, as the API lists them. */
 function listsOf(routes: Routes, state: Overview) {
   const isHttp = routes.protocol === 'http';
   const { options: settings } = state.setup;
@@ -133,7 +133,7 @@ function listsOf(routes: Routes, state: Overview) {
   };
 }
 
-/** The pages below `/api`. */
+/** Serves the pages under `/api`. */
 export function apiPage(url: string, routes: Routes, ofTcp: Routes, state: Overview): HttpReply {
   const { path, query } = parsePath(url);
   const { options, entryPoints } = state.setup;

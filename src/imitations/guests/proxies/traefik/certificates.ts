@@ -8,19 +8,21 @@ import type { Routes } from './routes';
 import type { Setup } from './setup';
 import { has, isOn } from './setup';
 
-/** No public authority gives a certificate for such a name. */
+/** Matches host names for which no public CA issues certificates. */
 const isPrivate = /\.(?:example|internal|invalid|lan|local|localhost|test)$|^[^.]*$|^[\d.]+$/;
 
 const day = 24 * 3_600_000;
 
-/** The certificate that Let's Encrypt gives for a name. It lasts 90 days, and Traefik renews it after 60. */
+/**
+ * Returns a simulated Let's Encrypt certificate for a name. It is valid for 90 days, and Traefik renews it after 60.
+ */
 function fetched(name: string, start: number, now: number): string {
   const from = now - ((now - start) % (60 * day)) - day / 24;
   const issuer = "/C=US/O=Let's Encrypt/CN=R12";
   return ownCertificate({ name, subject: name, issuer, isPublic: true, kind: 'RSA', from, hours: 90 * 24 });
 }
 
-/** Whether a router asks a resolver for a certificate of just this name. */
+/** Returns true if a router asks a certificate resolver for exactly this host name. */
 function asksFor(host: string, options: Setup['options'], { routers }: Routes): boolean {
   const asking = routers.filter(({ rule, tls }) => tls && rule.includes(`\`${host}\``));
   const keys = [options, ...asking.map((one) => one.options)].flatMap((one) => [...one.keys()]);
@@ -29,8 +31,9 @@ function asksFor(host: string, options: Setup['options'], { routers }: Routes): 
 }
 
 /**
- * The certificates in Traefik's files, and behind them a resolver's or its default one. The text is empty where its choice for a name
- * isn't known: a resolver may have fetched another one, a server behind it may show its own, or some of its files can't be read.
+ * Returns the certificates from Traefik's files, followed by a resolver's or the default certificate. Returns an empty
+ * string if Traefik's choice is unknown: a resolver may have fetched another one, a backend may present its own, or
+ * some files can't be read.
  */
 export function certificatesOf(process: Process, setup: Setup, host: string, ofHttp: Routes, ofTcp: Routes): string {
   const { isKnown, isRead, options, version } = setup;

@@ -1,7 +1,10 @@
-// The names in Traefik's labels for HTTP. A name counts if any release of versions 2 and 3 has it.
+// The field names in Traefik's HTTP labels. A name is valid if any release of version 2 or 3 has it.
 import { headerName } from '../../../../simulation/unix/programs/http/http-client';
 
-/** Each group with its fields. Marks: `[]` a list, `?` true or false, `#` a number, `{}` headers, `*` a group that isn't looked into. */
+/**
+ * Each group and its fields. Suffixes: `[]` list, `?` boolean, `#` number, `{}` headers, `*` a group whose fields
+ * aren't checked.
+ */
 const table = `http: routers services middlewares models* serversTransports*
   routers: entryPoints[] middlewares[] service rule ruleSyntax priority# tls observability* parentRefs[]
   tls: options certResolver domains*
@@ -50,7 +53,7 @@ const groups = new Map(
 
 export const listOf = (text = ''): string[] => text.split(',').flatMap((one) => one.trim() || []);
 
-/** The complaint about a label's name. Traefik then takes none of the service's labels. */
+/** Returns Traefik's error for an invalid label name. Traefik then ignores all of the service's labels. */
 export function faultOfLabel(label: string): string | undefined {
   const [, kind, rest = ''] = /^traefik\.http\.([^.]+)\.[^.]+\.(.+)/i.exec(label) ?? [];
   let group = 'http';
@@ -65,7 +68,10 @@ export function faultOfLabel(label: string): string | undefined {
   return needsFields ? `${group} cannot be a standalone element` : undefined;
 }
 
-/** The given settings of a group as the API shows them. `options` has their names in small letters, behind `prefix`. */
+/**
+ * Returns a group's configured fields as the API shows them. The keys of `options` are lower case and start with
+ * `prefix`.
+ */
 export function shownFields(group: string, options: ReadonlyMap<string, string>, prefix = ''): Record<string, unknown> {
   const shown = groups.get(group)!.flatMap(({ name, mark }): [string, unknown][] => {
     const key = prefix + name.toLowerCase();

@@ -9,7 +9,10 @@ const isRead = /\.(?:ya?ml|toml)$/;
 
 type Value = readonly [name: string, value: string];
 
-/** A file's values as flags and labels name them: `{api: {insecure: true}}` is `api.insecure`. Words of a list are joined. */
+/**
+ * Flattens a file's settings into dotted names, as in flags and labels: `{api: {insecure: true}}` becomes
+ * `api.insecure`. List items are joined with commas.
+ */
 function named(value: unknown, name = ''): readonly Value[] {
   if (Array.isArray(value) && value.every((one) => typeof one !== 'object')) return [[name, value.join(',')]];
   const inner = typeof value === 'object' && value !== null ? Object.entries(value) : [];
@@ -25,14 +28,14 @@ function readSettings({ fs }: Process, path: string, text = fs.read(path) ?? '')
   }
 }
 
-/** Traefik's settings in its own file; undefined without a file that is read here. */
+/** Returns the settings in Traefik's static configuration file, or undefined if there is no readable file. */
 export function settingsFile(process: Process, given: string | undefined): readonly Value[] | undefined {
   const path = settingsPath(process, given);
   const read = path === undefined ? undefined : readSettings(process, path);
   return read ? named(read) : undefined;
 }
 
-/** The path of that file, where it is there. */
+/** Returns the path of Traefik's static configuration file, if it exists. */
 export function settingsPath(process: Process, given: string | undefined): string | undefined {
   const usual = ['/etc/traefik', ''].flatMap((folder) =>
     ['toml', 'yml', 'yaml'].map((end) => `${folder}/traefik.${end}`),
@@ -40,7 +43,10 @@ export function settingsPath(process: Process, given: string | undefined): strin
   return (given === undefined ? usual : [given]).find((one) => isRead.test(one) && process.fs.exists(one));
 }
 
-/** The error of the file provider when its folder is missing. Versions 2.9 and 2.10 first try to watch that. */
+/**
+ * Returns the file provider's error if its folder is missing. Versions 2.9 and 2.10 fail earlier, when they try to
+ * watch the folder.
+ */
 export function folderFault(
   { cwd, fs, machine }: Process,
   options: ReadonlyMap<string, string>,
@@ -48,7 +54,7 @@ export function folderFault(
 ): Readonly<Record<string, string>> | undefined {
   const folder = options.get('providers.file.directory');
   if (!folder || fs.exists(normalizePath(folder, cwd))) return undefined;
-  // The simulation doesn't know the files of such a mount.
+  // The folder may exist in an assumed mount, whose files the simulation doesn't know.
   if (machine?.mounts.some(({ assumed, target }) => assumed && isAtOrBelow(normalizePath(folder, cwd), target)))
     return undefined;
   const isWatch = (version === 209 || version === 210) && options.get('providers.file.watch') !== 'false';
@@ -57,7 +63,9 @@ export function folderFault(
   return version < 300 ? { message: `${message}: ${error}` } : { message, error };
 }
 
-/** The settings in files of the file provider, as labels. With `word`, it reads only the files that have it. */
+/**
+ * Returns the settings in the file provider's files, converted to labels. With `word`, reads only files that match it.
+ */
 export function routesInFiles(process: Process, options: ReadonlyMap<string, string>, word?: RegExp) {
   const [folder, file] = ['directory', 'filename']
     .map((key) => options.get(`providers.file.${key}`))

@@ -1,7 +1,7 @@
-// The labels of Traefik 1, as those of later versions.
+// Translates Traefik 1's labels into those of later versions.
 import type { Labelled } from '../../../../simulation/daemon/containers/network/neighbours';
 
-/** Labels of a frontend, each with the kind and the label of its middleware. */
+/** Maps frontend labels to the kind and the label of the equivalent middleware. */
 const ofMiddleware = {
   'redirect.entrypoint': ['redirect', 'redirectscheme.scheme'],
   'auth.basic': ['auth', 'basicauth.users'],
@@ -11,8 +11,8 @@ const ofMiddleware = {
 } as const;
 
 /**
- * Adds a router for each frontend of a service: one for each segment, as in `traefik.admin.frontend.rule`, or else one for the whole.
- * A segment has the service's other labels, too. `ruleOf` translates a rule.
+ * Adds a router for each of a service's frontends: one per segment (as in `traefik.admin.frontend.rule`), or else one
+ * for the whole service. Segments inherit the service's other labels. `ruleOf` translates a rule.
  */
 export function withFrontends(
   given: Labelled['labels'],
@@ -46,7 +46,7 @@ export function withFrontends(
     set('routers', 'rule', rule && ruleOf(rule));
     set('routers', 'firstrule', rule);
     set('routers', 'middlewares', [...middlewares].join());
-    // Services that name one backend share its requests.
+    // Services that name the same backend share its requests.
     const backend =
       label('backend')
         ?.replace(/\W/g, '-')

@@ -12,7 +12,7 @@ const server: GuestServer = {
   check({ container, process, neighbours }) {
     const { hasSwarmMode, trouble, warning } = new Traefik(process, neighbours);
     if (warning && !trouble) process.stdout(warning);
-    // The versions that refuse the flag refuse it in a file, too.
+    // The versions that reject the `swarmMode` flag also reject that setting in a file.
     const refusal = container.definition.refuses?.find(({ any }) => any?.includes('providers.docker.swarmmode'));
     return failsWith(hasSwarmMode && refusal ? refusal.log.replace('FLAG', 'FILE') : trouble);
   },

@@ -1,4 +1,4 @@
-// Shows the outcome of a router's label as data, for the trials of connections.
+// Reports what Traefik makes of a router label, as data for the connection checks.
 
 import { hiddenValue } from '../../../../formats/credentials';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
@@ -12,7 +12,10 @@ import type { Setup } from './setup';
 import { has, isOn } from './setup';
 import { apiRefusal } from './version';
 
-/** The lookup returns undefined if this Traefik isn't meant to serve the label, or if the imitation can't tell. */
+/**
+ * Returns a lookup by service and label. It yields undefined if this Traefik isn't meant to serve the label, or if the
+ * outcome is unknown.
+ */
 export function labelRoutes(process: Process, neighbours: Neighbours, setup: Setup) {
   const { options, isKnown, entryPoints } = setup;
   const provider = has(options, 'providers.swarm') ? 'swarm' : 'docker';
@@ -29,7 +32,7 @@ export function labelRoutes(process: Process, neighbours: Neighbours, setup: Set
     const protocol = kind.toLowerCase() as Protocol;
     read[protocol] ??= routesOf(process, neighbours, setup, protocol);
     const routes = read[protocol];
-    // An entry point with middlewares gets its own copy of a router.
+    // An entry point with middlewares gets its own copy of a router, named `ENTRYPOINT-ROUTER`.
     const names = [name, ...[...entryPoints.keys()].map((entryPoint) => `${entryPoint}-${name}`)].map(
       (own) => `${own}@${provider}`,
     );
@@ -40,7 +43,7 @@ export function labelRoutes(process: Process, neighbours: Neighbours, setup: Set
         ? faultOf(router, routes, process, setup)
         : `entry point "${router.entryPoints[0]}" doesn't exist`;
       if (!error) return backendsOf(router, routes);
-      // Other providers, mounted files and hidden passwords may have what the imitation misses.
+      // Reports no error if the missing part may come from another provider, a mounted file or a hidden password.
       const owner = /@(\w+)" does not exist$/.exec(error)?.[1];
       const mayBeElsewhere = owner !== undefined && owner !== provider && has(options, `providers.${owner}`);
       return mayBeElsewhere || /^open |BasicUser/.test(error) || error.includes(hiddenValue) ? undefined : { error };

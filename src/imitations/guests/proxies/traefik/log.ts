@@ -10,7 +10,7 @@ import type { Complaint } from './routes';
 import type { Setup } from './setup';
 import { has, isOn } from './setup';
 
-/** The way of a request through Traefik. */
+/** The path that a request took through Traefik, for the logs. */
 export interface Way {
   readonly entryPoint: string;
   readonly protocol: string;
@@ -21,11 +21,11 @@ export interface Way {
   user?: string | undefined;
 }
 
-/** Whether a status is in a list such as `404,500-599`. */
+/** Returns true if a status code is in a list such as `404,500-599`. */
 export const isAmong = (status: number, ranges: string | undefined): boolean =>
   listOf(ranges).some((range) => status >= Number.parseInt(range, 10) && status <= Number(range.split('-').at(-1)));
 
-/** Traefik's log of errors, its access log and its counters of requests. */
+/** Traefik's error log, access log and request counters. */
 export class TraefikLog {
   #requests = 0;
   readonly #said = new Set<string>();
@@ -43,11 +43,11 @@ export class TraefikLog {
       if (file && !file.startsWith('/dev/')) addToLog(this.process.fs, normalizePath(file), `${line}\n`);
       else this.process[log === 'log' && version === 300 ? 'stderr' : 'stdout'](`${line}\n`);
     } catch {
-      // Traefik goes on without a log that it can't write.
+      // Traefik keeps running if it can't write a log.
     }
   }
 
-  /** Logs an error, unless it has done so before. */
+  /** Logs an error, unless the same error was logged before. */
   error(complaint: Complaint): void {
     const key = JSON.stringify(complaint);
     const line = this.#said.has(key) ? undefined : this.errorLine(complaint);
@@ -55,7 +55,7 @@ export class TraefikLog {
     if (line) this.#write('log', line);
   }
 
-  /** The line for an error; undefined where the log's level leaves errors out. */
+  /** Formats an error's log line. Returns undefined if the log level hides errors. */
   errorLine(
     { message, error, ...rest }: Complaint,
     time = `${this.process.sim.timestamp.slice(0, 19)}Z`,
@@ -71,7 +71,10 @@ export class TraefikLog {
     return `${time} ERR ${[message, error && `error=${JSON.stringify(error)}`].filter(Boolean).join(' ')}${named}`;
   }
 
-  /** Counts a request and logs it. Since version 3, those for Traefik's own routers and services count only on request. */
+  /**
+   * Counts and logs a request. Since version 3, requests to internal routers and services count only with
+   * `addInternals`.
+   */
   request(request: HttpRequest, reply: HttpReply, way: Way): void {
     const { options, version } = this.setup;
     const isOwn = version >= 300 && [way.router, way.service].some((name) => name?.endsWith('@internal'));
@@ -86,7 +89,7 @@ export class TraefikLog {
     if (wanted === undefined || isAmong(reply.status, wanted)) this.#write('accesslog', line);
   }
 
-  /** The line of the access log. In JSON it has the usual fields. */
+  /** Formats an access log line. The JSON format has only the common fields. */
   #line(request: HttpRequest, { status, body }: HttpReply, way: Way): string {
     const { client = '127.0.0.1', method, path } = request;
     const { router, service, url, user = '-', protocol, entryPoint: entryPointName } = way;
@@ -108,7 +111,7 @@ export class TraefikLog {
     });
   }
 
-  /** The page for Prometheus. */
+  /** The Prometheus metrics page. */
   get metrics(): string {
     if (this.setup.version < 200) return "# The simulation doesn't count requests\n";
     const lines = Object.entries(this.#counts).flatMap(([kind, counts]) => {

@@ -13,19 +13,19 @@ import { isFrom, pattern } from './rule';
 import type { Options } from './setup';
 import { isOn } from './setup';
 
-/** A request on its way through the middlewares. */
+/** A request passing through the middlewares. */
 export interface Passage {
   readonly request: HttpRequest & { path: string; readonly headers: Record<string, string> };
-  /** The name with which the client has tried to log in. */
+  /** The user name with which the client tried to log in. */
   user?: string | undefined;
-  /** Headers for the answer; an empty one is taken away. */
+  /** Headers to add to the response. An empty value removes the header. */
   readonly added: Record<string, string>;
   readonly isSecure: boolean;
-  /** The answer's `Vary` gets `Origin` behind its own names. */
+  /** True if `Origin` is to be appended to the response's `Vary` header. */
   variesByOrigin?: boolean;
 }
 
-/** An answer that has only the words of its status. */
+/** Returns a response whose body is just the status text. */
 export const plain = (status: number, headers?: Record<string, string>): HttpReply =>
   ofGo(status, statusText(status), headers);
 
@@ -37,7 +37,9 @@ export function urlWith(request: HttpRequest, scheme: string, port = ''): string
   return `${scheme}://${askedHost(request)}${isUsual ? '' : `:${port}`}${request.path}`;
 }
 
-/** Settings of `headers`, with the header of each and its value for `true`. */
+/**
+ * Maps security options of the `headers` middleware to their header, and to the header's value if the option is `true`.
+ */
 const securing: Readonly<Record<string, readonly [header: string, value?: string]>> = {
   framedeny: ['x-frame-options', 'DENY'],
   customframeoptionsvalue: ['x-frame-options'],
@@ -61,7 +63,7 @@ function setHeaders(options: Options, { request: { headers }, added, isSecure }:
   for (const [key, value] of options) {
     const [, kind, name] = /^headers\.custom(request|response)headers\.(.+)$/.exec(key) ?? [];
     if (name && kind === 'request') headers[name] = value;
-    // An answer meets the first middleware last.
+    // The first middleware sees the response last, so its value wins.
     else if (name) added[name] ??= value;
   }
   for (const [key, [name, usual]] of Object.entries(securing)) {
@@ -74,7 +76,7 @@ function setHeaders(options: Options, { request: { headers }, added, isSecure }:
     added['strict-transport-security'] = `max-age=${age}${more}`;
 }
 
-/** Adds the headers of CORS to the answer. Traefik answers a browser's preflight itself. */
+/** Adds the CORS headers to the response. For a browser's preflight request, returns Traefik's own response. */
 function shareAcrossOrigins(options: Options, passage: Passage): HttpReply | undefined {
   const { request } = passage;
   const isGiven = ([key, value]: readonly [string, string]) =>
@@ -99,7 +101,7 @@ function shareAcrossOrigins(options: Options, passage: Passage): HttpReply | und
   return undefined;
 }
 
-/** Asks the server of `forwardAuth`, whose refusal is the answer. */
+/** Asks the `forwardAuth` server. If it refuses the request, returns its response. */
 function askedForLeave(process: Process, options: Options, { request }: Passage): HttpReply | undefined {
   const server = parseUrl(options.get('forwardauth.address') ?? '');
   const [address] = server ? hostAddresses(process, server.host) : [];
@@ -136,9 +138,9 @@ function changePath(options: Options, { request }: Passage): void {
 const simulated =
   /^(?:addprefix|basicauth|buffering|errors|headers|ip(?:allow|white)list|ratelimit|redirect|replacepath|retry|stripprefix)/;
 
-/** The middlewares of one Traefik. */
+/** Applies the middlewares of one Traefik instance. */
 export class Middlewares {
-  /** By middleware and client: when all of its burst is free again. */
+  /** The time at which the rate limit's whole burst is available again, by middleware and client. */
   readonly #rested = new Map<string, number>();
   readonly #told = new Set<string>();
 
@@ -147,11 +149,11 @@ export class Middlewares {
     private readonly version: number,
   ) {}
 
-  /** Changes a request, or answers it. */
+  /** Applies a middleware, which changes the request or returns a response. */
   apply(name: string, options: Options, passage: Passage): HttpReply | undefined {
     const { request } = passage;
     const [key = ''] = options.keys();
-    // A server with TLS is most often one outside the swarm, whose answer isn't known.
+    // An HTTPS auth server is usually outside the swarm, so its response is unknown and it isn't asked.
     if (options.get('forwardauth.address')?.startsWith('http:')) return askedForLeave(this.process, options, passage);
     if (!simulated.test(key) && !this.#told.has(name)) {
       this.#told.add(name);

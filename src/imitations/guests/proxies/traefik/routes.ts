@@ -1,4 +1,4 @@
-// Routers, middlewares and services of Traefik, from labels and files.
+// Builds Traefik's routers, middlewares and services from labels and files.
 
 import { proxyPasses } from '../../../../api';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
@@ -19,13 +19,13 @@ import { apiRefusal, refusesMixedLabels } from './version';
 
 export type Protocol = 'http' | 'tcp';
 
-/** All names end in that of their provider, as `web@docker`. */
+/** A Traefik router. All names in it end with their provider, as in `web@docker`. */
 export interface Router {
   readonly name: string;
   readonly rule: string;
-  /** The rule as a label of version 1 has it. */
+  /** The original rule from a Traefik 1 label. */
   readonly firstRule?: string | undefined;
-  /** Its test of a request, or the complaint about its rule. */
+  /** The compiled rule, or the error message if the rule is invalid. */
   readonly fits: Rule | string;
   readonly options: Options;
   readonly priority: number;
@@ -39,7 +39,7 @@ export interface Service {
   readonly options: Options;
   readonly urls: readonly string[];
   readonly hosts?: readonly Host[];
-  /** Its tasks run, and have no address that Traefik could use. */
+  /** True if the service's tasks run but have no address that Traefik can use. */
   readonly isOutOfReach?: boolean;
 }
 
@@ -48,18 +48,18 @@ export interface Routes {
   readonly routers: readonly Router[];
   readonly middlewares: ReadonlyMap<string, Options>;
   readonly services: ReadonlyMap<string, Service>;
-  /** The errors of its log about labels that it leaves out. */
+  /** The errors that Traefik logs about labels it ignores. */
   readonly complaints: readonly Complaint[];
 }
 
-/** An error in Traefik's log. Version 3 has some as a `message`, and others as a field. */
+/** The fields of an error in Traefik's log. Version 3 puts some errors in `message` and others in a separate field. */
 export type Complaint = Readonly<Record<string, string>>;
 
-/** A name without a provider means one of the provider that uses it. */
+/** Appends the provider of `user`, the referring object, to a name that has no `@provider`. */
 export const qualified = (name: string, user: string): string =>
   name.includes('@') ? name : name + user.slice(user.lastIndexOf('@'));
 
-/** The routers, middlewares or services that labels define, whose names Traefik reads in any case. */
+/** Returns the routers, middlewares or services that labels define. Traefik ignores case in label keys. */
 function groupsOf(
   protocol: Protocol,
   labels: Labelled['labels'],
@@ -75,7 +75,10 @@ function groupsOf(
   return found;
 }
 
-/** One address of a container: in the network that is `wanted` if it has that, else in one that Traefik shares if there is one. */
+/**
+ * Returns one address of a container: on the `wanted` network if possible, else preferably on a network shared with
+ * Traefik.
+ */
 function addressOf(process: Process, neighbours: Neighbours, name: string, wanted?: string): readonly string[] {
   const endpoints = wanted ? neighbours.settings().find((one) => one.name === name)?.endpoints : [];
   const { address } = endpoints?.find(({ networkName }) => networkName === wanted) ?? {};
@@ -86,7 +89,7 @@ function addressOf(process: Process, neighbours: Neighbours, name: string, wante
   ].slice(0, 1);
 }
 
-/** Whether there is an engine at a TCP address, and no proxy before it refuses one of these paths. */
+/** Returns true if a TCP endpoint's host resolves, and no socket proxy there refuses any of these API paths. */
 function mayRead(process: Process, endpoint: string, paths: readonly string[]): boolean {
   const [, host, port = 2375] = /^(?:http|tcp):\/\/([^:/]+)(?::(\d+))?/.exec(endpoint) ?? [];
   const [address] = host === undefined ? [] : hostAddresses(process, host);
@@ -96,12 +99,15 @@ function mayRead(process: Process, endpoint: string, paths: readonly string[]): 
   return !proxy || paths.every((path) => proxyPasses(proxy, 'GET', path));
 }
 
-/** The beginning of the labels that choose a service's network and balancer. */
+/** Returns the prefix of the labels that select a service's network and load balancer. */
 export const labelPrefix = ({ version }: Setup): string => `traefik.${version > 302 ? 'swarm' : 'docker'}`;
 
 type Provider = '@docker' | '@swarm';
 
-/** The services or containers that a provider sees: a swarm's services from a manager, or the containers of its node. */
+/**
+ * Returns the services or containers that a provider sees: the swarm's services through a manager, or the containers on
+ * its node.
+ */
 function seenBy(process: Process, neighbours: Neighbours, provider: Provider, setting: (name: string) => string) {
   const isSwarm = provider === '@swarm' || /^true$/i.test(setting('swarmmode'));
   const isRemote = mayRead(process, setting('endpoint'), isSwarm ? ['/services', '/networks'] : ['/containers/json']);
@@ -111,7 +117,9 @@ function seenBy(process: Process, neighbours: Neighbours, provider: Provider, se
   return { seen, store: isSwarm ? neighbours.swarm(asked) : undefined };
 }
 
-/** A definition as a text that two services have in common if they mean the same. A service's servers don't count. */
+/**
+ * Normalizes a definition to a string, so that equivalent definitions compare equal. A service's servers are ignored.
+ */
 const meaningOf = (options: Options): string =>
   [...options]
     .map(([key, value]) => `${key}=${listOf(value.toLowerCase())}`)
@@ -119,13 +127,13 @@ const meaningOf = (options: Options): string =>
     .sort()
     .join();
 
-/** Gathers the definitions of all providers. */
+/** Collects the routers, middlewares and services of all providers. */
 class Gathered {
   readonly routers = new Map<string, Router>();
   readonly middlewares = new Map<string, Options>();
   readonly services = new Map<string, Service>();
   readonly complaints: Complaint[] = [];
-  /** By kind and name, the meanings that services and containers have given it. */
+  /** The definitions that different services and containers gave to each name, by kind and name. */
   readonly #meanings = new Map<string, Map<string, string>>();
 
   constructor(
@@ -147,7 +155,10 @@ class Gathered {
     this.services.set(name, service);
   }
 
-  /** Adds the middlewares and routers of some labels. `usual` has what a router gets that lacks a rule or a service. */
+  /**
+   * Adds the middlewares and routers that labels define. `usual` has the defaults for a router without a rule or
+   * service.
+   */
   add(
     labels: Labelled['labels'],
     provider: string,
@@ -181,7 +192,7 @@ class Gathered {
     }
   }
 
-  /** Traefik drops a name that has several meanings. */
+  /** Drops each name that has conflicting definitions, as Traefik does. */
   dropConflicts(): void {
     const lists = { Router: this.routers, Middleware: this.middlewares, Service: this.services };
     const { version } = this.setup;
@@ -197,7 +208,10 @@ class Gathered {
   }
 }
 
-/** An entry point with TLS or middlewares gives them to its routers. A router with several entry points gets a copy for it. */
+/**
+ * Applies an entry point's TLS and middlewares to a router. A router with several entry points gets a copy for each
+ * such entry point.
+ */
 function atEntryPoints(router: Router, { options }: Setup): Router[] {
   const copies = router.entryPoints.flatMap((entryPoint) => {
     const prefix = `entrypoints.${entryPoint.toLowerCase()}.http.`;
@@ -218,7 +232,7 @@ function atEntryPoints(router: Router, { options }: Setup): Router[] {
   return entryPoints.length > 0 ? [{ ...router, entryPoints }, ...copies] : copies;
 }
 
-/** Adds the routes in the labels of the services or containers that a provider sees. */
+/** Adds the routes from the labels of the services or containers that a provider sees. */
 function addLabelled(
   process: Process,
   neighbours: Neighbours,
@@ -252,7 +266,7 @@ function addLabelled(
     if (!/^(?:1|t|true|)$/i.test(label('enable') ?? setting('exposedbydefault'))) continue;
     if (!meetsConstraints(written, settings.get(`providers.${providerName}.constraints`))) continue;
     const isHttp = !isFor(/^traefik\.(?:tcp|udp)\.(?:routers|services)\./i);
-    // Labels for TCP or UDP alone give no router for HTTP.
+    // A service with only TCP or UDP labels gets no HTTP router.
     if (isTcp ? !isFor(/^traefik\.tcp\./i) : !isHttp && !isFor(/^traefik\.http\./i)) continue;
     const extra = (key: string) => (engine === '@swarm' && label(`swarm.${key}`)) || label(`docker.${key}`);
     const network = extra('network') || setting('network') || undefined;
@@ -275,14 +289,14 @@ function addLabelled(
       (isKnown && Object.keys(labels).sort().map(faultOfLabel).find(Boolean)) ||
       (lacking && (isHttp || isTcp) && `service "${lacking.replace(engine, '')}" error: port is missing`);
     if (error) {
-      // Version 1 skips a service without a port, and logs that below the level of errors.
+      // Traefik 1 skips a service without a port, and logs that below error level.
       if (version >= 200) found.complaints.push({ error, container: usual, providerName });
       continue;
     }
     for (const [service, options] of named) {
       const port = portOf(options);
       const scheme = isTcp ? '' : `${options.get('loadbalancer.server.scheme') ?? 'http'}://`;
-      // Containers with the same name of a service share its requests.
+      // Containers that use the same Traefik service name share its requests.
       const urls = [
         ...(found.services.get(service)?.urls ?? []),
         ...hosts.map((host) => `${scheme}${host.address}:${port}`),
@@ -315,7 +329,7 @@ function addLabelled(
   }
 }
 
-/** The routes that Traefik makes for itself, and those of its files and providers. */
+/** Returns Traefik's internal routes and those from its files and providers. */
 export function routesOf(process: Process, neighbours: Neighbours, setup: Setup, protocol: Protocol): Routes {
   const found = new Gathered(setup, protocol);
   found.add(ownLabels(setup), '@internal');
@@ -337,7 +351,7 @@ export function routesOf(process: Process, neighbours: Neighbours, setup: Setup,
   return { protocol, routers: routers.sort((a, b) => b.priority - a.priority), middlewares, services, complaints };
 }
 
-/** Middlewares with those of chains in their places. A chain that leads to itself stays. */
+/** Expands `chain` middlewares into their members. A chain that includes itself isn't expanded again. */
 export function unchained(routes: Routes, names: readonly string[], above: readonly string[] = []): string[] {
   return names.flatMap((name) => {
     const inner = listOf(routes.middlewares.get(name)?.get('chain.middlewares')).map((one) => qualified(one, name));
@@ -345,7 +359,7 @@ export function unchained(routes: Routes, names: readonly string[], above: reado
   });
 }
 
-/** The fault of a rule for TCP, which knows few matchers, and a host's name only from TLS. */
+/** Returns the error in a TCP rule, if any. TCP rules have few matchers, and can match a host name only with TLS. */
 function faultOfTcpRule({ rule, tls }: Router): string | undefined {
   const calls = [...rule.matchAll(/(\w+)\(([`"]).*?\2\s*\)/g)];
   const unknown = calls.find(([, name = '']) => !/^(?:alpn|clientip|hostsni(?:regexp)?)$/i.test(name));
@@ -356,7 +370,7 @@ function faultOfTcpRule({ rule, tls }: Router): string | undefined {
     : undefined;
 }
 
-/** Why Traefik leaves a router out; undefined for one that works. */
+/** Returns the reason why Traefik disables a router, or undefined if the router works. */
 export function faultOf(
   router: Router,
   routes: Routes,

@@ -6,10 +6,10 @@ import { askedHost, askedPath } from '../../common/site';
 
 export type Rule = (request: HttpRequest) => boolean;
 
-/** The forms of rules in versions 2 and 3. */
+/** The rule syntax of Traefik 2 or Traefik 3. */
 export type Syntax = 'v2' | 'v3';
 
-/** A regular expression of Go; undefined for a wrong one. */
+/** Compiles a Go regular expression. Returns undefined if it is invalid. */
 export function pattern(text: string): RegExp | undefined {
   try {
     return new RegExp(text.replace('(?i)', ''), text.includes('(?i)') ? 'i' : '');
@@ -18,13 +18,16 @@ export function pattern(text: string): RegExp | undefined {
   }
 }
 
-/** Before version 3, a host or a path may have `{name}` and `{name:pattern}` in it. `stop` ends the text of the first form. */
+/**
+ * Converts a Traefik 2 host or path with `{name}` and `{name:pattern}` placeholders to a regex. `{name}` matches up to
+ * the `stop` character.
+ */
 const ofTemplate = (text: string, stop: string): string =>
   text.replace(/\{\w*(?::((?:[^{}]|\{[^}]*\})*))?\}|[^\w/-]/g, (part, own = `[^${stop}]+`) =>
     part.length > 1 ? `(?:${own})` : `\\${part}`,
   );
 
-/** Whether a client has an address, or one of a range. */
+/** Returns true if the client's address equals `range` or lies within it. */
 export const isFrom = ({ client = '127.0.0.1' }: HttpRequest, range: string): boolean =>
   range === client || overlaps(range, `${client}/32`);
 
@@ -68,7 +71,7 @@ const ofSecond: Matchers<HttpRequest> = {
     }),
   clientip: isFrom,
 };
-/** Since 3.7, `*` stands for the first part of a host's name. */
+/** Since Traefik 3.7, a leading `*` matches the first label of a host name. */
 const withWildcards: Matchers<HttpRequest> = {
   ...ofThird,
   host: (request, value) =>
@@ -77,13 +80,16 @@ const withWildcards: Matchers<HttpRequest> = {
       value.replace(/^\*(?=\.)/, () => askedHost(request).split('.')[0]!),
     ),
 };
-/** Matchers whose second word belongs to the first. */
+/** Matchers that take a name and a value, not a list of alternatives. */
 const pairs = /^(?:header|label|query)/;
 
-/** A rule is well formed, and one of its matchers refuses its values. */
+/** Thrown if a rule is well formed but one of its matchers rejects its arguments. */
 class WrongValues extends Error {}
 
-/** Reads ``Host(`a.test`) && (PathPrefix(`/x`) || !Method(`GET`))``, or gives Traefik's complaint. Without a `syntax`, both count. */
+/**
+ * Compiles a rule such as ``Host(`a.test`) && (PathPrefix(`/x`) || !Method(`GET`))``, or returns Traefik's error
+ * message. Without `syntax`, accepts both v2 and v3.
+ */
 export function readRule(text: string, syntax?: Syntax, version = 211): Rule | string {
   const read = (form: Syntax) =>
     readCondition(text, form === 'v2' ? ofSecond : version < 307 ? ofThird : withWildcards, form === 'v2');
@@ -105,13 +111,19 @@ const ofLabels: Matchers<Labels> = {
   labelregex: (labels, name, value) => fitsPattern(labels[name] ?? '', value),
 };
 
-/** Whether labels meet a provider's constraints, as ``Label(`a`, `b`)``. A text that isn't read here leaves nothing out. */
+/**
+ * Returns true if labels meet a provider's constraints, such as ``Label(`a`, `b`)``. Constraints that can't be parsed
+ * exclude nothing.
+ */
 export function meetsConstraints(labels: Labels, text = ''): boolean {
   const test = text === '' || /"[^"]*\\/.test(text) ? undefined : readCondition(text, ofLabels, true);
   return typeof test !== 'function' || test(labels);
 }
 
-/** Since version 3 a matcher takes one value. An error has no message where Go's words for it aren't known here. */
+/**
+ * Parses a condition into a test, or returns an error. Since Traefik 3, a matcher takes only one value. The error's
+ * message is empty if Go's wording is unknown.
+ */
 function readCondition<Subject>(text: string, known: Matchers<Subject>, takesLists: boolean) {
   type Test = (subject: Subject) => boolean;
   const tokens = text.match(/&&|\|\||[()!,]|`[^`]*`|"[^"]*"|'[^']*'|\w+/g) ?? [];
@@ -173,7 +185,7 @@ function readCondition<Subject>(text: string, known: Matchers<Subject>, takesLis
   }
 }
 
-/** `Host:a.test,b.test;PathPrefix:/x` of version 1, in the form of later ones. */
+/** Converts a Traefik 1 rule such as `Host:a.test,b.test;PathPrefix:/x` to the syntax of later versions. */
 export function ofVersion1(text: string): string {
   return text
     .split(';')
@@ -184,7 +196,7 @@ export function ofVersion1(text: string): string {
     .join(' && ');
 }
 
-/** A name as routers, hosts and services have it. */
+/** Replaces non-alphanumeric characters with `-`, as Traefik does for router, host and service names. */
 export const normalized = (name: string): string => name.replace(/[^a-zA-Z0-9]+/g, '-');
 
 const ofTexts = (run: (...texts: string[]) => string, count = 2): TemplateFunction => ({
@@ -199,7 +211,10 @@ const functions = {
   replace: ofTexts((old, fresh, text) => text.replaceAll(old, fresh), 3),
 };
 
-/** A file of the file provider is a template. It stays as it is where it needs more than these functions. */
+/**
+ * Expands a file of the file provider as a Go template. Returns it unchanged if it needs a function that isn't
+ * simulated.
+ */
 export function filledFile(text: string, env: ReadonlyMap<string, string>): string {
   const more = { env: ofTexts((name) => env.get(name) ?? '', 1), default: ofTexts((usual, given) => given || usual) };
   try {
@@ -209,13 +224,18 @@ export function filledFile(text: string, env: ReadonlyMap<string, string>): stri
   }
 }
 
-/** The name of a container's service. Compose's containers share one, which is made of their service and project. */
+/**
+ * Returns a container's Traefik service name. Compose containers share one name, built from their service and project.
+ */
 export function serviceName(name: string, labels: Readonly<Record<string, string>>, joint = '-'): string {
   const parts = ['service', 'project'].map((part) => labels[`com.docker.compose.${part}`]);
   return parts.every(Boolean) ? parts.map((part) => normalized(part!)).join(joint) : name;
 }
 
-/** The rule of a service without one: its name, in the domain of version 1 or in the template of later ones. */
+/**
+ * Returns the rule for a service that has none: its name with Traefik 1's domain, or the `defaultRule` template of
+ * later versions.
+ */
 export function defaultRule(
   template: string | undefined,
   usualDomain: string | undefined,

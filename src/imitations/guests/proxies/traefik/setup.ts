@@ -1,14 +1,14 @@
-// The settings with which a Traefik starts.
+// Traefik's static configuration, which it reads at startup.
 import type { Process } from '../../../../simulation/unix';
 import { settingsFile } from './files';
 import type { Syntax } from './rule';
 import { normalized } from './rule';
 import { releaseOf } from './version';
 
-/** Settings by their names in small letters. */
+/** Settings, keyed by lower-case name. */
 export type Options = ReadonlyMap<string, string>;
 
-/** Whether there is a setting, or a group of that name. */
+/** Returns true if a setting or group with this name is present and isn't `false`. */
 export const has = (options: Options, name: string): boolean =>
   options.get(name) !== 'false' && [...options.keys()].some((key) => key === name || key.startsWith(`${name}.`));
 
@@ -16,25 +16,28 @@ export const isOn = (options: Options, name: string): boolean => /^(?:1|t|true)$
 
 export interface Setup {
   readonly options: Options;
-  /** They came from a file that could be read. */
+  /** True if the settings came from a readable file. */
   readonly isRead: boolean;
-  /** They are those of version 2 or 3, and name providers. Other settings may stand in a file that only the image's makers have. */
+  /**
+   * True if the settings are for Traefik 2 or 3 and name providers. Otherwise more may be in a file inside the image,
+   * which the simulation lacks.
+   */
   readonly isKnown: boolean;
   readonly image: string;
-  /** 211 stands for 2.11. */
+  /** The version as a number: 211 means 2.11. */
   readonly version: number;
-  /** The form of rules; undefined where both forms count. */
+  /** The rule syntax, or undefined if both are accepted. */
   readonly syntax: Syntax | undefined;
-  /** Ports by the names of their entry points. */
+  /** The port of each entry point, by name. */
   readonly entryPoints: ReadonlyMap<string, number>;
 }
 
 function givenSettings({ argv, env }: Process): (readonly [string, string])[] {
-  // Version 1 skips blanks before a flag, which a backslash at a line's end leaves in a stack file.
+  // Traefik 1 ignores spaces before a flag. A backslash at the end of a line in a stack file leaves such spaces.
   const words = argv.some((word) => /^\s*--docker\b/.test(word)) ? argv.map((word) => word.trimStart()) : argv;
   const flags = words.flatMap((word) => {
     const [, name, value = 'true'] = /^--?([\w.[\]-]+)(?:=(.*))?$/s.exec(word) ?? [];
-    // Version 1: `--entrypoints='Name:https Address::443 TLS'`.
+    // Traefik 1 defines an entry point in one flag: `--entrypoints='Name:https Address::443 TLS'`.
     const entryPoint = /^entrypoints$/i.test(name ?? '') && /\bname:(\S+)/i.exec(value)?.[1];
     const parts = entryPoint ? value.split(/\s+/).map((part) => part.split(/:(.*)/s)) : [[name, value]];
     return parts.flatMap(([key, one = 'true']) =>
@@ -48,7 +51,7 @@ function givenSettings({ argv, env }: Process): (readonly [string, string])[] {
   ];
 }
 
-/** The version by the settings and the image's tag; undefined where neither shows it. */
+/** Infers Traefik's version from its settings and the image tag. Returns undefined if neither reveals it. */
 function versionOf(options: Options, image: string): number | undefined {
   const [major = 0, minor = 0] = releaseOf(image).version.split('.').map(Number);
   const tagged = /(?:^|\/)traefik(?::v?\d|:latest|@|$)/.test(image) ? major * 100 + minor : 0;
@@ -58,7 +61,9 @@ function versionOf(options: Options, image: string): number | undefined {
   return tagged >= (has(options, 'providers') ? 200 : 100) ? tagged : undefined;
 }
 
-/** The entry point of one of its own pages; undefined where it makes no router for that. */
+/**
+ * Returns the entry point of one of Traefik's built-in pages, or undefined if Traefik creates no router for the page.
+ */
 function placeOf(options: Options, page: 'api' | 'metrics.prometheus' | 'ping'): string | undefined {
   if (page === 'api') return isOn(options, 'api.insecure') ? 'traefik' : undefined;
   return has(options, page) && !isOn(options, `${page}.manualrouting`)
@@ -70,7 +75,7 @@ export function setupOf(process: Process, image: string): Setup {
   const given = givenSettings(process);
   const inFile = settingsFile(process, given.findLast(([name]) => /^configfile$/i.test(name))?.[1]);
   const both = [...(inFile ?? []), ...given];
-  // Beside a file, versions after the first ignore their flags.
+  // Traefik 2 and 3 ignore their flags if there is a configuration file.
   const written = inFile && !both.some(([name]) => /^docker(?:$|\.)/i.test(name)) ? inFile : both;
   const options = new Map(written.map(([name, value]) => [name.toLowerCase(), value]));
   const version = versionOf(options, image);
@@ -91,7 +96,7 @@ export function setupOf(process: Process, image: string): Setup {
   return { image, options, isRead: inFile !== undefined, isKnown, version: version ?? 211, syntax, entryPoints };
 }
 
-/** The routers and middlewares that Traefik makes for itself, as labels. */
+/** Returns Traefik's internal routers and middlewares, as labels. */
 export function ownLabels({ options, entryPoints, version }: Setup): Record<string, string> {
   const labels: Record<string, string> = {};
   const set = (owner: string, fields: Readonly<Record<string, string | undefined>>) => {

@@ -1,4 +1,4 @@
-// Traefik's list of a swarm's tasks, and the address that it takes of each.
+// Traefik's periodic listing of a swarm's tasks, and the address that it picks for each.
 import type { Trouble } from '../../../../api';
 import { hostOf } from '../../../../simulation/network/address';
 import type { Micros } from '../../../../simulation/runtime';
@@ -8,20 +8,20 @@ import type { StoredService, StoredTask } from '../../../../simulation/swarm/obj
 import type { Store } from '../../../../simulation/swarm/store';
 import type { Process } from '../../../../simulation/unix';
 
-/** The address of a server, and the reason why requests to it fail. */
+/** A backend's address, and the reason why requests to it fail, if any. */
 export interface Host {
   readonly address: string;
   readonly trouble?: Trouble | undefined;
-  /** The trouble with another address that Traefik may choose instead. */
+  /** The problem with another address that Traefik might pick instead. */
   readonly risk?: Trouble | undefined;
 }
 
 export interface Discovery {
   readonly network: string | undefined;
   readonly isVirtual: boolean;
-  /** Seconds between two listings. */
+  /** The interval between two listings, in seconds. */
   readonly seconds: number;
-  /** The beginning of its labels for these settings. */
+  /** The prefix of the labels for these settings, such as `traefik.swarm`. */
   readonly prefix: string;
 }
 
@@ -30,12 +30,13 @@ const serves = ({ Status, DesiredState }: StoredTask): boolean =>
 const changedAt = ({ Status }: StoredTask): Micros => parseTimestamp(Status.Timestamp);
 const slotOf = ({ Slot, NodeID }: StoredTask) => Slot ?? NodeID;
 
-/** Whether a task ran at an earlier time, and was meant to. */
+/** Returns true if, at a past time, a task was running and its desired state was running. */
 function servedAt(time: Micros, task: StoredTask, all: readonly StoredTask[]): boolean {
   const { Status, CreatedAt, UpdatedAt } = task;
   if (Status.State === 'running') return changedAt(task) <= time && (serves(task) || parseTimestamp(UpdatedAt) > time);
   if (Status.State !== 'shutdown' || changedAt(task) <= time || parseTimestamp(CreatedAt) > time) return false;
-  // The managers dismissed it when they made its successor, or with start-first when that one ran.
+  // A task's desired state became shutdown when its successor was created or, with start-first, when the successor
+  // started running.
   const next = all.find((one) => slotOf(one) === slotOf(task) && one.CreatedAt > CreatedAt);
   return (
     !next ||
@@ -43,10 +44,13 @@ function servedAt(time: Micros, task: StoredTask, all: readonly StoredTask[]): b
   );
 }
 
-/** The last listing of each Traefik. It is worked out at a request, as an idle swarm has no events. */
+/** Each Traefik's last task listing. It is computed when a request arrives, so that an idle swarm has no events. */
 const listings = new WeakMap<Process, { readonly time: Micros; readonly tasks: Map<string, readonly StoredTask[]> }>();
 
-/** The tasks of the listing at `time`. New tasks count at once, unless a listed one has left since. */
+/**
+ * Returns a service's tasks as Traefik listed them at `time`. New tasks are included at once, unless a listed task has
+ * stopped since.
+ */
 function listedAt(time: Micros, process: Process, store: Store, { ID }: StoredService): readonly StoredTask[] {
   if (listings.get(process)?.time !== time) listings.set(process, { time, tasks: new Map() });
   const { tasks } = listings.get(process)!;
@@ -55,12 +59,12 @@ function listedAt(time: Micros, process: Process, store: Store, { ID }: StoredSe
   const present = all.filter(serves);
   const ids = new Set(present.map((task) => task.ID));
   const isCurrent = listed.every((task) => ids.has(task.ID));
-  // A service that had no task in the listing gets its first one now.
+  // If the listing had no tasks for the service, the current tasks become its listing.
   tasks.set(ID, listed.length > 0 ? listed : present);
   return isCurrent ? present : listed;
 }
 
-/** The servers of a service: its virtual IP, or its tasks. */
+/** Returns a swarm service's backends: its virtual IP, or its tasks. */
 export function hostsInSwarm(process: Process, store: Store, name: string, discovery: Discovery): readonly Host[] {
   const { network: wanted, isVirtual, seconds, prefix } = discovery;
   const service = store.named('service', name);
@@ -73,7 +77,7 @@ export function hostsInSwarm(process: Process, store: Store, name: string, disco
       const { Name = '', Ingress } = store.get('network', id)?.Spec ?? {};
       return address && !Ingress ? [{ network: Name, address: hostOf(address), isShared: own.has(id) }] : [];
     });
-    // Without a label that fits, it takes the first of a map of Go, whose order differs each time.
+    // Without a matching network label, Traefik takes the first entry of a Go map, whose order is random.
     const named = all.find(({ network }) => network === wanted);
     const chosen = named ?? all[(hashText(`${time} ${owner}`) >>> 8) % all.length];
     if (!chosen) return [];

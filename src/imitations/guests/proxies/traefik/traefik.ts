@@ -31,11 +31,11 @@ import type { Options, Setup } from './setup';
 import { has, isOn, setupOf } from './setup';
 import { apiRefusal, releaseOf, startLines } from './version';
 
-/** The settings of an entry point and of the providers for Docker, in versions 2 and 3. */
+/** The valid fields of an entry point and of the Docker and Swarm providers, in Traefik 2 and 3. */
 const fields =
   /^(?:address|allow\w+|asdefault|enablehttp3|forwardedheaders|http[23]?|observability|proxyprotocol|reuseport|transport|udp|constraints|defaultrule|endpoint|exposedbydefault|httpclienttimeout|network|password|refreshseconds|swarmmode\w*|tls|usebindportip|username|watch)$/;
 
-/** An answer, which may be that of a server behind Traefik. */
+/** A response. `isPassed` is true if it came from a backend. */
 type Reply = HttpReply & { readonly isPassed?: boolean };
 
 const notFound = goError(404, '404 page not found');
@@ -44,7 +44,7 @@ const hashOf = (hash: (bytes: Uint8Array) => Uint8Array, text: string, length: n
 const withoutEmpty = (headers: Readonly<Record<string, string>>, given = headers) =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => given[name] !== ''));
 
-/** The words behind the value of a sticky cookie. */
+/** Returns the attributes of a sticky cookie, such as `Path` and `HttpOnly`. */
 function marksOf(options: Options): string {
   const own = (name: string) => options.get(`loadbalancer.sticky.cookie.${name}`);
   const marks = [
@@ -57,13 +57,15 @@ function marksOf(options: Options): string {
   return marks.filter(Boolean).join('; ');
 }
 
-/** Go writes headers by the alphabet. Those that it adds itself come last, as the length does in HTTP/2. */
+/**
+ * Sorts headers alphabetically, as Go does. Those that Go adds itself come last, as does `Content-Length` in HTTP/2.
+ */
 function inOrder(headers: Readonly<Record<string, string>>, last: readonly string[]): Record<string, string> {
   const rank = (name: string) => (last.includes(name) ? `~${last.indexOf(name)}` : name);
   return Object.fromEntries(Object.entries(headers).sort(([a], [b]) => (rank(a) < rank(b) ? -1 : 1)));
 }
 
-/** Traefik: routes by the labels of services and containers, as it reads them through the engine's socket. */
+/** Imitates Traefik, which routes by the labels of services and containers that it reads through the Docker socket. */
 export class Traefik implements Server {
   readonly #setup: Setup;
   readonly #options: Options;
@@ -90,7 +92,7 @@ export class Traefik implements Server {
     return has(this.#options, name);
   }
 
-  /** The routes of the moment. Their faults go to the log. */
+  /** Returns the current routes, and logs their errors. */
   #routes(protocol: Protocol): Routes {
     const routes = routesOf(this.process, this.neighbours, this.#setup, protocol);
     for (const complaint of routes.complaints) this.#log.error(complaint);
@@ -120,7 +122,7 @@ export class Traefik implements Server {
     );
   }
 
-  /** Why a version after the first doesn't start: a misspelt setting, or an address that it can't listen on. */
+  /** The error that stops Traefik 2 or 3 from starting: a misspelled setting, or an address that it can't listen on. */
   get trouble(): string | undefined {
     const addresses = new Set<string>();
     for (const [name, value] of this.#has('providers') ? this.#options : []) {
@@ -138,7 +140,7 @@ export class Traefik implements Server {
     return undefined;
   }
 
-  /** The line of its log when it asks a worker's engine for services. */
+  /** The line that Traefik logs when it asks a worker node for services. */
   get warning(): string | undefined {
     const options = this.#options;
     const wantsServices =
@@ -151,7 +153,7 @@ export class Traefik implements Server {
     return 'level=error msg="Failed to list services for docker swarm mode, error Error response from daemon: This node is not a swarm manager."\n';
   }
 
-  /** The lines of its start that `--log.level=INFO` adds. */
+  /** The startup lines that `--log.level=INFO` adds. */
   get startLines(): string {
     const option = (name: string) => this.#options.get(`log.${name}`);
     const isWanted = /^(?:debug|info|trace)$/i.test(option('level') ?? '') && option('filepath') === undefined;
@@ -159,14 +161,14 @@ export class Traefik implements Server {
     return isWanted ? startLines(this.image, providers, option('format') === 'json') : '';
   }
 
-  /** The line of its start about a missing folder of the file provider. */
+  /** The startup line about a missing folder of the file provider. */
   get folderLine(): string {
     const fault = !this.#options.has('log.filepath') && folderFault(this.process, this.#options, this.#setup.version);
     const line = fault && this.#log.errorLine(fault, '{{time %Y-%m-%dT%H:%M:%SZ}}');
     return line ? `${line}\n` : '';
   }
 
-  /** The lines of its start when the engine refuses its version of the API. */
+  /** The startup lines that Traefik logs if the engine rejects its API version. */
   get refusalLines(): string {
     const error = apiRefusal(this.image, this.neighbours.minApiVersion);
     if (!error || this.#options.has('log.filepath')) return '';
@@ -186,9 +188,10 @@ export class Traefik implements Server {
   }
 
   listens(port: number): boolean {
-    // Its settings may stand in a file that only its makers can read: then its usual ports count.
+    // With no known settings, they may be in a file that the simulation lacks, so Traefik is assumed to use its usual
+    // ports.
     if (port === 443 && this.#options.size === 0) return true;
-    // `traefik healthcheck` always asks at 8080 here.
+    // In the simulation, `traefik healthcheck` always uses port 8080.
     return [...this.#setup.entryPoints.values()].includes(port) || (port === 8_080 && this.#has('ping'));
   }
 
@@ -208,7 +211,7 @@ export class Traefik implements Server {
       : '';
   }
 
-  /** Settings of its own page for health checks; a file that can't be read may turn it on. */
+  /** True if `/ping` is enabled, or may be enabled by a file that can't be read. */
   get #pings(): boolean {
     const { argv, fs } = this.process;
     const inFile =
@@ -216,7 +219,7 @@ export class Traefik implements Server {
     return this.#options.size === 0 || inFile || this.#has('ping');
   }
 
-  /** `traefik healthcheck` reads the settings anew: it needs `--ping`, too. */
+  /** Runs `traefik healthcheck`. That command reads the settings again, so it needs `--ping` too. */
   #health(argv: readonly string[]): ToolReply {
     const isAsked = [...argv, ...this.process.env.keys()].some((word) => /^(?:--ping|TRAEFIK_PING)\b/.test(word));
     if (!isAsked && !(this.#setup.isRead && this.#pings))
@@ -236,7 +239,7 @@ export class Traefik implements Server {
     if (!request.isProbe) this.#log.request(request, reply, way);
     const hasLength = !reply.headers || !('date' in reply.headers);
     const headers: Record<string, string> = { date: '', ...(hasLength && { 'content-length': '' }), ...reply.headers };
-    // Before version 3, Go guesses the type of a body that has none.
+    // Before Traefik 3, Go guesses the content type of a body that has none.
     const isGuessed = this.#setup.version < 300 && reply.body !== '' && !('content-type' in headers);
     if (isGuessed) headers['content-type'] = 'text/plain; charset=utf-8';
     const own = isHttp2 ? ['content-length', 'date'] : ['date', 'content-length'];
@@ -252,13 +255,13 @@ export class Traefik implements Server {
     );
   }
 
-  /** Its pages for health checks and metrics, and its API, each at the entry point of its settings. */
+  /** Serves Traefik's ping, metrics and API pages, each on its configured entry point. */
   #ownPage(request: HttpRequest, way: Way): Reply | undefined {
     const { path } = parsePath(request.path);
     const isFirst = this.#setup.version < 200;
     const isHere = (page: string) =>
       (this.#options.get(`${page}.entrypoint`) ?? 'traefik').toLowerCase() === way.entryPoint.toLowerCase();
-    // Since version 2 `--api` alone shows it to those that a router leads there.
+    // Since Traefik 2, `--api` alone exposes the API only through a router.
     const isOpen = isOn(this.#options, 'api.insecure') || (isFirst && (this.#has('api') || this.#has('web')));
     let name: string;
     if (path === '/ping' && this.#pings && isHere('ping')) name = 'ping@internal';
@@ -307,7 +310,7 @@ export class Traefik implements Server {
     }
     const routes = this.#routes('http');
     const usual = (this.#options.get('defaultentrypoints') ?? 'http').split(',');
-    // The files of version 1 aren't read for routes.
+    // Routes in Traefik 1's files aren't parsed, so this page is skipped if the file provider is on.
     const ofFirst = this.#has('docker') && !this.#has('file') && providersPage(path, routes, usual);
     if (ofFirst) return ofFirst;
     return apiPage(request.path, routes, this.#routes('tcp'), {
@@ -322,7 +325,7 @@ export class Traefik implements Server {
     if (own('redirect.entrypoint')) return redirect(request, urlWith(request, 'https'), false);
     const mayBeSecure = this.speaksTls(port);
     const isSecure = mayBeSecure && !request.isPlain;
-    // Routers of version 1 don't tell whether they speak TLS.
+    // Traefik 1's frontends don't say whether they use TLS, so they all match.
     const takesAll = mayBeSecure && (this.#has('docker') || this.#options.size === 0);
     const routes = this.#routes('http');
     const router = routes.routers.find(
@@ -382,7 +385,7 @@ export class Traefik implements Server {
     return { ...reply, headers: withoutEmpty({ ...reply.headers, ...passage.added }, passage.added) };
   }
 
-  /** The service's health check, made when its result is needed. */
+  /** Runs the service's health check on one backend, on demand. */
   #isUp({ options }: Service, url: string): boolean {
     const path = options.get('loadbalancer.healthcheck.path');
     const server = parseUrl(url);
@@ -392,7 +395,10 @@ export class Traefik implements Server {
     return outcome.kind === 'answer' && outcome.status < 400;
   }
 
-  /** The service whose turn it is among those of a weighted one; empty where none has a weight. Traefik needs all of them to exist. */
+  /**
+   * Picks the next member of a weighted service, or returns an empty string if all weights are 0. Traefik requires all
+   * members to exist.
+   */
   #chosen(name: string, { services }: Routes): string {
     const { options } = services.get(name)!;
     if (!has(options, 'weighted') || has(options, 'weighted.sticky')) return name;
@@ -406,7 +412,7 @@ export class Traefik implements Server {
     return this.#setup.version < 300 ? plain(503) : goError(503, 'no available server');
   }
 
-  /** Passes a request on to a service. With several `attempts`, the next server gets it where one can't be reached. */
+  /** Forwards a request to a service. With several `attempts`, tries the next backend if one is unreachable. */
   #serve(wanted: string, routes: Routes, passage: Passage, way: Way, attempts = 1): Reply {
     const { added, request } = passage;
     way.service = wanted;
@@ -440,7 +446,7 @@ export class Traefik implements Server {
     const place = `traefik on ${this.process.hostname}: router ${way.router?.replace(/@.*/, '')}, service ${name.replace(/@.*/, '')}`;
     if (!server) {
       hops.push(`${place} has no server that it reaches`);
-      // It knows the tasks of a service that shares no network with it, and waits for them in vain.
+      // If a service shares no network with Traefik, its tasks are known but requests to them time out.
       return service.isOutOfReach ? plain(504) : this.#noServer;
     }
     way.url = url;
@@ -461,7 +467,7 @@ export class Traefik implements Server {
       const others = outcome.headers['set-cookie'];
       added['set-cookie'] = `${pairOf(url)}; ${marksOf(options)}${others ? `, ${others}` : ''}`;
     }
-    // A server that names no date leaves the usual headers to be filled in.
+    // A response without `Date` comes from a simple imitation, so it gets the default headers.
     const usual = !('date' in outcome.headers) && { 'content-type': 'text/plain; charset=utf-8' };
     return {
       status: outcome.status,

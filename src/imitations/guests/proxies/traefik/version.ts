@@ -1,15 +1,15 @@
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import type { Program } from '../../../../simulation/unix';
 
-/** Traefik's releases, the oldest first: a version, its name, and the Go that built it. */
+/** Traefik's releases, oldest first: version, codename and Go version. */
 const releases = `1.7.34 maroilles 1.16, 2.0.7 montdor 1.13, 2.1.9 cantal 1.13, 2.2.11 chevrotin 1.14, 2.3.7 picodon 1.15, 2.4.14 livarot 1.16,
   2.5.7 brie 1.17, 2.6.7 rocamadour 1.17, 2.7.3 epoisses 1.17, 2.8.8 vacherin 1.19, 2.9.10 banon 1.20, 2.10.7 saintmarcelin 1.21,
   2.11.24 mimolette 1.23, 3.0.4 beaufort 1.22, 3.1.7 comte 1.23, 3.2.5 munster 1.23, 3.3.7 saintnectaire 1.23, 3.4.0 chaource 1.23,
   3.5.6 chabichou 1.24, 3.6.24 ramequin 1.25, 3.7.9 langres 1.25`;
 
-/** The release of an image's tag. One that isn't listed has the name of a build from source. */
+/** Returns the release for an image tag. An unlisted release gets the codename of a build from source. */
 export function releaseOf(image: string) {
-  // The catalogue's latest image is 3.4.
+  // In the image catalogue, `traefik:latest` is 3.4.
   const tag = (/\btraefik:v?(\d[\d.]*)/.exec(image)?.[1] ?? '3').replace(/^3$/, '3.4');
   const all = releases.split(',').map((one) => one.trim().split(' '));
   const [newest = tag, codename = 'cheddar', go = '1.24'] =
@@ -17,7 +17,10 @@ export function releaseOf(image: string) {
   return { version: tag.split('.').length === 3 ? tag : newest, codename, go };
 }
 
-/** The engine's refusal of the API version 1.24, which releases before 2.11.31 and 3.6.1 ask for. A short tag means its newest release. */
+/**
+ * Returns the engine's error if it rejects API version 1.24, which Traefik uses before 2.11.31 and 3.6.1. A short tag
+ * means its newest release.
+ */
 export function apiRefusal(image: string, minApiVersion: string): string | undefined {
   const [, major, minor = 99, patch = 99] = /\btraefik:v?(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(image) ?? [];
   const release = Number(major) * 10_000 + Number(minor) * 100 + Number(patch);
@@ -30,7 +33,7 @@ export function apiRefusal(image: string, minApiVersion: string): string | undef
 export const refusesMixedLabels = (image: string): boolean =>
   releaseOf(image).version.localeCompare('3.2.2', 'en', { numeric: true }) >= 0;
 
-/** `traefik version`. */
+/** Returns the program for `traefik version`, or undefined for other commands. */
 export function traefikVersion(
   { created, behaviour }: ImageDefinition,
   image: string,
@@ -52,7 +55,7 @@ const providerTypes: Readonly<Record<string, string>> = {
   swarm: 'docker.SwarmProvider',
 };
 
-/** The messages of versions 2 and 3 about their start, as a text of a server's log. */
+/** Returns the startup messages of Traefik 2 or 3, as a template for the server's log. */
 export function startLines(image: string, providers: readonly string[], isJson: boolean): string {
   const { version } = releaseOf(image);
   const time = '{{time %Y-%m-%dT%H:%M:%SZ}}';

@@ -4,7 +4,7 @@ import type { Rule } from './rule';
 import { rulesIn } from './rule';
 import { withPorts } from './status';
 
-/** The files in which ufw keeps whether it is on, its rules and its policies. */
+/** The files that hold ufw's on/off state, its rules and its policies. */
 export const stateFile = '/etc/ufw/ufw.conf';
 export const rulesFiles = { 4: '/etc/ufw/user.rules', 6: '/etc/ufw/user6.rules' };
 export const defaultsFile = '/etc/default/ufw';
@@ -14,7 +14,9 @@ export const targets: Readonly<Record<string, string>> = { allow: 'ACCEPT', deny
 export const isEnabled = ({ fs }: Pick<Process, 'fs'>): boolean =>
   /^ENABLED=yes$/m.test(fs.read(stateFile) ?? '') && !fs.exists(unitMark('ufw', 'stopped'));
 
-/** A rule in the words of iptables. The ports of an unknown profile count as other ones than the swarm's. */
+/**
+ * Translates a ufw rule to iptables syntax. An unknown application profile is assumed not to cover the swarm's ports.
+ */
 export function translated(rule: Rule): string[] {
   const { from, to, protocol, action } = rule;
   if ([from, to].some(({ app, port }) => app && !port)) return [];
@@ -28,7 +30,7 @@ export function translated(rule: Rule): string[] {
   ];
 }
 
-/** The rules that ufw adds to a chain of iptables, with its policy as the last one. */
+/** Returns the rules that ufw adds to an iptables chain, ending with its default policy. */
 export function ufwChain(machine: Pick<Process, 'fs'>, chain: 'INPUT' | 'OUTPUT'): string[] {
   if (!isEnabled(machine)) return [];
   const read = (file: string) => machine.fs.read(file) ?? '';

@@ -11,10 +11,10 @@ import type { Rule } from './rule';
 import { byFamily, commandOf, readRule, refuse, rulesIn, rulesText, UfwError } from './rule';
 import { table, withKnownProfile, writtenProfiles } from './status';
 
-/** The names that the file of policies has for the ways of packets. */
+/** Maps ufw's directions to the chain names in its policy file. */
 const ways: Readonly<Record<string, string>> = { incoming: 'INPUT', outgoing: 'OUTPUT', routed: 'FORWARD' };
 
-/** The lines that `status verbose` adds. */
+/** Returns the extra lines of `ufw status verbose`. */
 function defaultsOf({ fs }: Process): string {
   const text = fs.read(defaultsFile) ?? '';
   const policies = Object.entries(ways).map(([way, chain]) => {
@@ -29,24 +29,24 @@ type Lists = Readonly<Record<4 | 6, Rule[]>>;
 
 const hasSix = ({ fs }: Process): boolean => !/^IPV6="?no/m.test(fs.read(defaultsFile) ?? '');
 
-/** Whether a rule is about all packets, or those for managers. */
+/** Returns true if a rule covers all ports or the manager port, 2377. */
 const coversControl = ({ to }: Rule): boolean => to.port + to.app === '' || to.port.includes('2377');
 const controlNote =
   "# ufw leaves port 2377 open in the simulation. Real nodes can't join or reconnect to a manager that closes it\n";
 
-/** Whether two rules are about the same packets. */
+/** Returns true if two rules match the same packets. */
 function isAlike(one: Rule, other: Rule): boolean {
   const [a, b] = [one, other].map((rule) => commandOf({ ...rule, action: '', log: '', comment: '' }));
   return a === b;
 }
 
-/** Takes a rule out of a list. Gives whether it was there. */
+/** Removes a rule from a list. Returns true if it was there. */
 function remove(list: Rule[], rule: Rule): boolean {
   const at = list.findIndex((one) => commandOf(one) === commandOf({ ...rule, comment: rule.comment || one.comment }));
   return at >= 0 && list.splice(at, 1).length > 0;
 }
 
-/** Changes the lists by `[route] [delete | insert NUMBER | prepend] RULE`. Gives the lines that ufw prints. */
+/** Applies `[route] [delete | insert NUMBER | prepend] RULE` to the rule lists. Returns ufw's output. */
 function change(process: Process, lists: Lists, given: readonly string[], isOn: boolean): string {
   const words = [...given];
   const isRoute = /^(?:route|rule)$/.test(words[0] ?? '') && words.shift() === 'route';
@@ -55,7 +55,7 @@ function change(process: Process, lists: Lists, given: readonly string[], isOn: 
   const whole = withKnownProfile(process, readRule(words, isRoute));
   const rules = byFamily(whole).filter(([family]) => family === 4 || hasSix(process));
   if (rules.length === 0) refuse('IPv6 support not enabled');
-  // The list of the other family takes the rule before its twin of the numbered one.
+  // In the other IP family's list, the new rule goes before the counterpart of the numbered rule.
   const next = [...lists[4], ...lists[6]][Number(number) - 1];
   const isOfOwn = rules.some(([family]) => next && lists[family].includes(next));
   if (number === '0') refuse("Cannot insert rule at position '0'");
@@ -76,7 +76,7 @@ function change(process: Process, lists: Lists, given: readonly string[], isOn: 
   return rules.map(([family, rule]) => `${outcome(lists[family], rule)}${family === 6 ? ' (v6)' : ''}\n`).join('');
 }
 
-/** `ufw delete NUMBER`. Gives the line that ufw prints. */
+/** Runs `ufw delete NUMBER`, and returns ufw's output. */
 function* removeNumbered(
   process: Process,
   lists: Lists,
@@ -95,7 +95,7 @@ function* agrees(process: Process, warning: string): Run<boolean> {
   return /^y(?:es)?$/i.test((yield* readAnswer(process, `${warning}Proceed with operation (y|n)? `)) ?? '');
 }
 
-/** The warning before which a command waits for a person's consent. */
+/** Returns the warning that the user must confirm before a command runs, if there is one. */
 function warningOf(process: Process, verb: string): string | undefined {
   const risk = isInLogin(process) ? 'may disrupt existing ssh connections.' : undefined;
   if (verb === 'reset') return `Resetting all rules to installed defaults.${risk ? ` This ${risk}` : ''}`;
@@ -182,7 +182,10 @@ function* run(process: Process): Run {
   return 0;
 }
 
-/** `ufw`: keeps rules and shows them. They stop the gossip and the overlays; the nodes' open sessions with managers live on. */
+/**
+ * Imitates `ufw`, which stores and shows rules. They can block gossip and overlay traffic, but nodes' open sessions
+ * with managers survive.
+ */
 export const ufw: Program = function* (process) {
   try {
     const status = yield* run(process);

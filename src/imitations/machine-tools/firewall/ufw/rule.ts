@@ -6,20 +6,20 @@ import {
   width,
 } from '../../../../simulation/network/ipam/prefix';
 
-/** One end of a rule. An empty text stands for any. */
+/** The source or destination of a rule. An empty string means any. */
 export interface End {
   readonly address: string;
   readonly port: string;
-  /** The name of an application's profile, in the place of a port. */
+  /** The name of an application profile, used instead of a port. */
   readonly app: string;
 }
 
-/** A rule of ufw, for one family of addresses or both. */
+/** A ufw rule, for IPv4, IPv6 or both. */
 export interface Rule {
   readonly action: string;
   readonly isRoute: boolean;
   readonly isOut: boolean;
-  /** The interfaces on which packets come in and go out. */
+  /** The incoming and outgoing network interfaces. */
   readonly in: string;
   readonly out: string;
   readonly log: string;
@@ -29,14 +29,14 @@ export interface Rule {
   readonly comment: string;
 }
 
-/** ufw prints the message behind `ERROR:`. */
+/** An error whose message ufw prints after `ERROR:`. */
 export class UfwError extends Error {}
 
 export function refuse(why = 'Invalid syntax'): never {
   throw new UfwError(why);
 }
 
-/** Services of `/etc/services` that people name in rules. */
+/** The `/etc/services` names that are common in firewall rules. */
 const services = new Map(
   `ftp=21/tcp ssh=22/tcp telnet=23/tcp smtp=25/tcp domain=53 bootps=67/udp tftp=69/udp http=80/tcp www=80/tcp pop3=110/tcp sunrpc=111
   ntp=123/udp imap=143/tcp snmp=161 ldap=389 https=443 submission=587/tcp rsync=873/tcp imaps=993/tcp pop3s=995/tcp openvpn=1194
@@ -49,7 +49,7 @@ const protocols = /^(?:tcp|udp|ipv6|esp|ah|igmp|gre|vrrp|any|)$/;
 
 const anyEnd: End = { address: '', port: '', app: '' };
 
-/** An address without host bits, and without the length of a single one. */
+/** Normalizes an address: clears a network's host bits, and drops the prefix length of a single address. */
 function addressOf(given: string, role: string): string {
   if (/^(?:any|0\.0\.0\.0\/0|::\/0)$/i.test(given)) return given.toLowerCase().replace('any', '');
   const ones = (mask: string) => `${mask.split('.').map((part) => Number(part).toString(2))}`.split('1').length - 1;
@@ -60,7 +60,7 @@ function addressOf(given: string, role: string): string {
   return prefix.length === width(prefix.family) ? formatAddress(prefix.family, prefix.first) : formatPrefix(prefix);
 }
 
-/** The sorted ports and ranges of a list; undefined for a malformed one. */
+/** Sorts a list of ports and ranges. Returns undefined if the list is malformed. */
 function portsOf(text: string): string | undefined {
   const isValid = (part: string) => {
     const [low = 0, high = low + 0.5] = part.split(':').map(Number);
@@ -70,7 +70,10 @@ function portsOf(text: string): string | undefined {
   return text === 'any' ? '' : parts.every(isValid) ? parts.join(',') : undefined;
 }
 
-/** Reads `allow 2377/tcp`, `allow in on eth0 from 10.0.0.0/8 to any port 2377 proto tcp` and the like. Throws UfwError. */
+/**
+ * Parses a rule such as `allow 2377/tcp` or `allow in on eth0 from 10.0.0.0/8 to any port 2377 proto tcp`. Throws
+ * UfwError.
+ */
 export function readRule([given = '', ...words]: readonly string[], isRoute = false): Rule {
   const action = given.toLowerCase();
   if (!/^(?:allow|deny|limit|reject)$/.test(action) || words.length === 0) refuse();
@@ -133,7 +136,7 @@ export function readRule([given = '', ...words]: readonly string[], isRoute = fa
   };
 }
 
-/** The families of addresses that a rule is for, each with the rule as that family's list has it. */
+/** Returns the IP families that a rule applies to, each with the rule as stored in that family's list. */
 export function byFamily(rule: Rule): readonly (readonly [family: 4 | 6, rule: Rule])[] {
   const named = new Set(
     [rule.from, rule.to].flatMap(({ address }) => (address ? ([address.includes(':') ? 6 : 4] as const) : [])),
@@ -145,7 +148,7 @@ export function byFamily(rule: Rule): readonly (readonly [family: 4 | 6, rule: R
   return families.map((family) => [family, { ...rule, from: plain(rule.from), to: plain(rule.to) }]);
 }
 
-/** A rule as the words of the command that adds it. */
+/** Formats a rule as the arguments of the ufw command that adds it. */
 export function commandOf(rule: Rule): string {
   const { from, to, protocol } = rule;
   const app = (end: End) => (end.app.includes(' ') ? `'${end.app}'` : end.app);
@@ -169,15 +172,15 @@ export function commandOf(rule: Rule): string {
   return words.filter(Boolean).join(' ');
 }
 
-/** A file of rules has the command of each behind this mark. */
+/** In a rules file, each rule's command follows this marker. */
 const mark = '### tuple ### ';
 
 export const rulesText = (rules: readonly Rule[]): string =>
   rules.map((rule) => `${mark}${commandOf(rule)}\n`).join('');
 
-/** The rules of a file. It leaves out lines that it can't read. */
+/** Parses a rules file, skipping invalid lines. */
 export function rulesIn(text: string): Rule[] {
-  // Swarms that earlier versions stored have lines such as `allow 2377/tcp from Anywhere # note`.
+  // Swarms stored by earlier versions have lines such as `allow 2377/tcp from Anywhere # note`.
   const earlier = /^(### tuple ### (?!route)\w+) (?!in |out |log)([^/\n']+?)(?:\/(\w+))? from ([^\s']+)(?: # (.*))?$/gm;
   const renewed = text.replace(earlier, (_, start, to, protocol = 'any', from, comment = '') => {
     const goal = `${/^\d|^Anywhere$/.test(to) ? 'port' : 'app'} '${to}'`;

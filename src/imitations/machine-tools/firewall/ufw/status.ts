@@ -1,14 +1,14 @@
 import type { Process } from '../../../../simulation/unix';
 import type { End, Rule } from './rule';
 
-/** The ports of the profiles that the packages of usual servers bring. */
+/** The ports of the application profiles that common server packages install. */
 const ofPackages = {
   OpenSSH: '22/tcp',
   ...{ 'Nginx HTTP': '80/tcp', 'Nginx HTTPS': '443/tcp', 'Nginx Full': '80,443/tcp' },
   ...{ Apache: '80/tcp', 'Apache Secure': '443/tcp', 'Apache Full': '80,443/tcp' },
 };
 
-/** The ports of the profiles that a script wrote, by their names. */
+/** Returns the ports of the application profiles that a script has written, by profile name. */
 export function writtenProfiles({ fs }: Pick<Process, 'fs'>): Map<string, string> {
   const folder = '/etc/ufw/applications.d';
   const text = (fs.isFolder(folder) ? fs.list(folder) : []).map((name) => fs.read(`${folder}/${name}`)).join('\n');
@@ -19,13 +19,15 @@ export function writtenProfiles({ fs }: Pick<Process, 'fs'>): Map<string, string
 const profilesOf = (process: Pick<Process, 'fs'>) =>
   new Map([...Object.entries(ofPackages), ...writtenProfiles(process)]);
 
-/** A rule with its profile's own spelling. An unknown name stays, as a package may have brought it. */
+/**
+ * Corrects the case of a rule's profile name. An unknown name stays, since a package may have installed that profile.
+ */
 export function withKnownProfile(process: Process, rule: Rule): Rule {
   const app = [...profilesOf(process).keys()].find((name) => name.toLowerCase() === rule.to.app.toLowerCase());
   return app ? { ...rule, to: { ...rule.to, app } } : rule;
 }
 
-/** A rule with a profile stands for one rule for each entry of its ports. */
+/** Expands a rule with an application profile into one rule per port entry. */
 export function withPorts(process: Pick<Process, 'fs'>, rule: Rule): readonly Rule[] {
   const side = rule.to.app ? 'to' : 'from';
   const ports = profilesOf(process).get(rule[side].app);
@@ -36,7 +38,7 @@ export function withPorts(process: Pick<Process, 'fs'>, rule: Rule): readonly Ru
   });
 }
 
-/** One end of a rule as its column has it. */
+/** Formats a rule's source or destination for its column in `ufw status`. */
 function cell({ protocol, from, to }: Rule, end: End, card: string, isSix: boolean): string {
   const [suffix, six] = [protocol && `/${protocol}`, isSix && !end.address ? ' (v6)' : ''];
   const app = end.app && end.app + six;
@@ -47,7 +49,7 @@ function cell({ protocol, from, to }: Rule, end: End, card: string, isSix: boole
   return `${port || app ? `${end.address} ${port || app}`.trim() : place}${card && ` on ${card}`}`;
 }
 
-/** The table of `ufw status`, in its plain, `numbered` or `verbose` form. */
+/** Formats the table of `ufw status`, in its plain, `numbered` or `verbose` form. */
 export function table(process: Process, lists: Readonly<Record<4 | 6, readonly Rule[]>>, form: string): string {
   const [isNumbered, isVerbose] = [form === 'numbered', form === 'verbose'];
   const rules = ([4, 6] as const).flatMap((family) =>
