@@ -9,7 +9,10 @@ import { labOf } from '../../terminal/tools/own-machine';
 
 const folder = '/etc/netplan';
 
-/** The addresses of IPv4 that a file gives to interfaces. Those of name servers have no prefix. */
+/**
+ * Returns the IPv4 addresses that a netplan file assigns to interfaces. Name server addresses have no prefix length and
+ * are skipped.
+ */
 function addressesIn(text: string): readonly string[] {
   const found: string[] = [];
   visit(parseDocument(text), {
@@ -21,8 +24,8 @@ function addressesIn(text: string): readonly string[] {
 }
 
 /**
- * `netplan apply` and `try` give a machine its static addresses, beside the one that it has. Outside of a login they change nothing:
- * a page shows there once what its reader does on each machine.
+ * Imitates `netplan apply` and `try`, which add static addresses to a machine's own. Outside a login they do nothing,
+ * because a tutorial then shows only once what the reader does on each machine.
  */
 export const netplan: Program = function* (process) {
   const { argv, fs, hostname } = process;

@@ -12,7 +12,7 @@ import { waitFor } from '../../terminal/shell/wait-for';
 import { outsideOf, ownMachine } from '../../terminal/tools/own-machine';
 import { dpkg, dpkgQuery } from './packages/package-manager';
 
-/** Prints the properties that `show -p NAME --value` of systemd's programs asks for, in the order of the `known` ones. */
+/** Formats the properties requested with systemd's `show -p NAME [--value]`, in the order of `known`. */
 export function shownProperties(words: readonly string[], known: Readonly<Record<string, string>>): string {
   const asked = readOptions(words, { values: 'p', long: { property: 'p' } }).values.get('p');
   const wanted = asked?.flatMap((list) => list.split(',')) ?? Object.keys(known).filter((name) => known[name]);
@@ -20,7 +20,10 @@ export function shownProperties(words: readonly string[], known: Readonly<Record
   return names.map((name) => `${words.includes('--value') ? '' : `${name}=`}${known[name] ?? ''}\n`).join('');
 }
 
-/** `timedatectl`: the clocks of simulated machines are right, and stay as they are. No other program heeds its time zone. */
+/**
+ * Imitates `timedatectl`. Simulated clocks are always correct and can't be set. No other program uses the time zone
+ * that it sets.
+ */
 const timedatectl: Program = function* (process) {
   const { argv, fs, sim, stdout, stderr } = process;
   const [verb = 'status', wanted] = argv.slice(1).filter((word) => word !== '--no-pager');
@@ -57,7 +60,7 @@ const lscpu: Program = ({ machine = usualMachine, stdout }) => {
   return 0;
 };
 
-/** The devices of a plain machine of QEMU: slot, class with its number, and name with the numbers of maker and device. */
+/** The PCI devices of a plain QEMU machine: slot, class name, class code, device name, and vendor and device IDs. */
 const pciDevices = [
   ['00:00.0', 'Host bridge', '0600', 'Intel Corporation 440FX - 82441FX PMC [Natoma]', '8086:1237'],
   ['00:01.0', 'ISA bridge', '0601', 'Intel Corporation 82371SB PIIX3 ISA [Natoma/Triton II]', '8086:7000'],
@@ -66,7 +69,7 @@ const pciDevices = [
   ['00:04.0', 'SCSI storage controller', '0100', 'Red Hat, Inc. Virtio block device', '1af4:1001'],
 ] as const;
 
-/** `lspci [-n | -nn] [-s SLOT] [-d MAKER:DEVICE:CLASS]`. `-v` and `-k` add no details. */
+/** Imitates `lspci [-n | -nn] [-s SLOT] [-d VENDOR:DEVICE:CLASS]`. `-v` and `-k` add no details. */
 const lspci: Program = ({ argv, stdout }) => {
   const options = readOptions(argv.slice(1), { flags: 'Dknv', values: 'ds' });
   if (options.wrong !== undefined) throw new Error('only -n, -nn, -D, -d, -s, -k and -v are simulated');
@@ -86,7 +89,7 @@ const lspci: Program = ({ argv, stdout }) => {
   return 0;
 };
 
-/** Gives a program the processors and memory of its simulated machine, which its engine knows while it runs. */
+/** Wraps a program so that it sees its simulated machine's CPUs and memory, which the engine reports while it runs. */
 export const withHardware = (program: Program): Program =>
   function* (process): Run {
     const node = yield* ownMachine(process);
@@ -98,7 +101,7 @@ export const withHardware = (program: Program): Program =>
     return yield* finish(program, derive(process, { machine: { ...usualMachine, cpus: NCPU, memory: MemTotal } }));
   };
 
-/** A program that prints one line. */
+/** Returns a program that prints one line. */
 const says =
   (line: string): Program =>
   ({ stdout }) => {
@@ -106,7 +109,7 @@ const says =
     return 0;
   };
 
-/** `VBoxManage`: settings of a machine's hardware, ports and shared folders make no difference. */
+/** Imitates `VBoxManage`. Changes to a machine's hardware, ports and shared folders have no effect. */
 const virtualBox: Program = ({ argv: [name, verb = '', , action = ''], stdout, stderr }) => {
   if (/^(?:-v|--version)$/.test(verb)) stdout('7.0.26r168464\n');
   else if (!/^(?:modifyvm|setextradata|sharedfolder)$/.test(verb) && !action.startsWith('natpf')) {
@@ -118,7 +121,7 @@ const virtualBox: Program = ({ argv: [name, verb = '', , action = ''], stdout, s
   return 0;
 };
 
-/** The part of containerd's usual settings that scripts change. */
+/** The part of containerd's default configuration that scripts change. */
 const containerdSettings = `version = 2
 root = "/var/lib/containerd"
 state = "/run/containerd"
@@ -132,7 +135,7 @@ state = "/run/containerd"
     [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
       SystemdCgroup = false`;
 
-/** `containerd` and `runc` tell the versions that the engine has. */
+/** Imitates `containerd` and `runc`, which print the versions that belong to the machine's engine. */
 const runtime = (name: 'containerd' | 'runc'): Program =>
   function* (process) {
     const line = process.argv.slice(1).join(' ');
@@ -150,13 +153,13 @@ const runtime = (name: 'containerd' | 'runc'): Program =>
     return yield* finish(says(text), process);
   };
 
-/** `sshd -t` finds no mistake. */
+/** Imitates `sshd -t`, which always succeeds. */
 const sshd: Program = ({ argv }) => {
   if (!argv.includes('-t')) throw new Error('only -t is simulated: the server of the machine runs already');
   return 0;
 };
 
-/** `visudo -c` finds no mistake in a file that is there. */
+/** Imitates `visudo -c`, which accepts any file that exists. */
 const visudo: Program = ({ argv, cwd, fs, stdout }) => {
   const options = readOptions(argv.slice(1), {
     flags: 'cqs',
@@ -171,7 +174,7 @@ const visudo: Program = ({ argv, cwd, fs, stdout }) => {
   return 0;
 };
 
-/** Programs that tell of a simulated machine. */
+/** Programs that print facts about a simulated machine. */
 export const systemFacts: Readonly<Record<string, Program>> = {
   'cloud-init': says('status: done'),
   containerd: runtime('containerd'),

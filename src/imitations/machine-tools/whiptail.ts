@@ -1,4 +1,4 @@
-// `whiptail` and `dialog` ask line by line. Their answers and exit statuses are those of the real boxes.
+// Imitates `whiptail` and `dialog` with line-by-line prompts. Their output and exit codes match the real programs.
 
 import type { Process, Program } from '../../simulation/unix';
 import { normalizePath } from '../../simulation/unix/files/file-system';
@@ -18,14 +18,14 @@ const ofDialog = {
     /^(?:(?:no-)?shadow|no-(?:cancel|collapse|items|lines|mouse|tags)|ascii-lines|colors|cr-wrap|erase-on-exit|insecure|item-help|keep-tite|std(?:err|out)|trim)$/,
 };
 
-/** The exit statuses of Cancel and No, and of Esc and mistakes. */
+/** The exit codes for Cancel or No (1), and for Esc or an error (255). */
 const [cancelled, escaped] = [1, 255];
 
-/** The questions of each shell that found no answer, and the number at which a script is taken to go round in a loop. */
+/** The number of unanswered prompts per shell. At `mostUnanswered`, the script is assumed to be stuck in a loop. */
 const unanswered = new WeakMap<Process['processes'], number>();
 const mostUnanswered = 10;
 
-/** The options go by whiptail's names. `wrong` is the first one that isn't known. */
+/** Parses the arguments, storing options under whiptail's names. `wrong` is the first unknown option. */
 function readWords(words: string[], isDialog: boolean) {
   const options = new Map<string, string>();
   const operands: string[] = [];
@@ -52,7 +52,7 @@ function* lineOf(source: Source): Run<string> {
   }
 }
 
-/** The line that a user types at the terminal; undefined for Esc, at the end of the input, and without a terminal. */
+/** Reads a line from the terminal. Returns undefined for Esc, at the end of input, or without a terminal. */
 function* ask(process: Process, prompt: string, isSecret: boolean): Run<string | undefined> {
   const { argv, processes, terminal } = process;
   const [source, show] = [terminalOf(process)?.source, showOf(process)];
@@ -73,12 +73,12 @@ function* ask(process: Process, prompt: string, isSecret: boolean): Run<string |
   unanswered.set(processes, count);
   if (count < mostUnanswered) return undefined;
   show('# The script goes on asking, so the shell hangs up\n');
-  // A script may ignore the first signal.
+  // Sends SIGHUP first and SIGKILL after that, because a script may ignore SIGHUP.
   processes.get(shellPid)?.signal(count === mostUnanswered ? 1 : 9);
   return undefined;
 }
 
-/** A gauge reads percentages, and new texts between lines of `XXX`. */
+/** Runs a gauge, which reads percentages, and new texts between `XXX` lines. */
 function* gauge(process: Process): Run {
   const source = process.stdin instanceof Source ? process.stdin : new Source(process.stdin);
   let isText = false;
@@ -90,7 +90,7 @@ function* gauge(process: Process): Run {
   return 0;
 }
 
-/** A tag of a checklist: whiptail quotes each one, and dialog those that a shell would take apart. */
+/** Quotes a checklist tag. whiptail quotes every tag, and dialog only those with spaces or shell characters. */
 function quoted(tag: string, isDialog: boolean): string {
   const safe = isDialog ? tag.replace(/["\\[\]{}?*;`~#$^&()|<>]/g, '\\$&') : tag;
   return isDialog && safe === tag && /^\S+$/.test(tag) ? tag : `"${safe}"`;
@@ -112,7 +112,7 @@ export const whiptail: Program = function* (process) {
   const box = options.get('box') ?? '';
   if (isDialog && box === '' && operands.length === 0) return 0;
 
-  // The text comes first, then the sizes, and then the rows of a list or the value to begin with.
+  // The operands are the text, then the sizes, then a list's rows or the initial value.
   const isList = /list|menu/.test(box);
   const count = isList || (box === 'gauge' && !isDialog) ? 3 : 2;
   const [given = '', sizes, rest] = [operands[0], operands.slice(1, count + 1), operands.slice(count + 1)];
@@ -136,7 +136,7 @@ export const whiptail: Program = function* (process) {
     const isOn = box !== 'menu' && (isDialog ? /^on$/i : /^(?:1|on|yes)$/i).test(others[0]!);
     return { tag, isOn, key: `${at + 1}`, text: options.has('notags') ? item : `${tag}  ${item}` };
   });
-  // Short tags are the keys themselves, so that a typed number never has two meanings.
+  // Numbers and single letters as tags serve as the keys, so that a typed number is never ambiguous.
   const keys = rows.map(({ tag }) => /^(\d+|[a-z])[.)]?$/i.exec(tag.trim())?.[1]);
   if (!keys.includes(undefined) && new Set(keys).size === keys.length && !options.has('notags'))
     for (const [at, row] of rows.entries()) [row.key, row.text] = [keys[at]!, row.text.slice(row.tag.length + 2)];

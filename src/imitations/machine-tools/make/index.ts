@@ -13,17 +13,17 @@ import { MakeError, stemOf } from './variables';
 import { wordsOf } from './words';
 
 interface Wanted {
-  /** Says what is made without doing it. */
+  /** True for `make -n`, which prints the commands without running them. */
   readonly isDry: boolean;
   readonly isSilent: boolean;
   readonly ignoresErrors: boolean;
   readonly makesAll: boolean;
 }
 
-/** Ends `make` after Ctrl-C. */
+/** The error that ends `make` after Ctrl-C. */
 class Interrupt extends MakeError {}
 
-/** The program of a line that `make` starts without a shell. */
+/** Returns the program of a recipe line that is simple enough for `make` to run without a shell. */
 function plainProgram(argv: readonly string[]): string | undefined {
   const [shell, flags, line = ''] = argv;
   if (shell !== '/bin/sh' || flags !== '-c' || /[#;"*?[\]&|<>(){}$`^~!\n]/.test(line)) return undefined;
@@ -31,17 +31,17 @@ function plainProgram(argv: readonly string[]): string | undefined {
   return name === undefined || builtins.has(name) || /^(?:case|for|if|while)$/.test(name) ? undefined : name;
 }
 
-/** Makes targets by the rules of a Makefile. */
+/** Builds targets according to a Makefile's rules. */
 class Maker {
   readonly #made = new Map<string, boolean>();
-  /** Whether a command ran. */
+  /** True once a recipe command has run. */
   worked = false;
 
   constructor(
     private readonly makefile: Makefile,
     private readonly process: Process,
     private readonly wanted: Wanted,
-    /** The name that messages begin with: `make[1]` in a `make` that another one runs. */
+    /** The prefix of messages: `make`, or `make[1]` in a sub-make. */
     private readonly name: string,
   ) {}
 
@@ -49,12 +49,12 @@ class Maker {
     return this.process.fs.stat(normalizePath(target, this.process.cwd))?.modified;
   }
 
-  /** Whether a target names a task and not a file: `make` always runs its recipe. */
+  /** Returns true if a target is `.PHONY`, so that its recipe always runs. */
   #isPhony(target: string): boolean {
     return this.makefile.rules.get('.PHONY')?.needs.includes(target) ?? false;
   }
 
-  /** The rule of a target, or of a pattern that it fits, with what `%` stands for. */
+  /** Finds a target's own rule or a matching pattern rule, and returns it with the stem that `%` matched. */
   #ruleFor(target: string): readonly [Rule, string] | undefined {
     const own = this.makefile.rules.get(target);
     if (own && own.recipe.length > 0) return [own, own.stem ?? ''];
@@ -67,7 +67,7 @@ class Maker {
     return own ? [own, ''] : this.#isPhony(target) ? [{ needs: [], before: [], recipe: [], own: [] }, ''] : undefined;
   }
 
-  /** Makes a target when it has to be; gives whether it was. */
+  /** Builds a target if it is out of date. Returns true if it was. */
   *make(target: string, above?: string): Run<boolean> {
     const before = this.#made.get(target);
     if (before !== undefined) return before;
@@ -81,7 +81,7 @@ class Maker {
     }
     const { variables } = this.makefile;
     const restores = [variables.within({ '@': target, '*': stem ?? '' })];
-    // A pattern gives its variables to each target that fits it.
+    // Pattern-specific variables apply to every target that matches the pattern.
     const own = [...this.makefile.rules].flatMap(([pattern, one]) =>
       stemOf(pattern, target) === undefined ? [] : one.own,
     );
@@ -135,12 +135,12 @@ class Maker {
           },
         ]
       : recipe;
-    // All lines are read before the first one runs.
+    // All recipe lines are expanded before the first one runs.
     const lines: { readonly command: Command; readonly text: string }[] = [];
     for (const command of commands) {
       variables.place = `${command.file}:${command.line}`;
       const text = yield* variables.expand(command.text);
-      // A reference may stand for several lines, each with signs of its own.
+      // A variable may expand to several lines, each with its own `@`, `+` or `-` prefix.
       for (const one of asOne ? [text] : text.split(/(?<!\\)\n/)) lines.push({ command, text: one });
     }
     for (const { command, text } of lines) {
@@ -161,7 +161,7 @@ class Maker {
     }
   }
 
-  /** Runs a line of a recipe. After Ctrl-C it waits for the line's end and throws. */
+  /** Runs one recipe line. After Ctrl-C, waits for the line to finish and then throws. */
   *#run(argv: readonly string[], env: Map<string, string>, place: string): Run {
     const { process, name } = this;
     const program = plainProgram(argv);
@@ -224,7 +224,7 @@ function* run(process: Process, words: readonly string[], name: string, level: n
   const makefile = new Makefile(process);
   const { variables } = makefile;
   for (const [variable, value] of process.env) variables.put(variable, value, 'environment');
-  // The shell of the user isn't that of recipes.
+  // Recipes use `/bin/sh`, not the user's `SHELL`.
   const own = {
     MAKE: 'make',
     SHELL: '/bin/sh',
@@ -281,14 +281,14 @@ function* run(process: Process, words: readonly string[], name: string, level: n
   return 0;
 }
 
-/** The options and variables that a `make` above gives to those below: `s -- TAG=1\\ 2`. */
+/** Returns the options and variables that a parent `make` passed in MAKEFLAGS, such as `s -- TAG=1\\ 2`. */
 function inherited(process: Process): string[] {
   const [letters = '', variables = ''] = (process.env.get('MAKEFLAGS') ?? '').split(/ ?-- (.*)/s);
   const words = variables.match(/(?:\\.|\S)+/gs) ?? [];
   return [...(letters === '' ? [] : [`-${letters}`]), ...words.map((word) => word.replace(/\\(.)/gs, '$1'))];
 }
 
-/** `make` as GNU's, for Makefiles whose recipes are commands of this shell. */
+/** Imitates GNU `make`, for Makefiles whose recipes the simulated shell can run. */
 export const make: Program = function* (process): Run {
   const level = Number(process.env.get('MAKELEVEL') ?? 0);
   const name = level === 0 ? 'make' : `make[${level}]`;

@@ -5,22 +5,22 @@ import type { Origin } from './variables';
 import { MakeError, stemOf, Variables } from './variables';
 import { filesOf, wordsOf } from './words';
 
-/** One line of a recipe, with the line of the Makefile that it stands in. */
+/** One line of a recipe, with its position in the Makefile. */
 export interface Command {
   readonly text: string;
   readonly file: string;
   readonly line: number;
 }
 
-/** How a target is made. */
+/** A target's prerequisites and recipe. */
 export interface Rule {
   readonly needs: string[];
-  /** Targets that `make` makes first. A newer one doesn't make this target old. */
+  /** Order-only prerequisites: they are built first, but a newer one doesn't make the target out of date. */
   readonly before: string[];
   recipe: Command[];
-  /** The text that `%` stands for, when the rule was written for a list of targets and their pattern. */
+  /** The text that `%` matched, for a static pattern rule. */
   stem?: string;
-  /** Variables that only this target and what it needs see. */
+  /** Target-specific variables, which apply only to this target and its prerequisites. */
   readonly own: {
     readonly name: string;
     readonly operator: string;
@@ -31,18 +31,18 @@ export interface Rule {
 
 const assignment = /^((?:(?:override|export|private)\s+)*)([^\s:#=+?!]+|\$[({][^)}]*[)}])\s*(::?:?=|[?+!]?=)\s*(.*)$/s;
 
-/** A line without its comment. */
+/** Removes the comment from a line. */
 const uncommented = (line: string): string => line.replace(/(^|[^\\])#.*$/s, '$1').replaceAll('\\#', '#');
 
-/** A Makefile that was read: its variables, and how to make each target. */
+/** A parsed Makefile: its variables and the rule for each target. */
 export class Makefile {
   readonly variables: Variables;
   readonly rules = new Map<string, Rule>();
-  /** The first target, which is made when none is named. */
+  /** The first target, which is the default goal. */
   first: string | undefined;
-  /** Whether each `if` around the line holds; `done` when an earlier branch did. */
+  /** The open conditionals. `holds` is true if the current branch applies, and `done` once any branch has. */
   readonly #conditions: { holds: boolean; done: boolean }[] = [];
-  /** Targets that the next recipe lines belong to, and those among them that have one of an earlier rule until then. */
+  /** The targets that the next recipe lines belong to. `#former` has those that still have an earlier rule's recipe. */
   #open: readonly string[] = [];
   readonly #former = new Set<string>();
 
@@ -62,14 +62,14 @@ export class Makefile {
     yield* this.#lines(path, text);
   }
 
-  /** The rule of a target, which is made when there is none yet. */
+  /** Returns a target's rule, creating it if necessary. */
   #rule(target: string): Rule {
     const rule = this.rules.get(target) ?? { needs: [], before: [], recipe: [], own: [] };
     this.rules.set(target, rule);
     return rule;
   }
 
-  /** Adds a line to a target's recipe; the first one takes the place of an earlier rule's. */
+  /** Adds a line to a target's recipe. The first line replaces an earlier rule's recipe, with a warning. */
   #add(target: string, command: Command): void {
     const rule = this.#rule(target);
     if (this.#former.delete(target)) {
@@ -113,7 +113,7 @@ export class Makefile {
     }
   }
 
-  /** Reads `ifeq`, `else` and their like; false for other lines. */
+  /** Handles a conditional such as `ifeq`, `else` or `endif`. Returns false for other lines. */
   *#condition(line: string): Run<boolean> {
     const [, word = '', rest = ''] = /^(ifeq|ifneq|ifdef|ifndef|else|endif)\b\s*(.*)$/s.exec(line) ?? [];
     if (word === '') return false;
@@ -151,7 +151,7 @@ export class Makefile {
     if (name !== undefined) {
       const origin: Origin = words.includes('override') ? 'override' : 'file';
       const known = yield* variables.expand(name);
-      // A value keeps the blanks at its end, also before a comment.
+      // A value keeps its trailing spaces, even before a comment.
       const text = uncommented(raw);
       yield* variables.assign(known, operator, value && value + text.slice(text.trimEnd().length), origin);
       if (words.includes('export')) variables.exported.add(known);
@@ -184,9 +184,9 @@ export class Makefile {
       for (const rule of rules) rule.own.push({ name, operator, text, isExported: words.includes('export') });
       return;
     }
-    // The text behind a semicolon is a line of the recipe.
+    // The text after a semicolon is a recipe line.
     const [, behind = back, command] = /^[^#;]*?:([^#;]*);(.*)$/s.exec(raw) ?? [];
-    // `a.o b.o: %.o: %.c`
+    // Parses a static pattern rule such as `a.o b.o: %.o: %.c`.
     const [, pattern, needs = behind] = /^\s*([^\s:]*%[^\s:]*)\s*:(.*)$/s.exec(behind) ?? [];
     const [usual = '', before = ''] = (yield* variables.expand(needs)).split('|');
     for (const [at, rule] of rules.entries()) {

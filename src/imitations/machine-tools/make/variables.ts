@@ -4,7 +4,7 @@ import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
 import { filesOf, wordsOf } from './words';
 
-/** `make` stops with this message; one with a place names that in place of `make`. */
+/** An error that stops `make`. If `place` is set, the message starts with that instead of `make`. */
 export class MakeError extends Error {
   constructor(
     message: string,
@@ -14,20 +14,20 @@ export class MakeError extends Error {
   }
 }
 
-/** Places that give variables their values. */
+/** The source of a variable's value, as `$(origin)` reports it. */
 export type Origin = 'default' | 'environment' | 'file' | 'command line' | 'override' | 'automatic';
 const strength: readonly Origin[] = ['default', 'environment', 'file', 'command line', 'override', 'automatic'];
 
 interface Variable {
   readonly value: string;
-  /** Its references are replaced when it is used. */
+  /** True if the value is expanded each time it is used, as with `=`. */
   readonly isLate: boolean;
   readonly origin: Origin;
-  /** The file and line that gave the value. */
+  /** The file and line that set the value. */
   readonly place?: string;
 }
 
-/** Where the bracket closes that is open at `at`. */
+/** Returns the index of the bracket that closes the one at index `at`. */
 function closing(text: string, at: number): number {
   const open = text[at]!;
   const close = open === '(' ? ')' : '}';
@@ -38,7 +38,10 @@ function closing(text: string, at: number): number {
   throw new MakeError('*** unterminated variable reference.  Stop.');
 }
 
-/** `a,$(b c,d),e` -> `a`, `$(b c,d)`, `e`; the last of `most` has the rest. */
+/**
+ * Splits function arguments at top-level commas: `a,$(b c,d),e` has three. Returns at most `most`, with the rest in the
+ * last.
+ */
 function argumentsOf(text: string, most: number): string[] {
   const found: string[] = [];
   let from = 0;
@@ -54,7 +57,7 @@ function argumentsOf(text: string, most: number): string[] {
   return [...found, text.slice(from)];
 }
 
-/** The text that `%` stands for in a word that fits a pattern. */
+/** Returns the text that `%` matches in a word, or undefined if the word doesn't match the pattern. */
 export function stemOf(pattern: string, word: string): string | undefined {
   const at = pattern.indexOf('%');
   if (at < 0) return pattern === word ? '' : undefined;
@@ -77,7 +80,7 @@ const fitting = (patterns: string, words: string, wanted: boolean): string =>
     .filter((word) => wordsOf(patterns).some((pattern) => stemOf(pattern, word) !== undefined) === wanted)
     .join(' ');
 
-/** Functions of words and paths: each takes its arguments as they are once references are replaced. */
+/** Make's text and file name functions. Each gets its arguments already expanded. */
 const plain: Readonly<Record<string, (...given: string[]) => string>> = {
   subst: (from: string, to: string, text: string) => text.replaceAll(from, to),
   patsubst: (from: string, to: string, text: string) => replaced(from.trim(), to.trim(), text),
@@ -102,19 +105,19 @@ const plain: Readonly<Record<string, (...given: string[]) => string>> = {
   addsuffix: (suffix: string, words: string) => each((word) => word + suffix)(words),
 };
 
-/** The variables of a Makefile, and what replaces references to them. */
+/** Stores a Makefile's variables and expands references to them. */
 export class Variables {
   readonly #known = new Map<string, Variable>();
-  /** Those whose references are being replaced. */
+  /** The variables that are being expanded, to detect recursion. */
   readonly #open = new Set<Variable>();
-  /** Names that commands of recipes see. */
+  /** The names of the variables that are exported to recipes. */
   readonly exported = new Set<string>();
-  /** The file and line at work, as messages of the Makefile name it. */
+  /** The current file and line, for error and warning messages. */
   place = 'Makefile';
 
   constructor(
     private readonly process: Process,
-    /** Reads lines as if they stood in the Makefile. */
+    /** Parses text as if it were part of the Makefile, for `$(eval)`. */
     private readonly evaluate: (text: string) => Run<void>,
   ) {}
 
@@ -128,7 +131,7 @@ export class Variables {
     this.#known.set(name, { value, isLate, origin, place: this.place });
   }
 
-  /** Gives variables values of their own until the returned function is called. */
+  /** Overrides variables until the returned function is called. */
   within(own: Readonly<Record<string, string>>): () => void {
     const before = Object.keys(own).map((name) => [name, this.#known.get(name)] as const);
     for (const [name, value] of Object.entries(own))
@@ -163,19 +166,19 @@ export class Variables {
     return value;
   }
 
-  /** The environment of commands. */
+  /** Returns the environment for recipe commands. */
   *environment(): Run<Map<string, string>> {
     const env = new Map(this.process.env);
     const isAll = this.exported.has('*');
     for (const [name, { origin }] of [...this.#known]) {
       const isWanted = isAll || this.exported.has(name) || env.has(name) || origin === 'command line';
-      // A `make` below has its own.
+      // MAKELEVEL, MAKEFLAGS and SHELL aren't overwritten, because a sub-make needs its own values.
       if (isWanted && /^(?!MAKELEVEL$|MAKEFLAGS$|SHELL$)\w+$/.test(name)) env.set(name, yield* this.value(name));
     }
     return env;
   }
 
-  /** Replaces the references of a text. */
+  /** Expands the variable and function references in a text. */
   *expand(text: string): Run<string> {
     let made = '';
     for (let at = 0; at < text.length; at++) {
@@ -183,7 +186,7 @@ export class Variables {
       if (text[at] !== '$' || next === undefined) made += text[at];
       else if (next === '(' || next === '{') {
         const end = closing(text, at + 1);
-        // Lines of a recipe that go on are one within a reference, and stay as they are around it.
+        // In a recipe, continued lines are joined inside a reference and left unchanged outside it.
         made += yield* this.#reference(text.slice(at + 2, end).replace(/[ \t]*\\\n[ \t]*/g, ' '));
         at = end;
       } else {
@@ -240,13 +243,13 @@ export class Variables {
       case 'call': {
         const given: string[] = [];
         for (const word of words) given.push(yield* this.expand(word));
-        // Those of the function around it aren't seen.
+        // Hides the arguments of an enclosing `$(call)`.
         const own = Array.from(
           { length: Math.max(10, given.length) },
           (_, at) => [String(at), given[at] ?? ''] as const,
         );
         const restore = this.within({ ...Object.fromEntries(own), '0': given[0]!.trim() });
-        // A function may call itself.
+        // Skips the recursion check, because a function may call itself.
         const { value = '', isLate = false } = this.#known.get(given[0]!.trim()) ?? {};
         const made = isLate ? yield* this.expand(value) : value;
         restore();
@@ -280,12 +283,12 @@ export class Variables {
     return undefined;
   }
 
-  /** The words that run a command in the Makefile's shell. */
+  /** Returns the argv that runs a command in the Makefile's shell. */
   *commandLine(command: string): Run<string[]> {
     return [...wordsOf(`${(yield* this.value('SHELL')) || '/bin/sh'} ${yield* this.value('.SHELLFLAGS')}`), command];
   }
 
-  /** Output of a command, with blanks in place of line ends. */
+  /** Runs a shell command and returns its output, with newlines replaced by spaces. */
   *#shell(command: string): Run<string> {
     let text = '';
     const stdout = (more: string): void => {

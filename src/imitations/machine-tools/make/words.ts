@@ -3,7 +3,7 @@ import { normalizePath } from '../../../simulation/unix/files/file-system';
 
 export const wordsOf = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '');
 
-/** The files that a pattern with `*` and `?` means, with the folders as they are written. */
+/** Expands a wildcard pattern with `*` and `?`. The paths keep their folders as written in the pattern. */
 export function filesOf({ fs, cwd }: Process, pattern: string): string[] {
   let found = [pattern.startsWith('/') ? '/' : ''];
   for (const part of pattern.split('/').filter((one) => one !== '')) {

@@ -1,4 +1,4 @@
-// Packages that a machine gets with `apt-get install`. Each machine has its own.
+// The packages that `apt-get install` can add. Each machine has its own set.
 import { askedPackagesFile } from '../../../formats/paths';
 import type { Process, Program } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
@@ -9,29 +9,32 @@ import { startUnit } from '../systemd/units';
 import type { MachinePackage } from './package';
 import { haproxy, nginx, serverPackage } from './web-servers';
 
-/** The packages by the name of their program. */
+/** The installable packages, by program name. */
 const packages: Readonly<Record<string, MachinePackage & { readonly program: Program }>> = {
   gluster: { ...glusterPackage, program: gluster },
   haproxy: { ...serverPackage('haproxy'), program: haproxy },
   nginx: { ...serverPackage('nginx'), program: nginx },
 };
 
-/** This file has the names of the packages that brought a program. */
+/** Returns the path of the marker file that lists the packages that installed a program. */
 const markOf = (program: string): string => `/var/lib/systemd/installed/${program}`;
 
-/** The program of a name or system path, where the machine has its package. */
+/** Returns the program for a command name or system path, if the machine has its package. */
 export function installedProgram(fs: Files, command: string): Program | undefined {
   const name = command.replace(/^(?:\/usr)?\/s?bin\//, '').replace(/^glusterfs$/, 'gluster');
   return Object.hasOwn(packages, name) && fs.exists(markOf(name)) ? packages[name]!.program : undefined;
 }
 
-/** The names and versions of the installed packages. */
+/** Returns the names and versions of the installed packages. */
 export const installedVersions = (fs: Files): (readonly [string, string])[] =>
   Object.entries(packages).flatMap(([program, { version }]) =>
     (fs.read(markOf(program))?.match(/.+/g) ?? []).map((name) => [name, version] as const),
   );
 
-/** Installs a package, and gives its version; undefined for one that isn't simulated. Only Debian's manager `starts` services. */
+/**
+ * Installs a package and returns its version, or undefined if it isn't simulated. `starts` is true for apt, the only
+ * package manager that starts services.
+ */
 export function* install(process: Process, name: string, starts: boolean): Run<string | undefined> {
   const [program = '', found] = Object.entries(packages).find(([, { names }]) => names.test(name)) ?? [];
   if (!found) return undefined;
@@ -48,7 +51,7 @@ export function* install(process: Process, name: string, starts: boolean): Run<s
   return found.version;
 }
 
-/** The other packages that a script has asked for, and hasn't removed. */
+/** Returns the other packages that a script has installed and not removed. */
 export const askedPackages = (fs: Files): readonly string[] => fs.read(askedPackagesFile)?.match(/.+/g) ?? [];
 
 export function notePackages(fs: Files, names: readonly string[], areThere: boolean): void {
@@ -57,7 +60,7 @@ export function notePackages(fs: Files, names: readonly string[], areThere: bool
   fs.write(askedPackagesFile, [...others, ...added].join('\n'));
 }
 
-/** Notes a package that isn't simulated. Scripts go on to write its settings, and to start its service. */
+/** Records a package that isn't simulated, so that a script can still write its settings and start its service. */
 export function leaveOut({ fs }: Process, name: string): void {
   if (!/^[a-z][\w.+-]*$/.test(name)) return;
   fs.write(markOf(`${name}.left-out`), '');

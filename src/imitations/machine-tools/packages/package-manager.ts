@@ -18,14 +18,14 @@ import { waitFor } from '../../../terminal/shell/wait-for';
 import { outsideOf } from '../../../terminal/tools/own-machine';
 import { askedPackages, install, installedVersions, leaveOut, notePackages } from './installed';
 
-/** Packages that a simulated machine has from the beginning. */
+/** Packages that are preinstalled on a simulated machine. */
 const there =
   /^(docker.*|containerd.*|runc|apt-transport-https|ca-certificates|curl|wget|git|gnupg2?|gnupg-agent|lsb-release|software-properties-common|jq|tree|dnsutils|bind-utils|iputils-ping|netcat.*|net-tools|lsof|pciutils|openssl|openssh-client|sshpass|gettext(-base)?|bash|coreutils|(dnf|yum)-utils|dnf-plugins-core|device-mapper-persistent-data|lvm2|nfs-.*|rpcbind|firewalld|openrc|shadow)$/;
-/** Packages that a real machine lacks at first, although their programs always work here. */
+/** Packages that a real machine initially lacks, although their programs always work in the simulation. */
 const addedLater =
   /^(?:nfs-|rpcbind|apache2-utils|bridge-utils|dialog|ipvsadm|ncat|ngrep|nmap)|mariadb|mongo|mysql|postgresql|redis/;
 
-/** Families of packages, the first of which brings others to a real machine: apt asks before it installs that one. */
+/** Package families whose first install pulls in dependencies on a real machine, so apt asks for confirmation. */
 const neverAlone = [
   /^apache2-utils$/,
   /^glusterfs-(?:client|server)$/,
@@ -45,7 +45,7 @@ const bringsMore = (packages: readonly string[], fs: Files): boolean =>
 
 const versionOf = (name: string): string => debianPackage(name)?.version ?? '1.0-1';
 
-/** Lines that each kind of manager prints before, about and after packages that the machine has. */
+/** The lines that each package manager prints before, for and after the packages. */
 const apt = {
   before: 'Reading package lists...\nBuilding dependency tree...\nReading state information...\n',
   of: (name: string) => `${name} is already the newest version.\n`,
@@ -72,14 +72,14 @@ const noExports = `# /etc/exports: the access control list for filesystems which
 #\t\tto NFS clients.  See exports(5).
 `;
 
-/** The lists of packages that `apt-get update` asks for: those of the system that the machine has. */
+/** Returns the output of `apt-get update`, with the package lists of the machine's distribution. */
 function listsOf(fs: Files): string {
   const [site, release] = packageSource(fs);
   const lists = ['', '-updates', '-backports'].map((part) => `${site} ${release}${part} InRelease`);
   return `${lists.map((line, index) => `Hit:${index + 1} ${line}\n`).join('')}Reading package lists...\n`;
 }
 
-/** Prints the lines of `apt-get remove`. Gives false where it `asks`, and the answer is no. */
+/** Prints the output of `apt-get remove`. Returns false if `asks` is set and the user declines. */
 function* showRemoval(process: Process, patterns: readonly string[], asks: boolean): Run<boolean> {
   const all = yield* packagesOf(process);
   const gone = [...all.keys()].filter((name) => patterns.some((one) => fitsPattern(one, name))).sort();
@@ -97,7 +97,10 @@ function* showRemoval(process: Process, patterns: readonly string[], asks: boole
   return true;
 }
 
-/** `apt-get install docker-ce` and its like: docker and its neighbours are there, and a few servers can be installed. */
+/**
+ * Imitates `apt-get`, `yum`, `apk` and similar. Docker and related tools are preinstalled, and a few servers can be
+ * installed.
+ */
 export const packageManager: Program = function* (process) {
   const { argv, fs, hasTool, sim, stdout, stderr } = process;
   const [name = '', ...words] = argv;
@@ -119,7 +122,7 @@ export const packageManager: Program = function* (process) {
   const asks = says === apt && !isTrial && hasPerson(process);
   const removes = says === apt && /^(?:remove|purge)$/.test(verb ?? '');
   if (removes && !isSilent && !(yield* showRemoval(process, packages, asks))) return 1;
-  // The engine's package enables its units when it is installed anew.
+  // Reinstalling Docker's package enables its systemd units again.
   if (
     /^(?:install|remove|purge|erase)$/.test(verb ?? '') &&
     packages.some((one) => /^docker(?:-ce|\.io)?(?:[=*]|$)/.test(one))
@@ -150,7 +153,7 @@ export const packageManager: Program = function* (process) {
       added++;
     } else if (isInstalled || works) say(says.of(one));
     else {
-      // The script goes on: most need nothing but docker.
+      // A missing package only prints a warning, because most scripts need nothing but Docker.
       stderr(`${name}: ${one}: this shell runs its own commands, and can't install others\n`);
       leaveOut(process, one);
     }
@@ -162,7 +165,7 @@ export const packageManager: Program = function* (process) {
 
 const ofDocker = (version: string): string => `${version}-1~debian.12~bookworm`;
 
-/** Packages of a machine that scripts look for before they install them, beside those of its engine. */
+/** Preinstalled packages, other than the engine's, that scripts check for before installing them. */
 const usualPackages = {
   ...Object.fromEntries(
     ['bash', 'curl', 'jq', 'net-tools', 'wget'].map((name) => [name, debianPackage(name)!.version]),
@@ -182,9 +185,9 @@ const usualPackages = {
   ufw: '0.36.2-1',
 };
 
-/** The versions of a machine's packages by their names. */
+/** Returns the version of each of a machine's packages, by name. */
 function* packagesOf(process: Process): Run<Map<string, string>> {
-  // The packages stay while the engine is down.
+  // If the engine is down, its packages are still listed, with the default version.
   const asked = outsideOf(process).client(process).system.info();
   const usual = profiles[defaultProfile].engineVersion;
   const version = (yield* waitFor(asked.catch(() => undefined)))?.ServerVersion ?? usual;
@@ -197,7 +200,7 @@ function* packagesOf(process: Process): Run<Map<string, string>> {
   return new Map([...others, ...Object.entries({ ...usualPackages, ...own }), ...installedVersions(process.fs)]);
 }
 
-/** `apt list` and `yum list` know the installed packages alone, and none of these has an update. */
+/** Imitates `apt list` and `yum list`. They show only installed packages, and none has an update. */
 function* listPackages(process: Process, words: readonly string[]): Run {
   const { argv, stdout, stderr } = process;
   const patterns = words.filter((word) => !/^(?:all|available|installed)$/.test(word));
@@ -221,7 +224,10 @@ function* listPackages(process: Process, words: readonly string[]): Run {
   return 0;
 }
 
-/** `yum-config-manager --add-repo URL` and `dnf config-manager` save the file. Mirrors have that of Docker's site. */
+/**
+ * Imitates `yum-config-manager --add-repo URL` and `dnf config-manager`, which save the repo file. Any mirror gets the
+ * file from Docker's site.
+ */
 export function addRepository(process: Process): number {
   const [url, name] = /https?:\/\/\S+\/([\w.-]+\.repo)\b/.exec(process.argv.join(' ')) ?? [];
   if (!url) return 0;
@@ -232,12 +238,15 @@ export function addRepository(process: Process): number {
   return 0;
 }
 
-/** `dpkg-query` on a machine. */
+/** Imitates `dpkg-query` on a machine. */
 export const dpkgQuery: Program = function* (process) {
   return queryPackages(process, yield* packagesOf(process));
 };
 
-/** `rpm -q` and `-qa` list the same packages. Keys and files of packages change nothing. */
+/**
+ * Imitates `rpm`: `-q` and `-qa` list the machine's packages. Importing keys and installing package files have no
+ * effect.
+ */
 export const rpm: Program = function* (process) {
   const [option = '', ...names] = process.argv.slice(1);
   if (/^(?:--import|-[iU][vh]*)$/.test(option)) return 0;
@@ -258,7 +267,7 @@ export const rpm: Program = function* (process) {
 export const dpkg: Program = (process) =>
   (asksOfPackages.test(process.argv[1] ?? '') ? dpkgQuery : ofContainers)(process);
 
-/** `apt-cache policy` and `madison`: the machine knows one version of Docker's packages, that of its engine. */
+/** Imitates `apt-cache policy` and `madison`. They know only one version of Docker's packages: the running engine's. */
 export const aptCache: Program = function* (process) {
   const [verb = '', ...names] = process.argv.slice(1).filter((word) => !word.startsWith('-'));
   const isKnown =
@@ -279,7 +288,7 @@ export const aptCache: Program = function* (process) {
   return 0;
 };
 
-/** `snap install docker` and its like. */
+/** Imitates `snap install docker` and similar commands, which install nothing. */
 export const snap: Program = ({ argv, hasTool, stderr }) => {
   const [verb, ...names] = argv.slice(1).filter((word) => !word.startsWith('-'));
   if (!/^(?:install|connect|refresh|wait)$/.test(verb ?? '')) {
@@ -296,7 +305,7 @@ export const snap: Program = ({ argv, hasTool, stderr }) => {
   return 0;
 };
 
-/** `apt-mark hold PACKAGE...` and its like. */
+/** Imitates `apt-mark hold PACKAGE...` and similar commands, which only print their message. */
 export const aptMark: Program = ({ argv: [, verb, ...packages], stdout }) => {
   const said = { hold: ' set on hold.', manual: ' set to manually installed.' }[verb ?? ''];
   for (const name of packages)
@@ -305,14 +314,14 @@ export const aptMark: Program = ({ argv: [, verb, ...packages], stdout }) => {
   return 0;
 };
 
-/** `apt-key` takes any key. */
+/** Imitates `apt-key`, which accepts any key. */
 export const aptKey: Program = ({ argv: [, verb], stdout, stderr }) => {
   stderr('Warning: apt-key is deprecated. Manage keyring files in trusted.gpg.d instead (see apt-key(8)).\n');
   if (verb === 'add' || verb === 'del') stdout('OK\n');
   return 0;
 };
 
-/** `lsb_release -cs`: the system of the machine, by its os-release. */
+/** Imitates `lsb_release`, with the values from the machine's `/etc/os-release`. */
 export const lsbRelease: Program = ({ argv, fs, stdout }) => {
   const text = fs.read('/etc/os-release') ?? '';
   const value = (name: string, otherwise: string) =>

@@ -1,7 +1,7 @@
 export interface MachinePackage {
-  /** Names under which the systems have it. */
+  /** Matches the package's names in different distributions. */
   readonly names: RegExp;
   readonly version: string;
-  /** The settings of its services by name. */
+  /** The `[Service]` settings of the package's systemd units, by unit name. */
   readonly units: Readonly<Record<string, string>>;
 }

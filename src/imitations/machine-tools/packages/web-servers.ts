@@ -1,4 +1,4 @@
-// The commands and packages of nginx and HAProxy on a machine. The machine itself answers their requests.
+// The commands and packages of nginx and HAProxy on a machine. The machine itself serves their requests.
 
 import type { MachineServer, StartedServer } from '../../../formats/machine-servers';
 import { serverMark, serverVersions, startedText } from '../../../formats/machine-servers';
@@ -19,7 +19,7 @@ import type { MachinePackage } from './package';
 
 const usualFiles = { haproxy: '/etc/haproxy/haproxy.cfg', nginx: '/etc/nginx/nginx.conf' } as const;
 
-/** Finds the ports and the hosts that the text of a configuration names. */
+/** Finds the ports and upstream hosts that a configuration names, and resolves the hosts. */
 function* startOf(process: Process, file: string, whole: string): Run<StartedServer> {
   const text = whole.replace(/#.*/g, '');
   const places = [...text.matchAll(/(?:^|[{;])\s*(?:listen(?=[^\n]*;)|bind)[ \t]+([^\s;]+)/gm)];
@@ -42,9 +42,9 @@ function* startOf(process: Process, file: string, whole: string): Run<StartedSer
   return { file, ports: [...new Set(ports)], hosts };
 }
 
-/** A port of the server that another program of the machine holds. */
+/** Returns a port that the server needs but another program on the machine already uses. */
 function* takenPort(process: Process, name: MachineServer, { ports }: StartedServer): Run<number | undefined> {
-  // A stopped engine holds no port, and lists none.
+  // A stopped engine holds no ports, and can't be asked for a list.
   if ((yield* ownMachine(process))?.power !== 'on') return undefined;
   const others = (yield* process.outside!.listeners(process)).filter(
     ({ protocol, by }) => protocol === 'tcp' && by?.name !== name,
@@ -64,7 +64,7 @@ function* run(process: Process, name: MachineServer, started: StartedServer): Ru
 const fileOf = ({ argv, cwd }: Process, name: MachineServer, option: string): string =>
   normalizePath(optionValue(argv, option) ?? usualFiles[name], cwd);
 
-/** `nginx`, which starts in the background, with `-t`, `-T`, `-v`, `-c` and `-s`. */
+/** Imitates `nginx` on a machine. It starts in the background, and supports `-t`, `-T`, `-v`, `-c` and `-s`. */
 export const nginx: Program = function* (process) {
   const { argv, fs, stderr } = process;
   const file = fileOf(process, 'nginx', '-c');
@@ -97,7 +97,7 @@ export const nginx: Program = function* (process) {
   const taken = runs && !signal ? started.ports[0] : yield* takenPort(process, 'nginx', started);
   if (taken === undefined) return yield* run(process, 'nginx', started);
   const why = `nginx: [emerg] bind() to 0.0.0.0:${taken} failed (98: Address already in use)\n`;
-  // A server that can't take its new ports goes on with the old ones.
+  // If a reload can't bind the new ports, nginx keeps the old ones.
   return signal ? 0 : fails(process, `${why}nginx: [emerg] still could not bind()\n`);
 };
 
@@ -106,18 +106,18 @@ function fails({ stderr }: Process, why: string): number {
   return 1;
 }
 
-/** The text of nginx's main file and of all that it includes, as far as they can be read. */
+/** Returns the text of nginx's main file and of all included files, as far as they can be read. */
 function textsFrom(fs: Files, file: string): string {
   const texts = new Map<string, string>();
   try {
     readTexts(fs, file, texts);
   } catch {
-    // The test of the configuration names the mistake.
+    // The configuration test reports the error later.
   }
   return [...texts.values()].join('\n');
 }
 
-/** `haproxy -f FILE`, which starts in the background, with `-c` and `-v`. */
+/** Imitates `haproxy -f FILE` on a machine. It starts in the background, and supports `-c` and `-v`. */
 export const haproxy: Program = function* (process) {
   const { argv, fs, stdout } = process;
   if (argv.some((word) => /^-vv?$/.test(word))) {

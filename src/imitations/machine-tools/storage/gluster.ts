@@ -1,4 +1,5 @@
-// GlusterFS as version 10.3 prints it. A volume's files lie in its first brick, which its replicas and its mounts show as a share.
+// Imitates GlusterFS with the output of version 10.3. A volume's files are stored in its first brick; replicas and
+// mounts show that folder as a share.
 
 import type { Share } from '../../../formats/mount-table';
 import { mountTable, readShares, replicaDevice, sharesText } from '../../../formats/mount-table';
@@ -14,7 +15,7 @@ import { keep, machineOf } from '../../../terminal/tools/login';
 import type { MachinePackage } from '../packages/package';
 
 interface Brick {
-  /** `HOST:PATH`, as the user wrote it. */
+  /** The brick's `HOST:PATH`, as the user wrote it. */
   readonly name: string;
   readonly machine: Pick<Neighbour, 'name' | 'address'>;
   readonly path: string;
@@ -29,12 +30,12 @@ interface Volume {
 }
 
 interface Pool {
-  /** The name under which the others know each machine. */
+  /** The host name by which the other peers know each machine. */
   readonly peers: Map<string, string>;
   readonly volumes: Map<string, Volume>;
 }
 
-/** Each peer has its pool in this file, as JSON with lists of pairs for the maps. */
+/** Each peer stores its pool in this JSON file, with maps written as arrays of pairs. */
 const poolFile = '/var/lib/glusterd/pool.json';
 
 const textOf = (pool: Pool): string => JSON.stringify(pool, (_, value) => (value instanceof Map ? [...value] : value));
@@ -46,7 +47,7 @@ function* poolOf(process: Process, machine: string): Run<Pool> {
     const pool = JSON.parse(text, (key, value) => (/^(?:options|peers|volumes)$/.test(key) ? new Map(value) : value));
     if (isPool(pool)) return pool;
   } catch {
-    // The next line reports a file that a user has changed.
+    // The error below reports that a user has damaged the file.
   }
   throw new Failure(`${poolFile} on ${machine} is damaged: remove it, and probe the peers again`);
 }
@@ -54,7 +55,7 @@ function* poolOf(process: Process, machine: string): Run<Pool> {
 const isBrick = ({ name, machine, path }: Brick): boolean =>
   [name, machine.name, machine.address, path].every((text) => typeof text === 'string');
 
-/** Throws where a part is missing. */
+/** Returns true if parsed JSON is a valid pool. May throw if a part is missing. */
 const isPool = ({ peers, volumes }: Pool): boolean =>
   [...peers].flat().every((name) => typeof name === 'string') &&
   [...volumes.values()].every(
@@ -62,7 +63,7 @@ const isPool = ({ peers, volumes }: Pool): boolean =>
       bricks.length > 0 && bricks.every(isBrick) && replica >= 1 && options instanceof Map,
   );
 
-/** Gives each peer that still exists the pool. */
+/** Saves the pool on every peer that still exists. */
 function* keepPool(process: Process, pool: Pool): Run<void> {
   for (const name of pool.peers.keys()) {
     if (!(yield* process.outside!.machine(process, name, true))) continue;
@@ -74,7 +75,7 @@ function* keepPool(process: Process, pool: Pool): Run<void> {
 const uuidOf = (name: string): string =>
   identity('gluster', name).replace(/^sha256:(.{8})(.{4}).(...).(...)(.{12}).*/, '$1-$2-4$3-8$4-$5');
 
-/** A refusal: the command prints it and ends with 1. */
+/** An error that `gluster` prints before it exits with code 1. */
 class Failure extends Error {}
 
 function* confirm(process: Process, question: string): Run<boolean> {
@@ -98,7 +99,7 @@ function* probe(process: Process, pool: Pool, host: string): Run<string> {
   return 'peer probe: success\n';
 }
 
-/** The other peers, each with its name, ID and state. */
+/** Returns the name, UUID and connection state of each of the other peers. */
 function* peersOf(process: Process, { peers }: Pool): Run<(readonly [string, string, string])[]> {
   const found: [string, string, string][] = [];
   for (const [name, host] of peers) {
@@ -191,7 +192,7 @@ function* status(process: Process, pool: Pool, name: string, { bricks, replica }
   return `${text} \nTask Status of Volume ${name}\n${rule}There are no active volume tasks\n \n`;
 }
 
-/** `gluster volume info`, `list` and `status`, for one volume or all. */
+/** Runs `gluster volume info`, `list` or `status`, for one volume or all. */
 function* show(process: Process, pool: Pool, verb: string, asked = 'all'): Run<string> {
   const names = asked === 'all' ? [...pool.volumes.keys()].sort() : [asked];
   if (names.length === 0) process.stderr(`No volumes present${verb === 'list' ? ' in cluster' : ''}\n`);
@@ -207,7 +208,7 @@ function* show(process: Process, pool: Pool, verb: string, asked = 'all'): Run<s
   return text;
 }
 
-/** The commands that change a volume that exists. */
+/** Runs `gluster volume set`, `start`, `stop` or `delete` on an existing volume. */
 function* change(process: Process, pool: Pool, [verb, name = '', ...more]: readonly string[]): Run<string> {
   const fail = (why: string) => new Failure(`volume ${verb}:${verb === 'set' ? '' : ` ${name}:`} failed: ${why}`);
   const loss = {
@@ -255,7 +256,7 @@ function* answer(process: Process, pool: Pool): Run<string> {
   return `UUID\t\t\t\t\t${'Hostname'.padEnd(width)}\tState\n${rows.join('')}`;
 }
 
-/** `gluster peer`, `pool` and `volume`. */
+/** Imitates the `gluster peer`, `pool` and `volume` commands. */
 export const gluster: Program = function* (process) {
   try {
     const pool = yield* poolOf(process, process.hostname);
@@ -275,7 +276,9 @@ export function* hasVolumes(process: Process, machine: string): Run<boolean> {
   return (yield* poolOf(process, machine)).volumes.size > 0;
 }
 
-/** The place of `VOLUME` or `VOLUME/FOLDER` of a machine's pool; undefined unless that volume is started. */
+/**
+ * Returns the machine address and folder that hold `VOLUME` or `VOLUME/FOLDER`. Undefined unless the volume is started.
+ */
 export function* placeOfVolume(
   process: Process,
   machine: string,
@@ -290,6 +293,6 @@ export function* placeOfVolume(
 export const glusterPackage: MachinePackage = {
   names: /^(?:glusterfs(?:-\w+)?|centos-release-gluster\d*)$/,
   version: '10.3',
-  // Older packages have the second name.
+  // Older packages call the service `glusterfs-server`.
   units: { glusterd: 'Description=GlusterFS, a clustered file-system server\n', 'glusterfs-server': '' },
 };

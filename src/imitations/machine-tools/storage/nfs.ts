@@ -1,4 +1,5 @@
-// Folders that simulated machines share by NFS or GlusterFS. The engine of a machine shows those that its mount table names.
+// Folders that simulated machines share over NFS or GlusterFS. A machine's engine sees the shares in that machine's
+// mount table.
 
 import { hasReadOnlyOption } from '../../../api';
 import type { Share } from '../../../formats/mount-table';
@@ -13,13 +14,16 @@ import { machineOf, rowsOf } from '../../../terminal/tools/login';
 import { ownMachine } from '../../../terminal/tools/own-machine';
 import { hasVolumes, placeOfVolume } from './gluster';
 
-/** The folders in `/etc/exports`, each with its clients. */
+/** Returns the folders in `/etc/exports`, each with its clients. */
 const exportsOf = (fs: Files): { readonly path: string; readonly clients: readonly string[] }[] =>
   rowsOf(fs, '/etc/exports').map(([path, ...clients]) => ({ path: normalizePath(path!), clients }));
 
 const hostOf = (client: string): string => client.replace(/\(.*/, '') || '*';
 
-/** The simulated machine of a name or address, with its files. A file server outside the simulation isn't made one. */
+/**
+ * Finds the simulated machine with a name or address, and returns its files. No machine is created for a file server
+ * outside the simulation.
+ */
 function* serverAt(process: Process, host: string): Run<{ address: string; files: Files } | undefined> {
   const machine = yield* machineOf(process, host);
   if (!machine) return undefined;
@@ -59,11 +63,11 @@ function* addShare(process: Process, share: Share): Run {
   return 0;
 }
 
-/** Mounts a volume of GlusterFS. The first of several hosts counts. */
+/** Mounts a GlusterFS volume. If several hosts are given, only the first is used. */
 function* mountVolume(process: Process, device: string, target: string, readOnly: boolean): Run {
   const [, host = '', path = ''] = /^([^:,]+)[^:]*:(.*)$/.exec(device)!;
   const machine = yield* machineOf(process, host);
-  // The script may count on a volume that its author made earlier.
+  // Doesn't fail, because the script may rely on a volume that its author created earlier.
   if (!machine || !(yield* hasVolumes(process, machine.name))) {
     process.stderr(
       `# ${device} isn't mounted: gluster has made no volume there, so each machine keeps its own files\n`,
@@ -82,7 +86,7 @@ const operandsOf = ({ argv }: Process): string[] =>
     (word, at) => at > 0 && !word.startsWith('-') && !/^(?:-[a-z]*[toO]|--types|--options)$/.test(argv[at - 1]!),
   );
 
-/** The options on the command line of `mount`, with commas between them. */
+/** Returns the options on the `mount` command line, joined with commas. */
 const optionsOf = ({ argv }: Process): string =>
   argv
     .map((word, at) =>
@@ -92,7 +96,7 @@ const optionsOf = ({ argv }: Process): string =>
     )
     .join();
 
-/** `mount HOST:PATH FOLDER`, also by `/etc/fstab`. Other mounts make no difference. */
+/** Imitates `mount HOST:PATH FOLDER`, also through `/etc/fstab`. Other mounts have no effect. */
 export const mount: Program = function* (process) {
   const { argv, fs, cwd } = process;
   const [first, second] = operandsOf(process);
@@ -115,7 +119,7 @@ export const mount: Program = function* (process) {
   let status = 0;
   for (const [device = '', target = '', type, listed] of wanted) {
     const readOnly = hasReadOnlyOption(`${listed},${options}`);
-    // The disk may have the engine's data, so the engine doesn't find its folder empty.
+    // A disk mounted on `/var/lib/docker` may hold the engine's data, so that folder must not look empty.
     if (normalizePath(target, cwd) === '/var/lib/docker' && (yield* ownMachine(process)))
       fs.makeFolder('/var/lib/docker/image');
     const kind = /gluster|ceph|vboxsf/.exec(
@@ -131,7 +135,7 @@ export const mount: Program = function* (process) {
   return status;
 };
 
-/** `umount FOLDER...` */
+/** Imitates `umount FOLDER...`, which removes NFS and GlusterFS mounts. */
 export const umount: Program = function* (process) {
   const named = operandsOf(process).flatMap((word) => [word, normalizePath(word, process.cwd)]);
   const shares = readShares(process.fs.read(mountTable));
@@ -140,7 +144,7 @@ export const umount: Program = function* (process) {
   return 0;
 };
 
-/** `showmount -e [HOST]` */
+/** Imitates `showmount -e [HOST]`, which lists a machine's NFS exports. */
 export const showmount: Program = function* (process) {
   const [host = process.hostname] = operandsOf(process);
   const server = yield* serverAt(process, host);
@@ -155,7 +159,7 @@ export const showmount: Program = function* (process) {
   return 0;
 };
 
-/** `exportfs` lists the exports, and with `-av` or `-rv` says that it exports them. */
+/** Imitates `exportfs`, which lists the exports. With `-av` or `-rv`, it prints an "exporting" line for each. */
 export const exportfs: Program = ({ argv, fs, stdout }) => {
   const flags = argv.filter((word) => word.startsWith('-')).join('');
   for (const { path, clients } of exportsOf(fs))

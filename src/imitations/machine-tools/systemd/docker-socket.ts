@@ -1,11 +1,12 @@
-// systemd holds the engine's socket. While it does, a command on the machine starts an engine that was stopped.
+// Imitates systemd's socket activation: while `docker.socket` listens, a docker command on the machine starts a stopped
+// engine.
 
 import { socketMark } from '../../../formats/paths';
 import type { Process, Program } from '../../../simulation/unix';
 import { call, derive, finish } from '../../../simulation/unix/run-command';
 import { isInLogin } from '../../../terminal/tools/login';
 
-/** Whether a command asks the engine of the machine that it runs on. */
+/** Returns true if a docker command talks to the engine of the machine that it runs on. */
 const isOfOwnEngine = (process: Process): boolean =>
   !/^(?:-[cHv]|--(?:context|help|host|version)|context$|$)/.test(process.argv[1] ?? '') &&
   (!process.env.get('DOCKER_HOST') || isInLogin(process));

@@ -13,7 +13,7 @@ import { ofEngine } from '../../../terminal/tools/engine-log';
 import { labOf, ownMachine } from '../../../terminal/tools/own-machine';
 import { activeSince } from './units';
 
-/** The lines of the engine's last start in the journal. `isBare`: without time and writer. */
+/** Returns the journal lines of the engine's last start. `isBare` omits the time and process name. */
 export function engineJournal(process: Process, isBare = false): string[] {
   const started = activeSince(process, 'docker');
   const iso = formattedTime(started, '%Y-%m-%dT%H:%M:%S.%NZ');
@@ -21,7 +21,7 @@ export function engineJournal(process: Process, isBare = false): string[] {
   return ofEngine.map(([from, text]) => (isBare ? '' : `${head} ${from}: `) + text.replace('TIME', iso));
 }
 
-/** The engine's lines about its present troubles. */
+/** Returns the engine's log lines about its current problems. */
 function* troubleLines(process: Process, isBare: boolean): Run<readonly string[]> {
   const own = yield* ownMachine(process);
   return (own ? yield* waitFor(labOf(process).engineLog(own.Hostname)) : []).map(({ time, level, text }) => {
@@ -30,7 +30,10 @@ function* troubleLines(process: Process, isBare: boolean): Run<readonly string[]
   });
 }
 
-/** The lines of a container with the log driver `journald`, while it is there. `isBare`: without time and writer. */
+/**
+ * Returns the log lines of an existing container that uses the `journald` log driver. `isBare` omits the time and
+ * process name.
+ */
 function* ofContainer(process: Process, name: string, isBare: boolean): Run<readonly string[]> {
   let text = '';
   const take = (more: string): void => {
@@ -48,7 +51,10 @@ function* ofContainer(process: Process, name: string, isBare: boolean): Run<read
   );
 }
 
-/** `journalctl -u docker [-n LINES] [-o cat] [-r]`: how the engine started. `CONTAINER_NAME=…` shows a container's lines. */
+/**
+ * Imitates `journalctl -u docker [-n LINES] [-o cat] [-r]`, which shows the engine's startup. `CONTAINER_NAME=...`
+ * shows a container's log.
+ */
 export const journalctl: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'fxerkqab',
@@ -86,7 +92,7 @@ export const journalctl: Program = function* (process) {
   return 0;
 };
 
-/** `logger [-s] [-t TAG] [TEXT...]` writes to a simulated machine's syslog, and to the journal of its tag. */
+/** Imitates `logger [-s] [-t TAG] [TEXT...]`, which writes to a machine's syslog and to the tag's journal. */
 export const logger: Program = function* (process) {
   const { fs, hostname, pid, sim, user } = process;
   const options = readOptions(process.argv.slice(1), {

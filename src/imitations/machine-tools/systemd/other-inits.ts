@@ -1,4 +1,4 @@
-// The commands of OpenRC and System V. They work through the machine's systemd.
+// The OpenRC and System V service commands, implemented on top of the machine's systemd.
 import type { Process, Program } from '../../../simulation/unix';
 import { readOptions } from '../../../simulation/unix/options';
 import type { Run } from '../../../simulation/unix/run-command';
@@ -13,13 +13,16 @@ const unitNames: Readonly<Record<string, string>> = {
 };
 const unitOf = (name: string): string => (Object.hasOwn(unitNames, name) ? unitNames[name]! : name);
 
-/** Runs systemctl without its output, but with the shell's own remarks. */
+/** Runs systemctl and discards its output, except for the simulation's own `#` notes. */
 function systemctl(process: Process, ...words: readonly string[]): Run {
   const stderr = (text: string) => process.stderr(text.match(/^# .*\n/gm)?.join('') ?? '');
   return finish(serviceManager, derive(process, { argv: ['systemctl', ...words], stdout: () => {}, stderr }));
 }
 
-/** Changes a service of OpenRC. No socket starts the engine there, and Alpine has services that the simulation lacks. */
+/**
+ * Starts, stops, enables or disables an OpenRC service. OpenRC has no socket activation, and unknown Alpine services
+ * are accepted.
+ */
 function* change(process: Process, verb: string, name: string): Run {
   if (!hasService(process, unitOf(name))) leaveOut(process, name);
   return yield* systemctl(process, verb, unitOf(name), ...(name === 'docker' ? ['docker.socket'] : []));
@@ -29,7 +32,7 @@ function* runs(process: Process, name: string): Run<boolean> {
   return (yield* systemctl(process, 'is-active', unitOf(name))) === 0;
 }
 
-/** `rc-service NAME VERB`. */
+/** Imitates `rc-service NAME VERB`, which controls an OpenRC service. */
 const rcService: Program = function* (process): Run {
   const long = { exists: 'e', ifexists: 'i', ifnotstarted: 'N', ifstarted: 's', nodeps: 'D', quiet: 'q', verbose: 'v' };
   const options = readOptions(process.argv.slice(1), { flags: 'eiNsDqv', long });
@@ -59,11 +62,11 @@ const rcService: Program = function* (process): Run {
 
 const runlevels = ['boot', 'default', 'nonetwork', 'shutdown', 'sysinit'];
 
-/** The services that a script has added to a runlevel. */
+/** Returns the services that a script has added to a runlevel. */
 const addedTo = ({ fs }: Process, level: string): readonly string[] =>
   fs.isFolder(`/etc/runlevels/${level}`) ? fs.list(`/etc/runlevels/${level}`) : [];
 
-/** `rc-update add`, `del` and `show`. */
+/** Imitates `rc-update add`, `del` and `show`, which manage the services of runlevels. */
 const rcUpdate: Program = function* (process): Run {
   const { argv, fs, stdout } = process;
   const [verb = 'show', ...words] = argv.slice(1).filter((word) => !word.startsWith('-'));
@@ -86,7 +89,7 @@ const rcUpdate: Program = function* (process): Run {
   return yield* change(process, isWanted ? 'enable' : 'disable', name);
 };
 
-/** `rc-status [RUNLEVEL]`, and all runlevels with `-a`. */
+/** Imitates `rc-status [RUNLEVEL]`, which lists a runlevel's services. `-a` lists all runlevels. */
 const rcStatus: Program = function* (process): Run {
   const options = readOptions(process.argv.slice(1), { flags: 'a', long: { all: 'a' } });
   if (options.wrong !== undefined) throw new Error('only -a and a runlevel are simulated');
@@ -98,7 +101,7 @@ const rcStatus: Program = function* (process): Run {
   return 0;
 };
 
-/** `chkconfig NAME on` and `update-rc.d NAME enable`, and their opposites. Their other commands change nothing. */
+/** Imitates `chkconfig NAME on|off` and `update-rc.d NAME enable|disable`. Their other commands have no effect. */
 const switchAtBoot: Program = function* (process): Run {
   const [, name, how] = / (\S+) (on|off|enable|disable)(?: |$)/.exec(process.argv.join(' ')) ?? [];
   if (name) yield* systemctl(process, how === 'on' || how === 'enable' ? 'enable' : 'disable', name);

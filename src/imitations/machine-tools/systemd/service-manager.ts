@@ -48,7 +48,7 @@ import {
   written,
 } from './units';
 
-/** Verbs that change whether a service runs. */
+/** Maps the verbs that start or stop a service to their basic action. */
 const changes: Readonly<Record<string, string>> = {
   start: 'start',
   stop: 'stop',
@@ -57,7 +57,7 @@ const changes: Readonly<Record<string, string>> = {
   'reload-or-restart': 'restart',
 };
 
-/** Services of a machine that make no difference to a swarm: a machine only remembers whether they are on. */
+/** System services that don't affect a swarm. A machine only records whether they are on. */
 const others =
   /^(?:apparmor|apt-daily.*|chronyd?|containerd|cron|dbus|fail2ban|firewalld|getty@.*|network(?:ing)?|NetworkManager|nfs(?:-(?:kernel-)?server|-common)?|ntp(?:sec)?|rpcbind|rsyslog|sshd?|systemd-.*|ufw|unattended-upgrades|(?:local-fs|multi-user|network(?:-online)?|nfs-client|remote-fs)\.target)$/;
 
@@ -65,7 +65,7 @@ const isEngine = (unit: string): boolean => unit === 'docker';
 
 export const isAlpine = (fs: Process['fs']): boolean => fs.exists('/etc/alpine-release');
 
-/** Machines of docker-machine and of Alpine have none. */
+/** Returns true if the machine has systemd. Alpine and docker-machine's machines don't. */
 const hasSystemd = ({ env, fs, user }: Process): boolean =>
   user !== 'docker' && env.get('SUDO_USER') !== 'docker' && !isAlpine(fs);
 
@@ -77,11 +77,14 @@ const hasUnit = (process: Process, unit: string): boolean =>
 export const hasService = (process: Process, unit: string): boolean =>
   isEngine(unit) || others.test(unit) || hasUnit(process, unit) || isLeftOut(process.fs, unit);
 
-/** Whether a service other than the engine runs. */
+/** Returns true if a service other than the engine is running. */
 const runs = (process: Process, unit: string): boolean =>
   isActive(process, unit) ?? !process.fs.exists(unitMark(unit, 'stopped'));
 
-/** Whether a service starts with the machine. One that a script wrote needs `systemctl enable`; those of packages don't. */
+/**
+ * Returns true if a service starts at boot. A unit that a script wrote needs `systemctl enable`; packaged units are
+ * enabled by default.
+ */
 function isEnabled(process: Process, unit: string): boolean {
   const links = isEngine(unit) ? [] : linksOf(process, unit);
   return links.length > 0
@@ -89,7 +92,7 @@ function isEnabled(process: Process, unit: string): boolean {
     : !process.fs.exists(unitMark(unit, 'disabled'));
 }
 
-/** Message and exit status of each verb for a service that doesn't exist. */
+/** Each verb's error message and exit code for a service that doesn't exist. */
 const missing: Readonly<Record<string, readonly [text: string, status: number]>> = {
   disable: ['Failed to disable unit: Unit file NAME does not exist.', 1],
   enable: ['Failed to enable unit: Unit file NAME does not exist.', 1],
@@ -103,13 +106,13 @@ const failedJob = (unit: string): string =>
   `Job for ${unit}.service failed because the control process exited with error code.\n` +
   `See "systemctl status ${unit}.service" and "journalctl -xeu ${unit}.service" for details.\n`;
 
-/** The services that a list shows: those of every machine, and those that a script wrote. */
+/** Returns the services that systemctl lists: the standard ones and those that a script wrote. */
 function listed(process: Process): readonly string[] {
   const own = written(process, '.service');
   return [...new Set(['containerd.service', 'cron.service', 'docker.service', 'ssh.service', ...own])].sort();
 }
 
-/** `systemctl list-units`, `list-unit-files` and `list-timers`, with or without patterns. */
+/** Runs `systemctl list-units`, `list-unit-files` or `list-timers`, optionally filtered by patterns. */
 function* list(process: Process, verb: string, patterns: readonly string[]): Run {
   const { argv, stdout } = process;
   const isEngineOn = (yield* ownMachine(process))?.power === 'on';
@@ -141,10 +144,12 @@ function* list(process: Process, verb: string, patterns: readonly string[]): Run
   return verb === 'list-unit-files' && rows.length === 0 ? 1 : 0;
 }
 
-/** Options of systemctl that have a value in the next word. */
+/** systemctl options that take the next argument as their value. */
 const valued = /^(?:-[HMnoPpst]|--(?:host|lines|machine|output|property|signal|state|type))$/;
 
-/** `systemctl VERB docker` and `service docker VERB`: the engine of this simulated machine. */
+/**
+ * Imitates `systemctl VERB UNIT...` and `service UNIT VERB`, for the machine's Docker engine and its other services.
+ */
 export const serviceManager: Program = function* (process): Run {
   const { argv, stderr } = process;
   const [name, ...given] = argv;
@@ -183,7 +188,7 @@ export const serviceManager: Program = function* (process): Run {
       const own = argv.filter((word) => word === unit || !units.includes(word));
       statuses.push(yield* finish(serviceManager, derive(process, { argv: own })));
     }
-    // The questions get a yes when one unit gives it.
+    // An `is-` query succeeds if it succeeds for any unit.
     return (verb.startsWith('is-') ? Math.min : Math.max)(...statuses);
   }
   const known = units.map((one) => one.replace(/^.*\/|\.(?:service|socket)$/g, ''));
@@ -204,7 +209,7 @@ export const serviceManager: Program = function* (process): Run {
   const isOn = isOwn ? own?.power === 'on' : unknown === undefined && runs(process, known[0]!);
   const namesSocket = units.includes('docker.socket');
   const isListening = namesSocket && fs.exists(socketMark);
-  // The engine's socket has marks of its own.
+  // `docker.socket` has its own marker files, separate from the service's.
   const marked = known.map((unit, at) => (units[at] === 'docker.socket' ? 'docker.socket' : unit));
   const isMasked = (unit: string) => fs.exists(unitMark(unit, 'masked'));
   const enabled = isMasked(marked[0]!) ? 'masked' : isEnabled(process, marked[0]!) ? 'enabled' : 'disabled';
@@ -225,7 +230,7 @@ export const serviceManager: Program = function* (process): Run {
             ...serviceProperties(process, marked[0]!),
             ...(!isOn && { MemoryCurrent: '[not set]' }),
             ...(isFailed && { Result: 'exit-code', ExecMainStatus: '' }),
-            // Only the engine has a known process.
+            // Only the engine has a known PID.
             ...(isOn && { MainPID: isOwn ? `${dockerd.pid}` : '' }),
             Id: fileOf(marked[0]!),
             Description: titleOf(process, known[0]!),
@@ -294,7 +299,7 @@ export const serviceManager: Program = function* (process): Run {
     const mark = unitMark(unit, verb.endsWith('mask') ? 'masked' : 'disabled');
     const target = { docker: 'multi-user', 'docker.socket': 'sockets' }[unit];
     const link = `/etc/systemd/system/${target}.target.wants/${fileOf(unit)}`;
-    // The link of an engine's unit that a script wrote is a real one.
+    // If a script wrote the engine's unit, `linkUnit` creates a real link and prints this line.
     const isOfPackage = target && hasSystemd(process) && linksOf(process, unit).length === 0;
     if (isOfPackage && !isQuiet && verb === (fs.exists(mark) ? 'enable' : 'disable'))
       stderr(linkLine(link, shownFile(process, unit), verb === 'enable'));
@@ -307,7 +312,7 @@ export const serviceManager: Program = function* (process): Run {
       ? linkUnit(process, units.includes(`${unit}.socket`) ? `${unit}.socket` : unit, verb !== 'disable')
       : '';
     if (!isQuiet) stderr(lines);
-    // The other units note their starts themselves.
+    // Units that a script wrote record their own start times.
     const isOfPackage = !isEngine(unit) && isActive(process, unit) === undefined;
     if (isOfPackage && (change === 'restart' || (change === 'start' && !runs(process, unit))))
       fs.write(startMark(unit), `${process.sim.now}`);
@@ -339,7 +344,7 @@ export const serviceManager: Program = function* (process): Run {
   if (isOn) yield* switchEngine(process, ['stopped']);
   if (change !== 'stop' && why === undefined) {
     yield* switchEngine(process, ['on']);
-    // The command ends when the engine is ready, and that waits for its node to be back in the swarm.
+    // The command returns once the engine is ready, which is after its node has rejoined the swarm.
     yield sleep(process.sim, 3.5 * second);
   }
   if (change !== 'stop') yield* bringOver(process);
@@ -354,7 +359,7 @@ export const serviceManager: Program = function* (process): Run {
   return 1;
 };
 
-/** `/etc/init.d/docker VERB`. */
+/** Imitates `/etc/init.d/docker VERB`, which works like `service docker VERB`. */
 export const initScript: Program = function* (process) {
   const status = yield* finish(
     serviceManager,
@@ -366,15 +371,15 @@ export const initScript: Program = function* (process) {
   return status;
 };
 
-/** Takes this machine's power, and gives it back when it starts again. */
+/** Powers this machine off, and on again if `again` is set. */
 function* switchPower(process: Process, again: boolean): Run {
-  // Unless it is forced, systemd stops the engine first (ORCH-109).
+  // Unless the shutdown is forced, systemd stops the engine first (ORCH-109).
   const isForced = process.argv.some((word) => /^(?:-[a-z]*f[a-z]*|--force)$/.test(word));
   if (!isForced && (yield* ownMachine(process))?.power === 'on') yield* switchEngine(process, ['stopped']);
   dropLogins(process, process.hostname);
-  // The machine finds its disk as the commands before have left it.
+  // Saves the disk, so that the machine boots with the changes of earlier commands.
   yield* keep(process, process.hostname);
-  // A machine whose reboot is planned for later still takes the next login.
+  // A machine whose reboot is scheduled for later still accepts the next login.
   const waits =
     again &&
     (!rebootsAside(process) ||
@@ -385,7 +390,7 @@ function* switchPower(process: Process, again: boolean): Run {
   return 0;
 }
 
-/** The same, and a person's login to the machine ends with it. */
+/** Powers the machine off or reboots it, and ends the user's login to it. */
 function* switched(process: Process, again: boolean): Run {
   const hangUp = outsideOf(process).switching?.(process.hostname);
   try {
@@ -395,7 +400,9 @@ function* switched(process: Process, again: boolean): Run {
   }
 }
 
-/** `reboot`, `poweroff`, `halt`, `shutdown`, `init 0` and `init 6`: what a later time is given for happens at once, too. */
+/**
+ * Imitates `reboot`, `poweroff`, `halt`, `shutdown`, `init 0` and `init 6`. A scheduled shutdown happens immediately.
+ */
 export const powerSwitch: Program = function* (process): Run {
   const [name, ...words] = process.argv;
   if (words.some((word) => /^(?:-c|--help)$/.test(word)) || (name === 'init' && !/^[06]$/.test(`${words}`))) return 0;
@@ -409,12 +416,12 @@ export const powerSwitch: Program = function* (process): Run {
 };
 
 /**
- * Commands that change nothing on a simulated machine, and print nothing on a real one: keys,
- * sources of packages, the kernel's parameters, and pages that a browser opens.
+ * A no-op for commands that print nothing on a real machine and change nothing on a simulated one: those that manage
+ * keys, package sources or kernel parameters, or open a browser.
  */
 export const setting: Program = () => 0;
 
-/** `chattr`: the simulation's files have no attributes, so it warns where one would protect a file. */
+/** Imitates `chattr`. Simulated files have no attributes, so it warns if an attribute would protect a file. */
 export const chattr: Program = ({ argv, cwd, fs, stderr }) => {
   const files = argv.filter((word, at) => at > 0 && !/^[-+=]/.test(word) && !/^-[vp]$/.test(argv[at - 1]!));
   const absent = files.filter((file) => !fs.exists(normalizePath(file, cwd)));
@@ -424,7 +431,7 @@ export const chattr: Program = ({ argv, cwd, fs, stderr }) => {
   return absent.length > 0 ? 1 : 0;
 };
 
-/** `passwd`: logins to the simulation's machines ask for no password, so it keeps none. */
+/** Imitates `passwd`. It stores no password, because logins to simulated machines don't ask for one. */
 export const passwd: Program = (process) => {
   const { argv, stdout, stderr } = process;
   if (hasPerson(process) && setsPassword(process)) return changePassword(process);
@@ -434,20 +441,23 @@ export const passwd: Program = (process) => {
   return 0;
 };
 
-/** `chown` and `chgrp`. Outside of volumes, the owner or the file may be one that only a real machine has. */
+/**
+ * Imitates `chown` and `chgrp`. Outside volumes it ignores errors, because the owner or file may exist only on a real
+ * machine.
+ */
 export const changeOwner: Program = (process) => {
   if (process.argv.some((word, at) => at > 1 && isInVolume(normalizePath(word, process.cwd)))) return chown(process);
   chown(derive(process, { stderr: () => {} }));
   return 0;
 };
 
-/** `usermod -aG docker USER`: the user may be one that only a real machine has. */
+/** Imitates `usermod -aG docker USER`. It ignores errors, because the user may exist only on a real machine. */
 export const usermod: Program = (process) => {
   changeUser(derive(process, { stderr: () => {} }));
   return 0;
 };
 
-/** `gpasswd -a USER GROUP`, the other way to let a user run docker. */
+/** Imitates `gpasswd -a USER GROUP`, the other common way to add a user to the docker group. */
 export const gpasswd: Program = (process) => {
   const [, option = '', user, group] = process.argv;
   if (!/^(?:-a|--add)$/.test(option) || user === undefined || group === undefined) {
@@ -458,7 +468,7 @@ export const gpasswd: Program = (process) => {
   return usermod(derive(process, { argv: ['usermod', '-aG', group, user] }));
 };
 
-/** Gives the machine another name. */
+/** Changes the machine's host name. */
 function* named(process: Process, name: string): Run {
   if (!/^\w(?:[\w.-]{0,62}\w)?$/.test(name)) {
     process.stderr(`${process.argv[0]}: Invalid hostname '${name}'\n`);
@@ -470,7 +480,7 @@ function* named(process: Process, name: string): Run {
   return 0;
 }
 
-/** `hostnamectl`: tells the machine's name, or gives it another one. */
+/** Imitates `hostnamectl`, which prints or changes the machine's host name. */
 export const hostnamectl: Program = function* (process): Run {
   const [verb = 'status', name] = process.argv.slice(1).filter((word) => !word.startsWith('-'));
   if (name !== undefined) return yield* named(process, name);
@@ -488,14 +498,14 @@ export const hostnamectl: Program = function* (process): Run {
   return 0;
 };
 
-/** `hostname NAME` does the same. */
+/** Imitates `hostname`, which prints the machine's host name or sets it to the given one. */
 export const hostname: Program = function* (process): Run {
   const file = optionValue(process.argv, '-F', '--file');
   const text = file === undefined ? undefined : process.fs.read(normalizePath(file, process.cwd));
   if (file !== undefined && text === undefined) throw new Error(`can't open ${file}: No such file or directory`);
   const name = text === undefined ? process.argv[1] : /^[^#\s]\S*/m.exec(text)?.[0];
   if (name === undefined || name.startsWith('-')) return yield* finish(tellHostname, process);
-  // Machines of docker-machine have BusyBox's program, which takes any name.
+  // docker-machine's machines have BusyBox's `hostname`, which accepts any name.
   if (process.user === 'docker' || /^[a-z\d]+(?:(?:-+|\.)[a-z\d]+)*$/i.test(name)) return yield* named(process, name);
   process.stderr('hostname: the specified hostname is invalid\n');
   return 1;

@@ -1,4 +1,4 @@
-// Timers of systemd start their services while the shell lives.
+// systemd timers, which start their services for as long as the shell runs.
 
 import type { Micros } from '../../../simulation/runtime';
 import { minute, second } from '../../../simulation/runtime';
@@ -16,7 +16,7 @@ import { activeMark, fileOf, isActive, lastStartOf, nameInLog, note, settings, s
 
 const day = 24 * 60 * minute;
 
-/** The first letters of systemd's units of time. */
+/** systemd's time units, matched by their first letters. */
 const spans: readonly (readonly [RegExp, Micros])[] = [
   [/^(?:M|month)/, 30.44 * day],
   [/^ms/, second / 1_000],
@@ -26,7 +26,7 @@ const spans: readonly (readonly [RegExp, Micros])[] = [
   [/^w/, 7 * day],
 ];
 
-/** The length of a span such as `1h 30min`. */
+/** Parses a time span such as `1h 30min`. */
 const spanOf = (text: string): Micros =>
   [...text.matchAll(/([\d.]+) ?([a-z]*)/gi)].reduce(
     (sum, [, count, unit = '']) => sum + Number(count) * (spans.find(([name]) => name.test(unit))?.[1] ?? second),
@@ -42,7 +42,7 @@ const shorthands: Readonly<Record<string, string>> = {
   yearly: '*-1-1',
 };
 
-/** The first time behind `after` that a calendar event such as `Mon..Fri *-*-* 02:00` means, in UTC. */
+/** Returns the first time after `after` that matches a calendar event such as `Mon..Fri *-*-* 02:00`, in UTC. */
 function nextOf(event: string, after: Micros): Micros {
   const text = (shorthands[event] ?? event).replace(/ UTC$/, '').replace(/([a-z]{3})[a-z]*/gi, '$1');
   const parts =
@@ -76,10 +76,10 @@ function nextOf(event: string, after: Micros): Micros {
 const serviceOf = (process: Process, timer: string): string =>
   (settings(process, timer, 'Unit').at(-1) ?? timer).replace(/\.(?:service|timer)$/, '');
 
-/** This file has the time at which a timer started its service last. */
+/** Returns the path of the file that records when a timer last started its service. */
 const stampOf = (timer: string): string => `/run/systemd/${timer}.stamp`;
 
-/** The time at which an active timer starts its service next. A time that has passed counts once. */
+/** Returns the time at which an active timer next starts its service. A missed time fires once. */
 function dueAt(process: Process, timer: string): Micros {
   const since = lastStartOf(process, timer) ?? 0;
   const stamp = Number(process.fs.read(stampOf(timer)) ?? Number.NEGATIVE_INFINITY);
@@ -93,29 +93,29 @@ function dueAt(process: Process, timer: string): Micros {
   return Math.min(...[...times, ...events].filter((time) => time > stamp));
 }
 
-/** Whether the whole machine is off, and not only its engine. */
+/** Returns true if the whole machine is off, not just its engine. */
 function* isOff(process: Process): Run<boolean> {
   const machine = yield* ownMachine(process);
   return machine?.power === 'off' && !machine.engine;
 }
 
-/** Starts a timer that isn't active. */
+/** Starts a timer, unless it is already active. */
 export function startTimer(process: Process, timer: string): void {
   const { fs, sim } = process;
   if (isActive(process, timer)) return;
   const waiting: Program = function* (job) {
     for (;;) {
-      // Another command may start the service meanwhile, and that sets a time which counts from its start.
+      // Wakes at least once per interval, because another command may start the service and so set a new due time.
       const pauses = ['Active', 'Inactive'].flatMap((name) => settings(job, timer, `OnUnit${name}Sec`).map(spanOf));
       yield sleep(sim, Math.max(second, Math.min(60 * minute, ...pauses, dueAt(job, timer) - sim.now)));
       if (dueAt(job, timer) > sim.now) continue;
       while (yield* isOff(job)) yield sleep(sim, minute);
-      // A reboot may have ended the timer.
+      // Syncs the machine's files, because a reboot may have stopped the timer.
       yield* keep(job, job.hostname);
       yield* bringOver(job);
       if (fs.read(activeMark(timer)) !== `${job.pid}`) return 0;
       fs.write(stampOf(timer), `${sim.now}`);
-      // The service goes on when its timer is stopped.
+      // The service runs as its own job, so that it continues if its timer is stopped.
       const service = serviceOf(job, timer);
       const run: Program = function* (child) {
         return Number(!(yield* startUnit(child, service)));
@@ -137,7 +137,7 @@ export function startTimer(process: Process, timer: string): void {
 
 const shownTime = (time: Micros): string => (Number.isFinite(time) ? formattedTime(time, '%a %F %T UTC') : '-');
 
-/** A distance in time as systemd prints it, as `4min 59s left`. */
+/** Formats a time relative to now as systemd does, such as `4min 59s left`. */
 function distance(time: Micros, now: Micros): string {
   if (!Number.isFinite(time)) return '-';
   const s = Math.floor(Math.abs(time - now) / second);
@@ -153,17 +153,17 @@ function distance(time: Micros, now: Micros): string {
   return `${forms.find(([fits]) => fits)?.[1] ?? `${s}s`} ${time > now ? 'left' : 'ago'}`;
 }
 
-/** A time with its distance from now, as `systemctl status` prints it. */
+/** Formats a time and its distance from now, as `systemctl status` prints them. */
 export const moment = (time: Micros, now: Micros): string => `${shownTime(time)}; ${distance(time, now)}`;
 
-/** The lines that `systemctl status` has for a timer alone. */
+/** Returns the `Trigger` lines that `systemctl status` prints only for timers. */
 export function triggerLines(process: Process, timer: string): string {
   const due = isActive(process, timer) ? dueAt(process, timer) : Number.NaN;
   const when = Number.isFinite(due) ? moment(due, process.sim.now) : 'n/a';
   return `    Trigger: ${when}\n   Triggers: ● ${fileOf(serviceOf(process, timer))}\n`;
 }
 
-/** `systemctl list-timers`, for the timers that a script wrote and that `fit`. */
+/** Runs `systemctl list-timers` for the active timers that a script wrote and that `fits` accepts. */
 export function listTimers(process: Process, fits: (timer: string) => boolean): void {
   const { argv, fs, sim, stdout } = process;
   const isAll = argv.some((word) => /^(?:-a|--all)$/.test(word));

@@ -1,7 +1,7 @@
 import type { Process } from '../../../simulation/unix';
 import { controlFolder, fileOf, settings, shownFile, wordsOf } from './units';
 
-/** The properties that `systemctl show` takes from a unit's settings or has defaults for, in systemd's order. */
+/** The properties of `systemctl show` that come from a unit's settings, with their defaults, in systemd's order. */
 const defaults =
   `Type=simple Restart=no RestartUSec=100ms TimeoutStartUSec=90 TimeoutStopUSec=90 RemainAfterExit=no MainPID=0
   Result=success NRestarts=0 ExecMainStatus=0 ExecStart= MemoryCurrent= Delegate=no CPUQuotaPerSecUSec=infinity MemoryMin=0 MemoryLow=0
@@ -10,10 +10,10 @@ const defaults =
     .split(/\s+/)
     .map((pair) => pair.split('=') as [string, string]);
 
-/** Seconds in each unit of time. */
+/** The number of seconds in each time unit. */
 const spans = { h: 3_600, min: 60, s: 1, ms: 0.001 };
 
-/** A span such as `90` or `2m` as systemd prints it. */
+/** Formats a time span such as `90` or `2m` as systemd prints it. */
 function spanOf(text: string): string {
   let rest = 0;
   for (const [, count, unit] of text.matchAll(/([\d.]+) *(ms|[hms]|)/g))
@@ -26,7 +26,7 @@ function spanOf(text: string): string {
   return text === 'infinity' ? text : parts.join(' ') || '0';
 }
 
-/** A setting's value as the property has it. */
+/** Converts a setting's value to the form that `systemctl show` prints. */
 function shownValue(name: string, text: string): string {
   const [, count, unit] = /^([\d.]+)([KMGT])$/.exec(text) ?? [];
   if (name.startsWith('Memory') && unit) return `${Math.floor(Number(count) * 1_024 ** ('KMGT'.indexOf(unit) + 1))}`;
@@ -40,7 +40,7 @@ function shownValue(name: string, text: string): string {
   return `{ path=${words[0]} ; argv[]=${words.join(' ')} ; ignore_errors=${text.startsWith('-') ? 'yes' : 'no'} ; ${rest} }`;
 }
 
-/** The properties of a service that follow from its files. Units of other kinds have none of them. */
+/** Returns the properties that a service's unit files define. Other kinds of unit have none. */
 export function serviceProperties(process: Process, unit: string): Readonly<Record<string, string>> {
   if (!fileOf(unit).endsWith('.service')) return {};
   const values = (name: string) => settings(process, unit, name, shownFile(process, unit));
@@ -61,7 +61,7 @@ export function serviceProperties(process: Process, unit: string): Readonly<Reco
   return Object.fromEntries(entries);
 }
 
-/** `systemctl set-property UNIT NAME=VALUE...`: each property gets a drop-in. */
+/** Runs `systemctl set-property UNIT NAME=VALUE...`, which writes one drop-in file per property. */
 export function setProperties({ fs }: Process, unit: string, pairs: readonly string[]): void {
   const folder = `${controlFolder}/${fileOf(unit)}.d`;
   if (!fs.isFolder(folder)) fs.makeFolder(folder);

@@ -10,9 +10,9 @@ import { startJob } from '../../../simulation/unix/shell/jobs';
 import { bootTime } from '../../../terminal/shell/descriptors';
 import { isInLogin, keep } from '../../../terminal/tools/login';
 
-/** Runs the commands of the services that a script wrote for systemd. */
+/** Runs the systemd services that a script has written. */
 
-/** While the service is active, this file has the number of its process. */
+/** Returns the path of the marker file that holds a service's PID while it is active. */
 export const activeMark = (unit: string): string => `/run/systemd/${unit}.active`;
 
 const invocationOf = (unit: string): string => `/run/systemd/${unit}.invocation`;
@@ -22,19 +22,21 @@ export function lastStartOf({ fs }: Process, unit: string): Micros | undefined {
   return text === undefined ? undefined : Number(text);
 }
 
-/** The time since which an active unit is so. */
+/** Returns the time at which a unit became active. */
 export const activeSince = (process: Process, unit: string): Micros =>
   Math.max(bootTime(process), lastStartOf(process, unit) ?? 0);
 
-/** This file is there from a service's failure to its next start, or to `reset-failed`. */
+/** Returns the path of the marker file that exists from a service's failure until its next start or `reset-failed`. */
 export const failedMark = (unit: string): string => `/run/systemd/${unit}.failed`;
 
 const units = '/etc/systemd/system';
 
-/** `systemctl set-property` puts its drop-ins here. */
+/** The folder for the drop-in files of `systemctl set-property`. */
 export const controlFolder = `${units}.control`;
 
-/** The units of a kind, such as `.service`, that a script wrote, and the instances of its templates that are active or have failed. */
+/**
+ * Lists the units of one kind, such as `.service`, that a script wrote, plus their active or failed template instances.
+ */
 export function written({ fs }: Process, kind: string): readonly string[] {
   const list = (folder: string) => (fs.isFolder(folder) ? fs.list(folder) : []);
   const instances = list('/run/systemd').flatMap((name) => /^(.+@.+)\.(?:active|failed)$/.exec(name)?.[1] ?? []);
@@ -42,14 +44,14 @@ export function written({ fs }: Process, kind: string): readonly string[] {
   return [...new Set([...files, ...instances.map(fileOf)])].filter((name) => name.endsWith(kind));
 }
 
-/** The name of a unit's file. */
+/** Returns a unit's file name, adding `.service` if it has no known suffix. */
 export const fileOf = (unit: string): string =>
   /\.(?:mount|path|socket|target|timer)$/.test(unit) ? unit : `${unit}.service`;
 
-/** The name of the template of an instance such as `a@b.timer`; of another unit, its own. */
+/** Returns the template's file name for an instance such as `a@b.timer`. Other units keep their own file name. */
 const templateOf = (unit: string): string => fileOf(unit).replace(/@.*\./, '@.');
 
-/** The path of the file that a script wrote for a unit, or for its template. */
+/** Returns the path of the file that a script wrote for a unit, or for its template. */
 export const pathOf = ({ fs }: Process, unit: string): string =>
   `${units}/${fs.exists(`${units}/${fileOf(unit)}`) ? fileOf(unit) : templateOf(unit)}`;
 
@@ -58,7 +60,7 @@ export const dropInsOf = ({ fs }: Process, unit: string): readonly string[] =>
     .flatMap((name) => [`${controlFolder}/${name}.d`, `${units}/${name}.d`])
     .flatMap((folder) => (fs.isFolder(folder) ? fs.list(folder).map((one) => `${folder}/${one}`) : []));
 
-/** A text with the parts of a unit's name in the place of `%i`, `%I`, `%n`, `%N` and `%p`. */
+/** Replaces the specifiers `%i`, `%I`, `%n`, `%N` and `%p` with the parts of a unit's name. */
 function withName(text: string, unit: string): string {
   const [n, N] = [fileOf(unit), fileOf(unit).replace(/\.\w+$/, '')];
   const [p = '', i = ''] = N.split(/@(.*)/);
@@ -67,7 +69,7 @@ function withName(text: string, unit: string): string {
   return text.replace(/%(.)/g, (whole, letter) => parts[letter] ?? whole);
 }
 
-/** The values of a setting in the unit's file and its drop-ins. An empty one drops those before it. */
+/** Returns a setting's values from a unit's file and drop-ins. An empty value discards the earlier ones. */
 export function settings(
   process: Process,
   unit: string,
@@ -80,11 +82,11 @@ export function settings(
   return values.slice(values.lastIndexOf('') + 1);
 }
 
-/** The path of a unit's file: the one that a script wrote, else that of its package. */
+/** Returns the path of a unit's file: the one that a script wrote, or else the packaged one. */
 export const shownFile = (process: Process, unit: string): string =>
   process.fs.exists(pathOf(process, unit)) ? pathOf(process, unit) : `/lib/systemd/system/${fileOf(unit)}`;
 
-/** A unit's file and its drop-ins, as `systemctl cat` prints them. */
+/** Returns a unit's file and its drop-ins, as `systemctl cat` prints them. */
 export function unitText(process: Process, unit: string): string {
   const { fs } = process;
   const files = [shownFile(process, unit), ...dropInsOf(process, unit)];
@@ -96,7 +98,10 @@ export const wordsOf = (line: string): readonly string[] =>
     word.replace(/"((?:[^"\\]|\\.)*)"|'([^']*)'/g, (_, double, single) => single ?? double.replace(/\\(["\\])/g, '$1')),
   );
 
-/** A service gets none of the script's variables. A login has the engine of its machine in DOCKER_HOST, and that stays. */
+/**
+ * Builds a service's environment, which doesn't inherit the script's variables. In a login, DOCKER_HOST stays, because
+ * it points to the machine's engine.
+ */
 export function environment(process: Process, unit: string): Map<string, string> {
   const { env } = process;
   const kept = ['HOME', 'DOCKER_CONFIG', ...(isInLogin(process) ? ['DOCKER_HOST'] : [])].filter((name) =>
@@ -113,18 +118,18 @@ export function environment(process: Process, unit: string): Map<string, string>
   return new Map(pairs.map((pair) => pair.split(/=(.*)/s, 2) as [string, string]));
 }
 
-/** A unit as systemd's own lines name it. */
+/** Returns a unit's name and description, as systemd's log lines show them. */
 export const nameInLog = (process: Process, unit: string): string =>
   [fileOf(unit), descriptionOf(process, unit) ?? []].flat().join(' - ');
 
-/** Writes a line of systemd's own to a unit's journal. With `isStart`, the unit starts now. */
+/** Writes a systemd message to a unit's journal. With `isStart`, also records the unit's start time. */
 export function note({ fs, hostname, sim }: Process, unit: string, text: string, isStart = false): void {
   const end = /[^\n]$/.test(fs.read(journalOf(unit)) ?? '') ? '\n' : '';
   addToLog(fs, journalOf(unit), `${end}${logHead(sim.now, hostname)} systemd[1]: ${text}\n`);
   if (isStart) fs.write(startMark(unit), `${sim.now}`);
 }
 
-/** Runs the lines of a setting until one fails. Their output goes to the journal. */
+/** Runs the commands of a setting such as `ExecStart` until one fails. Their output goes to the journal. */
 function* commands(process: Process, unit: string, name: string): Run {
   const { fs, sim, hostname } = process;
   const env = environment(process, unit);
@@ -141,7 +146,7 @@ function* commands(process: Process, unit: string, name: string): Run {
       const lines = text.replace(/^(?=.)/gm, (_, at) => (at > 0 || !/[^\n]$/.test(known) ? head : ''));
       addToLog(fs, journalOf(unit), lines);
     };
-    // The shell's own remarks are for the user.
+    // The simulation's own `#` notes go to the user, not to the journal.
     const stderr = (text: string) => (text.startsWith('# ') ? process.stderr : stdout)(text);
     const status = yield* call(derive(process, { argv, env, cwd, stdout, stderr, isTerminal: () => false }));
     if (status !== 0 && !line.startsWith('-')) return status;
@@ -149,14 +154,17 @@ function* commands(process: Process, unit: string, name: string): Run {
   return 0;
 }
 
-/** Whether a script wrote a timer or a service with a command, and that is active. Undefined for other units. */
+/**
+ * Returns true if a timer or service that a script wrote is active. Undefined for other units, and for services without
+ * a command.
+ */
 export const isActive = (process: Process, unit: string): boolean | undefined =>
   settings(process, unit, 'ExecStart').length + settings(process, unit, 'ExecStop').length > 0 ||
   (unit.endsWith('.timer') && process.fs.exists(pathOf(process, unit)))
     ? process.fs.exists(activeMark(unit))
     : undefined;
 
-/** The options of `test` for conditions of a unit. */
+/** Maps a unit's path conditions to the equivalent `test` options. */
 const pathTests = {
   PathExists: '-e',
   PathIsDirectory: '-d',
@@ -169,7 +177,9 @@ const conditions = [
   ['PathIsMountPoint', 'mountpoint', '-q'],
 ];
 
-/** The reason for which a unit's conditions on paths don't hold. Among those with `|`, one is enough. */
+/**
+ * Returns the reason why a unit's path conditions aren't met, if any. Of the conditions marked with `|`, one is enough.
+ */
 function* unmetCondition(process: Process, unit: string): Run<string | undefined> {
   const triggers: boolean[] = [];
   for (const [name, ...command] of conditions)
@@ -182,7 +192,7 @@ function* unmetCondition(process: Process, unit: string): Run<string | undefined
   return triggers.length === 0 || triggers.includes(true) ? undefined : 'no trigger condition checks were met';
 }
 
-/** Starts a service; false when it fails. One whose program the shell doesn't have is taken as running. */
+/** Starts a service, and returns false if it fails. A service whose program the shell lacks is treated as running. */
 export function* startUnit(process: Process, unit: string): Run<boolean> {
   const { fs } = process;
   if (unit.endsWith('.mount')) {
@@ -258,12 +268,12 @@ export function* stopUnit(process: Process, unit: string): Run<void> {
   yield* keep(process, process.hostname);
 }
 
-/** Lets an active service read its settings again; false when that fails. */
+/** Runs an active service's `ExecReload`. Returns false if that fails. */
 export function* reloadUnit(process: Process, unit: string): Run<boolean> {
   return [0, 127].includes(yield* commands(process, unit, 'ExecReload'));
 }
 
-/** The descriptions of the packages' usual services. */
+/** The descriptions of common packaged services. */
 const titles = new Map(
   Object.entries({
     apparmor: 'Load AppArmor profiles',
@@ -284,7 +294,7 @@ const titles = new Map(
 export const titleOf = (process: Process, unit: string): string =>
   descriptionOf(process, unit) ?? titles.get(unit) ?? fileOf(unit);
 
-/** The word that systemd has for the state of an active unit. */
+/** Returns systemd's sub-state for an active unit, such as `running` or `exited`. */
 export function subStateOf(process: Process, unit: string): string {
   if (/\.(?:path|timer)$/.test(unit)) return 'waiting';
   if (unit.endsWith('.mount')) return 'mounted';
@@ -295,7 +305,7 @@ export function subStateOf(process: Process, unit: string): string {
 const descriptionOf = (process: Process, unit: string): string | undefined =>
   settings(process, unit, 'Description').at(-1);
 
-/** The links that `systemctl enable` makes for the section `[Install]` of a unit. */
+/** Returns the links that `systemctl enable` creates for a unit's `[Install]` section. */
 export const linksOf = (process: Process, unit: string): readonly string[] =>
   Object.entries({ WantedBy: 'wants', RequiredBy: 'requires' }).flatMap(([name, folder]) =>
     settings(process, unit, name)
@@ -303,11 +313,11 @@ export const linksOf = (process: Process, unit: string): readonly string[] =>
       .map((target) => `/etc/systemd/system/${target}.${folder}/${fileOf(unit)}`),
   );
 
-/** The line that systemctl prints when it makes or removes a link to a unit's file. */
+/** Returns the line that systemctl prints when it creates or removes a link to a unit's file. */
 export const linkLine = (link: string, file: string, isMade: boolean): string =>
   isMade ? `Created symlink ${link} → ${file}.\n` : `Removed "${link}".\n`;
 
-/** Makes or removes those links, and gives the lines that systemctl prints about it. */
+/** Creates or removes a unit's `[Install]` links, and returns systemctl's output. */
 export function linkUnit(process: Process, unit: string, isWanted: boolean): string {
   const { fs } = process;
   const file = pathOf(process, unit);

@@ -1,4 +1,4 @@
-// A machine of a Vagrantfile in the simulation.
+// A simulated machine that a Vagrantfile defines.
 
 import type { LabNode } from '../../../api';
 import { mountTable, readShares, sharesText } from '../../../formats/mount-table';
@@ -24,10 +24,10 @@ import type { Machine } from './vagrantfile';
 
 export const home = '/home/vagrant';
 
-/** Systems of Red Hat's family keep the domain in their host name. */
+/** Red Hat-based boxes keep the domain in their host name. */
 const keepsDomain = /centos|rhel|rocky|alma|fedora|oracle/i;
 
-/** Files that scripts change on a box of Alpine, in short. */
+/** Shortened versions of the files that scripts change on an Alpine box. */
 const ofAlpine = {
   '/etc/inittab': '::sysinit:/sbin/openrc sysinit\n::sysinit:/sbin/openrc boot\n::wait:/sbin/openrc default\n',
   '/etc/modules': 'af_packet\nipv6\n',
@@ -39,7 +39,7 @@ export class Guest {
   isSaved = false;
   readonly hostname: string;
 
-  /** `host`: the machine that the shell is on. */
+  /** `host` is the machine that the shell runs on. */
   constructor(
     readonly process: Process,
     readonly machine: Machine,
@@ -49,7 +49,7 @@ export class Guest {
     this.hostname = keepsDomain.test(box) ? hostname : hostname.replace(/\..*/, '');
   }
 
-  /** The machine's name in the simulation where another one has its host name. */
+  /** The machine's name in the simulation if its host name is already taken. */
   get #otherName(): string {
     return `vagrant-${this.machine.name.replace(/[^\w.-]/g, '-')}`;
   }
@@ -58,7 +58,7 @@ export class Guest {
     return this.node !== undefined && isOn(this.node) && !this.isSaved;
   }
 
-  /** Finds the machine among those of the simulation. */
+  /** Looks up this machine among the simulation's machines. */
   *find(): Run<void> {
     const nodes = yield* waitFor(labOf(this.process).nodes());
     this.node = nodes.findLast(
@@ -66,7 +66,8 @@ export class Guest {
         [this.hostname, this.#otherName].includes(Hostname) && vagrantName === this.machine.name,
     );
     this.isSaved = this.node !== undefined && (yield* cutsBy(this.#within, 'vagrant')).length > 0;
-    // The port of SSH stays, or a login at that port would end up on the shell's own machine.
+    // The SSH port stays forwarded even while the machine is off. Otherwise a login to that port would reach the
+    // shell's own machine.
     const isOpen = ({ address, far }: Forward) =>
       nodes.some(
         (node) => node.Address === address && (far === '22' || (node === this.node ? this.isRunning : isOn(node))),
@@ -78,11 +79,14 @@ export class Guest {
     return derive(this.process, { hostname: this.node!.Hostname });
   }
 
-  /** Suspends the machine, or resumes it. The simulation can't freeze one: it cuts it off, which keeps its containers. */
+  /**
+   * Suspends or resumes the machine. The simulation can't freeze a machine, so it cuts it off from the network, which
+   * keeps its containers.
+   */
   *save(isSaved: boolean, guests: readonly Guest[]): Run<void> {
     this.say(isSaved ? 'Saving VM state and suspending execution...' : 'Resuming suspended VM...');
     this.isSaved = isSaved;
-    // While no machine runs, none misses another one.
+    // If all machines are suspended, they are cut off only from the host, so that none sees another as down.
     const cut = guests.some(({ isRunning }) => isRunning) ? {} : { from: [this.host.Hostname] };
     for (const one of guests) if (one.node) yield* setCuts(one.#within, 'vagrant', one.isSaved ? [cut] : []);
     yield* isSaved ? this.find() : this.connect();
@@ -96,7 +100,7 @@ export class Guest {
     this.process.stdout(`    ${this.machine.name}: ${text}\n`);
   }
 
-  /** Works on the machine's files. */
+  /** Calls `work` with the machine's files, then saves them. */
   *change<Result>(work: (files: Files) => Result, name = this.node!.Hostname): Run<Result> {
     const result = work((yield* diskOf(this.process, name)).files);
     yield* keep(this.process, name);
@@ -142,19 +146,19 @@ export class Guest {
     yield* this.find();
   }
 
-  /** Does what follows the start of a machine: it gets its folders and ports. */
+  /** Finishes booting a machine: mounts its synced folders and forwards its ports. */
   *boot(): Run<void> {
     const { process, machine, host } = this;
     this.say('Forwarding ports...');
     for (const [near, far] of machine.ports) this.detail(`${far} (guest) => ${near} (host) (adapter 1)`);
     this.say('Booting VM...');
-    // Scripts count on the time that a machine takes. A person needn't wait.
+    // Scripts rely on the time that a boot takes. Interactive users don't have to wait.
     if (process.ctrlCAfter !== undefined) yield* call(derive(process, { argv: ['sleep', '30'] }));
     this.say('Machine booted and ready!');
     yield* this.connect();
     if (machine.folders.size > 0) this.say('Mounting shared folders...');
     for (const [target, source] of machine.folders) this.detail(`${source} => ${target}`);
-    // The simulation takes the first share that has a path, so inner ones come first.
+    // The simulation uses the first share that contains a path, so nested shares come first.
     const shares = [...machine.folders]
       .sort(([one], [other]) => other.length - one.length)
       .map(([target, source]) => ({ device: 'vagrant', target, address: host.Address, source }));
@@ -162,11 +166,11 @@ export class Guest {
       const others = readShares(files.read(mountTable)).filter(({ device }) => device !== 'vagrant');
       files.write(mountTable, sharesText([...shares, ...others]));
     });
-    // Scripts keep their tokens there.
+    // Scripts store their join tokens in `/vagrant/.vagrant`.
     if (machine.folders.has('/vagrant')) yield* this.change((files) => files.makeFolder('/vagrant/.vagrant'));
   }
 
-  /** Brings the synced folders up to date, and opens the forwarded ports. */
+  /** Updates the synced folders and opens the forwarded ports. */
   *connect(): Run<void> {
     const { process, machine, host } = this;
     yield* syncFolders(process, host.Hostname, [...machine.folders.values()]);
@@ -186,7 +190,7 @@ export class Guest {
   /** Runs a command, or a shell, as the user `vagrant`. */
   login(words: readonly string[], process = this.process): Run {
     const { Hostname: name } = this.node!;
-    // The home folder there is empty: it doesn't show the current folder.
+    // The login's home folder starts empty, instead of showing the current folder.
     return loggedIn(derive(process, { cwd: '/nonexistent' }), { name, user: 'vagrant', url: urlOf(this.node!) }, words);
   }
 }

@@ -1,4 +1,4 @@
-// `vagrant`, with which many projects make the machines of their swarm.
+// Imitates `vagrant`, which many projects use to create their swarm's machines.
 import { messageOf } from '../../../api/errors';
 import type { Process, Program } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
@@ -17,13 +17,13 @@ import { hosts, namesOf, provisioned, upload } from './provision';
 import { trigger } from './triggers';
 import { projectOf, version } from './vagrantfile';
 
-/** This file of a machine says that its provisioners have run. */
+/** The marker file that shows that a machine's provisioners have run. */
 const provisionedFile = '/var/lib/vagrant/provisioned';
 
-/** Options that have a value in the next word. */
+/** Vagrant options that take the next argument as their value. */
 const valued = /^(?:-c|--command|--provider|--provision-with|--host|--name|--box-version|--output)$/;
 
-/** Runs the provisioners that are due. `isForced`: also those that have run before. */
+/** Runs the provisioners that are due. With `isForced`, also reruns those that have run before. */
 function* provision(place: Place, words: readonly string[], isForced: boolean): Run<void> {
   const { guest } = place;
   const chosen = optionValue(words, '--provision-with')?.split(',');
@@ -74,7 +74,7 @@ function* halt({ guest }: Place): Run<void> {
   yield* guest.power('off');
 }
 
-/** The commands that work on each machine in turn. Only `up` takes one that isn't created. */
+/** The Vagrant commands that run for each machine in turn. Only `up` accepts a machine that isn't created yet. */
 const commands: Readonly<Record<string, (place: Place, words: readonly string[]) => Run<void>>> = {
   up,
   halt,
@@ -108,7 +108,7 @@ const commands: Readonly<Record<string, (place: Place, words: readonly string[])
     guest.say('Destroying VM and associated drives...');
     yield* guest.power('remove');
   },
-  // The real one leads through a port of the host.
+  // Prints the machine's own address. The real command prints a forwarded port on the host.
   *'ssh-config'({ guest: { process, machine, node } }) {
     process.stdout(`Host ${machine.name}\n  HostName ${node!.Address}\n  User vagrant\n  Port 22\n\n`);
     yield* [];
@@ -121,7 +121,7 @@ const usage = `Usage: vagrant COMMAND [MACHINE...]\nCommands: ${[...Object.keys(
 const state = ({ node, isRunning, isSaved }: Guest): string =>
   isSaved ? 'saved' : isRunning ? 'running' : node ? 'poweroff' : 'not created';
 
-/** The lines of `status --machine-readable` about a machine, without the long texts. */
+/** Returns a machine's lines of `vagrant status --machine-readable`, without the long descriptions. */
 function facts(guest: Guest): string {
   const start = `${formattedTime(guest.process.sim.now, '%s')},${guest.machine.name}`;
   const told = ['metadata,provider,virtualbox', 'provider-name,virtualbox', `state,${state(guest).replace(' ', '_')}`];
@@ -135,7 +135,7 @@ function status(guests: readonly Guest[], words: readonly string[]): string {
   return `Current machine states:\n\n${rows.join('')}\n`;
 }
 
-/** The machines that names or expressions such as `/node[1-3]/` choose; without any, all. */
+/** Selects machines by name or by a regex such as `/node[1-3]/`. Selects all if no name is given. */
 function chosenBy(names: readonly string[], guests: readonly Guest[]): readonly Guest[] {
   const fitting = names.map((name) => {
     const pattern = /^\/(.+)\/$/.exec(name)?.[1];
@@ -149,7 +149,7 @@ function chosenBy(names: readonly string[], guests: readonly Guest[]): readonly 
   return names.length === 0 ? guests : fitting.flat();
 }
 
-/** The running machine that a command for one machine means. */
+/** Returns the machine that a single-machine command targets. Throws if it is ambiguous or not running. */
 function targetOf(chosen: readonly Guest[]): Guest {
   const guest = chosen.length === 1 ? chosen[0] : chosen.find(({ machine }) => machine.isPrimary);
   if (!guest) throw new Error('This command requires a specific VM name to target in a multi-VM environment.');
@@ -166,7 +166,7 @@ function* login(chosen: readonly Guest[], command: readonly string[]): Run {
   return yield* guest.login(command);
 }
 
-/** `vagrant scp FROM TO` of the plugin, where one side is `[MACHINE]:PATH`. */
+/** Imitates the plugin command `vagrant scp FROM TO`, where one side is `[MACHINE]:PATH`. */
 function scp(process: Process, words: readonly string[], guests: readonly Guest[]): Run {
   const sides = words.map((word) => {
     const [, name, path] = /^([^/:]*):(.*)/s.exec(word) ?? [];
@@ -182,7 +182,7 @@ function said(output: (text: string) => void, text: string): 0 {
   return 0;
 }
 
-/** `vagrant init [BOX]`. Its file lacks the real one's comments. */
+/** Imitates `vagrant init [BOX]`. The generated Vagrantfile lacks the real one's comments. */
 function init({ fs, cwd, stdout }: Process, box: string, words: readonly string[]): number {
   const name = optionValue(words, '--output') ?? 'Vagrantfile';
   const release = optionValue(words, '--box-version');
@@ -218,7 +218,7 @@ function* run(process: Process): Run {
     const line = optionValue(words, '-c', '--command');
     const command = line === undefined ? given.slice(end + 1) : [line];
     if (guests.some(({ node }) => node)) return yield* login(chosenBy(names, guests), command);
-    // The script expects machines that an earlier one made.
+    // Falls back to plain ssh, because the script expects machines that an earlier script created.
     const name = names[0] ?? guests[0]?.machine.name ?? 'default';
     return yield* call(derive(process, { argv: ['ssh', `vagrant@${name}`, ...command] }));
   }

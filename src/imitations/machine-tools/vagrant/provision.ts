@@ -13,14 +13,14 @@ import type { Guest } from './guest';
 import { home } from './guest';
 import type { Call, Settings } from './vagrantfile';
 
-/** A machine with the folder of its Vagrantfile, and all machines of that. */
+/** A Vagrant machine, with its Vagrantfile's folder and all machines of that file. */
 export interface Place {
   readonly guest: Guest;
   readonly folder: string;
   readonly guests: readonly Guest[];
 }
 
-/** Runs a command on the machine, and shows its lines behind the machine's name. Throws when it fails. */
+/** Runs a command on the machine, and prints its output prefixed with the machine's name. Throws if it fails. */
 function* execute(guest: Guest, command: string, asRoot = true): Run<void> {
   let rest = '';
   const stdout = (text: string): void => {
@@ -34,7 +34,7 @@ function* execute(guest: Guest, command: string, asRoot = true): Run<void> {
   if (status !== 0) throw new Error('The SSH command responded with a non-zero exit status.');
 }
 
-/** Vagrant puts double quotes around a value, so the machine's shell expands variables in it. */
+/** Puts a value in double quotes as Vagrant does, so the machine's shell expands variables in it. */
 const inQuotes = (value: Value = null): string => `"${textOf(value).replaceAll('"', '\\"')}"`;
 
 function* restart(guest: Guest): Run<void> {
@@ -42,10 +42,13 @@ function* restart(guest: Guest): Run<void> {
   yield* guest.power('on');
 }
 
-/** A machine has this file once a provisioner has installed Docker there. */
+/** The marker file that a machine gets once a provisioner has installed Docker on it. */
 const installedMark = '/var/lib/vagrant-docker';
 
-/** Machines have Docker from the beginning. A script that looks for it before it installs it doesn't find it the first time, and may add its group. */
+/**
+ * Rewrites a script that installs Docker, which simulated machines already have. On the first run, the script's check
+ * doesn't find Docker, and its `groupadd docker` succeeds.
+ */
 function asOnNewMachine(files: Files, script: string): string {
   const install = script.search(/get\.docker\.com|\bdocker(?:-ce|-engine|\.io)\b/);
   if (install < 0 || files.exists(installedMark)) return script;
@@ -57,7 +60,7 @@ function asOnNewMachine(files: Files, script: string): string {
   return before + script.slice(install);
 }
 
-/** Hides Docker from a provisioner and from the scripts of synced folders that it calls. Their files stay as they are. */
+/** Hides Docker from a provisioner's script and from the synced scripts that it calls, without changing their files. */
 function withCalledScripts(files: Files, script: string): string {
   const call = /(^[ \t]*(?:sudo )?|[;&] )(?:(?:\/bin\/)?(?:ba)?sh )?(\/[\w./-]+\.sh)(?!\S)/gm;
   return asOnNewMachine(files, script).replace(call, (all, before: string, path: string) => {
@@ -114,7 +117,7 @@ export function* upload({ guest, folder }: Place, source: string, destination: s
   });
 }
 
-/** The command that `run "NAME", image: …` of the provisioner `docker` stands for. */
+/** Returns the shell command for the `docker` provisioner's `run "NAME", image: ...`. */
 function runCommand({ values: [given], settings }: Call): string {
   const name = textOf(given).replace(/[/:]/g, '-');
   const isOff = (option: string) => settings.values.get(option) === false;
@@ -171,7 +174,7 @@ const provisioners: Readonly<Record<string, (place: Place, settings: Settings) =
   reload: ({ guest }) => restart(guest),
 };
 
-/** The type of a provisioner, and the name that it may have in its place. */
+/** Returns a provisioner's type and name. An unnamed provisioner has its type as its name. */
 export const namesOf = ({ values: [first], settings }: Call): readonly [type: string, name: string] => [
   settings.text('type') ?? textOf(first),
   textOf(first),

@@ -1,4 +1,4 @@
-// The files, variables and commands that a Vagrantfile reaches: those of the shell.
+// Gives a Vagrantfile's Ruby code access to the shell's files, environment variables and commands.
 import { parse } from 'yaml';
 import type { Address } from '../../../simulation/network/ipam/prefix';
 import { formatAddress, parseAddress } from '../../../simulation/network/ipam/prefix';
@@ -10,7 +10,10 @@ import { fromPlain, listOf, objectOf, textOf } from '../../guests/languages/ruby
 import { compiledOnce } from '../../guests/languages/runtime/interpreter';
 import { interpreterLibrary } from '../../guests/languages/runtime/library';
 
-/** A Vagrantfile needs a command's result. Ruby can't wait here, so the file starts again when the shell has run the command. */
+/**
+ * Thrown when a Vagrantfile needs a command's result. The Ruby interpreter can't wait, so the shell runs the command
+ * and the file is evaluated again.
+ */
 export class NeedsCommand {
   constructor(readonly command: string) {}
 }
@@ -20,25 +23,25 @@ export interface CommandResult {
   readonly output: string;
 }
 
-/** The world of the files of a project. */
+/** The context in which a project's Ruby files run. */
 export interface ProjectWorld {
   readonly process: Process;
   readonly folder: string;
-  /** The words behind `vagrant`. */
+  /** The arguments of the `vagrant` command. */
   readonly words: readonly string[];
-  /** Results of the commands that have run. */
+  /** The results of the commands that have run so far, by command line. */
   readonly results: ReadonlyMap<string, CommandResult>;
   /** The text that the files print. */
   readonly printed: string[];
 }
 
-/** An `IPAddr`. Vagrantfiles count their machines' addresses up with it. */
+/** Returns a Ruby `IPAddr` object. Vagrantfiles use it to number their machines' addresses. */
 function addressObject({ family, value }: Address): RubyObject {
   const after = (count: Value = 1) => addressObject({ family, value: value + BigInt(Number(count)) });
   return { ...objectOf({ succ: () => after(), '+': ([count]) => after(count) }), asText: formatAddress(family, value) };
 }
 
-/** Runs a file of Ruby, in which `more` names further constants. Throws an error with the line, or a `NeedsCommand`. */
+/** Runs a Ruby file with the extra constants in `more`. Throws an error that names the line, or a `NeedsCommand`. */
 export function runFile(file: string, project: ProjectWorld, more: Readonly<Record<string, Value>>): void {
   const { process, folder, results, printed } = project;
   const { fs, env } = process;
@@ -121,7 +124,7 @@ export function runFile(file: string, project: ProjectWorld, more: Readonly<Reco
       ['host_os', 'linux-gnu'],
       ['host_cpu', 'x86_64'],
     ]),
-    // `is_a?` asks a class whether it has a value.
+    // `is_a?` calls a class's `has?` to check whether a value is an instance.
     Array: objectOf({
       new: (values) => (values.length === 0 ? [] : fail(["Array.new with a size isn't simulated"])),
       'has?': ([value]) => Array.isArray(value),
@@ -145,7 +148,7 @@ export function runFile(file: string, project: ProjectWorld, more: Readonly<Reco
   const world: RubyWorld = {
     names: new Map(Object.entries({ ...constants, ...more })),
     kernel: objectOf({
-      // The libraries of Ruby are there, as far as they are simulated.
+      // Requiring a library always succeeds, since the simulated parts are built in. Only paths are loaded.
       require: (values) => (/^\.{0,2}\//.test(textOf(values[0])) ? load(values) : true),
       require_relative: load,
       load,

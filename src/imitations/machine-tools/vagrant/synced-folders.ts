@@ -1,4 +1,4 @@
-// The shell's own machine has copies of the synced folders, and shares them with the machines of Vagrant.
+// The shell's own machine holds copies of the synced folders, and shares them with the Vagrant machines.
 
 import type { LabFiles, LabFingerprints } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
@@ -16,13 +16,16 @@ import { keep } from '../../../terminal/tools/login';
 import { isPast } from '../../../terminal/tools/own-login';
 import { labOf, outsideOf } from '../../../terminal/tools/own-machine';
 
-/** A request ends after so many characters, so that it holds up neither the editor nor the simulation. */
+/** The number of characters after which a request is sent, so that none blocks the editor or the simulation. */
 const mostAtOnce = 500_000;
 
 const textOf = (file: LabFiles[string]): string | undefined =>
   typeof file === 'string' ? file : file !== null && file !== true && 'text' in file ? file.text : undefined;
 
-/** Whether a version that the shell shows is the real one, and not the `last` copy. The shell also shows the changes of machines. */
+/**
+ * Returns true if a file that the shell sees matches the user's real file and differs from the `last` copy. The shell
+ * also sees changes that machines made.
+ */
 function isUsersChange(real: Files, path: string, file: LabFiles[string], last: string | undefined): boolean {
   if (file === null) return last !== undefined && !hasPrint(real, path, last);
   if (last !== undefined && printOf(file) === last) return false;
@@ -30,12 +33,12 @@ function isUsersChange(real: Files, path: string, file: LabFiles[string], last: 
   return text === undefined ? hasPrint(real, path, printOf(file)) : real.read(path) === text;
 }
 
-/** Copies the user's changes for one shell. */
+/** Copies the user's file changes to the host machine, for one shell. */
 class Copier {
   readonly #disk = new DiskWatch();
   readonly #rest: (() => Promise<void>) | undefined;
   #files: UserFiles | undefined;
-  /** The real files, while the folder that is being copied is among them. */
+  /** The user's real files, if the folder being copied is among them. */
   #real: Files | undefined;
 
   constructor(
@@ -60,7 +63,10 @@ class Copier {
     await this.#files.copy(source);
   }
 
-  /** Sends only real files that differ from their last copies. Machines may have changed the others, also before this shell began. */
+  /**
+   * Sends only the real files that differ from their last copies. Machines may have changed the others, even before
+   * this shell started.
+   */
   readonly #put: SendRequest = async (method, path, body) => {
     const [real, { transport }] = [this.#real, this.#client];
     if (!real) return transport.request({ method, path, body });
@@ -69,7 +75,7 @@ class Copier {
     const send = async (): Promise<void> => {
       if (changes.length === 0) return;
       const { status } = await transport.request({ method, path: `${path}?copies`, body: Object.fromEntries(changes) });
-      // The past refuses changes. The next command tries them again.
+      // A simulation that shows a past time refuses changes, so the next command sends them again.
       if (status >= 400) this.#files = undefined;
       [changes, size] = [[], 0];
     };
@@ -87,16 +93,16 @@ class Copier {
 
 const copiers = new WeakMap<Process['processes'], Map<string, Copier>>();
 
-/** Brings the user's changes in some folders to the machine `host`. */
+/** Copies the user's changes in the given folders to the machine `host`. */
 export function* syncFolders(process: Process, host: string, sources: readonly string[]): Run<void> {
-  // The shell must show the latest changes of machines.
+  // Saves the shell's files first, so that the shell sees the machines' latest changes.
   yield* keep(process, process.hostname);
   const known = copiers.get(process.processes) ?? new Map<string, Copier>();
   const copier = known.get(host) ?? new Copier(process, host);
   copiers.set(process.processes, known.set(host, copier));
   const { files } = yield* diskOf(process, process.hostname);
   for (const source of sources) {
-    // Many projects need their folder only to pass a token on.
+    // A folder that can't be copied is shared empty, since many projects use it only to pass on a join token.
     const isCopied = yield* waitFor(
       copier.copy(source, files.elsewhere?.exists(source) ? files.elsewhere : undefined).then(
         () => process.fs.exists(source),

@@ -1,4 +1,4 @@
-// Vagrant's triggers before and after its commands.
+// Vagrant's triggers, which run before and after its commands.
 
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { noInput } from '../../../simulation/unix/process';
@@ -13,7 +13,10 @@ import { Settings } from './vagrantfile';
 const settingsIn = (value: Value | undefined): Settings | undefined =>
   value instanceof Map ? new Settings(value) : undefined;
 
-/** Runs the command of `run` on the host, and shows its lines. No shell reads an inline one: it is only split into words. */
+/**
+ * Runs a trigger's `run` command on the host and prints its output. An inline command is only split into arguments,
+ * without a shell.
+ */
 function* onHost({ guest, folder }: Place, settings: Settings): Run<void> {
   const path = settings.text('path');
   const inline = (settings.text('inline') ?? '').match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? [];
@@ -33,7 +36,7 @@ function* onHost({ guest, folder }: Place, settings: Settings): Run<void> {
   if (status !== 0) throw new Error(`A script exited with an unacceptable exit code ${status}.`);
 }
 
-/** Runs the triggers that a machine has for a moment of a command. */
+/** Runs a machine's triggers for before or after a command. */
 export function* trigger(place: Place, moment: 'before' | 'after', command: string): Run<void> {
   const { guest } = place;
   for (const { name, values, settings } of guest.machine.triggers) {

@@ -1,4 +1,4 @@
-// Reads a Vagrantfile into the machines that it describes.
+// Parses a Vagrantfile into the machines that it defines.
 
 import { noteUnchecked } from '../../../simulation/runtime/unchecked';
 import type { Process } from '../../../simulation/unix';
@@ -18,11 +18,14 @@ export interface Call {
   readonly name: string;
   readonly values: readonly Value[];
   readonly settings: Settings;
-  /** The block of `define` and `provider`, which runs after the file. */
+  /** The block of a `define` or `provider` call, which runs after the rest of the file. */
   readonly block: Block | undefined;
 }
 
-/** A part of the configuration, such as `config.vm`. It takes any setting and call, as plugins bring their own. */
+/**
+ * A part of the Vagrant configuration, such as `config.vm`. It accepts any setting or call, because plugins add their
+ * own.
+ */
 export class Settings implements RubyObject {
   readonly calls: Call[] = [];
 
@@ -48,7 +51,7 @@ export class Settings implements RubyObject {
     return part;
   }
 
-  /** A setting as a text; undefined where it isn't set. */
+  /** Returns a setting as a string, or undefined if it isn't set. */
   text(name: string): string | undefined {
     const value = this.values.get(name) ?? null;
     return value === null || value instanceof Settings ? undefined : textOf(value);
@@ -61,11 +64,11 @@ export interface Machine {
   readonly startsAlone: boolean;
   readonly box: string | undefined;
   readonly hostname: string | undefined;
-  /** The networks beside the one that leads out, each with its address if the file gives one. */
+  /** One entry per network other than the NAT network: its address, if the Vagrantfile gives one. */
   readonly addresses: readonly (string | undefined)[];
-  /** Ports of the machine by the ports of the host. */
+  /** The forwarded ports, from host port to guest port. */
   readonly ports: ReadonlyMap<string, string>;
-  /** Folders of the host by their places on the machine. */
+  /** The synced folders, from guest path to host path. */
   readonly folders: ReadonlyMap<string, string>;
   readonly cpus: string | undefined;
   readonly megabytes: string | undefined;
@@ -79,7 +82,7 @@ export interface Project {
   readonly machines: readonly Machine[];
 }
 
-/** The processors and memory that the blocks for VirtualBox set, or else those of the first provider. */
+/** Returns the CPUs and memory from the VirtualBox provider blocks, or else from the first provider's. */
 function hardwareOf(providers: readonly Call[]): Pick<Machine, 'cpus' | 'megabytes'> {
   const kinds = providers.map(({ values }) => values[0]);
   const kind = kinds.includes('virtualbox') ? 'virtualbox' : kinds[0];
@@ -91,7 +94,10 @@ function hardwareOf(providers: readonly Call[]): Pick<Machine, 'cpus' | 'megabyt
   return { cpus: of('cpus'), megabytes: of('memory') };
 }
 
-/** A machine's ports by the host's, with that of SSH. With `auto_correct`, one that an earlier machine has `taken` moves to 2200 or above. */
+/**
+ * Maps host ports to a machine's ports, including SSH. With `auto_correct`, a port that an earlier machine has `taken`
+ * moves to 2200 or above.
+ */
 function portsOf(forwarded: readonly Call[], taken: Set<string>): Map<string, string> {
   const ports = new Map<string, string>();
   const add = (wanted: string, guest: string, moves: boolean): void => {
@@ -109,7 +115,10 @@ function portsOf(forwarded: readonly Call[], taken: Set<string>): Map<string, st
   return ports;
 }
 
-/** A machine's own settings count before the common ones, and its calls come behind them. */
+/**
+ * Builds a machine's configuration. Its own settings override the common ones, and its own calls come after the common
+ * calls.
+ */
 function machineOf(
   name: string,
   defines: readonly Call[],
@@ -156,7 +165,7 @@ function machinesIn(file: string, project: ProjectWorld): Machine[] {
     Vagrant: objectOf({
       configure: (_, block) => blocks.push(block),
       require_version: () => null,
-      // The simulation needs no plugin, and takes the settings of all.
+      // Every plugin counts as installed, because the simulation accepts all their settings.
       'has_plugin?': () => true,
     }),
     'Vagrant::VERSION': version,
@@ -173,14 +182,15 @@ function machinesIn(file: string, project: ProjectWorld): Machine[] {
     try {
       return machineOf(name, own, common, project.folder, taken);
     } catch (thrown) {
-      // Vagrant reads only the blocks of the machines that a command names: another may want a file that isn't there yet.
+      // Ignores errors in machines that the command doesn't name. Vagrant doesn't evaluate their blocks, which may need
+      // a file that doesn't exist yet.
       if (thrown instanceof NeedsCommand || asked.length === 0 || asked.includes(name)) throw thrown;
       return machineOf(name, [], common, project.folder, taken);
     }
   });
 }
 
-/** The Vagrantfile at or above the current folder. */
+/** Finds the Vagrantfile in the current folder or one of its parents. */
 function fileFor({ fs, env, cwd }: Process): string | undefined {
   const names = env.get('VAGRANT_VAGRANTFILE')?.split('\n') ?? ['Vagrantfile', 'vagrantfile'];
   for (let at = normalizePath(env.get('VAGRANT_CWD') ?? '.', cwd); ; at = normalizePath('..', at)) {
@@ -189,10 +199,13 @@ function fileFor({ fs, env, cwd }: Process): string | undefined {
   }
 }
 
-/** Commands that one Vagrantfile may run. */
+/** The maximum number of shell commands that one Vagrantfile may run. */
 const mostCommands = 50;
 
-/** The project that the current folder is in; undefined where there is none. Throws for a file that can't be read. */
+/**
+ * Loads the Vagrant project that contains the current folder, or returns undefined if there is none. Throws for an
+ * invalid Vagrantfile.
+ */
 export function* projectOf(process: Process): Run<Project | undefined> {
   const file = fileFor(process);
   if (file === undefined) return undefined;
