@@ -49,13 +49,13 @@ import {
   hostname,
   hostnamectl,
   initScript,
-  isAlpine,
   passwd,
   powerSwitch,
   serviceManager,
   setting,
   usermod,
 } from './systemd/service-manager';
+import { isAlpine } from './systemd/service-state';
 import { vagrant } from './vagrant';
 import { whiptail } from './whiptail';
 

@@ -4,7 +4,8 @@ import { readOptions } from '../../../simulation/unix/options';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
 import { leaveOut } from '../packages/installed';
-import { hasService, isAlpine, serviceManager } from './service-manager';
+import { serviceManager } from './service-manager';
+import { hasService, isAlpine } from './service-state';
 
 const unitNames: Readonly<Record<string, string>> = {
   crond: 'cron',
