@@ -5,7 +5,7 @@ import { emptyFolder } from '../../program/sh/testing/empty-folder';
 const { cwd, run } = emptyFolder();
 const printed = async (script: string) => (await run(script)).out.trimEnd().split('\n');
 
-it('ufw shows both ends of a rule, and takes numbers, routes and the lines of an earlier version', async () => {
+it("ufw shows each rule's source and destination, and handles numbers, routes and old stored rules", async () => {
   const { out } = await run(`echo '### tuple ### allow 7946/udp from 10.0.0.0/8 # old one' > /etc/ufw/user.rules
     { ufw enable; ufw allow from 10.0.0.2 to 10.0.0.1 proto esp; ufw allow in on eth1 to 10.0.0.1 port 2377 proto tcp
       ufw route allow from 10.0.0.7/24; ufw allow out 53; ufw insert 1 deny from 1.2.3.4; echo y | ufw delete 7; } > /dev/null
@@ -17,7 +17,7 @@ it('ufw shows both ends of a rule, and takes numbers, routes and the lines of an
   ]);
 });
 
-it('netplan gives machines the addresses at which they join and take logins', async () => {
+it('machines can join a swarm and accept ssh logins at addresses set with netplan', async () => {
   const { out } = await run(`for n in 1 2; do multipass launch -n n$n > /dev/null
       echo "network: {ethernets: {lan: {addresses: [10.13.31.$n/24], nameservers: {addresses: [8.8.8.8]}}}}" |
         multipass exec n$n -- sudo sh -c 'cat > /etc/netplan/10.yaml; netplan apply'; done
@@ -26,7 +26,7 @@ it('netplan gives machines the addresses at which they join and take logins', as
   expect(out).toBe('10.13.31.2\n10.13.31.1\n1\n');
 });
 
-it("a box of Alpine takes OpenRC's commands and the engine's flags", async () => {
+it('an Alpine Vagrant box supports OpenRC commands and engine flags in /etc/conf.d/docker', async () => {
   fs.writeFileSync(`${cwd}/Vagrantfile`, 'Vagrant.configure("2") { |c| c.vm.box = "generic/alpine318" }');
   const lines = await printed(`vagrant up > /dev/null; command -v rc-service; vagrant ssh -c 'set -e; exec 2>&1
     cat /etc/alpine-release; grep -c community /etc/apk/repositories; apk add -q -X http://mirror/edge docker openrc
@@ -39,8 +39,8 @@ it("a box of Alpine takes OpenRC's commands and the engine's flags", async () =>
   ]);
 });
 
-it('gpg opens what GnuPG and it itself have put behind a passphrase', async () => {
-  // GnuPG 2.2 made this one.
+it('gpg decrypts passphrase-encrypted messages from itself and GnuPG, and rejects damaged ones', async () => {
+  // This message was encrypted by the real GnuPG 2.2.
   fs.writeFileSync(
     `${cwd}/real.asc`,
     `-----BEGIN PGP MESSAGE-----
@@ -64,27 +64,27 @@ gpg: no valid OpenPGP data found.
 `);
 });
 
-it('a machine has the file of its NFS server, and takes its name from a file', async () => {
+it('installing an NFS server creates /etc/exports, and hostname -F sets the name from a file', async () => {
   const { out } = await run(`apt-get install -yqq nfs-kernel-server; grep -c . /etc/exports
     printf '# name\\nother\\n' > name; hostname -F name; hostname`);
   expect(out).toBe('2\nother\n');
 });
 
-it('firewalld takes rules', async () => {
+it('firewall-cmd adds a port and lists it after a reload', async () => {
   const { out } = await run(
     'sudo firewall-cmd --add-port=2377/tcp --permanent; firewall-cmd --reload; firewall-cmd --state; firewall-cmd --list-ports',
   );
   expect(out).toBe('success\nsuccess\nrunning\n2377/tcp\n');
 });
 
-it('Maven names an archive by the properties and the packaging of its project', async () => {
+it("Maven names the archive from the project's finalName, properties and packaging", async () => {
   const { out } = await run(`mkdir -p maven/src/main; cd maven
     echo '<artifactId>a</artifactId><version>\${rev}</version><packaging>war</packaging><properties><rev>2</rev></properties>
       <build><finalName>\${project.artifactId}_\${project.version}</finalName></build>' > pom.xml; mvn package > /dev/null; ls target`);
   expect(out).toBe('a_2.war\n');
 });
 
-it('git checks out the tag of the present commit, and no other', async () => {
+it('git checkout succeeds for a tag on the current commit and fails for any other tag', async () => {
   const [own, other] = ['a', 'b'].map((digit) => digit.repeat(40));
   const { out } =
     await run(`mkdir -p repo/.git/refs/tags; cd repo; echo ${own} | tee .git/HEAD >.git/refs/tags/2; echo ${other} >.git/refs/tags/1
@@ -92,14 +92,14 @@ it('git checks out the tag of the present commit, and no other', async () => {
   expect(out).toBe('0\n1\n');
 });
 
-it('npm runs a script whose programs the shell has, and begins no other one', async () => {
+it('npm runs a script only if the shell has all of its programs', async () => {
   const scripts = { preup: 'echo first', up: 'docker network create', build: 'rm keep && npm run types', types: 'tsc' };
   const { out } = await run(`mkdir p; cd p; touch keep; echo '${JSON.stringify({ scripts })}' > package.json
     npm run up -- own | grep -c '^> \\|^first'; docker network ls --format '{{.Name}}' -f name=own; npm run build; echo $?; ls keep`);
   expect(out).toBe('5\nown\n1\nkeep\n');
 });
 
-it('Maven in a container leaves the archive that a Dockerfile copies', async () => {
+it('Maven in a container builds a jar that a Dockerfile can then copy', async () => {
   const { out } =
     await run(`mkdir -p m/src/main/java; cd m; echo 'class A { public static void main(String[] a) {} }' > src/main/java/A.java
     echo '<project><artifactId>a</artifactId><version>1</version></project>' > pom.xml; docker run -q -v $PWD:/a -w /a maven:3 mvn package
@@ -107,7 +107,7 @@ it('Maven in a container leaves the archive that a Dockerfile copies', async () 
   expect(out).toBe('a-1.jar\n');
 });
 
-it('make keeps the blank before a comment, and jq reads its input for a dash', async () => {
+it('make keeps a value\'s space before a comment, and jq reads stdin for "-"', async () => {
   const { out } = await run(`printf 'A=1 # one\\nB= # none\\nall:\\n\\t@echo "[$(A)$(B)]"\\n' > blank.mk
     make -f blank.mk; echo 2 | jq . -`);
   expect(out).toBe('[1 ]\n2\n');

@@ -1,4 +1,4 @@
-// Tools on the machine that make what a Dockerfile copies.
+// Tests for the machine's build tools, which create the files that a Dockerfile copies.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => fs.rmSync(cwd, { recursive: true }));
 
-it('npm writes the files that `npm ci` in an image needs', async () => {
+it('npm on the machine writes the files that `npm ci` needs in an image build', async () => {
   const { out } = await runScript(
     cwd,
     `npm init -y | head -1 | grep -c package.json; npm install express@4 > /dev/null; npm i -D jest > /dev/null
@@ -24,7 +24,7 @@ it('npm writes the files that `npm ci` in an image needs', async () => {
   expect(out).toBe('1\n["index.js",{"express":"4"},{"jest":"latest"}]\nhi 1\n');
 });
 
-it('programs in Go and Java run in the image that gets them', async () => {
+it('Go and Java programs built on the machine run in an image that copies them', async () => {
   const { out } = await runScript(
     cwd,
     `go mod init example.com/app 2>&1
@@ -39,7 +39,7 @@ it('programs in Go and Java run in the image that gets them', async () => {
   expect(out).toBe('go: creating new go.mod: module example.com/app\nof Go\nof Java\nno sources: 1\nenv\n');
 });
 
-it('Tomcat serves the applications that are put into its folder, and has none at first', async () => {
+it('Tomcat starts with no applications, and serves those copied into webapps', async () => {
   const { out } = await runScript(
     cwd,
     `docker run -d --name cat1 -p 8080:8080 tomcat:9 > /dev/null 2>&1; sleep 3
@@ -50,7 +50,7 @@ it('Tomcat serves the applications that are put into its folder, and has none at
   expect(out).toBe('404\n1\nhi\n');
 });
 
-it('a project’s own wrapper builds its modules, in whatever language', async () => {
+it("Gradle and a project's mvnw wrapper build a jar for each Java or Kotlin module", async () => {
   const { out } = await runScript(
     cwd,
     `mkdir -p shop/src/main/java api/src/main/kotlin; echo 'class Shop {}' > shop/src/main/java/Shop.java; touch mvnw; chmod +x mvnw
@@ -69,7 +69,7 @@ it('a project’s own wrapper builds its modules, in whatever language', async (
   );
 });
 
-it("the tools leave the user's files as they are, and the script sees what they made", async () => {
+it("build tools never overwrite the user's real files, but the script sees their output", async () => {
   const real = {
     'package.json': '{"scripts": {"build": "vite build"}}',
     'package-lock.json': 'real',

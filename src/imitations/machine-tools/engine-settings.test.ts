@@ -1,10 +1,10 @@
-// A machine's engine follows the settings and networks that a user gives it.
+// Tests that a machine's engine follows the settings and networks that a user gives it.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('dockerd --validate answers as a real engine does, and a restart fails for the same mistakes', async () => {
+it("dockerd --validate prints the real engine's errors, and an invalid daemon.json fails a restart", async () => {
   const { out } = await run(`
     check() { echo "$1" > settings.json; dockerd --validate --config-file settings.json 2>&1 | sed 's/.*settings.json: //'; }
     check '{"log-opts": {"max-file": "3"}, "proxies": {"no-proxy": "a"}, "features": {"cdi": true}}'
@@ -29,14 +29,14 @@ it('dockerd --validate answers as a real engine does, and a restart fails for th
   ]);
 });
 
-it('an engine forgets its events when it starts again', async () => {
+it('an engine loses its past events when it restarts', async () => {
   const { out } = await run(`
     count() { docker events --since 1h --until 0s --filter type=volume | wc -l; }
     docker volume create before > /dev/null; sleep 1; count; systemctl restart docker; count`);
   expect(out).toBe('1\n0\n');
 });
 
-it('a swarm takes the docker_gwbridge that a user has made', async () => {
+it('a swarm uses a docker_gwbridge network that the user created beforehand', async () => {
   const { out } = await run(
     `docker network create --subnet 10.11.0.0/16 -o com.docker.network.driver.mtu=1400 docker_gwbridge > /dev/null
     docker swarm init > /dev/null; docker service create -q --name web -p 80:80 nginx:alpine > /dev/null
@@ -47,7 +47,7 @@ it('a swarm takes the docker_gwbridge that a user has made', async () => {
   expect(out).toBe('1\nmtu 1400\nmtu 1400\ninet 10.11.0.3\n1\n');
 });
 
-it('published ports of a node are closed from the removal of its docker_gwbridge until its engine starts again', async () => {
+it("removing docker_gwbridge closes a node's published ports until its engine restarts", async () => {
   const { out } = await run(`
     docker service create -q --name far -p 81:80 --constraint node.role==worker nginx > /dev/null
     ask() { curl -so /dev/null -w '%{http_code}\\n' $1:81; }; ask localhost
@@ -57,7 +57,7 @@ it('published ports of a node are closed from the removal of its docker_gwbridge
   expect(out).toBe('200\ndocker_gwbridge\n000\n200\n200\n10.12.0.2/24\n');
 });
 
-it('bridges get their addresses from bip and default-address-pools', async () => {
+it('bridge networks get their subnets from bip and default-address-pools', async () => {
   const { out } = await run(`
     use() { echo "$1" > /etc/docker/daemon.json; systemctl restart docker; }
     subnet() { docker network inspect -f '{{range .IPAM.Config}}{{.Subnet}} {{.Gateway}}{{end}}' "$@"; }
@@ -78,7 +78,7 @@ it('bridges get their addresses from bip and default-address-pools', async () =>
   ]);
 });
 
-it('systemctl links a socket of the user, and docker names an unknown flag before an unknown command', async () => {
+it("systemctl enables a user's socket unit, and docker reports an unknown flag before an unknown command", async () => {
   const { out } = await run(`
     printf '[Socket]\\nListenStream=2375\\n[Install]\\nWantedBy=sockets.target\\n' > /etc/systemd/system/docker-tcp.socket
     systemctl enable docker-tcp.socket; ls /etc/systemd/system/sockets.target.wants
@@ -86,14 +86,14 @@ it('systemctl links a socket of the user, and docker names an unknown flag befor
   expect(out).toBe('docker-tcp.socket\nunknown flag: --compose-file\ndocker: unknown command: docker deploy\n');
 });
 
-it('the logs of a service are incomplete after its node was removed', async () => {
+it("docker service logs reports that a removed node's logs aren't available", async () => {
   const { out } = await run(`
     docker service create -q --name far --constraint node.hostname==swarm-2 alpine sh -c 'echo said; sleep 1d' > /dev/null
     docker node rm -f swarm-2 > /dev/null; docker service logs far 2>&1 | grep -o 'said\\|is not available'`);
   expect(out).toBe('is not available\n');
 });
 
-it('ping -M do finds the MTU of a machine and of an overlay', async () => {
+it("ping -M do reveals the MTU of a machine's network and of an overlay network", async () => {
   const { out } = await run(`
     docker network create -d overlay --attachable wide > /dev/null; docker run -dq --name other --network wide nginx > /dev/null
     for size in 1472 1473; do ping -c1 -M do -s $size swarm-2 2>&1 | grep -o 'mtu=.*\\|[01] received.*loss'; done
@@ -103,7 +103,7 @@ it('ping -M do finds the MTU of a machine and of an overlay', async () => {
   );
 });
 
-it('machines and containers reach an engine at its own TCP port', async () => {
+it('machines and containers reach an engine on the TCP address given with -H', async () => {
   const { out } = await run(`
     ask() { curl -s $1:2375/info | jq -r .Name; }; ask swarm-2
     open() { ssh $1 "sed -i 's|-H fd://|& -H tcp://$2:2375|' /lib/systemd/system/docker.service; systemctl restart docker"; }
@@ -113,7 +113,7 @@ it('machines and containers reach an engine at its own TCP port', async () => {
   expect(out).toBe('swarm-2\nOK\nswarm-2\n');
 });
 
-it('firewall-cmd shows its zone and its panic, and no image has the name of a command of docker', async () => {
+it('firewall-cmd shows its zone and panic mode, and "docker create network" fails to pull an image', async () => {
   const { out, err } = await run(`
     firewall-cmd --get-zone-of-interface=eth0; firewall-cmd --query-panic; firewall-cmd --panic-on; firewall-cmd --query-panic
     firewall-cmd --panic-off; firewall-cmd --remove-port=81/tcp; docker create network mine; echo $?`);

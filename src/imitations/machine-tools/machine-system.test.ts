@@ -7,14 +7,14 @@ import type { ScriptResult } from '../../program/sh/testing/run';
 import { runShell } from '../../program/sh/testing/run';
 
 const { cwd, run, runText, printed, page } = emptyFolder();
-/** Runs a script as a file, for which the machines begin as it expects them. */
+/** Runs a script from a file, so that the machines start in the state that the script expects. */
 function runFile(text: string, ...words: string[]): Promise<ScriptResult> {
   fs.writeFileSync(path.join(cwd, 'file.sh'), text);
   return runShell(cwd, ['file.sh', ...words]);
 }
 const script = (text: string, ...options: string[]) => runText(`#!/bin/bash\n${text}`, ...options);
 
-it("no key is copied to the shell's own machine, whose files are the user's", async () => {
+it("ssh-copy-id to the shell's own machine writes nothing to the user's real home folder", async () => {
   const { out } = await run(`
     export HOME=$PWD/home; mkdir home; echo 'ssh-ed25519 AAAA' > own.pub; scp own.pub swarm-2:
     copy='ssh-copy-id -i own swarm-1 2> /dev/null | grep -c Number'
@@ -22,18 +22,18 @@ it("no key is copied to the shell's own machine, whose files are the user's", as
   expect(out).toBe('1\n1\n');
 });
 
-it('a new machine has none of the files of a removed one with its name', async () => {
+it("a new machine doesn't inherit the files of a removed machine with the same name", async () => {
   const { out } = await run(`docker-machine create m > /dev/null; docker-machine ssh m 'echo old > /opt/token'
     docker-machine rm -y m > /dev/null; docker-machine create m > /dev/null; docker-machine ssh m cat /opt/token; echo $?`);
   expect(out).toBe('1\n');
 });
 
-it('init 0 stops a machine, and init 6 starts it again', async () => {
+it('init 0 powers a machine off, and init 6 reboots it', async () => {
   const { out } = await run(`ssh swarm-2 init 0; ssh swarm-3 init 6; sleep 60; docker node ls --format {{.Status}}`);
   expect(out).toBe('Ready\nDown\nReady\n');
 });
 
-it("an engine offers the resources of its settings, and MySQL's users are in its own database", async () => {
+it('an engine offers the generic resources in daemon.json, and MySQL lists its users in mysql.user', async () => {
   const { out } = await run(`
     echo '{"node-generic-resources": ["GPU=a", "GPU=b"]}' > /etc/docker/daemon.json; systemctl restart docker
     docker service create -d --name g --replicas 3 --generic-resource GPU=1 nginx > /dev/null
@@ -43,7 +43,7 @@ it("an engine offers the resources of its settings, and MySQL's users are in its
 });
 
 it.each(['dockerd', 'dockerd-entrypoint.sh'])(
-  'an engine that %s starts logs its start, and answers on the ports of its swarm',
+  "a docker:dind engine started by %s logs its startup and serves its swarm's published ports",
   async (command) => {
     expect(
       await printed(`start --privileged -p 81:81 docker:dind ${command}; docker logs app 2>&1 | grep -c 'API listen'
@@ -59,7 +59,7 @@ it('a machine that is stopped during its reboot stays off', async () => {
   expect(lines).toEqual(['0', 'Stopped', 'Running']);
 });
 
-it("a machine has its own system folders, and a refused dd leaves the user's files alone", async () => {
+it("system paths belong to the simulated machine, and a refused dd leaves the user's files unchanged", async () => {
   const printed = async (script: string) => (await run(script)).out.trimEnd().split('\n');
   const paths = [
     '/usr/local/share/ca-certificates/a.crt',
@@ -74,7 +74,7 @@ it("a machine has its own system folders, and a refused dd leaves the user's fil
   expect(lines).toEqual(['1', '1', 'text']);
 });
 
-it('reports on a machine agree with its other programs', async () => {
+it("w, last, vmstat, lsblk and lsmod agree with a machine's other programs", async () => {
   const printed = async (script: string) => (await run(script)).out.trimEnd().split('\n');
   const lines = await printed(`[ "$(w | head -1)" = "$(uptime)" ] && echo same; last -5 reboot | grep -c 'still running'
     [ $(vmstat -S M 1 2 | awk 'END { print $4 }') = $(free -m | awk '/Mem/ { print $4 }') ] && echo same
@@ -82,7 +82,7 @@ it('reports on a machine agree with its other programs', async () => {
   expect(lines).toEqual(['same', '1', 'same', 'sda1 /', '1', '0']);
 });
 
-it("rpm lists a machine's packages, and a new machine of multipass has an empty home", async () => {
+it("rpm lists a machine's packages, and a new multipass machine has an empty home folder", async () => {
   const { out } = await run(`rpm --import key && rpm -qa 'docker-ce*'; rpm -q none; echo $?
     mkdir -p m/app; cd m; touch app/f g; multipass launch -n mm; multipass exec mm -- ls
     multipass mount app mm:/home/ubuntu/app; multipass exec mm -- find . -type f`);
@@ -91,7 +91,7 @@ it("rpm lists a machine's packages, and a new machine of multipass has an empty 
   );
 });
 
-it("a script's own machines get its numbered names in the order in which they joined", async () => {
+it("node1 and node2 refer to a script's own machines in the order in which they joined", async () => {
   const { out } = await page(`#!/bin/bash
     ssh 10.1.0.21 docker swarm init > /dev/null
     ssh 10.1.0.22 docker swarm join --token $(ssh 10.1.0.21 docker swarm join-token -q worker) 10.1.0.21 > /dev/null
@@ -99,14 +99,14 @@ it("a script's own machines get its numbered names in the order in which they jo
   expect(out).toBe('10.1.0.21\n10.1.0.22\n');
 });
 
-it('localhost leads to the engine of the container that publishes the port', async () => {
+it('DOCKER_HOST=tcp://localhost:2375 reaches the dind container that publishes that port', async () => {
   const { out } = await run(`
     export DOCKER_HOST=tcp://localhost:2375; docker info -f '{{.Name}}'
     docker run -d --privileged --hostname inner -p 2375:2375 docker:dind > /dev/null 2>&1; sleep 5; docker info -f '{{.Name}}'`);
   expect(out).toBe('swarm-1\ninner\n');
 });
 
-it('engines in containers join by the names that their network has', async () => {
+it('dind engines join a swarm by container name, and go down when paused or disconnected', async () => {
   const { out } = await run(
     `docker network create lab > /dev/null
     for node in manager worker; do docker run -d --privileged --name $node --network lab docker:dind > /dev/null 2>&1; done
@@ -119,7 +119,7 @@ it('engines in containers join by the names that their network has', async () =>
   expect(out).toBe('This node joined a swarm as a worker.\n2\n1\n0\n1\n0\n');
 });
 
-it('machines keep the settings that scripts make when they set them up', async () => {
+it('a machine keeps the sshd, sudoers, sysctl and crontab settings that a script makes', async () => {
   const { out } = await run(`
     sudo sed -i 's/^#\\?PermitRootLogin.*/PermitRootLogin no/' /etc/ssh/sshd_config; grep ^PermitRoot /etc/ssh/sshd_config
     echo 'deploy ALL=(ALL) NOPASSWD:ALL' | sudo tee /etc/sudoers.d/deploy | wc -l; sudo sysctl -w vm.max_map_count=262144; sysctl -n vm.max_map_count
@@ -130,13 +130,13 @@ it('machines keep the settings that scripts make when they set them up', async (
   );
 });
 
-it('the machines that a script lets join begin outside of the swarm', async () => {
+it('machines that a script joins to the swarm start outside of it', async () => {
   const { out } = await runFile(`T=$(docker swarm join-token -q worker)
     for one in worker1 10.1.1.7; do ssh $one "docker swarm join --token $T swarm-1:2377"; done; docker node ls -q | wc -l`);
   expect(out).toBe(`${'This node joined a swarm as a worker.\n'.repeat(2)}3\n`);
 });
 
-it('the machines of a script follow from the scripts that its scripts call', async () => {
+it("the machines' initial state also depends on scripts that a script calls indirectly", async () => {
   fs.mkdirSync(path.join(cwd, 'deep/lib'), { recursive: true });
   fs.writeFileSync(path.join(cwd, 'deep/all.sh'), '. ./lib/init.sh\n[ -z "$1" ] || bash all.sh');
   fs.writeFileSync(path.join(cwd, 'deep/lib/init.sh'), 'docker swarm init > /dev/null');
@@ -145,20 +145,20 @@ it('the machines of a script follow from the scripts that its scripts call', asy
   expect((await runFile('cd deep\nsh first.sh && sh all.sh; docker node ls -q | wc -l')).out).toBe('1\n');
 });
 
-it('each machine has the socket of its engine, and su starts bash for whoever logs in', async () => {
+it('each machine has its own docker.sock, and su starts bash for the login user', async () => {
   const { out } = await run(`stat -c '%A %G %F' /var/run/docker.sock; docker node update --label-add a=b Lab-N01-W02
     ssh ubuntu@swarm-3 'sudo chmod 666 /run/docker.sock && stat -c %a /run/docker.sock; sudo su - ubuntu -c "echo \\$0 \\$USER"'`);
   expect(out).toBe('srw-rw---- docker socket\nLab-N01-W02\n666\nbash ubuntu\n');
 });
 
-it('a renamed machine has one disk', async () => {
+it('docker-machine scp and ssh see the same disk on a machine that was renamed', async () => {
   const { out } = await run(
     'echo text > sent; docker-machine scp sent worker1:/etc/sent; docker-machine ssh worker1 cat /etc/sent',
   );
   expect(out).toBe('text\n');
 });
 
-it('a machine tells of its packages, services, clock and hardware', async () => {
+it("dpkg, systemctl, timedatectl and /proc report a machine's packages, services, clock and memory", async () => {
   const { out } = await run(`dpkg -l | grep -c docker-ce; systemctl show -p SubState --value docker; python3 --version
     timedatectl | grep synchronized; awk '/MemTotal/ {print $2}' /proc/meminfo; ss -Htln sport = :2377 | wc -l
     sg docker -c 'echo one'; newgrp docker <<< 'echo two'; ssh -tp 22 me@swarm-2 'echo $USER'
@@ -166,7 +166,7 @@ it('a machine tells of its packages, services, clock and hardware', async () => 
   expect(out).toBe('2\nrunning\nPython 3.12.3\nSystem clock synchronized: yes\n8388608\n1\none\ntwo\nme\nnode7\n');
 });
 
-it('the scripts that a script calls count for its machines, which may have the names of the simulation', async () => {
+it('a script called by another script may create a machine with a default node name such as swarm-1', async () => {
   fs.writeFileSync(
     path.join(cwd, 'make.sh'),
     'docker-machine create swarm-1\ndocker-machine ssh swarm-1 docker swarm init --advertise-addr eth1',
@@ -176,19 +176,19 @@ it('the scripts that a script calls count for its machines, which may have the n
   expect((await run('bash make.sh > /dev/null && hostname')).out).toBe('host-1\n');
 });
 
-it('the simulated machine has the home folders that a script names', async () => {
+it('a home folder that a script names exists on the simulated machine, not on the real disk', async () => {
   const { out } = await runFile('#!/bin/bash\necho token > /home/author-of-it/join; cat /home/author-of-it/join');
   expect([out, fs.existsSync('/home/author-of-it')]).toEqual(['token\n', false]);
 });
 
-it('machines that a script keeps in variables for workers are workers', async () => {
+it('machines that a script lists in variables such as WORKER_IPS start as workers', async () => {
   const { out } = await runFile(`#!/bin/bash
     BOSS=10.1.0.1; WORKER_IPS=("10.1.0.2"\n root@10.1.0.3); SLAVE=\${SLAVE:-pi}
     for host in $BOSS "\${WORKER_IPS[@]}" $SLAVE wkr1; do ssh $host docker info -f {{.Swarm.ControlAvailable}}; done`);
   expect(out).toBe('true\nfalse\nfalse\nfalse\nfalse\n');
 });
 
-it('a machine of VirtualBox is missing until it is created, and then has keys and eth1', async () => {
+it("a VirtualBox machine doesn't exist until it is created, and then has TLS keys and eth1", async () => {
   const { out } = await runFile(`#!/bin/bash
     docker-machine inspect one &> /dev/null || echo missing; command -v virtualbox > /dev/null
     docker-machine create -d virtualbox one > /dev/null; ls ~/.docker/machine/machines/one | xargs
@@ -196,7 +196,7 @@ it('a machine of VirtualBox is missing until it is created, and then has keys an
   expect(out).toBe('missing\nca.pem cert.pem key.pem\n1\n');
 });
 
-it('machines and containers have the second names of programs, and machines have lspci', async () => {
+it('machines and containers have program aliases such as netcat and nawk, and machines have lspci', async () => {
   const { out } = await run(`netcat -z localhost 2377; echo $?; ncat localhost 1 2>&1; echo a | nawk '{print $1 $1}'
     docker run -q --rm debian sh -c '{ apt-get update; apt-get install -y netcat-openbsd procps; } > /dev/null 2>&1
       netcat -z localhost 1; echo $?; which sysctl; mkdir /d; echo b > /d/f; rgrep b /d; echo c | gzip | zegrep "c|d"'
@@ -204,7 +204,7 @@ it('machines and containers have the second names of programs, and machines have
   expect(out).toBe('0\nNcat: Connection refused.\naa\n1\n/usr/bin/sysctl\n/d/f:b\nc\n0\n00:02.0 0300: 1013:00b8\n');
 });
 
-it("a machine copies a file back to the script's own", async () => {
+it("scp on another machine copies a file back to the script's own machine", async () => {
   const { out } = await script(
     `admin=10.1.0.5\nssh u@10.1.0.21 "ssh-copy-id u@$admin >/dev/null\necho token >t; scp -q t u@$admin:$PWD/back"\ncat back`,
     '--no-init',
@@ -212,21 +212,24 @@ it("a machine copies a file back to the script's own", async () => {
   expect(out).toBe('token\n');
 });
 
-it('an engine shows that it is experimental, and a machine of VirtualBox has its log', async () => {
+it('an engine reports its experimental flag, and a VirtualBox machine has /var/log/docker.log', async () => {
   const shows = 'docker info -f {{.ExperimentalBuild}}; docker version -f {{.Server.Experimental}}';
   const { out } = await run(`${shows}; docker-machine create --engine-opt experimental m >/dev/null
     docker-machine ssh m '${shows}; tail -1 /var/log/docker.log'`);
   expect(out).toMatch(/^false\nfalse\ntrue\ntrue\ntime=.*API listen/);
 });
 
-it.each(['docker.io', 'docker-ce-cli'])("Debian's package %s brings docker", async (name) => {
-  const { out } =
-    await run(`printf 'FROM ubuntu\nRUN apt-get update && apt-get install -y ${name}\n' | docker build -qt t - >/dev/null
+it.each(['docker.io', 'docker-ce-cli'])(
+  "installing Debian's %s package in an image provides the docker command",
+  async (name) => {
+    const { out } =
+      await run(`printf 'FROM ubuntu\nRUN apt-get update && apt-get install -y ${name}\n' | docker build -qt t - >/dev/null
     docker run -v /var/run/docker.sock:/var/run/docker.sock t sh -c 'docker node ls -q | wc -l'`);
-  expect(out).toBe('3\n');
-});
+    expect(out).toBe('3\n');
+  },
+);
 
-it('an engine that has started with live-restore makes no swarm', async () => {
+it('an engine that was started with live-restore refuses docker swarm init', async () => {
   const tries = 'docker info -f {{.LiveRestoreEnabled}}; docker swarm init >/dev/null && docker swarm leave -f';
   const { out, err } = await run(
     `echo '{"live-restore": true}' >/etc/docker/daemon.json; ${tries}; systemctl restart docker; ${tries}`,
@@ -236,11 +239,11 @@ it('an engine that has started with live-restore makes no swarm', async () => {
   expect(err).toContain('incompatible with swarm mode');
 });
 
-it("/proc has the engine's command line", async () => {
+it("/proc/PID/cmdline shows dockerd's command line", async () => {
   expect((await run('cat /proc/$(pidof dockerd)/cmdline')).out).toContain('/usr/bin/dockerd\0-H\0fd://\0');
 });
 
-it("a machine's tools take their usual options, and say what the real ones say", async () => {
+it('sleep, lsblk, vmstat, last, run-parts and multipass handle common options like the real tools', async () => {
   const printed = async (script: string) => (await run(`exec 2>&1; ${script}`)).out.trimEnd().split('\n');
   const lines = await printed(`sleep 1 x; lsblk -fnr /dev/sda1 | cut -d' ' -f2; vmstat -w | cut -c-9 | head -1
     last -a | grep -c 'running  *6'; mkdir parts; touch parts/a parts/b.sh; run-parts --list --regex 'sh$' parts
@@ -251,7 +254,7 @@ it("a machine's tools take their usual options, and say what the real ones say",
   ]);
 });
 
-it('packages, boxes, error pages and ports of ended containers answer as real ones do', async () => {
+it("apt, Vagrant boxes, WordPress error pages and exited containers' ports behave like the real ones", async () => {
   const { out, err } =
     await run(`for _ in 1 2; do apt-get install -y nfs-kernel-server mariadb-client | grep -c 'Setting up'; done
     mysql -h 127.0.0.1 -pp -e 'select 1'
@@ -265,14 +268,14 @@ it('packages, boxes, error pages and ports of ended containers answer as real on
   expect(err).not.toMatch(/Using a password|sh --host/);
 });
 
-it("an engine's flags choose its log driver", async () => {
+it("an engine's log-driver and log-opt flags set its containers' default logging", async () => {
   const { out } =
     await run(`docker-machine create --engine-opt log-driver=local --engine-opt log-opt=max-size=1m m1 >/dev/null
     eval $(docker-machine env m1); docker info -f '{{.LoggingDriver}}'; docker inspect -f '{{.HostConfig.LogConfig}}' $(docker create -q alpine)`);
   expect(out).toBe('local\n{local map[max-size:1m]}\n');
 });
 
-it('machines that a script only lets leave take no quorum with them', async () => {
+it("machines that a script only tells to leave the swarm don't cost it its quorum", async () => {
   const { status } = await runText(
     '#!/bin/bash -e\nfor n in 1 2; do ssh 10.9.0.1$n docker swarm leave -f; done\nsleep 30; docker node ls',
   );
@@ -282,14 +285,14 @@ it('machines that a script only lets leave take no quorum with them', async () =
 it.each([
   ['28', 1],
   ['20.10', 0],
-])('engine %s restarts with override_kernel_check with status %d', async (profile, code) => {
+])('restarting engine %s with override_kernel_check in daemon.json exits with code %d', async (profile, code) => {
   const settings = '{"storage-driver":"overlay2","storage-opts":["overlay2.override_kernel_check=true"]}';
   expect(
     (await run(`echo '${settings}' > /etc/docker/daemon.json; systemctl restart docker`, '--profile', profile)).status,
   ).toBe(code);
 });
 
-it('the machine of a swarm of containers is in no swarm', async () => {
+it("if a script builds its swarm in dind containers, the host machine isn't in a swarm", async () => {
   const { out } = await runText(`#!/bin/bash
 docker run -dq --privileged --name mm docker:dind >/dev/null; sleep 9
 docker exec mm docker swarm init >/dev/null
@@ -298,7 +301,7 @@ docker info -f {{.Swarm.LocalNodeState}}; docker exec mm printenv DOCKER_TLS_CER
   expect(out).toBe('inactive\n/certs\n');
 });
 
-it("a stopped machine frees its database's lock", async () => {
+it("powering off a machine releases its MongoDB's lock on an NFS volume, so a new task can run", async () => {
   const { out } = await run(`mkdir -p /data/db
     docker service create -q --name db --constraint node.role==worker --mount \\
       src=dbv,dst=/data/db,volume-opt=type=nfs,volume-opt=device=:/data/db,volume-opt=o=addr=192.168.99.101 mongo >/dev/null
@@ -307,7 +310,7 @@ it("a stopped machine frees its database's lock", async () => {
   expect(out).toBe('Running\nShutdown\n');
 });
 
-it('streams end with their engine, and with the time of curl', async () => {
+it('event and log streams end when the engine restarts or curl times out', async () => {
   const { out } = await run(`(sleep 1; docker volume create vv > /dev/null) &
     curl -sm 3 --unix-socket /var/run/docker.sock http://localhost/events > seen; echo $? $(grep -c volume seen)
     docker service create -q --name web nginx > /dev/null
@@ -316,7 +319,7 @@ it('streams end with their engine, and with the time of curl', async () => {
   expect(out).toBe('28 1\n0\n');
 });
 
-it('each machine has its own processes, and its logins end with it', async () => {
+it('each machine has its own processes, and its ssh logins end when it reboots', async () => {
   const { out } = await run(`nohup sleep 1000 &> /dev/null & own=$!
     ssh swarm-3 pkill sleep; echo $?; ps -o comm= -p $own
     ssh swarm-2 'nohup env A=1 sleep 2000 &> /dev/null &'; ssh swarm-3 sleep 3000 & sleep 1
@@ -326,7 +329,7 @@ it('each machine has its own processes, and its logins end with it', async () =>
   expect(out).toMatch(/^1\nsleep\nsleep 1000\nsleep 2000\nsleep 3000\n(?:ps|head)\n1\n255\n$/);
 });
 
-it('web servers that packages bring into an image answer with its files', async () => {
+it("Apache and nginx installed by a package manager in an image serve that image's files", async () => {
   const { out } = await run(`
     port=9000; try() {
       port=$((port + 1)); docker run -d -p $port:80 $(printf "$@" | docker build -q -) > /dev/null; sleep 1

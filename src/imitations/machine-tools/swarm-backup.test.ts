@@ -1,4 +1,4 @@
-// A copy of a stopped manager's folder brings the objects of its swarm back.
+// Tests that a backup of a stopped manager's swarm folder restores the swarm's objects.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../program/sh/testing/run';
 
@@ -16,7 +16,7 @@ const look = `sleep 30; docker service ls --format "{{.Name}} {{.Replicas}}"; do
   docker secret ls --format {{.Name}}; docker exec $(docker ps -qf name=web) cat /run/secrets/word; curl -s localhost | grep -c "<title>"`;
 const asSaved = 'same 1/1\nweb 1/1\ningress\ninner\nword\nfirst\n1\n';
 
-it('on its own machine it undoes later changes', async () => {
+it('restoring a swarm backup on the same machine undoes later changes', async () => {
   const { out, err } = await run(
     `${saved}
     docker service rm web > /dev/null; docker secret rm word > /dev/null; echo second | docker secret create word - > /dev/null
@@ -29,7 +29,7 @@ it('on its own machine it undoes later changes', async () => {
   expect(err).not.toContain('backup');
 });
 
-it('objects that had gone or changed come back with their IDs, and a job still completes', async () => {
+it('a restored swarm backup brings back removed or changed objects with their IDs, and jobs complete', async () => {
   const { out } = await run(
     `docker service create -q --name job --mode replicated-job alpine true > /dev/null; ${saved}
     ids() { docker service ls -q; docker secret ls -q; docker network ls -qf name=inner; }; before=$(ids)
@@ -40,7 +40,7 @@ it('objects that had gone or changed come back with their IDs, and a job still c
   expect(out).toBe('0/1 (1/1 completed)\n1/1\n1/1\n');
 });
 
-it('on another machine it makes a new swarm, in which the other nodes are down', async () => {
+it('a swarm backup restored on another machine forms a new swarm, in which the old nodes are down', async () => {
   const { out } = await run(
     `${saved}; scp -q /opt/swarm.tgz swarm-3:/opt
     ssh swarm-3 'docker swarm leave > /dev/null; ${putBack}; docker swarm init --force-new-cluster > /dev/null; ${look}
@@ -50,7 +50,7 @@ it('on another machine it makes a new swarm, in which the other nodes are down',
   expect(out).toBe(`${asSaved}swarm-2 Down\nswarm-3 Down\nswarm-3 Ready\n`);
 });
 
-it('among several managers it counts only with --force-new-cluster, and a plain restart changes nothing', async () => {
+it('with several managers, a restored swarm backup takes effect only after --force-new-cluster', async () => {
   const { out } = await run(
     `${saved}; docker service rm web > /dev/null; systemctl restart docker; sleep 20; docker service ls -q | wc -l
     ${putBack}; sleep 20; docker service ls -q | wc -l; docker swarm init --force-new-cluster > /dev/null; docker service ls -q | wc -l`,
@@ -60,12 +60,12 @@ it('among several managers it counts only with --force-new-cluster, and a plain 
   expect(out).toBe('1\n1\n2\n');
 });
 
-it('a manager that only started again keeps later changes at --force-new-cluster', async () => {
+it('--force-new-cluster keeps later changes if the manager was only restarted and not restored', async () => {
   const script = `${saved}; docker service rm web > /dev/null; docker swarm init --force-new-cluster > /dev/null; docker service ls -q | wc -l`;
   expect((await run(script, '--nodes=3', '--managers=3')).out).toBe('1\n');
 });
 
-it('a leader with other managers beside it takes no backup', async () => {
+it('a swarm of three managers ignores a backup that is restored on each manager in turn', async () => {
   const { out } = await run(
     `${saved}; docker service rm web > /dev/null
     for node in swarm-2 swarm-3; do scp -q /opt/swarm.tgz $node:/opt; ssh $node '${putBack}'; sleep 20; done
@@ -76,7 +76,7 @@ it('a leader with other managers beside it takes no backup', async () => {
   expect(out).toBe('1\n');
 });
 
-it('a log that was changed brings nothing back, and the shell says that an empty one has no objects', async () => {
+it('a backup with a modified Raft log restores nothing, and the shell warns about an empty log', async () => {
   const { out, err } = await run(
     `${saved}; docker service rm web > /dev/null; cp -r /var/lib/docker/swarm /opt/running; : > /opt/running/raft/wal*/*
     ${putBack.replace('systemctl start', 'sed -i 1s/^/x/ /var/lib/docker/swarm/raft/wal*/*; systemctl start')}; docker service ls -q | wc -l

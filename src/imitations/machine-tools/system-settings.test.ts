@@ -9,7 +9,7 @@ async function printed(script: string): Promise<string[]> {
   return out.trimEnd().split('\n');
 }
 
-it('a machine takes a file to swap to, and settings of its kernel', async () => {
+it('a machine accepts a swap file and kernel settings made with sysctl, /proc and /sys', async () => {
   const lines = await printed(`dd if=/dev/zero of=/swapfile bs=1M count=1024; chmod 600 /swapfile; docker ps -q
     stat -c '%s %a' /swapfile; ssh swarm-2 'truncate -s 2G /swapfile; docker ps -q; stat -c %s /swapfile'
     dd if=/dev/zero of=real bs=1M count=1024 || ls | wc -l
@@ -22,7 +22,7 @@ it('a machine takes a file to swap to, and settings of its kernel', async () => 
   ]);
 });
 
-it('a machine lists its mounts and packages, and opens the port of NFS', async () => {
+it('a machine lists its mounts and packages, and opens port 2049 once NFS is installed', async () => {
   const lines = await printed(`nc -z swarm-1 2049 || echo closed; grep ' / ' /etc/mtab
     apt-get install -yqq nfs-kernel-server; mkdir /srv/n; echo '/srv/n *(rw)' >> /etc/exports
     ssh swarm-2 'nc -z swarm-1 2049 && mkdir /data && mount swarm-1:/srv/n /data; grep -c /data /proc/mounts; findmnt -no SOURCE /data'
@@ -36,14 +36,14 @@ it('a machine lists its mounts and packages, and opens the port of NFS', async (
   ]);
 });
 
-it('another user of a machine has another home', async () => {
+it("su, sudo and runuser switch to the other user's home folder on a machine", async () => {
   const lines = await printed(`useradd -m deployer; show='echo $HOME $PWD'; cd /srv
     su - deployer -c "$show"; sudo -iu deployer sh -c "$show"; sudo -Hu deployer sh -c "$show"
     runuser -u deployer -- sh -c "$show"`);
   expect(lines).toEqual(['/home/deployer', '/home/deployer', '/srv', '/srv'].map((at) => `/home/deployer ${at}`));
 });
 
-it('programs of the system show its settings', async () => {
+it("systemctl, hostnamectl, timedatectl, ufw and iptables-save show a machine's settings", async () => {
   const lines = await printed(`ps -o comm= 1; sshd -t; visudo -cq; runc --version | grep -c '^runc version 1'
     systemctl cat docker | grep -c ^ExecStart=; hostnamectl | grep -o 'System: Debian'
     timedatectl set-timezone Asia/Tokyo; timedatectl | grep -o 'Asia.*'
@@ -56,7 +56,7 @@ it('programs of the system show its settings', async () => {
   ]);
 });
 
-it("a very long file isn't read, and a removed package isn't listed", async () => {
+it("md5sum refuses a file above 256 MB, and dpkg doesn't list a removed package", async () => {
   const { out, err } =
     await run(`ssh swarm-2 'truncate -s 1G big; md5sum big; echo $?; chmod 600 big; du -m big; rm big'
     apt-get install -qqy htop; apt-get autoremove -qqy 'hto*'; dpkg -s htop > /dev/null; echo $?`);
@@ -64,14 +64,14 @@ it("a very long file isn't read, and a removed package isn't listed", async () =
   expect(err).toContain('more than 256 MB');
 });
 
-it('apt says which packages it removes', async () => {
+it("apt remove lists the packages that it removes and those that aren't installed", async () => {
   const { out } = await run('apt-get install -qqy htop; apt remove -y runc htop | tail -n +4; apt-get purge -qq runc');
   expect(out).toMatch(
     /^Package 'runc' is not installed, so not removed\n.*REMOVED:\n {2}htop\n.* 1 to remove .*\nRemoving htop \(.*\) \.\.\.\n$/,
   );
 });
 
-it("ufw shows a rule's comment, and a provisioner adds Docker's group before it installs Docker", async () => {
+it("ufw shows a rule's comment, and a provisioner can run groupadd docker before installing Docker", async () => {
   const { out } = await run(`ufw allow from 10.0.0.0/8 to any port 2377 comment 'The managers' > /dev/null
     ufw --force enable > /dev/null; ufw status | grep 2377; ufw show added | tail -1; mkdir group; cd group
     echo 'Vagrant.configure("2") { |c| c.vm.box = "a/b"; c.vm.provision "shell", inline: "groupadd docker && apt-get install -y docker.io" }' > Vagrantfile

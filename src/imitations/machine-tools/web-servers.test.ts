@@ -1,4 +1,4 @@
-// Servers that scripts install on a machine, and systemd's own ways.
+// Tests for servers that scripts install on a machine, and for systemd's behaviour.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -6,7 +6,7 @@ import { runShell, scriptFolder } from '../../program/sh/testing/run';
 
 const { cwd, run } = scriptFolder();
 
-it('nginx on a machine balances over the nodes, writes its log and holds its port', async () => {
+it('nginx on a machine balances over the nodes, writes its access log and occupies its port', async () => {
   const { out, err } = await run(`
     docker service create -q --name web -p 8080:80 traefik/whoami > /dev/null
     apt-get install -qq -y nginx; curl -s localhost | grep -c '<h1>Welcome'; docker run -q -d -p 80:80 nginx 2>&1 | grep -c 'already in use'
@@ -22,7 +22,7 @@ it('nginx on a machine balances over the nodes, writes its log and holds its por
   expect(err).toBe("# 10.5.0.11 isn't a machine of this simulation: 192.168.99.102 answers instead\n");
 });
 
-it('HAProxy on a machine starts once its port is free, and a request that leads back to it ends', async () => {
+it('HAProxy on a machine starts only once its port is free, and returns 503 for a proxy loop', async () => {
   const { out } = await run(`
     apt-get install -qq -y haproxy; docker service create -q --name web -p 80:80 nginx > /dev/null
     printf 'listen a\\n bind :80\\n server n swarm-2:8080 check\\nlisten b\\n bind :82\\n server n swarm-1:82\\n' >> /etc/haproxy/haproxy.cfg
@@ -32,7 +32,7 @@ it('HAProxy on a machine starts once its port is free, and a request that leads 
   expect(out).toBe('Configuration file is valid\ntaken\n200\n503\n');
 });
 
-it('a started volume of GlusterFS is the same on all machines and in its replicas', async () => {
+it('a started GlusterFS volume shows the same files in all its mounts and replicas', async () => {
   const { out, err } = await run(`
     mkdir -p /srv/gv; mount -t glusterfs swarm-2:/old /srv/gv 2>&1 | grep -c "isn't mounted"; apt-get install -qq -y glusterfs-server; gluster volume create v swarm-2:/brick; gluster peer probe swarm-2
     gluster volume create v replica 2 swarm-{1,2}:/brick force; mount -t glusterfs localhost:/v /srv/gv; gluster volume start v
@@ -48,7 +48,7 @@ it('a started volume of GlusterFS is the same on all machines and in its replica
   );
 });
 
-it('the socket starts a stopped engine for a command on its machine alone', async () => {
+it('docker.socket starts a stopped engine only for a command that targets that engine', async () => {
   const { out, err } = await run(`
     systemctl stop docker; docker -v > /dev/null; docker -H tcp://swarm-2:2375 ps -q
     env -u HOSTNAME DOCKER_HOST=tcp://swarm-2:2375 docker ps -q; systemctl is-active docker containerd
@@ -57,7 +57,7 @@ it('the socket starts a stopped engine for a command on its machine alone', asyn
   expect(err).toBe('Warning: Stopping docker.service, but it can still be activated by:\n  docker.socket\n');
 });
 
-it("a reader's pause comes before a timeout, and not within a script", async () => {
+it('a tutorial pauses for its reader before a timeout command, but not inside a script that it calls', async () => {
   const show = 'docker service ls --format {{.Replicas}} -f name=b';
   fs.writeFileSync(path.join(cwd, 'own.sh'), `#!/bin/sh\ndocker service create -d --name b nginx > /dev/null; ${show}`);
   fs.writeFileSync(
@@ -67,14 +67,14 @@ it("a reader's pause comes before a timeout, and not within a script", async () 
   expect((await runShell(cwd, ['page'])).out).toBe('hi\n0/1\n1/1\n');
 });
 
-it('newer exporters refuse the flags of old ones, and a machine of multipass has Ubuntu', async () => {
+it('newer node-exporter versions reject the old flags, and a multipass machine runs Ubuntu', async () => {
   const { out } = await run(`
     docker run -q prom/node-exporter -collector.procfs /proc 2>&1; docker run -q -d prom/node-exporter:v0.14.0 -collector.procfs /proc > /dev/null
     sleep 1; docker ps -q | wc -l; multipass launch -n a > /dev/null; multipass exec a -- lsb_release -cs`);
   expect(out).toBe("node_exporter: error: unknown short flag '-c', try --help\n1\nnoble\n");
 });
 
-it('a machine shows the ports that its engine is told, and takes the service of another package as running', async () => {
+it("ss shows the engine's configured ports, and an unsimulated package's service counts as running", async () => {
   const { out, err } = await run(`
     mkdir -p /etc/systemd/system/docker.service.d; echo '{"metrics-addr": "0.0.0.0:9323"}' > /etc/docker/daemon.json
     printf '[Service]\\nExecStart=\\nExecStart=/usr/bin/dockerd -H fd:// -H tcp://127.0.0.1:2375\\n' > /etc/systemd/system/docker.service.d/o.conf
@@ -84,7 +84,7 @@ it('a machine shows the ports that its engine is told, and takes the service of 
   expect(err).toContain("# The simulation doesn't have keepalived, and takes the service as running\n");
 });
 
-it("a container runs the machine's docker that it mounts, and the folder of a swarm stays when the machine leaves", async () => {
+it('a container can run a bind-mounted docker binary, and leaving a swarm keeps its empty folder', async () => {
   const { out } = await run(`
     ssh swarm-2 'docker run -q -v /var/run/docker.sock:/var/run/docker.sock -v $(which docker):/usr/bin/docker debian docker info -f {{.Name}}'
     docker service create -q --name a --mode global --mount type=bind,src=/usr/bin/docker,dst=/bin/docker nginx > /dev/null
@@ -92,7 +92,7 @@ it("a container runs the machine's docker that it mounts, and the folder of a sw
   expect(out).toBe('swarm-2\n3/3\nempty\n');
 });
 
-it("containers get the engine's name servers, a macvlan lies on a bridge, and dind needs privileges", async () => {
+it("containers get the engine's DNS servers, macvlan can use docker0, and dind needs --privileged", async () => {
   const { out } = await run(`
     echo '{"dns": ["8.8.8.8", 1]}' > /etc/docker/daemon.json; systemctl restart docker
     for dns in '' --dns=1.1.1.1; do docker run -q $dns alpine grep ^nameserver /etc/resolv.conf; done
@@ -103,7 +103,7 @@ it("containers get the engine's name servers, a macvlan lies on a bridge, and di
   );
 });
 
-it("a swarm in dind answers with its own tasks, and gets no advice on the simulation's swarm", async () => {
+it('a swarm in dind serves its own tasks, and its errors get no hint about the simulated swarm', async () => {
   const { out, err } = await run(`
     for name in one two; do
       docker run -dq --privileged --name $name -h $name -p 8080:8080 docker:dind > /dev/null; sleep 10
@@ -115,7 +115,7 @@ it("a swarm in dind answers with its own tasks, and gets no advice on the simula
   expect(err).toMatch(/^(?:.*another one\.\n){3}# The simulated swarm is there already/);
 });
 
-it("a login takes a node of the swarm that a page has named, and lines without a prompt aren't lost in silence", async () => {
+it("ssh reaches swarm nodes by a tutorial's names, and input lines that never ran are reported", async () => {
   fs.writeFileSync(
     path.join(cwd, 'named'),
     `docker node update --label-add a=b node2\nssh node3 true\ndocker node ls --format {{.Hostname}}
@@ -135,7 +135,7 @@ it('nginx on a machine starts while the engine is stopped, and shows its certifi
   expect(out).toBe('inactive\n60\nhi');
 });
 
-it('a volume of GlusterFS takes options, and goes only once it is stopped', async () => {
+it('a GlusterFS volume stores options, and can be deleted only after it is stopped', async () => {
   const { out, err } = await run(`
     zypper -q -n install glusterfs-server > /dev/null; gluster peer probe swarm-2 > /dev/null; gluster pool list | grep -c Connected
     { gluster volume create v swarm-{1,2}:/brick force; gluster volume start v; gluster volume set v auth.allow 10.0.0.1; } > /dev/null
@@ -147,7 +147,7 @@ it('a volume of GlusterFS takes options, and goes only once it is stopped', asyn
   expect(err).toContain('pool.json on swarm-1 is damaged: remove it');
 });
 
-it("a unit doesn't get the script's variables, and MySQL says what it makes", async () => {
+it("a systemd unit doesn't inherit the script's variables, and MySQL logs the database it creates", async () => {
   const { out } = await run(`
     printf '[Service]\\nType=oneshot\\nExecStart=/usr/bin/docker info -f {{.Name}}\\n' > /etc/systemd/system/a.service
     DOCKER_HOST=tcp://swarm-2:2375 systemctl start a; journalctl -u a | grep -o 'swarm-.$'
@@ -156,26 +156,26 @@ it("a unit doesn't get the script's variables, and MySQL says what it makes", as
   expect(out).toBe('swarm-1\nCreating database shop\n1\n');
 });
 
-it("the journal shows why the engine didn't start, until it does", async () => {
+it('the journal shows why the engine failed to start, until it starts successfully', async () => {
   const { out } = await run(`for settings in '{"live-restore": true}' {}; do
     echo "$settings" > /etc/docker/daemon.json; systemctl restart docker; journalctl -u docker | grep -c live-restore; done`);
   expect(out).toBe('1\n0\n');
 });
 
-it("a server that a script starts is on its own machine, where the others' commands reach it", async () => {
+it('a server started over ssh listens on that machine, and other machines can reach it', async () => {
   const { out } =
     await run(`ssh swarm-2 'mkdir w; cd w; echo token > t; nohup python3 -m http.server 8000 &> /dev/null &'; sleep 2
     ssh swarm-3 curl -s swarm-2:8000/t; ssh swarm-2 curl -s localhost:8000/t; curl -s localhost:8000/t; echo $?`);
   expect(out).toBe('token\ntoken\n7\n');
 });
 
-it('a machine shows the processors and memory that it was given', async () => {
+it('nproc and free show the CPUs and memory that a multipass machine was given', async () => {
   const { out } = await run(`multipass launch -n big -c 4 -m 2G > /dev/null
     multipass exec big -- sh -c 'nproc; free -m | grep Mem' | awk '{print $NF == $1 ? $1 : $2}'`);
   expect(out).toBe('4\n2048\n');
 });
 
-it('ssh finds a machine by the first part of its name', async () => {
+it('ssh finds a machine by its short host name, without the domain', async () => {
   const { out } = await run('ssh web1 hostname; docker node ls -q | wc -l', '--nodes', 'boss,web1.example.com');
   expect(out).toBe('web1.example.com\n2\n');
 });

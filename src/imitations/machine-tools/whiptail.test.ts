@@ -3,7 +3,7 @@ import { textInput } from '../../simulation/unix';
 import { startShell } from '../../terminal/shell/shell';
 import { testMachine } from '../../terminal/shell/testing/testbed';
 
-/** Runs a script. With `typed` it has a terminal, at which a user types these lines. */
+/** Runs a script. With `typed`, the script has a terminal, at which the user types these lines. */
 function run(script: string, typed?: readonly string[]) {
   return new Promise<{ code: number; out: string; err: string }>((resolve) => {
     let [out, err] = ['', ''];
@@ -22,7 +22,9 @@ function run(script: string, typed?: readonly string[]) {
 
 const rows = `0 0 0 a A on 'b c' B on 'd*' D off`;
 
-/** A command, the typed lines, and the status and answer of whiptail 0.52.23 or dialog 1.3 for that choice. */
+/**
+ * Each case has a command, the typed lines, and the exit code and output of the real whiptail 0.52.23 or dialog 1.3.
+ */
 const cases: readonly (readonly [command: string, typed: readonly string[], result: string])[] = [
   ['whiptail --menu Pick 0 0 0 web Web db Data', ['7', '2'], '0 db'],
   ['whiptail --menu Pick 0 0 0 0 Zero 1 One', ['1'], '0 1'],
@@ -45,7 +47,7 @@ const cases: readonly (readonly [command: string, typed: readonly string[], resu
   ['echo 50 | whiptail --gauge Wait 8 40 0', [], '0 '],
 ];
 
-it('whiptail and dialog give the real answers, and ask on the screen', async () => {
+it('whiptail and dialog return the same answers as the real tools, and print their prompts on the screen', async () => {
   const lines = cases.map(([command]) => `answer=$(${command} 3>&1 1>&2 2>&3); echo "$? $answer"`);
   const others = ['2>&1 >/dev/tty', '--stdout', '--output-fd 3 3>&1 >/dev/null'].map(
     (way) => `echo "$(dialog ${way} --inputbox Asked 0 0)"`,
@@ -57,7 +59,7 @@ it('whiptail and dialog give the real answers, and ask on the screen', async () 
   expect(err.match(/Asked/g)).toHaveLength(3);
 });
 
-it('a box that gets no answer says so, and its loop ends', async () => {
+it('whiptail reports that it gets no input, and a script that keeps asking is ended', async () => {
   const loop = 'while :; do answer=$(whiptail --menu Pick 0 0 0 a A 2>&1) && exit; echo $?; done';
   expect(await run(`trap 'echo left' EXIT; ${loop}`)).toMatchObject({
     code: 129,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { exec, run, testNode } from '../../../simulation/daemon/testing/node';
 import { second } from '../../../simulation/runtime';
 
-/** Starts a server for each name on one network. `sh` gives a script's output and status. */
+/** Starts one server per name on a shared network. `sh` returns a script's output and exit code. */
 function cluster(image: string, names: string[], words: (name: string) => string, Env: string[] = []) {
   const { daemon, sim } = testNode({ preload: [image] });
   const usual = { subnets: [], internal: false, attachable: false, ipv6: false, options: {}, labels: {} };
@@ -15,7 +15,7 @@ function cluster(image: string, names: string[], words: (name: string) => string
 
 const login = 'MC_HOST_m=http://minioadmin:minioadmin@localhost:9000';
 
-it('mc checks the server and the account, also one from a secret', () => {
+it("MinIO's mc checks the server address and the credentials, including a password from a secret", () => {
   const { sh } = cluster('minio/minio', ['s3'], () => 'server /data', ['MINIO_ROOT_USER=admin']);
   sh(0, 'mkdir -p /run/secrets; echo password1 > /run/secrets/secret_key');
   expect(sh(0, 'mc alias set a http://s3:9000 admin password1')).toBe('Added `a` successfully.\n0\n');
@@ -27,7 +27,7 @@ it('mc checks the server and the account, also one from a secret', () => {
   );
 });
 
-it('mc copies objects, and only public ones are open to all', () => {
+it("MinIO's mc copies and removes objects, and anonymous clients can read only public ones", () => {
   const { sh } = cluster('minio/minio', ['s3'], () => 'server /data', [login]);
   sh(0, 'mkdir -p /d/e; echo a > /d/e/f; mc mb m/one; mc cp -r /d m/one; echo bb | mc pipe m/one/z');
   expect(sh(0, 'mc ls m/one | cut -c 26-')).toBe('     3B STANDARD z\n     0B d/\n0\n');
@@ -39,7 +39,7 @@ it('mc copies objects, and only public ones are open to all', () => {
   expect(sh(0, 'mc mirror /d m/one; mc ls m/one')).toMatch(/^(?:#.*taken as done\n){2}0\n$/);
 });
 
-it('the servers of a distributed MinIO share their objects, and need more than half to write', () => {
+it('the servers of a distributed MinIO share their objects, and need a majority to write', () => {
   const { sh, stop } = cluster('minio/minio', ['m1', 'm2', 'm3', 'm4'], () => 'server http://m{1...4}/data', [login]);
   sh(0, 'mc mb m/one; echo a | mc pipe m/one/a');
   for (const at of [0, 1]) stop(at);
@@ -47,7 +47,7 @@ it('the servers of a distributed MinIO share their objects, and need more than h
   expect(sh(3, 'mc mb m/two')).toMatch(/<ERROR>.*\n1\n$/);
 });
 
-it('the members of etcd share their keys, and need a majority', () => {
+it('etcd members share their keys, and refuse writes without a majority', () => {
   const members = '--initial-cluster e1=http://e1:2380,e2=http://e2:2380,e3=http://e3:2380';
   const { sh, stop } = cluster(
     'quay.io/coreos/etcd:v3.5.0',
@@ -66,7 +66,7 @@ it('the members of etcd share their keys, and need a majority', () => {
 it.each([
   ['v2.3.8', '-name old', '{"action":"get","node":{"key":"/a/b","value":"1","modifiedIndex":4,"createdIndex":4}}\n'],
   ['v3.5.0', 'etcd', '404 page not found\n'],
-])('etcd %s with "%s" answers /v2/keys with %s', (tag, words, expected) => {
+])('etcd %s started with "%s" responds to /v2/keys with %s', (tag, words, expected) => {
   const { sh } = cluster(`quay.io/coreos/etcd:${tag}`, ['e1'], () => words);
   sh(0, 'apt-get update; apt-get install -y curl; curl -X PUT -d value=1 localhost:2379/v2/keys/a/b');
   expect(sh(0, 'curl -s localhost:2379/v2/keys/a/b')).toBe(`${expected}0\n`);

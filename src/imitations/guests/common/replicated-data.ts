@@ -24,8 +24,8 @@ export function shared<Data>(process: Process, file: string, cluster: string, la
     answerPeer: (given: string): HttpReply =>
       kept.use((copy) => ({ status: 200, headers: { cluster, label }, body: takeNewer(copy, given) })),
     /**
-     * Calls `work` with the newest data and the labels of the peers that respond. `work` may write only with a
-     * majority.
+     * Calls `work` with the newest data and the labels of the peers that respond. `work` must check for a majority
+     * before it writes.
      */
     use(peers: readonly string[], work: (data: Data, labels: (string | undefined)[]) => HttpReply): HttpReply {
       const answers = peers.map((url) => ask(url));

@@ -7,7 +7,7 @@ const helpers = `d() { docker run -dq "$@" > /dev/null; }; s() { docker service 
   hosts() { for i in 1 2 3 4 5 6; do curl -s "$@"; done | grep Hostname | sort -u | wc -l; }
   socket=/var/run/docker.sock`;
 
-it("Traefik makes one service of Compose's containers, and leaves out those that aren't healthy", async () => {
+it("Traefik treats a Compose service's containers as one service, and skips unhealthy ones", async () => {
   const { out } = await run(`${helpers}; mkdir cp; cd cp
     echo "services:
       proxy: {image: 'traefik:v3.4', command: --providers.docker, ports: ['80:80'], volumes: ['$socket:$socket']}
@@ -18,7 +18,7 @@ it("Traefik makes one service of Compose's containers, and leaves out those that
   expect(out).toBe('3\n404 404 404 404 \n200 200 200 200 \n');
 });
 
-it('Traefik takes the network and the virtual address that labels ask for', async () => {
+it("Traefik uses the network and the virtual IP that a service's labels select", async () => {
   const { out } = await run(`${helpers}; for n in front back; do docker network create -d overlay $n > /dev/null; done
     s --name proxy --network front -p 80:80 -p 8080:8080 --constraint node.role==manager --mount type=bind,src=$socket,dst=$socket traefik:v3.4 --providers.swarm --api.insecure
     app() { s --name $1 --network front --network back -l traefik.http.services.$1.loadbalancer.server.port=80 -l traefik.$2 traefik/whoami; }
@@ -29,7 +29,7 @@ it('Traefik takes the network and the virtual address that labels ask for', asyn
   expect(out).toBe('504 504 504 504 \n200 200 200 200 \n200 200 200 200 \n1\n');
 });
 
-it("nginx's entry script fills templates as its variables say, and only before nginx", async () => {
+it("nginx's entry script fills in templates as NGINX_ENVSUBST_* says, but only if it starts nginx", async () => {
   const { out } =
     await run(`${helpers}; mkdir t; echo 'server { listen 8080; return 200 "$A $uri"; }' > t/default.conf.in
     echo 'export A="$A-sourced"' > a.envsh; chmod +x a.envsh
@@ -41,7 +41,7 @@ it("nginx's entry script fills templates as its variables say, and only before n
   expect(out).toBe('a-sourced /\nto /opt/default.conf\n200 200 200 200 \n');
 });
 
-it('HAProxy and Caddy pass a stopped server over only where their settings say so', async () => {
+it('HAProxy and Caddy skip a stopped backend only if they are configured to', async () => {
   const { out } = await run(`${helpers}; docker network create n > /dev/null
     for name in aa bb cc; do d --name $name --network n --network-alias all traefik/whoami; done
     both() { printf 'listen l%s\\n bind :%s\\n %s\\n server a aa:80 %s\\n server b bb:80\\n' $1 $1 "$2" "$3"; }

@@ -1,10 +1,10 @@
-// The certificates that servers were given.
+// Tests for the TLS certificates that users give to servers.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('s_client shows the certificates of nginx and the registry, and whether they are trusted', async () => {
+it('openssl s_client shows the certificates of nginx and the registry, and whether they are trusted', async () => {
   const { out, err } = await run(`
     new() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $1 -out $1 -subj /CN=$1 "\${@:2}" 2> /dev/null; }
     new root; new shop -CA root; new blog
@@ -26,7 +26,7 @@ subject=CN = blog\nVerify return code: 18 (self-signed certificate)\nissuer=CN =
   );
 });
 
-it('curl and wget on a machine check the issuer, the name and the end of a certificate', async () => {
+it("curl and wget on a machine check a certificate's issuer, host name and expiry", async () => {
   const { out } = await run(
     `
     new() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $1 -out $1 -subj /CN=$1 "\${@:2}" 2> /dev/null; }

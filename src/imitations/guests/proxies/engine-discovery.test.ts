@@ -1,4 +1,4 @@
-// Proxies that find their servers through the engine's socket.
+// Tests for proxies that discover their backends through the Docker socket.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../program/sh/testing/run';
 
@@ -10,7 +10,7 @@ const start = `docker network create -d overlay net > /dev/null; make() { docker
 const proxy = (target: string) =>
   `make proxy -p 80:80 --network net --constraint node.hostname==swarm-1 --mount type=bind,src=/var/run/docker.sock,dst=${target}`;
 
-it('nginx-proxy leads to the containers of its own engine that have a VIRTUAL_HOST', async () => {
+it('nginx-proxy routes only to containers on its own node that have a VIRTUAL_HOST', async () => {
   const { out } =
     await run(`${start}; ${proxy('/engine.sock')} -e DOCKER_HOST=unix:///engine.sock jwilder/nginx-proxy; code a.test
     here='--constraint node.hostname==swarm-1'
@@ -24,7 +24,7 @@ it('nginx-proxy leads to the containers of its own engine that have a VIRTUAL_HO
   expect(out).toBe('503 200 503 502 502 2\n1\nERROR: you need to share your\n');
 });
 
-it('dockercloud/haproxy balances over the tasks that have SERVICE_PORTS, by host where they name one', async () => {
+it('dockercloud/haproxy balances over tasks with SERVICE_PORTS, and routes by VIRTUAL_HOST if set', async () => {
   const { out } = await run(`${start}; ${proxy('/var/run/docker.sock')} dockercloud/haproxy; code any
     make other --network net nginx; make a --replicas 3 --network net -e SERVICE_PORTS=80 traefik/whoami; count
     docker service update -q --env-add 'COOKIE=S insert' --env-add 'VIRTUAL_HOST=*.test, */who*' a > /dev/null
@@ -32,7 +32,7 @@ it('dockercloud/haproxy balances over the tasks that have SERVICE_PORTS, by host
   expect(out).toBe('000 3\n200 503 200 1\n');
 });
 
-it('Apache passes requests on by ProxyPass, and says when the name has no address', async () => {
+it("Apache forwards requests with ProxyPass, and reports a backend name that doesn't resolve", async () => {
   const { out } = await run(`{ docker network create net; docker run -d --name who --network net traefik/whoami
 printf 'FROM httpd\\nRUN sed -i -E "/ proxy(_http)?_module/s/#//" conf/httpd.conf; printf "ProxyPass /a/ http://who/b/\\\\nProxyPass /c http://gone/" >> conf/httpd.conf' | docker build -t front -
 docker run -d --network net -p 80:80 front; } > /dev/null; sleep 2
@@ -40,7 +40,7 @@ curl -s localhost/a/x | grep -E '^(GET|Host):? '; curl -s localhost/c | grep -o 
   expect(out.replaceAll('\r', '')).toBe('GET /b/x HTTP/1.1\nHost: who\nDNS lookup failure for: gone\n1\n');
 });
 
-it('Traefik 1 redirects and asks for passwords by the labels of segments', async () => {
+it('Traefik 1 applies redirects and basic auth from segment labels', async () => {
   const { out } = await run(`{ docker network create -d overlay net
     docker service create --name lb --network net -p 80:80 -p 443:443 --constraint node.role==manager \\
       --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock traefik:1.7 --docker --docker.swarmmode \\
@@ -53,14 +53,14 @@ it('Traefik 1 redirects and asks for passwords by the labels of segments', async
   expect(out).toBe('302 https://a.test/\n401 \n200 \n');
 });
 
-it('dockercloud/haproxy writes its file, and logs each change of the tasks', async () => {
+it('dockercloud/haproxy writes haproxy.cfg, and logs each change of the tasks', async () => {
   const { out } = await run(`${start}; ${proxy('/var/run/docker.sock')} dockercloud/haproxy
     make a --replicas 2 --network net -e SERVICE_PORTS=80 traefik/whoami; sleep 20
     docker service logs --raw proxy | grep 'Linked service'; docker exec $(docker ps -qf name=proxy) grep -c 'server a.*:80 check' /haproxy.cfg`);
   expect(out).toBe('INFO:haproxy:Linked service: \nINFO:haproxy:Linked service: a\n2\n');
 });
 
-it('caddy-docker-proxy reads its base file, whose snippets labels may import', async () => {
+it('caddy-docker-proxy reads a base Caddyfile, and labels can import its snippets', async () => {
   const { out } = await run(String.raw`${start}
     printf '(tea) {\nrespond 418\n}\nhttp://file.test {\nrespond 201\n}\nhttp://a.test {\nlog\n}\n' | docker config create base - > /dev/null
     ${proxy('/var/run/docker.sock')} --config base -e CADDY_DOCKER_CADDYFILE_PATH=/base lucaslorentz/caddy-docker-proxy
@@ -68,14 +68,14 @@ it('caddy-docker-proxy reads its base file, whose snippets labels may import', a
   expect(out).toBe('201 418 ');
 });
 
-it("gihyodocker/nginx-proxy leads to BACKEND_HOST, and logs nginx's two lines where that has no address", async () => {
+it("gihyodocker/nginx-proxy forwards to BACKEND_HOST, and logs nginx's errors if it doesn't resolve", async () => {
   const { out } = await run(`${start}; make api --network net gihyodocker/echo
     make front --network net -p 80:80 -e BACKEND_HOST=api:8080 gihyodocker/nginx-proxy; curl -s localhost; echo
     docker run --rm -e BACKEND_HOST=gone gihyodocker/nginx-proxy 2>&1 | grep -o '.emerg.*host not found'`);
   expect(out).toBe('Hello Docker!!\n[emerg] 1#1: host not found\n[emerg] host not found\n');
 });
 
-it('HAProxy answers 503 for a node of docker:dind that was removed', async () => {
+it('HAProxy returns 503 for a docker:dind backend that was removed and created again', async () => {
   const { out } = await run(String.raw`{ docker network create --subnet 172.30.0.0/24 net
     node() { docker run -d --privileged --name mgr -h mgr --network net --ip 172.30.0.10 docker:dind; sleep 3; }
     printf 'listen web\nmode http\nbind :80\noption httpchk\nserver mgr 172.30.0.10:8080 check\n' > h.cfg

@@ -3,7 +3,7 @@ import { emptyFolder } from '../../../program/sh/testing/empty-folder';
 
 const { run, printed } = emptyFolder();
 
-it("a proxy's health checks take no turns from the requests that it sends into the routing mesh", async () => {
+it("a proxy's health checks don't skew the routing mesh's round robin", async () => {
   expect(
     await printed(`docker service create -q --replicas 2 -p 8080:80 traefik/whoami > /dev/null
     printf "defaults\\n mode http\\nlisten f\\n bind :80\\n option httpchk GET /\\n server a $(hostname -i):8080 check\\n" > h.cfg
@@ -12,7 +12,7 @@ it("a proxy's health checks take no turns from the requests that it sends into t
   ).toBe('2\n2\n');
 });
 
-it('a proxy in front of a port with TLS opens its own connection', async () => {
+it('HAProxy forwards a plain HTTP request to a TLS backend over its own TLS connection', async () => {
   expect(
     await printed(`mkdir c; openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout c/k -out c/c -subj /CN=a 2> /dev/null
     echo 'server { listen 443 ssl; ssl_certificate /c/c; ssl_certificate_key /c/k; return 200 $scheme; }' > site
@@ -22,7 +22,7 @@ it('a proxy in front of a port with TLS opens its own connection', async () => {
   ).toBe('https');
 });
 
-it('a proxy for the engine’s socket passes on only the requests that its variables allow', async () => {
+it('a Docker socket proxy forwards only the API requests that its environment variables allow', async () => {
   const { out, err } = await run(`
     docker network create -d overlay --attachable inner > /dev/null
     proxy() { docker service create -q --network inner --constraint node.role==manager --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock "$@" > /dev/null; }
@@ -43,7 +43,7 @@ it('a proxy for the engine’s socket passes on only the requests that its varia
   expect(err).toMatch(/403 Forbidden.*lookup absent on 127.0.0.11:53: no such host/s);
 });
 
-it('new replicas of Docker Flow Proxy get their routes from the listener', async () => {
+it('new replicas of Docker Flow Proxy get their routes from the swarm listener', async () => {
   const { out } = await run(`docker network create -d overlay n >/dev/null
     create() { docker service create -q --network n --name "$@" >/dev/null; }
     create web -l com.df.notify=true -l com.df.servicePath=/ -l com.df.port=80 nginx

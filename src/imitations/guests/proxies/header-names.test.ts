@@ -3,7 +3,7 @@ import { scriptFolder } from '../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('headers keep the spelling of their server, until a proxy spells them anew', async () => {
+it("header names keep the server's letter case, unless HAProxy 2+ or Caddy normalizes them", async () => {
   const { out } =
     await run(`docker network create n > /dev/null; d() { docker run -dq --network n --name "$@" > /dev/null; }
     names() { curl -si "$@" | grep -iE '^(x-|etag|content-type)' | cut -d : -f 1 | xargs; }

@@ -6,7 +6,7 @@ const helpers = `d() { docker run -dq "$@" > /dev/null; }; s() { docker service 
   c() { curl -sk -o /dev/null -w '%{http_code}/%{http_version}/%{exitcode} ' "$@"; }
   heads() { pattern=$1; shift; curl -sk -D- -o /dev/null "$@" | tr -d '\\r' | grep -iE "$pattern"; }`;
 
-it('nginx speaks HTTP/2 and rejects handshakes by the name in the URL', async () => {
+it('nginx chooses HTTP/2 and rejects TLS handshakes by the host name in the URL', async () => {
   const { out } = await run(`${helpers}
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout c.pem -out c.pem -subj /CN=a 2> /dev/null
     echo 'ssl_certificate /c.pem; ssl_certificate_key /c.pem; server { listen 443 ssl; ssl_reject_handshake on; }
@@ -22,7 +22,7 @@ it('nginx speaks HTTP/2 and rejects handshakes by the name in the URL', async ()
   );
 });
 
-it('Caddy has certificates for its sites alone, takes headers away and looks servers up', async () => {
+it('Caddy has certificates only for its own sites, removes headers, and resolves dynamic upstreams', async () => {
   const { out } = await run(`${helpers}; docker network create n > /dev/null; d --network n --name api traefik/whoami
     printf 'a.localhost {\\nheader -Server\\nrespond /h ok\\nreverse_proxy {\\ndynamic a api 80\\n}\\n}\\n' > Caddyfile
     { printf '{\\ndefault_sni a.localhost\\n}\\n'; cat Caddyfile; } > Other
@@ -34,7 +34,7 @@ it('Caddy has certificates for its sites alone, takes headers away and looks ser
   expect(out).toBe('200/2/0 000/0/35 400/1.1/0 200/2/0 HTTP/2 200 \n4\n60\n');
 });
 
-it('Traefik heeds constraints, default entry points, templates and CORS', async () => {
+it('Traefik applies constraints, default entry points, file templates and CORS headers', async () => {
   const { out } = await run(`${helpers}; docker network create -d overlay n > /dev/null; socket=/var/run/docker.sock
     echo 'http:
       routers:

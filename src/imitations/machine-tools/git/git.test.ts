@@ -7,7 +7,7 @@ const [first, second] = ['1'.repeat(40), '2'.repeat(40)];
 
 const tracked = { 'docker-stack.yml': 'services: {}\n', 'sub/run.sh': 'pwd\n', 'sub/twelve-12.sh': '' };
 
-/** An index as git writes it: a header, and an entry for each path with its mode, hash, and length in the flags. */
+/** Builds a git index: a header, then one entry per path with its mode, its hash, and its length in the flags. */
 function indexOf(files: Readonly<Record<string, string>>): string {
   const entries = Object.entries(files).flatMap(([path, text]) => {
     const length = Math.floor((62 + path.length) / 8 + 1) * 8;
@@ -43,7 +43,7 @@ function machineWithRepository() {
   return machine;
 }
 
-it('tells what scripts of deployments ask a repository', async () => {
+it('git answers the common queries of deployment scripts, such as rev-parse, branch and describe', async () => {
   const { out, err } = await runScript(
     machineWithRepository(),
     `cd shop/sub; git rev-parse --short HEAD; git rev-parse --abbrev-ref HEAD; git branch --show-current; git rev-parse v1
@@ -56,7 +56,7 @@ it('tells what scripts of deployments ask a repository', async () => {
   expect(err).toBe("Already on 'main'\nfatal: not a git repository (or any of the parent directories): .git\n");
 });
 
-it('tells the version that scripts give their images', async () => {
+it('git prints the commit hash and dirty state that scripts use as image tags', async () => {
   const { out } = await runScript(
     machineWithRepository(),
     `cd shop; git log -1 --format=%h; git show -s --pretty=format:v-%h; echo; git diff --quiet HEAD && echo clean
@@ -66,7 +66,7 @@ it('tells the version that scripts give their images', async () => {
   expect(out).toBe('2222222\nv-2222222\nclean\nclean\nchanged\nsub/run.sh\nv1-dirty\n');
 });
 
-it('clones the repository that the script is in, without what it does not track', async () => {
+it('git clones the repository that the script is in, without untracked files', async () => {
   const { out, err } = await runScript(
     machineWithRepository(),
     `cd shop; git clone -b main --depth 1 https://github.com/Fork/Shop.git && cd Shop && find . -type f -not -path './.git/*' | sort
@@ -83,7 +83,7 @@ it('clones the repository that the script is in, without what it does not track'
   );
 });
 
-it('clones the repository that the shell began in from other folders', async () => {
+it("git clones the shell's starting repository from any other folder", async () => {
   const { out } = await runScript(
     machineWithRepository(),
     'mkdir /srv; cd /srv; git clone -q https://github.com/one/shop.git . && ls',
@@ -92,7 +92,7 @@ it('clones the repository that the shell began in from other folders', async () 
   expect(out).toBe('docker-stack.yml\nsub\n');
 });
 
-it('resets and stashes only where that changes nothing', async () => {
+it('git reset and git stash succeed only if they have nothing to change', async () => {
   const line = 'git stash; git reset --hard main; git submodule update --init';
   const { out } = await runScript(machineWithRepository(), `cd shop; ${line}; echo a >> sub/run.sh; ${line}`);
   expect(out).toBe('No local changes to save\nHEAD is now at 2222222\n');

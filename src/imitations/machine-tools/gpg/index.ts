@@ -62,7 +62,7 @@ function* passphraseOf(process: Process, options: Options): Run<readonly [Uint8A
   return [bytesOf(line), isInput ? derive(process, { stdin: textInput(rest) }) : process];
 }
 
-/** Returns the output of `-c` or `-d`. If the input is missing, prints an error and returns undefined. */
+/** Encrypts (`gpg -c`) or decrypts (`gpg -d`) the input. If it is missing, prints an error and returns undefined. */
 function* crypted(process: Process, options: Options): Run<string | undefined> {
   if (options.wrong) throw new Error(`${options.wrong.replace(/.* '(.*)'/, '$1')} isn't simulated`);
   const [passphrase, reader] = yield* passphraseOf(process, options);

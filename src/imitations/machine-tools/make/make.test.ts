@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { runScript, testMachine } from '../../../terminal/shell/testing/testbed';
 
-/** Runs a script beside a Makefile; what GNU Make 4.4 prints for the same stands in the tests. */
+/** Runs a script next to a Makefile. The expected output in the tests comes from the real GNU Make 4.4. */
 async function made(makefile: string, script: string): Promise<string> {
   const machine = testMachine();
   machine.files.write('/home/me/Makefile', makefile);
   return (await runScript(machine, `{ ${script}\n} 2>&1`)).out;
 }
 
-it('shows recipes, and makes what a target needs before it, once', async () => {
+it('make prints recipes, and builds each prerequisite once before its target', async () => {
   const makefile = `
 .PHONY: up deps
 up: deps | deps ## Start
@@ -31,7 +31,7 @@ help:
   );
 });
 
-it('knows conditions, functions, blocks of lines and variables of a target', async () => {
+it('make supports conditionals, functions, define blocks and target-specific variables', async () => {
   const makefile = `
 export GREETING = hello world
 NOW := $(shell printf 'a\\nb')
@@ -60,7 +60,7 @@ need: ; @echo "$(if $(N),$(N),$(error N is missing))"
   );
 });
 
-it('ends with the first command that fails, unless that is allowed', async () => {
+it('make stops at the first failing command, unless the line starts with "-"', async () => {
   const makefile = 'one:\n\t-false\n\t@echo on; exit 3\n\t@echo never\none:\n\t-@exit 4\n\t@exit 5\n';
   expect(await made(makefile, 'make || echo $?; make -C none; cd /tmp; make')).toBe(
     "Makefile:6: warning: overriding recipe for target 'one'\nMakefile:2: warning: ignoring old recipe for target 'one'\n" +
@@ -69,20 +69,20 @@ it('ends with the first command that fails, unless that is allowed', async () =>
   );
 });
 
-it('refuses a variable that stands for itself, but not a function that calls itself', async () => {
+it('make rejects a self-referencing variable but allows a recursive function', async () => {
   const makefile = 'A = $(A)\nown:\n\t@echo $(A)\nf = $(if $(1),$(call f),end)\nfunction:\n\t@echo $(call f,x)\n';
   expect(await made(makefile, 'make own || echo $?; make function')).toBe(
     "Makefile:1: *** Recursive variable 'A' references itself (eventually).  Stop.\n2\nend\n",
   );
 });
 
-it('knows rules for a list of targets and their pattern', async () => {
+it('make supports static pattern rules', async () => {
   const makefile =
     'all: a-image b-image\na-image b-image: %-image:\n\t@echo $* $(*)/ $@\nx.o y.o: %.o: %.c common\n\t@echo $< $^\nx.c y.c common: ;\n';
   expect(await made(makefile, 'make; make y.o')).toBe('a a/ a-image\nb b/ b-image\ny.c y.c common\n');
 });
 
-it('shows lines that go on within a function as one', async () => {
+it('make prints continued lines inside a function call as one line', async () => {
   const makefile = 'all:\n\t$(foreach one, a b, \\\n\t\techo $(one); \\\n  \t)\n\t@echo x \\\n\t  y\n';
   expect(await made(makefile, 'make')).toBe('echo a;   echo b; \na\nb\nx y\n');
 });

@@ -51,7 +51,7 @@ export function* install(process: Process, name: string, starts: boolean): Run<s
   return found.version;
 }
 
-/** Returns the other packages that a script has installed and not removed. */
+/** Returns the names of the packages that a script has asked to install and hasn't removed. */
 export const askedPackages = (fs: Files): readonly string[] => fs.read(askedPackagesFile)?.match(/.+/g) ?? [];
 
 export function notePackages(fs: Files, names: readonly string[], areThere: boolean): void {

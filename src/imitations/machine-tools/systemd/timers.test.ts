@@ -4,7 +4,7 @@ import { scriptFolder } from '../../../program/sh/testing/run';
 const { run } = scriptFolder();
 const unit = `unit() { printf '%s\\n' "\${@:2}" > /etc/systemd/system/$1; }`;
 
-it('a timer starts its service until it is stopped', async () => {
+it('a systemd timer starts its service on schedule until the timer is stopped', async () => {
   const { out } = await run(`${unit}; unit b.service Type=oneshot 'ExecStart=date +%%T'
     unit b.timer OnCalendar=*:0/2 OnUnitActiveSec='1min 30s'; systemctl start b.timer; sleep 250
     systemctl status b.timer | grep Trigger; systemctl stop b.timer; sleep 200; journalctl -u b -o cat | grep ^0`);
@@ -15,7 +15,7 @@ it('a timer starts its service until it is stopped', async () => {
   ]);
 });
 
-it('a timer rests while its machine is off, and its service goes on when it is stopped', async () => {
+it('a systemd timer pauses while its machine is off, and stopping it lets a running service finish', async () => {
   const { out } =
     await run(`${unit}; ssh swarm-2 "$(declare -f unit); unit b.timer OnCalendar=minutely WantedBy=timers.target
     unit b.service Type=oneshot 'ExecStart=sh -c \\"sleep 20; date +%%M\\"'; systemctl enable --now b.timer; sleep 90; poweroff"
@@ -24,14 +24,14 @@ it('a timer rests while its machine is off, and its service goes on when it is s
   expect(out).toBe('01\n05\n06\n');
 });
 
-it('instances of a template have their names, and a reboot ends the timer that is not enabled', async () => {
+it("systemd template instances get their own names, and a reboot stops timers that aren't enabled", async () => {
   const { out } = await run(`${unit}; unit a@.service Type=oneshot 'ExecStart=sh -c "echo %I >> /opt/ran"'
     unit a@.timer OnCalendar=minutely WantedBy=timers.target; systemctl enable --now a@b-c.timer; systemctl start a@d.timer
     reboot; sleep 70; cat /opt/ran; systemctl list-timers | grep -o 'a@.*timer'`);
   expect(out).toBe('b/c\na@b-c.timer\n');
 });
 
-it('the list of timers has the next time of each calendar event', async () => {
+it('systemctl list-timers shows the next time for each OnCalendar expression', async () => {
   const events = {
     daily: 'Fri 2026-01-02 00:00:00',
     'Mon..Wed *-*-* 02:30': 'Mon 2026-01-05 02:30:00',

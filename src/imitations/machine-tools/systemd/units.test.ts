@@ -3,7 +3,7 @@ import { emptyFolder } from '../../../program/sh/testing/empty-folder';
 
 const { run, printed } = emptyFolder();
 
-it("systemctl shows defaults and a unit's settings, also for an unknown unit", async () => {
+it("systemctl show prints a unit's settings and defaults, even for an unknown unit", async () => {
   const { out } = await run(`systemctl show nope -p ActiveState,LoadState -p MemoryMax; echo $?
     mkdir /etc/systemd/system/docker.service.d; systemctl set-property docker MemoryMax=2G
     printf '[Service]\\nEnvironment="A=1" "B=2"\\n' > /etc/systemd/system/docker.service.d/proxy.conf
@@ -15,14 +15,14 @@ it("systemctl shows defaults and a unit's settings, also for an unknown unit", a
   ]);
 });
 
-it("a machine's cron runs no jobs while it is stopped", async () => {
+it('a machine runs no cron jobs while its cron service is stopped', async () => {
   expect(
     await printed(`echo '* * * * * echo x >> /var/log/b.log' | crontab -; systemctl stop cron; sleep 130; echo stopped; cat /var/log/b.log
     systemctl start cron; sleep 60; cat /var/log/b.log`),
   ).toBe('stopped\nx\n');
 });
 
-it('a unit that a script wrote is disabled until systemctl links it', async () => {
+it('a unit that a script wrote is disabled until systemctl enable links it', async () => {
   const link = '/etc/systemd/system/multi-user.target.wants/x.service';
   expect(
     await printed(`printf '[Service]\\nExecStart=/bin/true\\n[Install]\\nWantedBy=multi-user.target\\n' > /etc/systemd/system/x.service; exec 2>&1
@@ -33,7 +33,7 @@ it('a unit that a script wrote is disabled until systemctl links it', async () =
   );
 });
 
-it('each way to enable the engine undoes systemctl disable', async () => {
+it("chkconfig, update-rc.d, rc-update and Docker's install script each undo systemctl disable docker", async () => {
   const printed = async (script: string) => (await run(script)).out.trimEnd().split('\n');
   const lines = await printed(`for how in 'chkconfig docker on' 'update-rc.d docker enable' 'rc-update add docker' \\
     'curl -fsSL https://get.docker.com | sh'; do
@@ -42,7 +42,7 @@ it('each way to enable the engine undoes systemctl disable', async () => {
   expect(lines).toEqual(['enabled', 'enabled', 'enabled', 'enabled', 'disabled']);
 });
 
-it('scripts check images, the root certificate and the journal', async () => {
+it('docker manifest, swarm ca, journalctl, openssl dhparam and VBoxManage give the output scripts check', async () => {
   const { out, err } =
     await run(`docker manifest inspect nginx | jq -r '.manifests[0].platform.os'; docker manifest inspect nginx:broken
     docker swarm ca | openssl x509 -noout -enddate | grep -o 2045; journalctl -u docker -p err
@@ -59,28 +59,28 @@ it.each([
   ['ConditionPathExists=|/nope\nConditionPathIsDirectory=|/etc', 'active'],
   ['ConditionPathIsMountPoint=|/opt', 'inactive'],
   ['[Service]\nExecCondition=/bin/false', 'inactive'],
-])('a unit with %j is %s after its start', async (lines, state) => {
+])('a systemd unit with %j is %s after systemctl start', async (lines, state) => {
   const { out } =
     await run(`printf '[Unit]\n${lines}\n[Service]\nExecStart=/bin/sleep 9\n' >/etc/systemd/system/x.service
     systemctl start x && systemctl is-active x`);
   expect(out).toBe(`${state}\n`);
 });
 
-it('a timer waits under its own name', async () => {
+it('systemctl status shows a started timer under its own name, as waiting', async () => {
   const { out } = await run(
     'echo [Timer] >/etc/systemd/system/x.timer; systemctl start x.timer; systemctl status x.timer',
   );
   expect(out).toMatch(/^● x\.timer .*\n.*\(\/etc\/systemd\/system\/x\.timer;.*\n.*active \(waiting\)/);
 });
 
-it('a unit with ExecStop alone starts behind one that fails, and has an ID', async () => {
+it('a unit with only ExecStop starts even after another one fails, and gets an INVOCATION_ID', async () => {
   const { out } = await run(`cd /etc/systemd/system; printf 'Type=oneshot\nExecStart=false' > a.service
     printf 'Type=oneshot\nRemainAfterExit=yes\nExecStop=printenv INVOCATION_ID' > b.service
     systemctl start a b; echo $?; systemctl stop b; journalctl -u b -o cat | grep -v service`);
   expect(out).toMatch(/^1\n[\da-f]{32}\n$/);
 });
 
-it('logger writes to the journal and syslog, and rsync -b keeps the older file', async () => {
+it('logger writes to the journal and syslog, and rsync -b keeps a backup of the old file', async () => {
   const { out } = await run(`logger -t x a b; echo c | logger -t x; journalctl -t x -o cat; grep -c ' x' /var/log/syslog
     cd /srv; echo new > a; echo old > b; rsync -ab a b; cat b b~`);
   expect(out).toBe('a b\nc\n2\nnew\nold\n');

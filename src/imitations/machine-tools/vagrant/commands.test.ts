@@ -4,7 +4,7 @@ import { emptyFolder } from '../../../program/sh/testing/empty-folder';
 
 const { cwd, run, page } = emptyFolder();
 
-it("Vagrant's ports lead ssh and scp to its machines, and a reader lets it destroy them", async () => {
+it('ssh and scp reach Vagrant machines by forwarded ports, and vagrant destroy reads typed answers', async () => {
   fs.mkdirSync(`${cwd}/v`);
   fs.writeFileSync(
     `${cwd}/v/Vagrantfile`,
@@ -21,7 +21,7 @@ it("Vagrant's ports lead ssh and scp to its machines, and a reader lets it destr
   expect(status).toBe(0);
 });
 
-it('vagrant copies files to a machine and back', async () => {
+it('vagrant scp and vagrant upload copy files to a machine, and vagrant scp copies them back', async () => {
   const { out } =
     await run(`mkdir v; cd v; echo 'Vagrant.configure("2") { |c| c.vm.box = "debian/bookworm64" }' > Vagrantfile
     vagrant up >/dev/null; mkdir d back; echo one > d/a; echo two > b; vagrant scp d :~/; vagrant upload b d/b >/dev/null
@@ -29,7 +29,7 @@ it('vagrant copies files to a machine and back', async () => {
   expect(out).toBe('a\nb\none\ntwo\n');
 });
 
-it('a Vagrantfile adds methods to texts, has modules, and moves a port that is taken', async () => {
+it('a Vagrantfile can extend String, define modules, and auto-correct a port that is taken', async () => {
   const { out } = await run(`mkdir v; cd v; cat > Vagrantfile <<'E'
 class String
   def marked(sign) "#{sign}#{self}" end

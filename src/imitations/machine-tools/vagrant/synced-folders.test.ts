@@ -1,4 +1,4 @@
-// Synced folders of Vagrant go on in a swarm that was stored and opened again.
+// Tests that Vagrant's synced folders keep working after a swarm is stored and reopened.
 import fs from 'node:fs';
 import os from 'node:os';
 import { expect, it } from 'vitest';
@@ -11,7 +11,7 @@ import { listenHttp } from '../../../simulation/engine/listeners/http-listener';
 
 const { cwd, run } = scriptFolder();
 
-it("a later shell has the machines' changes unless the user has changed the file, and gets each file of a share once", async () => {
+it("after a swarm is reopened, synced folders keep machines' changes unless the user edited the file", async () => {
   const stored = fs.mkdtempSync(`${os.tmpdir()}/stored-`);
   const session = async (script: string, look = async (_: EngineClient) => {}) => {
     const sink = new FileSink(`${stored}/journal`);

@@ -95,7 +95,7 @@ const copiers = new WeakMap<Process['processes'], Map<string, Copier>>();
 
 /** Copies the user's changes in the given folders to the machine `host`. */
 export function* syncFolders(process: Process, host: string, sources: readonly string[]): Run<void> {
-  // Saves the shell's files first, so that the shell sees the machines' latest changes.
+  // Stores the shell's pending writes first, so that it sees the latest changes that machines made.
   yield* keep(process, process.hostname);
   const known = copiers.get(process.processes) ?? new Map<string, Copier>();
   const copier = known.get(host) ?? new Copier(process, host);

@@ -1,4 +1,4 @@
-// Projects whose machines come from a Vagrantfile.
+// Tests for projects whose machines are defined in a Vagrantfile.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -7,7 +7,7 @@ import { runScript, runShell, scriptFolder } from '../../../program/sh/testing/r
 const { cwd } = scriptFolder();
 let count = 0;
 
-/** Makes a project's folder, whose name has a blank. */
+/** Creates a project folder with a space in its name. */
 function project(files: Record<string, string>): string {
   const folder = path.join(cwd, `project ${++count}`);
   for (const [name, text] of Object.entries(files)) {
@@ -36,7 +36,7 @@ const swarm = {
   'site/index.html': 'one\n',
 };
 
-it('machines form their swarm through the shared folder, and the real folder stays as it is', async () => {
+it('Vagrant machines form a swarm through the synced folder, without changing the real folder', async () => {
   const folder = project(swarm);
   const { out } = await runScript(
     folder,
@@ -53,7 +53,7 @@ it('machines form their swarm through the shared folder, and the real folder sta
   expect(fs.readdirSync(folder).sort()).toEqual(['Vagrantfile', 'first.sh', 'other.sh', 'site']);
 });
 
-it('machines stop, start and go, and a page logs in to them', async () => {
+it('Vagrant machines can be halted, suspended, resumed and destroyed, and a tutorial can log in to them', async () => {
   const folder = project({
     ...swarm,
     page: `vagrant up --help | cut -c1-5
@@ -80,7 +80,7 @@ vagrant up none 2>&1`,
   );
 });
 
-it('provisioners run from the outside in, when they are due, and the first that fails ends the command', async () => {
+it('Vagrant runs common provisioners first, runs each only when due, and stops at the first failure', async () => {
   const folder = project({
     'conf/a': 'copied\n',
     Vagrantfile: configured(`
@@ -106,13 +106,13 @@ it('provisioners run from the outside in, when they are due, and the first that 
   expect(err).toMatch(/^# The provisioner ansible isn't simulated.*\nThe SSH command responded with a non-zero/);
 });
 
-it('a folder that is too large to copy still passes the token on', async () => {
+it('a Vagrant synced folder that is too large to copy still passes the join token between machines', async () => {
   const folder = project({ ...swarm, 'film.mp4': 'x'.repeat(17 * 1024 ** 2) });
   const { out, err } = await runScript(folder, 'vagrant up boss hand | grep -c joined');
   expect([out, err]).toEqual(['1\n', expect.stringContaining('is too large to copy')]);
 });
 
-it('plugins write the names of the machines, run Compose and restart, and ssh leads a port to a machine', async () => {
+it("Vagrant's hostmanager, docker_compose and reload plugins work, and ssh -L forwards to the machine", async () => {
   const folder = project({
     'compose.yml': 'services: {web: {image: nginx, ports: ["80:80"], restart: always}, once: {image: redis}}',
     Vagrantfile: configured(`
@@ -130,7 +130,7 @@ it('plugins write the names of the machines, run Compose and restart, and ssh le
   expect(out).toBe('192.168.56.20\tshop.example.test shop\nnginx\n1\n');
 });
 
-// Ruby 3.1 prints the same.
+// The real Ruby 3.1 prints the same output.
 it.each([
   ['a = [3, 1, 2]; a << 9; puts a.sort.map { |n| "#{n * 2}" }.join("-"), a.first(2).inspect', '2-4-6-18\n[3, 1]'],
   ['h = { a: { "b" => [7] } }; h[:c] ||= 2; puts h.dig(:a, "b", 0), h.fetch(:x, 5), h.keys.size', '7\n5\n2'],
@@ -147,7 +147,7 @@ it.each([
   ['require "yaml"; puts YAML.load_file(File.join(File.dirname(__FILE__), "s.yml"))["nodes"].map(&:upcase)', 'A\nB'],
   ['File.open("o", "w") { |f| f.puts 1; f.write `echo two` }; print File.read("o") unless system("false")', '1\ntwo'],
   ['File.write("e", "a\\nb"); File.foreach("e") { |line| puts line.strip.upcase }', 'A\nB'],
-])('Ruby: %s', async (text, printed) => {
+])("a Vagrantfile's Ruby code prints the same as real Ruby: %s", async (text, printed) => {
   const folder = project({ Vagrantfile: `\ufeff${text}\n`, 's.yml': '\ufeffnodes: [a, b]\r\n' });
   const { out, err } = await runScript(folder, 'vagrant validate');
   expect(err + out).toBe(`${printed}\nVagrantfile validated successfully.\n`);
@@ -162,13 +162,16 @@ it.each([
   ['[].constructor', /`constructor' of \[\] isn't simulated/],
   ['while true do end', /takes too long/],
   ['(1..9999999999).each {}', /more than \d+ members/],
-])('a Vagrantfile is refused with its line: %s', async (Vagrantfile, message) => {
-  const { status, err } = await runScript(project({ Vagrantfile }), 'vagrant up');
-  expect([status, err.replace(/^# .*\n/, '')]).toEqual([1, expect.stringMatching(message)]);
-});
+])(
+  'vagrant up rejects an invalid or unsupported Vagrantfile with an error message: %s',
+  async (Vagrantfile, message) => {
+    const { status, err } = await runScript(project({ Vagrantfile }), 'vagrant up');
+    expect([status, err.replace(/^# .*\n/, '')]).toEqual([1, expect.stringMatching(message)]);
+  },
+);
 
 it.each(['path: "setup.sh"', 'inline: "bash /vagrant/setup.sh"'])(
-  "%s doesn't find Docker before it has installed it",
+  "a Vagrant shell provisioner with %s doesn't find Docker until it has installed it",
   async (script) => {
     const folder = project({
       Vagrantfile: configured(`config.vm.provision "shell", ${script}`),
@@ -180,7 +183,7 @@ it.each(['path: "setup.sh"', 'inline: "bash /vagrant/setup.sh"'])(
   },
 );
 
-it('triggers run on the host and on their machines, before and after their commands', async () => {
+it('Vagrant triggers run on the host or on a machine, before or after their commands', async () => {
   const Vagrantfile = configured(`%w[a b].each { |name| config.vm.define name }
     config.trigger.after :up, only_on: "b", run: { inline: "vagrant ssh a -c 'echo from $HOSTNAME'" }
     config.trigger.before [:halt], run_remote: { inline: "echo from $HOSTNAME; false" }`);
@@ -191,7 +194,7 @@ it('triggers run on the host and on their machines, before and after their comma
   expect(out).toBe(`    b: from a\n    a: from a\n${'a'.padEnd(26)}running (virtualbox)\n`);
 });
 
-it("a command that names one machine doesn't need the file that another machine's block reads", async () => {
+it("vagrant up for one machine ignores a missing file that another machine's block reads", async () => {
   const folder = project({
     Vagrantfile: configured(`
       config.vm.define("first") { |one| one.vm.provision "shell", inline: "echo kept > /vagrant/word" }

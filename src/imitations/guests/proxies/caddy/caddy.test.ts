@@ -4,7 +4,7 @@ import { second } from '../../../../simulation/runtime';
 
 const hash = '$2a$04$ia6vy1zls8716Punp7qya.ObQfX3K1xybtfPvQylO3YYPeOXnK./u';
 
-/** Caddy with a Caddyfile and two servers; gives the status and the page of a request. */
+/** Starts Caddy with a Caddyfile and two upstreams. `get` returns a response's body and status. */
 function caddy(text: string, image = 'caddy') {
   const { daemon, sim } = testNode({ preload: [image, 'traefik/whoami', 'curlimages/curl'] });
   const names = ['one', 'two'].map((name) => run(daemon, 'traefik/whoami', [], {}, {}, name).shortId);
@@ -17,7 +17,7 @@ function caddy(text: string, image = 'caddy') {
   return { names, get };
 }
 
-it('leads requests to servers by host, path and matcher', () => {
+it('Caddy routes requests by host, path and named matcher', () => {
   const { names, get } = caddy(`
 {
   email a@example.com
@@ -57,13 +57,13 @@ http://app.example.com, :8080 {
   expect(logins.map((login) => get('http://web/private', '-u', login)).join()).toBe('hello200,hello200,401,401');
 });
 
-it('prefers the server of the longest path', () => {
+it('Caddy prefers the reverse_proxy with the longest matching path', () => {
   const { names, get } = caddy(':80 {\n  reverse_proxy one:80\n  reverse_proxy /two/* two:80\n}\n');
   expect(get('http://web/')).toContain(`Hostname: ${names[0]}`);
   expect(get('http://web/two/')).toContain(`Hostname: ${names[1]}`);
 });
 
-it('has one site without braces, sends names to HTTPS, and answers 502 without a server', () => {
+it('Caddy reads a site without braces, redirects to HTTPS, and returns 502 for a missing upstream', () => {
   const { get } = caddy('example.com\n\nreverse_proxy missing:80\n');
   expect(get('http://web/a', '-i', '-H', 'Host: example.com')).toMatch(/308 .*location: https:\/\/example.com\/a/is);
   expect(get('https://web/', '-k', '-H', 'Host: example.com')).toBe('000');
@@ -72,7 +72,7 @@ it('has one site without braces, sends names to HTTPS, and answers 502 without a
   );
 });
 
-it('reads the settings of version 1', () => {
+it('Caddy applies basicauth and proxy from a version 1 Caddyfile', () => {
   const { names, get } = caddy(
     ':80 {\n  basicauth / bob secret\n  proxy /api one:80 {\n    transparent\n  }\n  tls off\n}\n',
     'stefanprodan/caddy',
@@ -81,7 +81,7 @@ it('reads the settings of version 1', () => {
   expect(get('http://web/api/x', '-u', 'bob:secret')).toContain(`Hostname: ${names[0]}`);
 });
 
-it('fills in arguments of snippets and values of the request, and knows the usual matchers', () => {
+it('Caddy expands snippet arguments and request placeholders, and evaluates the common matchers', () => {
   const { get } = caddy(`
 (says) {
   respond "{args[0]} {args.1} {method} {path} {query} {other}"
@@ -114,7 +114,7 @@ it('fills in arguments of snippets and values of the request, and knows the usua
   expect(paths.map((path) => get(`http://web${path}`)).join()).toBe('sheet200,rest200,number200,rest200');
 });
 
-it('chooses servers by its policy, and changes the headers that they get', () => {
+it('Caddy picks upstreams by lb_policy, and changes request headers with header_up', () => {
   const { names, get } = caddy(`
 :80 {
   reverse_proxy one two {
@@ -134,7 +134,7 @@ it('chooses servers by its policy, and changes the headers that they get', () =>
   expect(get('http://web/a').match(/^(?:X-Asked|User-Agent).*/gm)).toEqual(['X-Asked: /a']);
 });
 
-it('tries files, handles its errors and changes headers on the way', () => {
+it('Caddy applies try_files, handle_errors, and request and response header changes', () => {
   const { get } = caddy(`
 :80 {
   root * /usr/share/caddy
@@ -164,7 +164,7 @@ it('tries files, handles its errors and changes headers on the way', () => {
   ]);
 });
 
-it('ends a route at the first line that answers', () => {
+it('Caddy ends a route at the first directive that responds', () => {
   const { get } = caddy(`
 :80 {
   route {

@@ -3,7 +3,7 @@ import { emptyFolder } from '../../../../program/sh/testing/empty-folder';
 
 const { run, printed } = emptyFolder();
 
-it("Caddy on a worker gets labels through another service's way to a manager", async () => {
+it('Caddy on a worker reads service labels from the manager that DOCKER_HOST points to', async () => {
   const { out } = await run(`{ docker network create -d overlay edge
     docker service create -q --name who --network edge -l caddy=http://who.test -l 'caddy.reverse_proxy={{upstreams 80}}' traefik/whoami
     docker service create -q --network edge -p 80:80 --constraint node.role==worker -e DOCKER_HOST=tcp://socket:2375 \\
@@ -11,7 +11,7 @@ it("Caddy on a worker gets labels through another service's way to a manager", a
   expect(out).toBe('1\n');
 });
 
-it('Caddy keeps its settings until a reload', async () => {
+it('Caddy ignores changes to its Caddyfile until a reload or SIGUSR1', async () => {
   expect(
     await printed(`mkdir c; say() { printf ":80 {\\n respond $1\\n}\\n" > c/Caddyfile; curl -s localhost; }
     say 1; start -p 80:80 -v $PWD/c:/etc/caddy caddy:2; say 2
@@ -19,7 +19,7 @@ it('Caddy keeps its settings until a reload', async () => {
   ).toBe('123');
 });
 
-it('Caddy refuses a directive that it lacks, but no word of a long text', async () => {
+it("Caddy rejects an unknown directive, but doesn't mistake a multi-line string for one", async () => {
   const caddy = (line: string, command = '') => `printf ':80 {\n ${line}\n}\n' > Caddyfile
     docker run -q -v $PWD/Caddyfile:/etc/caddy/Caddyfile caddy:2 ${command} 2>&1; echo $?`;
   const validate = 'caddy validate --config /etc/caddy/Caddyfile';
@@ -32,7 +32,7 @@ it('Caddy refuses a directive that it lacks, but no word of a long text', async 
   );
 });
 
-it("Caddy keeps the order of a route, and reads the swarm's labelled configs", async () => {
+it("Caddy runs a route's directives in file order, and reads swarm configs with a caddy label", async () => {
   const { out } = await run(`docker network create -d overlay n >/dev/null
     printf 'http://a.test {\\nroute {\\nuri strip_prefix /a\\nrewrite * /b{path}\\nreverse_proxy w:80\\n}\\n}\\n' |
       docker config create -l caddy= c - >/dev/null
@@ -43,7 +43,7 @@ it("Caddy keeps the order of a route, and reads the swarm's labelled configs", a
   expect(out).toBe('GET /b/x?q=1 HTTP/1.1\nX-Forwarded-Proto: http\n');
 });
 
-it('Caddy leads to services by their labels', async () => {
+it('caddy-docker-proxy routes to services by their labels', async () => {
   const { out } = await run(`
     docker network create -d overlay web > /dev/null
     docker service create -q --name caddy --network web -p 80:80 -p 443:443 --constraint node.role==manager --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock lucaslorentz/caddy-docker-proxy > /dev/null

@@ -3,7 +3,7 @@ import { emptyFolder } from '../../../../program/sh/testing/empty-folder';
 
 const { run } = emptyFolder();
 
-it('agents of Consul know those that join them, and share their keys', async () => {
+it('Consul agents list the agents that join them, and share their keys', async () => {
   const { out } = await run(`docker network create n >/dev/null
     agent() { docker run -dq --network n --name $1 -h $1 consul:1.15 agent -client 0.0.0.0 "\${@:2}" >/dev/null; }
     agent bb -server -retry-join aa; agent cc -retry-join aa; agent aa -server -bootstrap-expect 2; sleep 20
@@ -13,7 +13,7 @@ it('agents of Consul know those that join them, and share their keys', async () 
   expect(out).toBe('Node aa bb cc\n3\nv\nSuccessfully joined cluster by contacting 1 nodes.\nv\n4\n');
 });
 
-it('agents of Consul keep what was written while one of them was away', async () => {
+it('a restarted Consul agent gets the changes that were made while it was down', async () => {
   const { out } = await run(`docker network create n >/dev/null; c() { docker exec $1 consul "\${@:2}"; }
     for at in aa bb cc; do docker run -dq --network n --name $at -h $at consul:1.15 agent -server -client 0.0.0.0 \\
       -bootstrap-expect 3 $([ $at = aa ] || echo -retry-join aa); done >/dev/null; sleep 20
@@ -22,7 +22,7 @@ it('agents of Consul keep what was written while one of them was away', async ()
   expect(out).toBe('1\nnew:2\n');
 });
 
-it('Consul reads the keys that an earlier release kept on its volume', async () => {
+it('Consul reads keys that an earlier Swarmscope release stored on its volume', async () => {
   const { out } =
     await run(`mkdir kv; echo -n '[["k",{"value":"v","flags":0,"createIndex":2,"modifyIndex":2}]]' > kv/kv.json
     docker run -dq --name aa -v $PWD/kv:/consul/data consul:1.15 agent -server >/dev/null; sleep 5; docker exec aa consul kv get k`);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { exec, run, testNode } from '../../../../simulation/daemon/testing/node';
 import { second } from '../../../../simulation/runtime';
 
-/** A haproxy with a file of its own, and two servers beside it. */
+/** Starts HAProxy with the given configuration and two backend servers. */
 function proxy(text: string, image = 'haproxy:3.1', folder = '/usr/local/etc/haproxy') {
   const { daemon, sim } = testNode({ preload: [image, 'traefik/whoami', 'curlimages/curl'] });
   const names = ['one', 'two'].map((name) => run(daemon, 'traefik/whoami', [], {}, {}, name).shortId);
@@ -16,7 +16,7 @@ function proxy(text: string, image = 'haproxy:3.1', folder = '/usr/local/etc/hap
   return { daemon, names, get, web, log: () => web.logs.read({ stdout: true, stderr: true }).map((line) => line.text) };
 }
 
-it('sends requests on by its rules, and to its servers in turn', () => {
+it('HAProxy picks a backend by its ACLs, and balances over servers round robin', () => {
   const { names, get } = proxy(`
 frontend web
     bind *:8080
@@ -34,13 +34,13 @@ backend all
   expect([host('/one'), host('/one'), host('/one.png')]).toEqual([names[0], names[0], names[1]]);
 });
 
-it('ends when a server has no address yet, as in a stack that begins', () => {
+it("HAProxy exits if a server's name doesn't resolve yet, as when a stack is starting", () => {
   const { web, log } = proxy('listen web\n  bind :8080\n  server a nobody:80\n');
   expect(web.exitCode).toBe(1);
   expect(log()[0]).toContain("haproxy.cfg:3] : 'server web/a' : could not resolve address 'nobody'.");
 });
 
-it("the images of HAProxy's makers have their settings in /etc/haproxy, too", () => {
+it('the haproxytech images also read their configuration from /etc/haproxy', () => {
   const { names, get } = proxy(
     'listen web\n  bind :8080\n  server a two:80\n',
     'haproxytech/haproxy-alpine',
@@ -49,13 +49,13 @@ it("the images of HAProxy's makers have their settings in /etc/haproxy, too", ()
   expect(get('/')).toContain(`Hostname: ${names[1]}`);
 });
 
-it('answers its monitor itself, and keeps its statistics behind their password', () => {
+it('HAProxy answers monitor-uri itself, and requires the password for its statistics page', () => {
   const { get } = proxy('listen web\n  bind :8080\n  monitor-uri /up\n  stats uri /stats\n  stats auth a:b\n');
   expect(get('/up')).toContain('Service ready.');
   expect(get('/stats')).toBe('');
 });
 
-it('checks a file with -c', () => {
+it('haproxy -c accepts a valid file and reports the errors in an invalid one', () => {
   const { daemon, web, get } = proxy('listen web\n  bind :8080\n  mode http\n  http-request return string hi\n');
   const check = (text: string) =>
     exec(daemon, web, ['sh', '-c', `cd /tmp; printf '${text}' > a; haproxy -c -f a 2>&1; echo $?`]).out;
@@ -66,7 +66,7 @@ it('checks a file with -c', () => {
   );
 });
 
-it('changes requests before it chooses a backend, and answers on their way back', () => {
+it('HAProxy applies http-request rules before choosing a backend, and http-response rules after', () => {
   const { get, log } = proxy(`
 defaults
     mode http
@@ -96,7 +96,7 @@ backend all
   expect(log().filter((line) => line.includes("'http-request track-sc0'"))).toHaveLength(1);
 });
 
-it('keeps a client on the server that its cookie names, but not without mode http', () => {
+it('HAProxy keeps a client on the server that its cookie names, but only in mode http', () => {
   const file =
     'listen web\n bind :8080\n cookie S insert indirect\n server a one:80 cookie ca\n server b two:80 cookie cb\n';
   const { names, get } = proxy(`${file} mode http\n`);
@@ -109,7 +109,7 @@ it('keeps a client on the server that its cookie names, but not without mode htt
   expect(proxy(file).get('/', '-i')).not.toMatch(/cookie/i);
 });
 
-it('shares requests by weight among the servers that pass their check, and shows and logs that', () => {
+it('HAProxy balances by weight over healthy servers, and shows that in its statistics and log', () => {
   const { names, get, log } = proxy(`
 global
     log stdout format raw local0
@@ -147,7 +147,7 @@ backend all
   expect(log().join('\n')).toMatch(/:\d\d\.\d{3}\] web all\/a [\d/]+ 200 .*"GET \/ HTTP\/1.1"/);
 });
 
-it('keeps a server whose check asks a helper at another port, and survives checks of its own page', () => {
+it('HAProxy keeps a server up whose check uses another port, and can health-check its own page', () => {
   const { names, get } = proxy(`
 listen web
     mode http
@@ -161,7 +161,7 @@ listen web
   expect(get('/stats;csv').match(/,UP,/g)).toHaveLength(3);
 });
 
-it('has a page for 429, and keeps a temporary redirect out of caches', () => {
+it('HAProxy serves an error page for 429, and marks a temporary redirect as no-cache', () => {
   const { daemon, get } = proxy(`
 frontend web
     mode http

@@ -3,7 +3,7 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('HAProxy shows the states of its servers to Prometheus', async () => {
+it('HAProxy exports the states of its frontends, backends and servers as Prometheus metrics', async () => {
   const { out } =
     await run(`printf '%s\\n' defaults 'mode http' 'listen web' 'bind *:80' 'server one 127.0.0.1:81 check' \\
       'http-request use-service prometheus-exporter if { path /metrics }' > h.cfg

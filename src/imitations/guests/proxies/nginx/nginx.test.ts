@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { exec, run, testNode } from '../../../../simulation/daemon/testing/node';
 import { second } from '../../../../simulation/runtime';
 
-/** An nginx with a server of its own, and a client beside it. */
+/** Starts nginx with the given configuration and a whoami backend. `sh` and `get` run in nginx's container. */
 function site(server: string) {
   const { daemon, sim } = testNode({ preload: ['nginx:alpine', 'traefik/whoami'] });
   run(daemon, 'traefik/whoami', [], {}, {}, 'app');
@@ -15,12 +15,12 @@ function site(server: string) {
   return { sh, sim, err, code, logs, get: (path: string) => sh(`curl -s http://localhost:8080${path}`).out };
 }
 
-it("keeps the captures of a server's name", () => {
+it('nginx exposes the regex captures of server_name as variables', () => {
   const { sh } = site('server { listen 8080; server_name ~^(?<sub>.+)\\.demo$; return 200 "$sub $1"; }');
   expect(sh('curl -s -H Host:web.demo localhost:8080').out).toBe('web web');
 });
 
-it('answers from files, by return, and by passing requests on', () => {
+it('nginx serves static files, return directives and proxied requests by location', () => {
   const { get, sh, logs } = site(`
     upstream apps { server app:80; }
     server {
@@ -48,7 +48,7 @@ it('answers from files, by return, and by passing requests on', () => {
   );
 });
 
-it('passes bytes of any protocol on in a stream', () => {
+it("nginx's stream block forwards a non-HTTP protocol, such as Redis", () => {
   const { daemon, sim } = testNode({ preload: ['nginx:alpine', 'redis'] });
   run(daemon, 'redis', [], {}, {}, 'store');
   const conf = 'events {}\nstream { upstream s { server store:6379; } server { listen 7000; proxy_pass s; } }\n';
@@ -83,17 +83,17 @@ it.each([
   ['server { gzip yes; }', 'invalid value "yes" in "gzip" directive, it must be "on" or "off" in'],
   ['server { listen 443 ssl; ssl_certificate /etc/ssl/site.crt; }', 'cannot load certificate "/etc/ssl/site.crt"'],
   ['http { }', '"http" directive is not allowed here in /etc/nginx/conf.d/default.conf:1'],
-])('refuses %j as nginx does, and goes on with what it has', (server, why) => {
+])("nginx -s reload rejects the configuration %j with nginx's real error message", (server, why) => {
   const { err, code } = site(server);
   expect(err).toContain(`nginx: [emerg] ${why}`);
   expect(code).toBe(1);
 });
 
-it('takes an address for no name that it must find', () => {
+it('nginx accepts an IP address in proxy_pass without trying to resolve it', () => {
   expect(site('server { location / { proxy_pass http://127.0.0.1:8081/; } }').code).toBe(0);
 });
 
-it('starts for another user only where that user may make its folders', () => {
+it('nginx starts as a non-root user only if that user can create its cache folders', () => {
   const { daemon, sim } = testNode({ preload: ['nginx'] });
   const starts = (Tmpfs: Readonly<Record<string, string>>) => {
     const container = run(daemon, 'nginx', [], { User: 'nginx' }, { Tmpfs });
@@ -108,8 +108,8 @@ it('starts for another user only where that user may make its folders', () => {
   expect(starts({ '/var/cache/nginx': '' })[0]).toBe('running');
 });
 
-// The expected answers are those of nginx 1.22 and Redis 7.0.
-it('follows the directives that change an answer, and tells of those that it ignores', () => {
+// The expected output comes from the real nginx 1.22 and Redis 7.0.
+it('nginx applies map, error_page, rewrite, auth_basic and others, and logs directives it ignores', () => {
   const { sh, get, logs } = site(`
     map $uri $kind { default other; ~^/map/(?<rest>.+) got-$rest; }
     upstream same { ip_hash; server localhost:8081; server app:80; }
@@ -145,7 +145,7 @@ it('follows the directives that change an answer, and tells of those that it ign
   expect(sh('curl -f --retry 1 --retry-all-errors localhost:1').err).toContain('Will retry');
 });
 
-it('Redis knows the types of its keys, asks for its password, refuses what it lacks, and shuts down', () => {
+it('Redis checks key types, requires its password, rejects unsimulated commands, and shuts down', () => {
   const { daemon, sim } = testNode({ preload: ['redis'] });
   const redis = run(daemon, 'redis', ['--requirepass', 'p'], { Env: ['REDISCLI_AUTH=p'] });
   sim.runFor(second);
@@ -166,7 +166,7 @@ it('Redis knows the types of its keys, asks for its password, refuses what it la
   expect(redis).toMatchObject({ status: 'exited', exitCode: 0 });
 });
 
-it('mixes the turns of servers with weights', () => {
+it('nginx interleaves weighted upstream servers evenly', () => {
   const { get } = site(`
     upstream both { server 127.0.0.1:81 weight=30; server 127.0.0.1:82 weight=10; }
     server { listen 81; return 200 a; }
@@ -175,7 +175,7 @@ it('mixes the turns of servers with weights', () => {
   expect(Array.from({ length: 8 }, () => get('/')).join('')).toBe('aabaaaba');
 });
 
-it('needs places to write in a read-only container, and a capability to give them to its user', () => {
+it('nginx needs writable folders in a read-only container, and CHOWN if capabilities are dropped', () => {
   const { daemon, sim } = testNode({ preload: ['nginx'] });
   const last = (limits: Parameters<typeof run>[4], User = '') => {
     const container = run(daemon, 'nginx', [], { User }, limits);
@@ -191,7 +191,7 @@ it('needs places to write in a read-only container, and a capability to give the
   expect(last({ CapDrop: ['ALL'], CapAdd: ['CHOWN', 'SETUID', 'SETGID'] })).toBe('runs');
 });
 
-// nginx 1.22 gave the answers of the following tests.
+// The expected output of the following tests comes from the real nginx 1.22.
 it.each([
   ['location / { proxy_pass app:80; }', 'invalid URL prefix'],
   ['location ~ a { proxy_pass http://app/b; }', '"proxy_pass" cannot have URI part'],
@@ -204,12 +204,12 @@ it.each([
   ['} upstream none { } server {', 'no servers are inside upstream'],
   ['client_max_body_size 10MB;', '"client_max_body_size" directive invalid value'],
   ['access_log /dev/stdout json;', 'unknown log format "json"'],
-])('refuses %s', (lines, why) => {
+])('nginx rejects a server block that contains: %s', (lines, why) => {
   const { err, code } = site(`server { ${lines} }`);
   expect([code, err]).toEqual([1, expect.stringContaining(why)]);
 });
 
-it('takes variables from maps, captures and set, and from files that the simulation lacks', () => {
+it('nginx accepts variables defined by map, captures and set, or possibly by a missing include', () => {
   const { sh, code } =
     site(`map $uri $Kind { ~(?<last>.)$ 1; } server { listen [::]:80 default_server; listen 80 default_server;
     location = / { set $own 1; return 200 "$kind $last $own $1 $upstream_addr"; } location / { } location ~ / { } location ~ / { } }`);
@@ -217,7 +217,7 @@ it('takes variables from maps, captures and set, and from files that the simulat
   expect(site('server { include /etc/ssl/own.conf; listen 443 ssl; return 200 $own; }').code).toBe(0);
 });
 
-it('limits the rate of requests, at once or by letting them wait', () => {
+it("nginx's limit_req rejects excess requests with nodelay, and delays them otherwise", () => {
   const { sh, sim } =
     site(`limit_req_zone $binary_remote_addr zone=one:1m rate=1r/s; limit_req_zone $host zone=two:1m rate=10r/s;
     server { listen 8080; location /now { limit_req zone=one burst=2 nodelay; limit_req_status 429; empty_gif; }
@@ -230,14 +230,14 @@ it('limits the rate of requests, at once or by letting them wait', () => {
   expect(codes('slow')).toBe('200 200 200 200 200 ');
 });
 
-it('has the headers of a proxied answer in variables', () => {
+it("nginx exposes an upstream's response headers as $upstream_http_ variables", () => {
   const { get } =
     site(`server { listen 8080; location / { proxy_pass http://127.0.0.1:81; add_header X-Seen $upstream_http_x_id; } }
     server { listen 81; add_header X-Id abc; return 200 hi; }`);
   expect(get('/ -i')).toContain('X-Seen: abc');
 });
 
-it('asks another location whether a client may pass, and limits methods', () => {
+it('nginx controls access with auth_request, limit_except and satisfy any', () => {
   const { get } = site(`server { listen 8080; location / { auth_request /check; proxy_pass http://app; }
     location = /check { internal; if ($http_x_token = good) { return 204; } return 401; }
     location /read { limit_except GET { deny all; } proxy_pass http://app; }
@@ -247,7 +247,7 @@ it('asks another location whether a client may pass, and limits methods', () => 
   expect(asked.map(status).join(' ')).toBe('401 200 404 200 403 200');
 });
 
-it('changes pages, knows unchanged files, and adds headers by the status of the failure', () => {
+it('nginx applies sub_filter, returns 304 for a matching ETag, and skips add_header on error pages', () => {
   const { get, sh } =
     site(`server { listen 8080; root /usr/share/nginx/html; add_header X-Good 1; error_page 404 /50x.html;
     location /sub/ { proxy_pass http://localhost:8080/; sub_filter 'WELCOME to' 'Hello, $host:'; } location /go { return 302 /; } }`);
@@ -258,7 +258,7 @@ it('changes pages, knows unchanged files, and adds headers by the status of the 
   expect(sh(`curl -sw '%{http_code}' -H 'If-None-Match: ${tag}' localhost:8080`).out).toBe('304');
 });
 
-it("writes empty values and quotes as the log's format says", () => {
+it("nginx writes empty values and quotes in its access log as the log_format's escape option says", () => {
   const { get, logs } = site(`log_format j escape=json '{"user":"$remote_user","from":"$http_referer"}';
     log_format p '$remote_user $http_referer $upstream_status'; upstream two { server app:81; server app:80 backup; }
     server { listen 8080; location /j { access_log /dev/stdout j; return 204; } location /p { access_log /dev/stdout p; proxy_pass http://two; } }`);

@@ -7,7 +7,7 @@ const colours = `{ docker network create -d overlay n
   for c in blue green; do docker service create -q --name $c --network n hashicorp/http-echo -text=$c; done; } > /dev/null`;
 const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; r() { docker run -q --rm "$@" 2>&1; }; gone() { docker rm -f "$@" > /dev/null; }`;
 
-it("nginx sends its empty image, and somebody's own ubuntu has the programs that it needs", async () => {
+it('nginx serves empty_gif, a third-party ubuntu image has ping, and find -exec reports a failure', async () => {
   const { out } = await run(`echo 'server { location /ok { empty_gif; } }' > gif.conf
     docker run -dq -p 80:80 -v $PWD/gif.conf:/etc/nginx/conf.d/default.conf nginx:1.9 > /dev/null
     curl -so /dev/null -w '%{content_type} %{size_download}\\n' localhost/ok
@@ -16,7 +16,7 @@ it("nginx sends its empty image, and somebody's own ubuntu has the programs that
   expect(out).toBe('image/gif 43\n1\n1\n');
 });
 
-it('nginx keeps its settings until a reload, and its workers read no file of root alone', async () => {
+it('nginx keeps its configuration until a reload, and returns 403 for a file that only root can read', async () => {
   const { out } = await run(`
     docker run -qd --name web -p 80:80 nginx > /dev/null; sleep 1
     docker exec web sh -c 'echo "server { return 200 \\$nginx_version; }" > /etc/nginx/conf.d/default.conf; chmod 600 /usr/share/nginx/html/*'
@@ -25,7 +25,7 @@ it('nginx keeps its settings until a reload, and its workers read no file of roo
   expect(out).toMatch(/^403\n1\.\d+\.\d+\/docker-entrypoint.sh: 47: exec: --replicas: not found\n127\n$/);
 });
 
-it('nginx leaves a failed server out for a time, and tells networks apart', async () => {
+it("nginx skips a failed upstream server for fail_timeout, and geo matches the client's network", async () => {
   expect(
     await printed(`${colours}
     echo 'upstream u { server blue:5678 fail_timeout=60s; server green:5678 backup; } geo $far { default yes; 10.0.0.0/8 no; }
@@ -36,7 +36,7 @@ it('nginx leaves a failed server out for a time, and tells networks apart', asyn
   ).toBe('green\ngreen\nblue\nno');
 });
 
-it('old systems have their own release and groups, and nginx names a missing start page', async () => {
+it('old Ubuntu and Alpine images have their own release and groups, and nginx logs a missing index page', async () => {
   expect(
     await printed(`docker run -q --rm ubuntu:16.04 apt-get update | grep -c xenial
     docker run -q --rm alpine:3.7 addgroup -g 82 -S www-data && echo added
@@ -45,7 +45,7 @@ it('old systems have their own release and groups, and nginx names a missing sta
   ).toBe('4\nadded\n 444 0\n"/none/index.html" is not found\n');
 });
 
-it('nginx speaks TLS on the ports that its settings name, and refuses plain requests there', async () => {
+it('nginx uses TLS on its ssl ports, and rejects plain HTTP requests to them', async () => {
   const site = `ssl_certificate /c/c; ssl_certificate_key /c/k;
     server { listen 80; listen 8000 ssl; location / { return 200 "$scheme:$https "; } location /old { return 301 /new; } }
     server { listen 443 ssl; error_page 497 =301 https://$host$request_uri; }
@@ -61,14 +61,14 @@ it('nginx speaks TLS on the ports that its settings name, and refuses plain requ
   );
 });
 
-it('nginx names a missing host before a missing certificate', async () => {
+it('nginx reports an unresolvable upstream host before a missing certificate', async () => {
   expect(
     await printed(`echo 'server { listen 443 ssl; ssl_certificate /no; ssl_certificate_key /no; location / { proxy_pass http://api; } }' > site
     docker run -q -v $PWD/site:/etc/nginx/conf.d/default.conf nginx nginx -t 2>&1 | grep -om1 'host not found\\|cannot load'`),
   ).toBe('host not found\n');
 });
 
-it('nginx and httpd log each health check of their container', async () => {
+it("nginx and httpd log each of their container's health checks", async () => {
   const { out } = await run(`${helpers}; times() { grep GET | cut -d ' ' -f 4 | uniq | wc -l; }
     d web --health-cmd 'curl -f http://localhost/' --health-interval 5s nginx; sleep 12; docker exec web touch /a; sleep 10
     docker logs web 2>&1 | times; timeout 10 docker logs -f --tail 0 web | times
@@ -80,7 +80,7 @@ it('nginx and httpd log each health check of their container', async () => {
   expect(out).toBe('4\n2\n726\n0\n0\n3\n');
 });
 
-it("nginx's `if=` keeps health checks out of its log", async () => {
+it("nginx's `access_log ... if=` keeps health checks out of the log", async () => {
   const { out } = await run(`cat > quiet.conf <<'END'
 map $request_uri $wanted { /health 0; default 1; }
 server { listen 80; access_log /dev/stdout combined if=$wanted; return 200; }
@@ -91,7 +91,7 @@ END
   expect(out).toBe('GET /page\n');
 });
 
-it('nginx stops without notices where its settings ask for none', async () => {
+it("nginx logs no shutdown notices if its configuration doesn't enable them", async () => {
   const { out } = await run(`${helpers}; echo 'events {}' > quiet.conf; d usual nginx
     d quiet -v $PWD/quiet.conf:/etc/nginx/nginx.conf nginx
     for name in usual quiet; do docker stop $name > /dev/null; docker logs $name 2>&1 | grep -c SIGQUIT; done
@@ -100,7 +100,7 @@ it('nginx stops without notices where its settings ask for none', async () => {
   expect(out).toBe('1\n0\n1\n0\n');
 });
 
-it('nginx refuses a port behind the name of an upstream', async () => {
+it("nginx rejects a port after an upstream's name in proxy_pass", async () => {
   const { out } =
     await run(`${helpers}; site() { echo "$1" > site.conf; }; at=$PWD/site.conf:/etc/nginx/conf.d/default.conf
     site 'upstream app { server 127.0.0.1:8000; } server { location / { proxy_pass http://app:8000; } }'
@@ -108,19 +108,19 @@ it('nginx refuses a port behind the name of an upstream', async () => {
   expect(out).toBe('upstream "app" may not have port 8000\n');
 });
 
-it("nginx looks up a server that has its upstream's name", async () => {
+it("nginx resolves an upstream's server by DNS even if it has the same name as the upstream", async () => {
   const { err } = await run(`echo 'events{} http{ upstream app { server app:80; } }' >n.conf
     docker run -v $PWD/n.conf:/etc/nginx/nginx.conf nginx`);
   expect(err).toContain('host not found in upstream "app:80"');
 });
 
-it('nginx checks the directives of -g', async () => {
+it('nginx rejects an unknown directive given with -g', async () => {
   expect((await run("docker run nginx nginx -g 'daemon off; bogus on;'")).err).toContain(
     'unknown directive "bogus" in command line\n',
   );
 });
 
-it('nginx logs notices only where its file asks for them', async () => {
+it('nginx logs startup notices only if its error_log level includes them', async () => {
   const notices = (
     line: string,
   ) => `echo '${line} events {}' > n.conf; c=$(docker run -d -v $PWD/n.conf:/etc/nginx/nginx.conf nginx)
@@ -133,19 +133,22 @@ it.each([
   ['listen 80; listen [::]:80;', 'localhost', '28', 'healthy'],
   ['listen 80;', '127.0.0.1', '28', 'healthy'],
   ['listen 80;', 'localhost', '20.10', 'healthy'],
-])("with %s Alpine's wget %s on engine %s finds nginx %s", async (listen, host, profile, health) => {
-  const { out } = await run(
-    `echo 'server { ${listen} return 200; }' > a.conf
+])(
+  'with "%s", an Alpine wget health check of %s on engine %s reports nginx as %s',
+  async (listen, host, profile, health) => {
+    const { out } = await run(
+      `echo 'server { ${listen} return 200; }' > a.conf
     for v in $PWD/a.conf:/etc/nginx/conf.d/default.conf /unused; do
       c=$(docker run -d -v $v --health-cmd 'wget -qO- ${host}' nginx:alpine); sleep 200; docker inspect -f {{.State.Health.Status}} $c
     done`,
-    '--profile',
-    profile,
-  );
-  expect(out).toBe(`${health}\nhealthy\n`);
-});
+      '--profile',
+      profile,
+    );
+    expect(out).toBe(`${health}\nhealthy\n`);
+  },
+);
 
-it('nginx and httpd answer with the files that are mounted and written there', async () => {
+it('nginx and httpd serve files that are mounted or written into their document root', async () => {
   const { out } = await run(`
     mkdir html; echo mine > html/index.html
     docker run -d --name web -p 8080:80 -v $PWD/html:/usr/share/nginx/html:ro nginx > /dev/null 2>&1

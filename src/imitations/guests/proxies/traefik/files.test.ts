@@ -15,14 +15,17 @@ const toml = `defaultEntryPoints = [
   certFile = '/a.pem'
 `;
 
-it.each([toml, `\ufeff${toml.replaceAll('\n', '\r\n')}`])('reads settings in TOML as flags (%#)', (text) => {
-  const fs: Process['fs'] = new FileSystem();
-  fs.write('/traefik.toml', text);
-  expect(Object.fromEntries(settingsFile({ fs } as Process, undefined)!)).toEqual({
-    defaultEntryPoints: 'http,https',
-    api: 'true',
-    'entryPoints.web.address': ':80',
-    'entryPoints.web.http.tls': 'true',
-    'tls.certificates.0.certFile': '/a.pem',
-  });
-});
+it.each([toml, `\ufeff${toml.replaceAll('\n', '\r\n')}`])(
+  "Traefik's TOML configuration is parsed into flag-style dotted names (case %#)",
+  (text) => {
+    const fs: Process['fs'] = new FileSystem();
+    fs.write('/traefik.toml', text);
+    expect(Object.fromEntries(settingsFile({ fs } as Process, undefined)!)).toEqual({
+      defaultEntryPoints: 'http,https',
+      api: 'true',
+      'entryPoints.web.address': ':80',
+      'entryPoints.web.http.tls': 'true',
+      'tls.certificates.0.certFile': '/a.pem',
+    });
+  },
+);

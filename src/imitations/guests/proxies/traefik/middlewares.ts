@@ -63,7 +63,7 @@ function setHeaders(options: Options, { request: { headers }, added, isSecure }:
   for (const [key, value] of options) {
     const [, kind, name] = /^headers\.custom(request|response)headers\.(.+)$/.exec(key) ?? [];
     if (name && kind === 'request') headers[name] = value;
-    // The first middleware sees the response last, so its value wins.
+    // If several middlewares set a response header, the first one wins, because it sees the response last.
     else if (name) added[name] ??= value;
   }
   for (const [key, [name, usual]] of Object.entries(securing)) {

@@ -1,4 +1,4 @@
-// The expected answers are those of Traefik 2.11.2, 3.0.0 and 3.7.1.
+// The expected output comes from the real Traefik 2.11.2, 3.0.0 and 3.7.1.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../../program/sh/testing/run';
 
@@ -10,7 +10,7 @@ const helpers = `docker network create -d overlay n > /dev/null; socket=/var/run
     docker service create -qd --name $name --network n -l traefik.http.services.$name.loadbalancer.server.port=80 "\${labels[@]}" traefik/whoami > /dev/null; }
   codes() { for name; do curl -s -o /dev/null -w '%{http_code} ' -H "Host: $name" localhost; done; echo; }`;
 
-it('Traefik 3 leaves out wrong labels and says why, and its middlewares ask other servers', async () => {
+it('Traefik 3 ignores invalid labels and logs why, and forwardAuth and errors call other services', async () => {
   const { out } = await run(`${helpers}; proxy traefik:v3.4 --providers.swarm --metrics.prometheus
     app good services.good.loadbalancer.sticky.cookie.samesite=lax; app typo routers.typo.entrypoint=web
     app case routers.case.entrypoints=Web; app old 'routers.old.rule=HostRegexp(\`{any:.+}\`)'
@@ -40,7 +40,7 @@ it('Traefik 3 leaves out wrong labels and says why, and its middlewares ask othe
   ]);
 });
 
-it('Traefik 2 shows the certificate of a file or its default one, and copies routers for an entry point with TLS', async () => {
+it('Traefik 2 serves a configured or default certificate, and copies routers for TLS entry points', async () => {
   const { out } = await run(`${helpers}
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout c.pem -out c.pem -subj /CN=a.localhost 2> /dev/null
     echo 'tls: {certificates: [{certFile: /c, keyFile: /c}]}' | docker config create f.yml - > /dev/null; docker config create c c.pem > /dev/null
@@ -58,7 +58,7 @@ it('Traefik 2 shows the certificate of a file or its default one, and copies rou
   );
 });
 
-it("s_client shows a resolver's certificate, and the default one of a Traefik without providers", async () => {
+it("openssl s_client shows Traefik's ACME certificate, or its default one if it has no providers", async () => {
   const { out } =
     await run(`${helpers}; proxy traefik:v3.4 --providers.swarm --certificatesresolvers.le.acme.tlschallenge
     app a 'routers.a.rule=Host(\`a.org\`)' routers.a.tls.certresolver=le

@@ -9,7 +9,7 @@ const overlay = `{ docker network create -d overlay --attachable n; docker servi
 const onManager = '--constraint node.role==manager --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock';
 const create = (words: string) => `docker service create -d ${words} >/dev/null`;
 
-it('Traefik shares requests among the services of a weighted one, and logs their router', async () => {
+it("Traefik splits requests among a weighted service's members, and logs their router", async () => {
   const { out } = await run(`docker network create -d overlay edge > /dev/null
     { docker service create -q --name old --network edge -e WHOAMI_NAME=old traefik/whoami; docker service create -q --name new --network edge traefik/whoami --name new; } > /dev/null
     echo 'http: {routers: {shop: {rule: "PathPrefix(\`/\`)", service: both}}, services: {
@@ -26,17 +26,20 @@ it('Traefik shares requests among the services of a weighted one, and logs their
 it.each([
   ['v3.2.1', '200 0'],
   ['v3.2.2', '404 1'],
-])('Traefik %s answers a service with both kinds of labels, and logs why it skips one: %s', async (tag, said) => {
-  const labels = ['docker.network=n', 'swarm.network=n', 'http.services.w.loadbalancer.server.port=80'];
-  expect(
-    await printed(`docker network create -d overlay n > /dev/null
+])(
+  'a service with both traefik.docker and traefik.swarm labels on Traefik %s: status and skips are %s',
+  async (tag, said) => {
+    const labels = ['docker.network=n', 'swarm.network=n', 'http.services.w.loadbalancer.server.port=80'];
+    expect(
+      await printed(`docker network create -d overlay n > /dev/null
     ${create(`--name w --network n ${labels.map((label) => `-l traefik.${label}`).join(' ')} nginx`)}
     ${create(`--name t --network n -p 80:80 ${onManager} traefik:${tag} --providers.swarm`)}; sleep 40
     echo $(curl -s -o /dev/null -w '%{http_code}' -H 'Host: w' 127.0.0.1) $(docker service logs t 2>&1 | grep -c 'Skip container w.*both Docker and Swarm')`),
-  ).toBe(`${said}\n`);
-});
+    ).toBe(`${said}\n`);
+  },
+);
 
-it('Traefik follows the weights of servers', async () => {
+it("Traefik balances requests by its servers' weights", async () => {
   expect(
     await printed(`${colours}
     echo 'http: {routers: {a: {rule: "PathPrefix(\`/\`)", service: a}}, services: {a: {loadBalancer: {servers: [{url: "http://blue:5678", weight: 3}, {url: "http://green:5678"}]}}}}' | docker config create t - > /dev/null
@@ -45,14 +48,14 @@ it('Traefik follows the weights of servers', async () => {
   ).toBe('6\n');
 });
 
-it("Traefik lists its own routers, and pgAdmin reads no file for its user's address", async () => {
+it("Traefik's API lists its internal routers, and pgAdmin ignores PGADMIN_DEFAULT_EMAIL_FILE", async () => {
   expect(
     await printed(`start -p 8080:8080 traefik:v3.3 --api.insecure; curl -s localhost:8080/api/http/routers | jq -r '.[].name'
     echo a@example.com > e; docker run -q -v $PWD/e:/e -e PGADMIN_DEFAULT_EMAIL_FILE=/e -e PGADMIN_DEFAULT_PASSWORD=x dpage/pgadmin4 2>&1 | cut -c1-18`),
   ).toBe('api@internal\ndashboard@internal\nYou need to define\n');
 });
 
-it('Traefik logs its start where its level asks for that', async () => {
+it('Traefik logs its startup only at log level INFO or lower', async () => {
   const { out } =
     await run(`t() { docker run -dq --name $1 "\${@:2}" > /dev/null; sleep 3; docker logs $1 | grep -i 'version\\|swarm'; }
     t aa traefik:v3.4 --log.level=INFO --providers.swarm; t bb traefik:v2.11 --log.level=debug; t cc traefik:v3.4
@@ -62,7 +65,7 @@ it('Traefik logs its start where its level asks for that', async () => {
   );
 });
 
-it("Traefik misses its folder, containers run docker-compose, and ls shows a node's certificates", async () => {
+it('Traefik logs a missing provider folder, containers run docker-compose, and ls lists node certificates', async () => {
   const { out } = await run(`${helpers}; socket=/var/run/docker.sock
     for at in /dynamic /etc; do d tt traefik:v3.5 --providers.file.directory=$at; sleep 3; docker logs tt 2>&1 | grep -o 'ERR.*'; gone tt; done
     mkdir ci; printf 'services:\\n  w:\\n    image: nginx\\n' > ci/docker-compose.yml
@@ -82,7 +85,7 @@ it("Traefik misses its folder, containers run docker-compose, and ls shows a nod
 it.each([
   ['manager', /Welcome to nginx(?!.*not a swarm manager)/s],
   ['worker', /404 page not found.*not a swarm manager/s],
-])('Traefik 1 on a %s takes flags with a blank in front', async (role, text) => {
+])('Traefik 1 on a %s node accepts a flag with a leading space', async (role, text) => {
   const { out } =
     await run(`${overlay}; docker service update -q --label-add traefik.port=80 --label-add traefik.frontend.rule=PathPrefix:/ w
     docker service create -q --name t --network n -p 80:80 --constraint node.role==${role} \
@@ -91,14 +94,14 @@ it.each([
   expect(out).toMatch(text);
 });
 
-it('Traefik names the file of its settings', async () => {
+it('Traefik logs the path of its configuration file at startup', async () => {
   const { out } = await run(
     'echo "ping: {}" >t.yml; timeout 30 docker run -v $PWD/t.yml:/etc/traefik/traefik.yml traefik:v2.11',
   );
   expect(out).toContain('loaded from file: /etc/traefik/traefik.yml');
 });
 
-it('Traefik 1 balances between services that name one backend', async () => {
+it('Traefik 1 balances between services that have the same backend label', async () => {
   const { out } =
     await run(`docker network create -d overlay n >/dev/null; ${create(`--network n -p 80:80 ${onManager} traefik:1.7 --docker --docker.swarmmode`)}
     for s in aa bb; do ${create('--hostname $s --network n -l traefik.backend=be -l traefik.port=80 -l traefik.frontend.rule=Host:w traefik/whoami')}; done
@@ -106,21 +109,21 @@ it('Traefik 1 balances between services that name one backend', async () => {
   expect(out).toBe('Hostname: aa\nHostname: bb\n');
 });
 
-it('Traefik names its version, its providers and a service without a port', async () => {
+it("Traefik's API reports its version and providers, and its log reports a service without a port", async () => {
   const { out } =
     await run(`${create(`--name tr -p 80:80 -p 81:8080 ${onManager} traefik:v3.1 --providers.swarm --api.insecure`)}
     sleep 40; curl -s localhost:81/api/{version,overview} | jq -c '.Version // .providers'; curl -s localhost; docker service logs tr 2>&1`);
   expect(out).toMatch(/^"3.1.7"\n\["Swarm"\]\n404.*port is missing/s);
 });
 
-it('a release of Traefik has its name as a tag', async () => {
+it('a Traefik image can be pulled by its release codename as the tag', async () => {
   const { out } = await run(
     `${create(`${onManager} traefik:tetedemoine --docker`)}; sleep 40; docker service ls --format {{.Replicas}}`,
   );
   expect(out).toBe('1/1\n');
 });
 
-it('Traefik routes by the labels of services', async () => {
+it('Traefik routes requests by the labels of swarm services', async () => {
   const { out } = await run(`
     docker network create -d overlay front > /dev/null
     docker service create -d --name proxy --network front --constraint node.role==manager -p 80:80 --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock traefik:v3.1 --providers.swarm.exposedByDefault=false --providers.swarm=true > /dev/null
@@ -129,7 +132,7 @@ it('Traefik routes by the labels of services', async () => {
   expect(out).toBe('GET /x\nX-Real-Ip: 10.0.0\n404 page not found\n');
 });
 
-it('Traefik sees the containers of its own node, also when another node asks it', async () => {
+it('Traefik routes to containers on its own node, even for a request from another node', async () => {
   const { out } = await run(`
     docker network create -d overlay --attachable front > /dev/null
     docker run -d --name who --network front -l 'traefik.http.routers.who.rule=Host(\`who.test\`)' traefik/whoami > /dev/null 2>&1
@@ -141,7 +144,7 @@ it('Traefik sees the containers of its own node, also when another node asks it'
 });
 
 it.each(['tcp', 'http'])(
-  'Traefik on a worker reads labels through the proxy of a manager’s socket, by %s',
+  "Traefik on a worker reads labels through a manager's socket proxy, with a %s:// endpoint",
   async (scheme) => {
     const { out } = await run(`
     docker network create -d overlay web > /dev/null; create() { docker service create -q --network web "$@" > /dev/null; }

@@ -7,7 +7,7 @@ const fits = (rule: string, path = '/', host = 'a.test') => {
   return typeof read !== 'string' && read(httpRequest(path, { headers: { host: `${host}:8080`, 'x-v': '2' } }));
 };
 
-it('reads the rules of routers', () => {
+it("Traefik's rule parser evaluates rules of versions 1, 2 and 3, and rejects invalid ones", () => {
   expect(fits('Host(`b.test`, `A.test`)')).toBe(true);
   expect(fits('Host(`a.test`) && (PathPrefix(`/api`) || Path(`/x`))', '/api/1')).toBe(true);
   expect(fits('Host(`a.test`) && !PathPrefix(`/api`)', '/api/1')).toBe(false);
@@ -23,7 +23,7 @@ it('reads the rules of routers', () => {
     expect(readRule(wrong)).toContain('error while parsing rule');
 });
 
-it('makes the rule of a service that has none', () => {
+it("Traefik builds a default rule from a service's name, domain or template", () => {
   const rule = (template?: string, domain?: string) => defaultRule(template, domain, 'shop_web', {});
   expect(rule()).toBe('Host(`shop-web`)');
   expect(rule(undefined, 'a.test')).toBe('Host(`shop-web.a.test`)');

@@ -16,7 +16,7 @@ export const isOn = (options: Options, name: string): boolean => /^(?:1|t|true)$
 
 export interface Setup {
   readonly options: Options;
-  /** True if the settings came from a readable file. */
+  /** True if Traefik's settings came from a readable configuration file. */
   readonly isRead: boolean;
   /**
    * True if the settings are for Traefik 2 or 3 and name providers. Otherwise more may be in a file inside the image,

@@ -467,7 +467,7 @@ export class Traefik implements Server {
       const others = outcome.headers['set-cookie'];
       added['set-cookie'] = `${pairOf(url)}; ${marksOf(options)}${others ? `, ${others}` : ''}`;
     }
-    // A response without `Date` comes from a simple imitation, so it gets the default headers.
+    // If the backend's response has no `Date`, the default headers are filled in.
     const usual = !('date' in outcome.headers) && { 'content-type': 'text/plain; charset=utf-8' };
     return {
       status: outcome.status,
