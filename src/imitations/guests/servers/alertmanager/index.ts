@@ -23,10 +23,10 @@ interface Route {
   readonly routes?: readonly Route[];
 }
 
-/** An alert without an end of its own ends when no server has repeated it for so long. */
+/** An alert without an end time expires if no server repeats it for this long. */
 const patience = 300 * second;
 
-/** Alertmanager: it keeps the alerts that servers send to it, and sends no messages on. */
+/** Imitates Alertmanager. It stores the alerts that servers send, but sends no notifications. */
 class Alertmanager implements Server {
   readonly #alerts = new Map<string, { readonly given: Given; readonly told: Micros; readonly end: Micros }>();
 
@@ -75,7 +75,7 @@ class Alertmanager implements Server {
     return fs.read(given ?? '/etc/alertmanager/alertmanager.yml') ?? '';
   }
 
-  /** Takes alerts as JSON; those with an end in the past are over. */
+  /** Stores the alerts of a JSON body and drops those whose end time has passed. Returns false for an invalid body. */
   #take(body: string): boolean {
     const { now } = this.process.sim;
     let all: unknown;
@@ -89,7 +89,7 @@ class Alertmanager implements Server {
       const key = JSON.stringify(Object.entries(given.labels ?? {}).sort());
       const startsAt = given.startsAt ?? this.#alerts.get(key)?.given.startsAt ?? timestamp(now);
       const left = Date.parse(given.endsAt ?? '') - Date.parse(timestamp(now));
-      // Go writes the year 1 for a time that isn't set.
+      // Go writes an unset time as the year 1.
       const isOpen = Number.isNaN(left) || String(given.endsAt).startsWith('0001');
       const end = now + (isOpen ? patience : left * 1_000);
       if (end <= now) this.#alerts.delete(key);
@@ -117,7 +117,7 @@ class Alertmanager implements Server {
   }
 }
 
-/** The receiver of the innermost route whose labels an alert has. */
+/** Returns the receiver of the innermost route that matches an alert's labels. */
 function receiverOf({ receiver = '', routes = [] }: Route, labels: Labels): string {
   const found = routes.find(({ match = {}, matchers = [] }) => {
     const pairs = [...Object.entries(match), ...matchers.map((one) => one.split(/\s*=\s*/) as [string, string])];

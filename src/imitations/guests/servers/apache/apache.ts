@@ -17,11 +17,14 @@ import { behind, foldersTo, moved, page, redirectOf, refusalOf, sections, server
 
 const defaultRoot = '/usr/local/apache2/htdocs';
 
-/** The version of PHP that a system's package brings. */
+/** The PHP version that a Linux distribution's package installs. */
 export const packagedPhp = '8.2.28';
 export const ofDebian = 'Apache/2.4.62 (Debian)';
 
-/** Apache's `httpd`: the files of its folder, with a line in its log for each request. In images of PHP it also runs simple pages. */
+/**
+ * Imitates Apache's `httpd`: serves the files of its document root and logs each request. In PHP images it also runs
+ * simple PHP pages.
+ */
 export class Apache implements Server {
   readonly #php: Php;
   readonly #turns = new Turns();
@@ -48,7 +51,7 @@ export class Apache implements Server {
     return reply;
   }
 
-  /** An answer whose header names the version of the image's tag, or of its system's package. */
+  /** Sets a response's `Server` header to the Apache version of the image's tag, or of the distribution's package. */
   #withVersion(reply: HttpReply): HttpReply {
     const { env, fs } = this.process;
     const version = env.get('HTTPD_VERSION');
@@ -60,7 +63,10 @@ export class Apache implements Server {
     return server && reply.headers?.server ? { ...reply, headers: { ...reply.headers, server } } : reply;
   }
 
-  /** The answer of the server that the first fitting `ProxyPass` names; undefined where Apache answers itself. */
+  /**
+   * Returns a function that forwards the request as the first matching `ProxyPass` says, or undefined if Apache handles
+   * the request itself.
+   */
   #passed(conf: ApacheConf, server: Block, request: HttpRequest): (() => HttpReply) | undefined {
     const inLocations = named(server, '<location').flatMap(({ args, block }) =>
       named(block, 'proxypass').map((one) => [args[0], ...one.args]),
@@ -81,7 +87,7 @@ export class Apache implements Server {
         ({ args: [url = ''] }) => url.replace(/\/$/, '') + rest,
       );
       let reply = unknownReply;
-      // A balancer goes on to its next member where one doesn't answer.
+      // A balancer tries its next member if a member doesn't respond.
       for (const url of balancer ? urls : [to]) {
         const [, authority = '', host, port = '80', before = ''] =
           /^http:\/\/(([\w.-]+)(?::(\d+))?)(.*)/.exec(url) ?? [];
@@ -153,7 +159,7 @@ export class Apache implements Server {
     const { fs, env } = this.process;
     const name = askedPath(request);
     if (fs.isFolder(place) && !name.endsWith('/')) return moved(301, path.replace(/\?|$/, '/$&'), request);
-    // The systems' packages look for `index.html` first, and PHP's image looks for it last.
+    // Distribution packages try `index.html` before `index.php`; the PHP image uses the opposite order.
     const usual =
       php === undefined
         ? ['index.html']
@@ -191,7 +197,7 @@ export class Apache implements Server {
       return { status: 200, headers, spellings: ['ETag'], body };
     }
     if (file === place) return page(404);
-    // A list without signs replaces the options above it.
+    // An `Options` list without `+` or `-` replaces the inherited options.
     const options = named(all, 'options').findLast(({ args }) => args.some((one) => /^[^+-]|indexes/i.test(one)));
     if (php !== undefined || options?.args.every((one) => !/^\+?(?:indexes|all)$/i.test(one))) return page(403);
     const names = fs

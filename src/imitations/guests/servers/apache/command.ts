@@ -2,7 +2,7 @@ import type { Process, Program } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
 import { ApacheConf, moduleFile } from './conf';
 
-/** Keeps what `a2enmod` and `a2dismod` do to modules, and what `a2dissite` does. */
+/** Runs `a2enmod`, `a2dismod` or `a2dissite` by creating or removing the file that enables the module or site. */
 export function switchModules({ argv: [name = '', ...words], fs }: Process): number {
   const sites = words.map((word) => `/etc/apache2/sites-enabled/${word.replace(/(?:\.conf)?$/, '.conf')}`);
   if (toolName(name) === 'a2dissite') for (const site of sites) if (fs.stat(site, true)) fs.remove(site);
@@ -15,7 +15,10 @@ export function switchModules({ argv: [name = '', ...words], fs }: Process): num
   return 0;
 }
 
-/** `httpd -t` and `apachectl graceful` beside Apache; undefined for other commands. It reads its files with each request. */
+/**
+ * Returns the program for an Apache tool such as `httpd -t` or `apachectl graceful`, or undefined for other commands. A
+ * restart only checks the configuration, as the server picks up changes with each request.
+ */
 export function apacheCommand([name = '', ...words]: readonly string[]): Program | undefined {
   if (/^a2(?:en|dis)mod$/.test(toolName(name))) return switchModules;
   if (!/^(?:apache2|apache2?ctl|httpd)$/.test(toolName(name))) return undefined;

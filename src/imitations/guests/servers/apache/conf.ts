@@ -1,4 +1,4 @@
-// Reads Apache's files, and finds the mistakes with which the official image ends.
+// Parses Apache's configuration files, and finds the errors that make the official image exit.
 
 import type { Process } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
@@ -9,7 +9,7 @@ import { glob } from '../../../../simulation/unix/shell/expansion/glob';
 import { ofUnknownWork } from '../../languages/apps/libraries';
 import patterns from './directives.json';
 
-/** Its name is in lower case, and that of a section begins with `<`. */
+/** An Apache directive or section. The name is in lower case, and a section's name starts with `<`. */
 export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
@@ -20,41 +20,41 @@ export type Block = readonly Directive[];
 export const named = (block: Block, name: string): Block => block.filter((one) => one.name === name);
 export const lastOf = (block: Block, name: string): readonly string[] => named(block, name).at(-1)?.args ?? [];
 
-/** The file by which Debian's Apache loads a module. */
+/** Returns the path of the file that enables a module in Debian's Apache. */
 export const moduleFile = (name: string): string => `/etc/apache2/mods-enabled/${name}.load`;
 
 const home = '/usr/local/apache2';
-/** The settings of systems' packages. PHP's image has a link to the last file. */
+/** The configuration files of distribution packages, relative to `/etc`. The PHP image has a link to the last one. */
 const packaged =
   'httpd/conf/httpd.conf httpd/conf.d/* apache2/httpd.conf apache2/apache2.conf apache2/ports.conf apache2/sites-enabled/* apache2/sites-available/000-default.conf'.split(
     ' ',
   );
 const owners = Object.entries(patterns).map(([module, names]) => [module, new RegExp(`^(?:${names})$`)] as const);
-/** Modules whose directives are all known. */
+/** Matches the modules for which the simulation knows every directive. */
 const listed =
   /^(?:mpm_.*|auth[nz]_(?:core|file|host|groupfile|user)|access_compat|auth_basic|reqtimeout|filter|mime|log_config|env|headers|setenvif|version|unixd|status|autoindex|dir|alias|proxy(?:_http|_balancer)?|lbmethod_by.*|slotmem_shm|socache_shmcb|rewrite|ssl|expires|deflate|remoteip)$/;
 
-/** Modules that a package of Apache loads without `a2enmod`. */
+/** Matches the modules that a packaged Apache loads without `a2enmod`. */
 const usual =
   /^(?:access_compat|alias|auth_basic|authn_(?:core|file)|authz_(?:core|host|user)|autoindex|deflate|dir|env|filter|log_config|mime|mpm_prefork|negotiation|php[78]?|reqtimeout|setenvif|status|unixd|version)$/;
 
-/** The settings that each server has read last. */
+/** The most recently parsed configuration of each server process. */
 const lastRead = new WeakMap<Process, ApacheConf>();
 
 export class ApacheConf {
-  /** Only the official image has all its files here, and names its modules in them. */
+  /** True for the official image, the only one whose configuration files are all simulated and list its modules. */
   readonly isOfficial: boolean;
   readonly main: Directive[] = [];
   readonly #modules = new Set(['', 'so']);
   readonly #variables: Map<string, string>;
   readonly #seen = new Set<string>();
-  /** Each is asked after all modules are loaded. */
+  /** Checks that run after all modules are loaded. Each returns an error message or false. */
   readonly #checks: (() => string | false)[] = [];
-  /** The texts that each pattern of files gave. */
+  /** The text that was read for each file pattern, used to detect changes. */
   readonly #sources = new Map<string, string>();
   #isUnknown = false;
 
-  /** A server's settings. It reads them again when one of their files has changed. */
+  /** Returns a server's cached configuration, and parses it again if one of its files has changed. */
   static of(process: Process): ApacheConf {
     const last = lastRead.get(process);
     const isCurrent = last && [...last.#sources].every(([pattern, texts]) => last.#textsOf(pattern) === texts);
@@ -82,16 +82,16 @@ export class ApacheConf {
     return usual.test(module) || this.process.fs.stat(moduleFile(module), true) !== undefined;
   }
 
-  /** Whether the simulation knows all that the server would read. */
+  /** True if the simulation knows every configuration file that the server would read. */
   get isChecked(): boolean {
     const { machine } = this.process;
     const isAssumed = machine?.mounts.some(({ assumed, target }) => assumed && !target.startsWith(`${home}/htdocs`));
     return this.isOfficial && !this.#isUnknown && !isAssumed && !this.process.hasTool(ofUnknownWork);
   }
 
-  /** The words with which the server refuses its files. */
+  /** The error message with which Apache rejects its configuration, if any. */
   get mistake(): string | undefined {
-    // Older images have theirs built in.
+    // Images before 2.4.29 have their MPM built in.
     const isShared = !/^2\.4\.(?:1?\d|2[0-8])$/.test(this.process.env.get('HTTPD_VERSION') ?? '');
     const lacksMpm = isShared && ![...this.#modules].some((name) => name.startsWith('mpm_'));
     const first = lacksMpm
@@ -100,7 +100,7 @@ export class ApacheConf {
     return first && this.isChecked ? `${first}\n` : undefined;
   }
 
-  /** The directives of a folder's `.htaccess`, which the start doesn't check. */
+  /** Returns the directives of an `.htaccess` file. Apache doesn't check these at startup. */
   accessFile(file: string): Block {
     const [block, count]: [Directive[], number] = [[], this.#checks.length];
     this.#parse(this.process.fs.read(file) ?? '', file, block);
@@ -116,7 +116,7 @@ export class ApacheConf {
     return this.#filesOf(pattern).reduce((texts, file) => texts + (this.process.fs.read(file) ?? ''), '');
   }
 
-  /** Adds the directives of the files that a pattern names to a block. */
+  /** Appends the directives of all files that match a pattern to a block. */
   #read(pattern: string, block: Directive[]): void {
     this.#sources.set(pattern, this.#textsOf(pattern));
     for (const file of this.#filesOf(pattern)) {
@@ -131,7 +131,7 @@ export class ApacheConf {
 
   #parse(text: string, file: string, top: Directive[]): void {
     const { fs } = this.process;
-    // A section whose condition fails has no block.
+    // The stack of open sections. `block` is undefined for a section whose condition is false.
     const open: { block: Directive[] | undefined; word?: string; number?: number }[] = [{ block: top }];
     let next = 1;
     for (const whole of text.split(/(?<!\\\r?)\n/)) {
@@ -161,7 +161,7 @@ export class ApacheConf {
       if (name === 'define') this.#variables.set(first, second);
       if (/^include(?:optional)?$/.test(name)) this.#read(fs.isFolder(path) ? `${path}/*` : path, block);
       this.#checks.push(() => {
-        // The simulated image lacks the samples of the real one.
+        // The simulated image lacks the real image's sample files in `extra/`, so including them is not an error.
         if (name === 'include' && !/\*|extra\/(?:httpd|proxy)-/.test(path) && !fs.exists(path))
           return `httpd: ${place} Could not open configuration file ${path}: No such file or directory`;
         if (name === 'documentroot' && block === this.main && !fs.isFolder(path))

@@ -1,17 +1,20 @@
-// Finds the front controller that answers for a file that Apache lacks.
+// Finds the front controller that handles an Apache request for a missing file.
 import { isAtOrBelow } from '../../../../formats/paths';
 import { below } from '../../common/site';
 import type { Block } from './conf';
 import { lastOf } from './conf';
 import { matchOf } from './rules';
 
-/** The file that answers, and the query that a rule gives it in place of the request's. */
+/** The file that handles the request, and the query string that a rewrite rule substitutes for the request's. */
 export interface Fallback {
   readonly file: string;
   readonly query?: string;
 }
 
-/** The page of the first rule that fits a missing file, and whose conditions only ask whether it is missing. */
+/**
+ * Returns the target of the first rewrite rule that matches a missing file and whose conditions only test that the file
+ * is missing.
+ */
 function rewritten(rules: Block, folder: string, root: string, place: string, query: string): Fallback | undefined {
   let applies = true;
   for (const { name, args } of rules) {
@@ -29,7 +32,10 @@ function rewritten(rules: Block, folder: string, root: string, place: string, qu
   return undefined;
 }
 
-/** The page that `RewriteRule` or `FallbackResource` names for the missing `place`, in a folder's section or its `.htaccess`. */
+/**
+ * Returns the page that `RewriteRule` or `FallbackResource` names for the missing file `place`, in a `<Directory>`
+ * section or an `.htaccess` file.
+ */
 export function fallbackOf(
   blocks: readonly (readonly [folder: string, block: Block])[],
   hasRewrite: boolean,
@@ -39,7 +45,7 @@ export function fallbackOf(
 ): Fallback | undefined {
   const all = blocks.flatMap(([, block]) => block);
   const [resource] = lastOf(all, 'fallbackresource');
-  // The rules of a deeper folder replace those above it.
+  // A subdirectory's rewrite rules replace those of its parents.
   const [folder, rules = []] =
     blocks.findLast(([, block]) => block.some(({ name }) => name.startsWith('rewrite'))) ?? [];
   const isOn = hasRewrite && /^on$/i.test(lastOf(all, 'rewriteengine')[0] ?? '');

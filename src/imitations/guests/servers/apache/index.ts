@@ -42,7 +42,7 @@ export const apache: Guest = {
       user: 'www-data',
     };
   },
-  // Apache first says that it can't look its own name up.
+  // If the host name doesn't resolve, Apache logs AH00557 before AH00558.
   fill: (text, _, process) =>
     text.includes('AH00558') && hostAddresses(process, process.hostname).length === 0
       ? text.replace(

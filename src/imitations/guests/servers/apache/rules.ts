@@ -1,4 +1,4 @@
-// Finds the directives that apply to a request, and what they make of it.
+// Finds the Apache directives that apply to a request, and applies them.
 
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
@@ -49,11 +49,14 @@ export function matchOf(pattern: string, text: string): RegExpExecArray | null {
 const fits = (wildcard: string, text: string): boolean =>
   matchOf(`^${wildcard.replaceAll('.', '\\.').replaceAll('*', '.*')}$`, text) !== null;
 
-/** The part of a path behind whole names at its start. */
+/** Returns the rest of a path after the prefix `start`, or undefined unless the prefix matches whole path segments. */
 export const behind = (start: string, path: string): string | undefined =>
   path === start || path.startsWith(start.replace(/\/?$/, '/')) ? path.slice(start.length) : undefined;
 
-/** The main directives, and then those of the virtual host with the request's name, or else of the port's first one. */
+/**
+ * Returns the main directives followed by those of the virtual host that matches the request's host name, or else of
+ * the port's first virtual host.
+ */
 export function serverFor({ main }: ApacheConf, port: number, request: HttpRequest): Block {
   const hosts = named(main, '<virtualhost').filter(({ args }) =>
     args.some((one) => Number(/:(\d+)$/.exec(one)?.[1] ?? port) === port),
@@ -64,7 +67,7 @@ export function serverFor({ main }: ApacheConf, port: number, request: HttpReque
   return [...main, ...((hosts.find(({ block }) => block.some(isAsked)) ?? hosts[0])?.block ?? [])];
 }
 
-/** The blocks of the sections `<Location>` or `<Files>` that fit a path or a name. */
+/** Returns the contents of the `<Location>` or `<Files>` sections that match a path or file name. */
 export const sections = (block: Block, kind: '<location' | '<files', text: string): Block[] =>
   block.flatMap(({ name, args: [first = '', second = first], block }) => {
     const isPlain = name === kind && (fits(first, text) || behind(first, text) !== undefined);
@@ -73,7 +76,10 @@ export const sections = (block: Block, kind: '<location' | '<files', text: strin
       : [];
   });
 
-/** Each folder on the way to a place, with the directives of its sections, and then with those of its `.htaccess`. */
+/**
+ * Lists each directory on the way to a path twice: first with the directives of its `<Directory>` sections, then with
+ * those of its `.htaccess`.
+ */
 export function foldersTo(
   { env }: Process,
   conf: ApacheConf,
@@ -85,19 +91,22 @@ export function foldersTo(
     const folder = names.slice(0, at + 1).join('/') || '/';
     const own = server.flatMap(({ name, args: [first = '', second = first], block }) => {
       if (name === '<directory' && first !== '~') return fits(normalizePath(first), folder) ? block : [];
-      // Patterns count last, for the whole path.
+      // Sections with a regular expression apply last, and match against the whole path.
       return /^<directory(?:match)?$/.test(name) && at === names.length - 1 && matchOf(second, place) ? block : [];
     });
-    // PHP's image adds this in a file of its own.
+    // The PHP image sets `AllowOverride All` for these directories in a separate file.
     const isFree = env.has('PHP_VERSION') && (folder === '/var/www' || folder === env.get('APACHE_DOCUMENT_ROOT'));
     allowed = isFree ? 'All' : (lastOf(own, 'allowoverride')[0] ?? allowed);
     const file = /^none$/i.test(allowed) ? [] : conf.accessFile(below(folder, '.htaccess'));
-    // Packages may open other folders in files that aren't read here.
+    // Ignore the rules for `/` in a packaged Apache, which may grant access in files that aren't read here.
     return [folder === '/' && !conf.isOfficial ? [] : own, file].map((block) => [folder, block] as const);
   });
 }
 
-/** Whether a `Require` lets a client in. Conditions that aren't simulated count as `unknown`, so that they never lock one out. */
+/**
+ * Returns true if a `Require` admits a client. Conditions that aren't simulated evaluate to `unknown`, so they never
+ * lock a client out.
+ */
 function grants({ name, args, block }: Directive, client: string, user?: string, unknown = true): boolean {
   const inner = block.filter(isRequire).map((one) => grants(one, client, user, unknown !== (name === '<requirenone')));
   if (name !== 'require')
@@ -116,7 +125,7 @@ function grants({ name, args, block }: Directive, client: string, user?: string,
 }
 const isRequire = ({ name }: Directive): boolean => /^<?require/.test(name);
 
-/** The refusal by the last block that has a `Require`. */
+/** Returns the error response if the last block that has a `Require` denies the request. */
 export function refusalOf(
   { fs }: Process,
   blocks: readonly Block[],
@@ -125,7 +134,7 @@ export function refusalOf(
   const all = blocks.flat();
   const rules = blocks.findLast((block) => block.some(isRequire))?.filter(isRequire);
   const isLetIn = (user?: string) => rules?.some((rule) => grants(rule, client, user)) ?? true;
-  // The conditions of `<If>` aren't simulated.
+  // `<If>` conditions aren't simulated, so assume that a `Require` inside one grants access.
   const mayGrant = all.some(({ name, block }) => /^<(?:if|else|elseif)$/.test(name) && block.some(isRequire));
   if (isLetIn() || mayGrant || /^any$/i.test(lastOf(all, 'satisfy')[0] ?? '')) return undefined;
   if (!/valid-user|"(?:user|group)"/.test(JSON.stringify(rules))) return page(403);
@@ -137,7 +146,7 @@ export function refusalOf(
   return page(401, { 'www-authenticate': `Basic realm="${lastOf(all, 'authname').join(' ')}"` });
 }
 
-/** The answer of the first `Redirect` or `RedirectMatch` that fits. */
+/** Returns the response of the first matching `Redirect` or `RedirectMatch`. */
 export function redirectOf(block: Block, request: HttpRequest): HttpReply | undefined {
   const [path = '', query = ''] = request.path.split(/(\?.*)/);
   for (const { name, args } of block.filter((one) => /^redirect(?:match|permanent)?$/.test(one.name))) {
@@ -153,7 +162,7 @@ export function redirectOf(block: Block, request: HttpRequest): HttpReply | unde
   return undefined;
 }
 
-/** An answer after the directives `Header` that have no condition and no variable. */
+/** Applies the `Header` directives to a response, skipping those with a condition or a variable. */
 export function withHeaders(block: Block, reply: HttpReply, isError: boolean): HttpReply {
   const [headers, spellings] = [{ ...reply.headers }, [...(reply.spellings ?? [])]];
   for (const { args } of named(block, 'header')) {

@@ -1,4 +1,5 @@
-// `elasticsearch-certutil ca` and `cert`. The archives are real; keys and certificates are those of a container's `openssl`.
+// Imitates `elasticsearch-certutil ca` and `cert`. The zip archives are real; keys and certificates are the
+// placeholders that the simulated `openssl` writes.
 import { parseDocument } from 'yaml';
 import { bytesOf } from '../../../../formats/octets';
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
@@ -10,10 +11,10 @@ import { unzip, zipped } from '../../../../simulation/unix/programs/archives/zip
 import { pemStandIn } from '../../../../simulation/unix/programs/openssl';
 import { writeFile } from '../../../../simulation/unix/programs/text/tee';
 
-/** The tool takes its paths from here, wherever it is called. */
+/** The tool resolves relative paths against this directory, not the working directory. */
 const home = '/usr/share/elasticsearch';
 
-/** The names of the files for each instance in a list of them. */
+/** Returns the file name for each instance in the YAML list that `--in` names. */
 function instancesIn(text: string): readonly string[] {
   const document = parseDocument(text);
   const { instances } = Object(document.errors.length > 0 ? {} : document.contents?.toJSON());
@@ -48,7 +49,7 @@ function certutil(process: Process): number {
     if (hasKey)
       entries[`${name}/${name}.${has('pem') ? 'key' : 'p12'}`] = pem(has('pem') ? 'RSA PRIVATE KEY' : 'PKCS12');
   };
-  // Before version 8, `cert` makes an authority where it is given none.
+  // Before version 8, `cert` creates a certificate authority if none is given.
   const keepsKey = isAuthority || has('keep-ca-key');
   if (keepsKey || (has('pem') && !['ca', 'ca-cert', 'self-signed'].some(has))) add('ca', keepsKey);
   const names = has('in') ? instancesIn(fs.read(path('in'))!) : [value('name') ?? 'instance'];
@@ -59,7 +60,10 @@ function certutil(process: Process): number {
   return 0;
 }
 
-/** That tool, and `unzip` for its archives, in images that have both; undefined for other commands. */
+/**
+ * Returns the program for `elasticsearch-certutil`, or for `unzip` in an image with that tool. Returns undefined for
+ * other commands.
+ */
 export function certificateTool(
   { tools }: ImageDefinition,
   [name = '', command, ...words]: readonly string[],

@@ -15,13 +15,13 @@ const official =
   /^(?:docker\.elastic\.co\/elasticsearch\/|(?:docker\.io\/)?(?:library\/)?)elasticsearch:(?:[89]|\d\d)\./;
 const settingsFile = '/usr/share/elasticsearch/config/elasticsearch.yml';
 
-/** Versions before 5 call a node after a figure of comics. */
+/** Versions before 5 name a node after a comic-book character. */
 const heroes = (
   'Angel Banshee Beast Bishop Blade Cable Colossus Cyclops Dazzler Domino Electro Falcon Forge Gambit Havok Hawkeye Iceman Jubilee Kang Loki ' +
   'Magneto Mantis Medusa Mystique Namor Nova Polaris Quasar Quicksilver Rhino Rogue Sandman Sentry Storm Sunspot Thor Tigra Ultron Venom Vision Warlock Wasp'
 ).split(' ');
 
-/** The version of Lucene in a late release of each series. */
+/** The Lucene version in a late release of each major version of Elasticsearch. */
 const lucenes: Readonly<Record<number, string>> = {
   1: '4.10.4',
   2: '5.5.4',
@@ -40,11 +40,11 @@ interface Node {
 type Query = ReadonlyMap<string, string>;
 type Row = Readonly<Record<string, string | number>>;
 
-/** Elasticsearch and OpenSearch: the nodes of a cluster, and indices with their documents. */
+/** Imitates Elasticsearch and OpenSearch: cluster nodes, indices and their documents. */
 export class Elasticsearch implements Server {
   readonly #version: string;
   readonly #isOpenSearch: boolean;
-  /** The settings of its file. */
+  /** The parsed contents of `elasticsearch.yml`. */
   readonly #written: unknown;
 
   constructor(
@@ -62,7 +62,7 @@ export class Elasticsearch implements Server {
     return this.#isOpenSearch ? 7 : Number.parseInt(this.#version, 10);
   }
 
-  /** A setting from the variables, the command line, or its file. */
+  /** Looks up a setting in the environment, then on the command line, then in `elasticsearch.yml`. */
   #setting(name: string): string | undefined {
     const { env, argv } = this.process;
     const written = this.#major < 5 ? undefined : settingIn(this.#written, name);
@@ -82,7 +82,7 @@ export class Elasticsearch implements Server {
     return { name: this.#setting('node.name') ?? usual, address };
   }
 
-  /** The nodes that it was told to look for and that are of its cluster, with itself. */
+  /** This node plus the seed hosts that respond and have the same cluster name. */
   get #nodes(): readonly Node[] {
     const own = this.#self;
     const nodes = new Map([[own.address, own]]);
@@ -98,7 +98,7 @@ export class Elasticsearch implements Server {
     return [...nodes.values()].sort((a, b) => (a.address < b.address ? -1 : 1));
   }
 
-  /** The line of its log once it answers, in the form of its version. */
+  /** The log line that reports the node as started, in the format of its version. */
   get startedLine(): string {
     const [{ name, address }, cluster] = [this.#self, this.#cluster];
     const time = '{{time %Y-%m-%dT%H:%M:%S,%3N}}';
@@ -111,7 +111,10 @@ export class Elasticsearch implements Server {
     return `{"@timestamp":"${time.replace(',', '.')}Z", "log.level": "INFO", "message":"started {${node.join('}{')}}", "ecs.version": "1.2.0","service.name":"ES_ECS","event.dataset":"elasticsearch.server","process.thread.name":"main","log.logger":"org.elasticsearch.node.Node","elasticsearch.node.name":"${name}","elasticsearch.cluster.name":"${cluster}"}`;
   }
 
-  /** Whether it is Elastic's image from version 8 on, and its settings are known and say nothing of security. It wants a login then. */
+  /**
+   * True if the node enables security by default and so requires a login: it runs Elastic's image, version 8 or later,
+   * and its settings are known and don't mention security.
+   */
   get #securesItself(): boolean {
     const { env, argv } = this.process;
     if (this.#major < 8 || !official.test(this.image) || typeof (this.#written ?? '') !== 'object') return false;
@@ -119,7 +122,10 @@ export class Elasticsearch implements Server {
     return Object.keys(this.#written!).length > 0 && !/security|ES_PATH_CONF/i.test(said);
   }
 
-  /** A single node that secures itself also turns TLS on, unless it finds earlier data or can't change its settings. */
+  /**
+   * Returns true if the port may use TLS. A single node that enables security by default also enables TLS, unless it
+   * finds existing data or can't write its settings.
+   */
   speaksTls(port: number): boolean {
     if (this.#isOpenSearch)
       return (
@@ -128,7 +134,7 @@ export class Elasticsearch implements Server {
     return port === 9_200 && (this.#securesItself || this.#setting('xpack.security.http.ssl.enabled') === 'true');
   }
 
-  /** Whether it surely has TLS: its settings say so, or it is a new single node. */
+  /** True if TLS is certain to be on, because the settings enable it or the node is a new single node. */
   get #refusesPlain(): boolean {
     if (this.#isOpenSearch) return this.#adminPassword !== undefined;
     if (!this.#securesItself)
@@ -157,11 +163,11 @@ export class Elasticsearch implements Server {
     if (denial) return this.#refusal(401, 'security_exception', `${denial} for REST request [${request.path}]`);
     if (path === '/') return reply(200, this.#welcome(), new Map([['pretty', '']]));
     if (path.startsWith('/_c') || path.startsWith('/_nodes')) return this.#state(path, query);
-    // These accounts pass with any password, so a new one changes nothing.
+    // These built-in accounts accept any password, so setting a new one has no effect.
     if (/^\/_security\/user\/(?:kibana|\w+_system)\/_password$/.test(path) && /^P[OU]/.test(request.method))
       return reply(200, {}, query);
     const [first = this.#self] = this.#nodes;
-    // All nodes answer from the documents of one.
+    // The cluster's first node stores all documents, and the other nodes forward requests to it.
     if (first.address !== this.#self.address) {
       const outcome = this.process.http(first.address, port, request);
       if (outcome.kind === 'answer') return outcome;
@@ -169,7 +175,10 @@ export class Elasticsearch implements Server {
     return this.#documents(path.split('/').slice(1), query, request);
   }
 
-  /** The reason why a client doesn't get in. Only the password of `elastic` is known, so keys and other built-in accounts pass, as does any password where it made its own. */
+  /**
+   * Returns the reason why authentication fails, if it does. Only the password of `elastic` is checked: API keys and
+   * other built-in accounts pass, and so does any password if the node generated its own.
+   */
   #denial({ headers: { authorization } }: HttpRequest): string | undefined {
     const { env, fs } = this.process;
     const secret = env.get('ELASTIC_PASSWORD_FILE');
@@ -190,21 +199,21 @@ export class Elasticsearch implements Server {
     );
   }
 
-  /** The password of OpenSearch's `admin`, where the image surely sets its security up by itself. */
+  /** The password of OpenSearch's `admin`. Undefined unless the image is certain to set up security by itself. */
   get #adminPassword(): string | undefined {
     const { env, fs } = this.process;
     const password = env.get('OPENSEARCH_INITIAL_ADMIN_PASSWORD');
     const hasOwnSettings =
       env.get('DISABLE_INSTALL_DEMO_CONFIG') === 'true' ||
       ['opensearch.yml', 'opensearch-security'].some((name) => fs.exists(`/usr/share/opensearch/config/${name}`));
-    // An image that is built on it may lack the plugin.
+    // An image derived from the official one may lack the security plugin.
     const isOfficial = this.image.includes('opensearchproject/opensearch');
     if (!isOfficial || password === undefined || !this.#hasSecurityPlugin || hasOwnSettings) return undefined;
-    // Releases before 2.12 don't read the variable.
+    // Releases before 2.12 ignore `OPENSEARCH_INITIAL_ADMIN_PASSWORD`.
     return isBefore(this.#version, '2.12') ? 'admin' : password;
   }
 
-  /** Whether OpenSearch lets a client in. Accounts other than `admin` pass with any password. */
+  /** Returns true if OpenSearch accepts a request's login. Accounts other than `admin` pass with any password. */
   #admits({ path, headers: { authorization } }: HttpRequest): boolean {
     const password = this.#adminPassword;
     if (password === undefined || path.startsWith('/_plugins/_security/health')) return true;
@@ -336,7 +345,7 @@ export class Elasticsearch implements Server {
     return reply(status, { error: { root_cause: [cause], ...cause }, status }, new Map());
   }
 
-  /** Paths below an index, `_bulk` and `_search`. */
+  /** Handles requests for an index and its documents, including `_bulk` and `_search`. */
   #documents(parts: readonly string[], query: Query, { method, body }: HttpRequest): HttpReply {
     const [name = '', kind, given] = parts;
     if (name === '_bulk' || kind === '_bulk') return this.#bulk(body, name, query);
@@ -443,7 +452,9 @@ export class Elasticsearch implements Server {
   }
 }
 
-/** A plain value in a file of settings, whose keys may have several parts of its name. */
+/**
+ * Looks up a dotted setting name in parsed YAML, where keys may be nested or dotted. Skips values that contain `${`.
+ */
 function settingIn(settings: unknown, name: string): string | undefined {
   return Object.entries(Object(settings))
     .map(([key, value]) =>
@@ -474,7 +485,7 @@ function reply(status: number, value: unknown, query: Query): HttpReply {
   };
 }
 
-/** Rows as `_cat` writes them: numbers on the right, `v` with the names of the columns, `h` with some of them. */
+/** Formats rows as the `_cat` API does. Numbers are right-aligned, `?v` adds a header, and `?h` selects columns. */
 function rowsText(rows: readonly Row[], query: Query): string {
   const [first = {}] = rows;
   const names = query.get('h')?.split(',') ?? Object.keys(first);

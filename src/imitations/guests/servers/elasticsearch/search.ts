@@ -3,14 +3,16 @@ export interface Document {
   readonly source: unknown;
 }
 
-/** The documents of an index by their IDs. */
+/** The documents of an index, keyed by ID. */
 export type Index = Record<string, Document>;
 
 type Values = Readonly<Record<string, unknown>>;
 
 const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
-/** An ID that looks like Elasticsearch's own, the same for the same text. Those of documents are shorter. */
+/**
+ * Derives an Elasticsearch-style ID from a text, deterministically. Document IDs are shorter than the default length.
+ */
 export function idOf(text: string, length = 22): string {
   let state = 2_166_136_261;
   const next = (value: number): number => {
@@ -21,7 +23,7 @@ export function idOf(text: string, length = 22): string {
   return Array.from({ length }, (_, at) => letters[(next(at) >>> 8) % letters.length]).join('');
 }
 
-/** JSON as `?pretty` has it. */
+/** Formats JSON as Elasticsearch does for `?pretty`. */
 export function pretty(value: unknown): string {
   const text = JSON.stringify(value, undefined, 2).replace(/^(\s*"(?:[^"\\]|\\.)*"):/gm, '$1 :');
   return `${text.replace(/\[\]/g, '[ ]').replace(/\{\}/g, '{ }')}\n`;
@@ -36,21 +38,21 @@ const wordsOf = (value: unknown): readonly string[] =>
     .toLowerCase()
     .match(/[\p{L}\p{N}_]+/gu) ?? [];
 
-/** Whether a field has one of the words. */
+/** Returns true if a document's field contains any word of the search text. */
 function hasWord(source: unknown, name: string, wanted: unknown): boolean {
   const values = name === '*' ? Object.values(source as Values) : [valueAt(source, name.replace(/\.keyword$/, ''))];
   const words = new Set(values.flat().filter(Boolean).flatMap(wordsOf));
   return wordsOf(wanted).some((word) => words.has(word));
 }
 
-/** `field:word AND other:word` of `?q=`. */
+/** Returns true if a document matches a `?q=` query such as `field:word AND other:word`. */
 const fitsText = (source: unknown, text: string): boolean =>
   text.split(/\s+AND\s+/).every((part) => {
     const [name = '', word] = part.split(/:(.*)/s);
     return part === '*' || part === '*:*' || hasWord(source, word === undefined ? '*' : name, word ?? name);
   });
 
-/** Whether a document fits a query; kinds of queries that aren't known fit all. */
+/** Returns true if a document matches a query. Unknown query types match every document. */
 function fits(source: unknown, query: Values): boolean {
   return Object.entries(query).every(([kind, value]) => {
     const fields = Object.entries((value ?? {}) as Values);
@@ -72,12 +74,15 @@ function fits(source: unknown, query: Values): boolean {
   });
 }
 
-/** Whether names, which may have a `*`, mean an index. No names mean all. */
+/** Returns true if an index matches one of the names, which may contain `*`. An empty list matches every index. */
 export const isAmong = (names: readonly string[], index: string): boolean =>
   names.length === 0 ||
   names.some((name) => new RegExp(`^${name.replace(/[^\w*]/g, '\\$&').replace(/\*+/g, '.*')}$`).test(index));
 
-/** The documents that fit `?q=` or the query of the body, in some of the indices; no names mean all. */
+/**
+ * Searches the named indices for documents that match `?q=` and the body's query. An empty list of names searches all
+ * indices.
+ */
 export function search(
   indices: Readonly<Record<string, Index>>,
   names: readonly string[],

@@ -1,4 +1,5 @@
-// etcd answers the simulated `etcdctl`, which sends its commands as JSON, and the plain calls of version 2.
+// Imitates etcd. It serves the simulated `etcdctl`, which sends its commands as JSON, and simple requests of the v2
+// API.
 
 import { textOf } from '../../../../formats/json';
 import { bytesOf } from '../../../../formats/octets';
@@ -18,7 +19,7 @@ import { failsWith } from '../../common/start';
 import { outsideBuilds } from '../../common/tools';
 
 type Node = { key: string; value?: string; dir?: true; modifiedIndex?: number; createdIndex?: number };
-/** The two versions of the API have separate keys. `urls` has the addresses that members give to clients. */
+/** The cluster's state. The v2 and v3 APIs have separate keys. `urls` holds the members' advertised client URLs. */
 type Data = Record<'index' | 'writes' | 'term', number> & {
   keys: string[][];
   nodes: Node[];
@@ -28,7 +29,7 @@ type Data = Record<'index' | 'writes' | 'term', number> & {
 
 const isBefore = ({ env }: Process, version: number) => Number.parseFloat(env.get('ETCD_VERSION') ?? '') < version;
 
-/** Answers `/v2/keys`. */
+/** Handles a request to `/v2/keys`. */
 function oldKeys(data: Data, method: string, key: string, form: ReadonlyMap<string, string>): HttpReply {
   const refuse = (status: number, errorCode: number, message: string, cause = key) =>
     json(status, { errorCode, message, cause, index: data.index });
@@ -57,7 +58,7 @@ function oldKeys(data: Data, method: string, key: string, form: ReadonlyMap<stri
   return json(prevNode ? 200 : 201, { action: 'set', node, prevNode });
 }
 
-/** Does `put`, `get` and `del`, and gives their lines. */
+/** Runs `put`, `get` or `del`, and returns the output lines. */
 function keys(data: Data, { command, key, value, flags }: Fields): string[] {
   const has = (letter: string) => textOf(flags).includes(letter);
   const [from, to] = [textOf(key), has('F') ? '\uffff' : command !== 'put' && textOf(value)];
@@ -78,7 +79,7 @@ const settingsOf =
   (name: string) =>
     optionValue(argv, `--${name}`, `-${name}`) || env.get(`ETCD_${name.toUpperCase().replaceAll('-', '_')}`);
 
-/** The last words of a member whose flags don't fit together. Bitnami's image has defaults of its own. */
+/** Returns the error with which etcd exits if its flags conflict. Skips Bitnami's image, which has its own defaults. */
 function etcdTrouble(process: Process): string | undefined {
   const setting = settingsOf(process, process.argv);
   const [name = 'default', cluster, clients] = ['name', 'initial-cluster', 'listen-client-urls'].map(setting);
@@ -93,7 +94,7 @@ function etcdTrouble(process: Process): string | undefined {
   return isMissing ? `etcdmain: couldn't find local name "${name}" in the initial cluster configuration\n` : undefined;
 }
 
-/** Whether so few members of `--initial-cluster` answer that they can't elect a leader. */
+/** Returns true if too few members of `--initial-cluster` respond to elect a leader. */
 function lacksMajority(process: Process, argv = process.argv): boolean {
   const setting = settingsOf(process, argv);
   const pairs = (setting('initial-cluster') ?? '').matchAll(/([^,\s]+)=([^,\s]+)/g);
@@ -115,7 +116,7 @@ const heads: Readonly<Record<string, string>> = {
   'endpoint health': 'ENDPOINT, HEALTH, TOOK, ERROR',
 };
 
-/** Draws `--write-out table` from lines with commas. The first line has the heads. */
+/** Formats comma-separated lines as `--write-out table` does. The first line is the header. */
 function tableOf(lines: readonly string[]): string {
   const [head = [], ...rows] = lines.map((line) => line.split(', '));
   const widths = head.map((name, at) => Math.max(name.length, ...rows.map((row) => row[at]?.length ?? 0)));
@@ -147,7 +148,7 @@ function open(process: Process, argv = process.argv, image = ''): Server {
     urls: [],
   });
   const store = shared(process, file, token, own, first);
-  // A member needn't ask itself, and an empty address leads nowhere.
+  // The members' peer URLs. This member's own is empty, so that it doesn't query itself.
   const peers = members.map((one) => (one.name === name ? '' : one.urls[0]!));
   const linesOf = (data: Data, asked: Fields, isLed: boolean): string[] | null => {
     const rows = members.map((one, at) => [one.id.toString(16), 'started', one.name, one.urls, data.urls[at], false]);
@@ -190,7 +191,9 @@ function open(process: Process, argv = process.argv, image = ''): Server {
   };
 }
 
-/** `etcdctl` with version 3 of the API; undefined where a command or an option isn't simulated. */
+/**
+ * Returns the program for an `etcdctl` command of the v3 API, or undefined if the command or an option isn't simulated.
+ */
 function etcdctl(argv: readonly string[]): Program | undefined {
   const ofKeys = { prefix: 'P', 'from-key': 'F', 'keys-only': 'K', 'print-value-only': 'V' };
   const long = {
@@ -211,7 +214,7 @@ function etcdctl(argv: readonly string[]): Program | undefined {
     const { env, sim, stdout, stderr } = process;
     const api = env.get('ETCDCTL_API') ?? (isBefore(process, 3.4) ? '2' : '3');
     const [isEach, late] = [command.startsWith('endpoint'), 'context deadline exceeded'];
-    /** Gives null where no member answers, and undefined where the answer isn't simulated. */
+    /** Returns the output lines, null if no member responds, or undefined if the response isn't simulated. */
     const ask = (endpoint: string, command: string): string[] | null | undefined => {
       const { host = '', port = 0, authority = '' } = parseUrl(endpoint.replace(/^:/, 'localhost:')) ?? {};
       const [address] = hostAddresses(process, host);

@@ -1,4 +1,5 @@
-// Node Exporter and cAdvisor, whose figures are those of `docker stats`, and the exporters of databases.
+// Imitates Prometheus exporters: Node Exporter and cAdvisor, whose figures match `docker stats`, and those for Redis
+// and PostgreSQL.
 
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
@@ -15,7 +16,10 @@ import type { Labels } from '../prometheus/promql';
 import { sum } from '../prometheus/promql';
 import { askRedis } from '../redis/reply';
 
-/** The header with which the simulated Prometheus asks for the figures of an earlier moment. An exporter that knows them sends it back. */
+/**
+ * The header with which the simulated Prometheus requests the metrics of an earlier time. An exporter that can provide
+ * them echoes it.
+ */
 export const momentHeader = 'x-simulated-moment';
 
 type Series = readonly [name: string, value: number, labels?: Labels];
@@ -32,10 +36,10 @@ function page(all: readonly Series[]): string {
     .join('');
 }
 
-/** Seconds that a machine ran before its exporter started. */
+/** The machine's assumed uptime, in seconds, when its exporter starts. */
 const earlier = 86_400;
 
-/** Bytes that a machine's own programs take. */
+/** Bytes of memory used by the machine's own programs. */
 const ofSystem = 512 * 1_024 ** 2;
 
 function ofNode(process: Process, neighbours: Neighbours, at: Micros): readonly Series[] {
@@ -46,14 +50,14 @@ function ofNode(process: Process, neighbours: Neighbours, at: Micros): readonly 
   const load = Math.max(0, seconds(neighbours.usage(process.sim.now)) - seconds(before));
   const booted = processes.get(1)!.started / second - earlier;
   const up = at / second - booted;
-  // Containers that want more than the machine has share its processors.
+  // If containers demand more CPU than the machine has, they share its processors.
   const user = (seconds(containers) * 0.98) / Math.max(cpus, load) + up / 100;
   const modes = { idle: up * 0.99 - user, iowait: 0, system: up / 100, user };
   const available = Math.max(0, memory - ofSystem - sum(containers.map((one) => one.memory)));
   const [size, free] = [diskBlocks[0] * 1_024, (diskBlocks[0] - diskBlocks[1]) * 1_024];
   const disk = { device: '/dev/sda1', fstype: 'ext4', mountpoint: '/' };
   const system = { machine: 'x86_64', nodename: hostname, release: '6.1.0-40-amd64', sysname: 'Linux' };
-  // The script of swarmprom's image adds the names of the node.
+  // The entrypoint script of swarmprom's image adds the node's ID and name.
   const [id, name] = [env.get('NODE_ID'), fs.read('/etc/nodename')?.trim()];
   const names = id && name && { container_label_com_docker_swarm_node_id: id, node_id: id, node_name: name };
   return [
@@ -75,7 +79,7 @@ function ofNode(process: Process, neighbours: Neighbours, at: Micros): readonly 
 
 function ofContainers(process: Process, neighbours: Neighbours, at: Micros): readonly Series[] {
   const { cpus, memory, mounts } = process.machine ?? usualMachine;
-  // It learns of containers through the engine's socket.
+  // cAdvisor only sees containers if the engine's socket is mounted.
   const sees = mounts.some(({ target }) => /^(?:\/var)?\/run(?:\/docker\.sock)?\/?$/.test(target));
   const containers = (sees ? neighbours.usage(at) : []).flatMap((one): Series[] => {
     const given = Object.entries(one.labels).map(([label, text]) => [
@@ -97,7 +101,7 @@ function ofContainers(process: Process, neighbours: Neighbours, at: Micros): rea
   return [['machine_cpu_cores', cpus], ['machine_memory_bytes', memory], ...containers];
 }
 
-/** Whether the database at an address lets a user in. */
+/** Returns 1 if the database at `HOST[:PORT]` accepts the login, and 0 otherwise. */
 function letsIn(
   process: Process,
   place: string,
@@ -143,7 +147,7 @@ const exporters = {
   'postgres-exporter': ofPostgres,
 };
 
-/** An exporter's `/metrics`. Its other pages are those of its image's description. */
+/** Serves an exporter's `/metrics`. Its other pages come from the image's description. */
 class Exporter implements Server {
   readonly yieldsTo = '/metrics';
 
@@ -156,7 +160,7 @@ class Exporter implements Server {
   answer(_port: number, request: HttpRequest): HttpReply {
     if (askedPath(request) !== '/metrics') return { status: 404, body: '', isUnknown: true };
     const asked = Number(request.headers[momentHeader]);
-    // An exporter of a database knows the present alone.
+    // Database exporters can only report current values, not past ones.
     const at = Number.isFinite(asked) && !/^(?:postgres|redis)-/.test(this.kind) ? asked : this.process.sim.now;
     return {
       status: 200,
@@ -169,7 +173,10 @@ class Exporter implements Server {
   }
 }
 
-/** Whether a target is one of these exporters, and a real one has more metrics of a name's kind than it does. */
+/**
+ * Returns true if a scraped page comes from a simulated exporter whose real counterpart may also export the named
+ * metric.
+ */
 export function mayLack(name: string, text: string): boolean {
   const database = /^(?:pg|redis)_/.exec(name)?.[0];
   if (database) return text.includes(`\n${database}up `);

@@ -5,7 +5,7 @@ import { formattedTime } from '../../../../simulation/unix/programs/system/date'
 import type { LogEvent } from '../../common/log-events';
 import { dated, index, sentLine } from '../../common/log-events';
 
-/** `<match docker.**> … </match>` with what is in it. */
+/** A section of Fluentd's configuration, such as `<match docker.**> … </match>`, with its contents. */
 interface Section {
   readonly name: string;
   readonly argument: string;
@@ -29,7 +29,7 @@ function sectionsOf(text: string): readonly Section[] {
   return top.sections;
 }
 
-/** Whether a tag is one of those that patterns such as `docker.*` and `**` mean. */
+/** Returns true if a tag matches any of the space-separated patterns, such as `docker.*` or `**`. */
 const isMeant = (patterns: string, tag: string): boolean =>
   patterns.split(/\s+/).some((pattern) => {
     const form = pattern
@@ -39,7 +39,7 @@ const isMeant = (patterns: string, tag: string): boolean =>
     return new RegExp(`^${form.replace(/\\\.\.\*$/, '(?:\\..*)?')}$`).test(tag);
   });
 
-/** Fluentd: lines that Docker's driver sends go where its file says. Filters leave them as they are. */
+/** Imitates Fluentd. It routes the lines from Docker's log driver as its configuration says, and ignores filters. */
 class Fluentd implements Server {
   constructor(private readonly process: Process) {}
 

@@ -1,4 +1,4 @@
-// The calls of Grafana's API for data sources, folders and dashboards.
+// Implements Grafana's API for data sources, folders and dashboards.
 
 import { listOf, textOf } from '../../../../formats/json';
 import type { HttpReply } from '../../../../simulation/daemon/guest';
@@ -12,7 +12,7 @@ export interface Call {
   /** The method and the path, as in `GET /api/search`. */
   readonly route: string;
   readonly query: ReadonlyMap<string, string>;
-  /** The fields of the body, with their names in lower case. */
+  /** The fields of the request body, with lower-case names. */
   readonly given: Fields;
   /** Grafana's version as a number: 11.6 is 1106. */
   readonly release: number;
@@ -26,7 +26,10 @@ export const reply = (status: number, value: unknown): HttpReply => ({
 });
 export const said = (status: number, message: string, more: Fields = {}) => reply(status, { message, ...more });
 
-/** Versions before 9 also read forms, and refuse in other words. */
+/**
+ * Returns Grafana's 400 response. It isn't simulated before version 9, which also accepted forms and had other error
+ * messages.
+ */
 export const badRequest = ({ release }: Call) => (release < 900 ? unknownReply : said(400, 'bad request data'));
 
 const slugOf = ({ title }: Board): string => (title.toLowerCase().match(/[\p{L}\d_]+/gu) ?? []).join('-');
@@ -39,7 +42,7 @@ function placeOf({ boards }: Data, { folderId }: Board): Fields {
   return folder ? { folderId, folderUid: folder.uid, folderTitle: folder.title, folderUrl: urlOf(folder) } : {};
 }
 
-/** The dashboard or folder that has taken a title. Titles are free from 11.3 on. */
+/** Finds the dashboard or folder that already uses a title. From Grafana 11.3 on, titles needn't be unique. */
 const namesake = ({ boards }: Data, { release }: Call, title: string, folderId: number, isFolder: boolean) =>
   boards.find((one) => release < 1103 && one.title === title && one.folderId === folderId && !one.model === isFolder);
 
@@ -85,7 +88,7 @@ export function folders(data: Data, call: Call): HttpReply {
   return found ? whole(found) : uid ? said(404, 'folder not found', { status: 'not-found' }) : unknownReply;
 }
 
-/** An imported dashboard with the values of its inputs; undefined where one is missing. */
+/** Returns an imported dashboard with its inputs substituted, or undefined if an input is missing. */
 function imported({ dashboard, inputs }: Fields): Fields | undefined {
   const { __inputs, __requires, id: _, ...model } = fieldsOf(dashboard);
   const values = new Map(listOf(inputs).map((one) => [fieldsOf(one).name, textOf(fieldsOf(one).value)]));

@@ -1,4 +1,4 @@
-// Grafana's data sources, folders and dashboards, and the files that provision them.
+// Stores Grafana's data sources, folders and dashboards, and reads the files that provision them.
 import { parse } from 'yaml';
 import { listOf, textOf } from '../../../../formats/json';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
@@ -9,7 +9,7 @@ import { fieldsOf, lowered, objectIn } from '../../common/json-file';
 
 export type Source = ReturnType<typeof sourceOf>;
 
-/** A dashboard, or a folder where it has no `model`. Both share their numbers. */
+/** A dashboard, or a folder if it has no `model`. Both take their IDs from one sequence. */
 export interface Board {
   readonly id: number;
   readonly uid: string;
@@ -17,13 +17,13 @@ export interface Board {
   readonly version: number;
   readonly folderId: number;
   readonly model?: Fields;
-  /** The file of a provisioned dashboard. Its `model` has the tags alone. */
+  /** The source file of a provisioned dashboard. Such a dashboard's `model` holds only its tags. */
   readonly file?: string;
 }
 
 export interface Data {
   readonly login: string;
-  /** The hash of the password; undefined after a call that may have changed the accounts. */
+  /** The hash of the admin password, or undefined after a request that may have changed the accounts. */
   sum: string | undefined;
   sources: Source[];
   boards: Board[];
@@ -49,7 +49,7 @@ function sourceOf(id: number, given: Fields, readOnly: boolean) {
   };
 }
 
-/** Adds a data source, or replaces the one of its name. The names in `given` are in lower case. */
+/** Adds a data source, or replaces the one with the same name. The keys of `given` must be in lower case. */
 export function putSource(data: Data, given: Fields, readOnly = false): Source {
   const before = data.sources.find(({ name }) => name === textOf(given.name));
   const source = sourceOf(before?.id ?? ++data.lastSource, given, readOnly);
@@ -70,7 +70,10 @@ export function putBoard(data: Data, given: Omit<Board, 'id' | 'version'>, befor
 export const provisioningOf = ({ env }: Process): string =>
   normalizePath(env.get('GF_PATHS_PROVISIONING') || '/etc/grafana/provisioning');
 
-/** The entries of a list in the files of a provisioning folder, with variables filled in. Other organisations are left out. */
+/**
+ * Reads the entries of one list from all files in a provisioning folder, and expands variables. Skips entries for other
+ * organisations than the first.
+ */
 function entriesOf(process: Process, kind: string, list: string): readonly Fields[] {
   const { env, fs } = process;
   const filled = (_key: unknown, value: unknown) =>
@@ -79,7 +82,7 @@ function entriesOf(process: Process, kind: string, list: string): readonly Field
       : value;
   const read = (text: string): unknown => {
     const value: unknown = parse(text, filled, { logLevel: 'error', merge: true });
-    // The oldest form of these files is a bare list of providers.
+    // The oldest format of provisioning files is a bare list of providers.
     return Array.isArray(value) ? { providers: value } : value;
   };
   const folder = `${provisioningOf(process)}/${kind}`;
@@ -97,7 +100,7 @@ export function provisionSources(process: Process, data: Data): void {
     if (textOf(given.name)) putSource(data, given, given.editable !== true);
 }
 
-/** Makes the provisioned dashboards follow their files. */
+/** Adds, updates and removes provisioned dashboards to match their files. */
 export function provisionBoards(process: Process, data: Data): void {
   const { fs } = process;
   const filesIn = (path: string, depth: number): readonly string[] =>

@@ -13,7 +13,7 @@ import { badRequest, dashboards, folders, reply, said, search, sources } from '.
 import type { Data } from './data';
 import { provisionBoards, provisioningOf, provisionSources } from './data';
 
-/** The variable `GF_NAME`, or the file that `GF_NAME__FILE` names. */
+/** Reads a setting from the file that `GF_NAME__FILE` names, or else from the variable `GF_NAME`. */
 function setting({ env, fs }: Process, name: string): string | undefined {
   const file = env.get(`GF_${name}__FILE`);
   return file ? fs.read(file)?.replace(/\n+$/, '') : env.get(`GF_${name}`) || undefined;
@@ -21,7 +21,10 @@ function setting({ env, fs }: Process, name: string): string | undefined {
 
 const iniOf = (process: Process): string => setting(process, 'PATHS_CONFIG') ?? '/etc/grafana/grafana.ini';
 
-/** Grafana's public address without its last slash, the path in it, and whether Grafana itself serves below that path. */
+/**
+ * Returns Grafana's root URL without a trailing slash, its path prefix, and whether Grafana itself serves under that
+ * prefix.
+ */
 function rootOf(process: Process) {
   const ini =
     process.fs
@@ -49,7 +52,7 @@ const moved = (status: number, location: string, title: string): HttpReply => ({
 
 const dataFolder = (process: Process): string => normalizePath(setting(process, 'PATHS_DATA') ?? '/var/lib/grafana');
 
-/** The variables name the administrator only while there is no data. */
+/** Opens Grafana's stored data. The admin user and password variables only take effect while no data exists yet. */
 const keptOf = (process: Process): Kept<Data> =>
   new Kept<Data>(process, `${dataFolder(process)}/grafana.simulated`, 8, () => {
     const login = (setting(process, 'SECURITY_ADMIN_USER') ?? 'admin').toLowerCase();
@@ -57,7 +60,10 @@ const keptOf = (process: Process): Kept<Data> =>
     return { login, sum, sources: [], boards: [], lastSource: 0, lastBoard: 0 };
   });
 
-/** `grafana-cli admin reset-admin-password PASSWORD`. After any other form of it, each password passes. */
+/**
+ * Runs `grafana-cli admin reset-admin-password PASSWORD`. After any other form of the command, Grafana accepts every
+ * password.
+ */
 export const resetPassword: Program = (process) => {
   const [before, password = ''] = process.argv.slice(-2);
   const { status, body } = keptOf(process).use((data) => {
@@ -68,7 +74,10 @@ export const resetPassword: Program = (process) => {
   return status === 200 ? 0 : 1;
 };
 
-/** Grafana's API as set-up scripts use it. The image's description has its pages and health checks. */
+/**
+ * Imitates the parts of Grafana's API that setup scripts use. Its pages and health checks come from the image's
+ * description.
+ */
 export class Grafana implements Server {
   readonly #kept: Kept<Data>;
   readonly #root: ReturnType<typeof rootOf>;
@@ -80,7 +89,7 @@ export class Grafana implements Server {
     this.#root = rootOf(process);
   }
 
-  /** Whether settings that the simulation doesn't read may let others in. */
+  /** True if settings that the simulation doesn't read might allow other logins. */
   get #isUnsure(): boolean {
     const { argv, env, fs } = this.process;
     const ini = iniOf(this.process);
@@ -92,7 +101,7 @@ export class Grafana implements Server {
     return hasFile || [...env].some(isUnread) || argv.some((word) => /^(?:cfg:|--?config)/.test(word));
   }
 
-  /** Whether it has data that the simulation can't see. */
+  /** True if Grafana has data that the simulation can't read, such as an external database. */
   get #hasOtherData(): boolean {
     const { process } = this;
     const database = setting(process, 'DATABASE_URL') ?? setting(process, 'DATABASE_TYPE') ?? 'sqlite';
@@ -109,7 +118,7 @@ export class Grafana implements Server {
   answer(port: number, asked: HttpRequest): HttpReply {
     const { url, prefix, isServed } = this.#root;
     const request = this.withoutPrefix(asked);
-    // Since version 10 it leads other paths to its own, except those of the API.
+    // Since version 10, Grafana redirects paths outside its prefix to the root URL, except API paths.
     if (isServed && request === asked && !/^\/(?:api|robots\.txt)/.test(asked.path) && this.#releaseAt(port) >= 1000)
       return moved(301, url + asked.path, 'Moved Permanently');
     if (prefix && askedPath(request) === '/') return moved(302, `${prefix}/login`, 'Found');
@@ -136,7 +145,7 @@ export class Grafana implements Server {
     });
   }
 
-  /** The description's page of health knows the version, also in an image that was built from Grafana's. */
+  /** Reads Grafana's version from `/api/health`, which also works for images derived from Grafana's. */
   #releaseAt(port: number): number {
     const health = this.process.http('127.0.0.1', port, httpRequest('/api/health', { isProbe: true }));
     const [, major = 11, minor = 6] = /"(\d+)\.(\d+)/.exec(health.kind === 'answer' ? health.body : '') ?? [];
@@ -159,7 +168,7 @@ export class Grafana implements Server {
     return { ...rest, headers: { ...headers, 'set-cookie': `grafana_session=${session}; Path=/; HttpOnly` } };
   }
 
-  /** The refusal for a client that surely doesn't get in. Tokens and cookies always pass. */
+  /** Returns the error response for a client that is certain to be rejected. Tokens and cookies are always accepted. */
   #denial(data: Data, call: Call, { authorization = '', cookie }: HttpRequest['headers']): HttpReply | undefined {
     const isBasic = /^Basic /i.test(authorization);
     const [user = '', password = ''] = basicAccount(authorization) ?? [];

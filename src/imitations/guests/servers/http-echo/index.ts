@@ -5,11 +5,11 @@ import { formattedTime } from '../../../../simulation/unix/programs/system/date'
 import { askedPath } from '../../common/site';
 import { startLog } from '../../common/start';
 
-/** `hashicorp/http-echo`: answers each request with the text of its command line. */
+/** Imitates `hashicorp/http-echo`, which responds to each request with the text given on its command line. */
 class HttpEcho implements Server {
   constructor(private readonly process: Process) {}
 
-  /** The value of `-NAME=VALUE`, `--NAME VALUE`, or of the variable that stands for it. */
+  /** Reads an option from `-NAME=VALUE`, `--NAME VALUE`, or else the variable `ECHO_NAME`. */
   #setting(name: string): string | undefined {
     const { argv, env } = this.process;
     const at = argv.findIndex((word) => new RegExp(`^--?${name}(?:=|$)`).test(word));

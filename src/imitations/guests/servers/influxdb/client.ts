@@ -1,4 +1,4 @@
-// `influx -execute` of InfluxDB 1.
+// Imitates `influx -execute`, the command-line client of InfluxDB 1.
 
 import { listOf, textOf } from '../../../../formats/json';
 import { millisecond } from '../../../../simulation/runtime';
@@ -28,7 +28,7 @@ function tableText(series: unknown, isCsv: boolean): string {
   return title ? `name: ${title}\n${text}` : text;
 }
 
-/** The client for a command line; undefined where an option or a statement isn't simulated. */
+/** Returns the program for an `influx` command line, or undefined if an option or statement isn't simulated. */
 export function influxClient(argv: readonly string[]): Program | undefined {
   const given: Record<string, string | undefined> = {};
   for (let at = 1; at < argv.length; at++) {
@@ -61,7 +61,7 @@ export function influxClient(argv: readonly string[]): Program | undefined {
       stderr("Please check your connection settings and ensure 'influxd' is running.\n");
       return 1;
     }
-    // Numbers become texts, which keep all digits of a time.
+    // Quote all numbers before parsing, so that timestamps keep every digit.
     const answer = objectIn(
       outcome.body.replace(/("(?:\\.|[^"\\])*")|-?\d[\d.e+-]*/g, (all, text) => text ?? `"${all}"`),
     );

@@ -14,7 +14,10 @@ const refusal = (status: number, error: string): HttpReply => json(status, { err
 
 type Query = ReadonlyMap<string, string>;
 
-/** InfluxDB 1 with databases, users and points. Version 2 has a class of its own, and the description answers for later ones. */
+/**
+ * Imitates InfluxDB 1: databases, users and points. Version 2 is delegated to `Influxdb2`, and later versions to the
+ * image's description.
+ */
 export class Influxdb implements Server {
   readonly #kept: Kept<Data>;
   readonly #second: Influxdb2;
@@ -30,7 +33,7 @@ export class Influxdb implements Server {
     return /^true$/i.test(env.get('INFLUXDB_HTTP_AUTH_ENABLED') || (written ?? ''));
   }
 
-  /** The data that the image's entry point makes in a new volume, and the server's own database. */
+  /** Returns the initial data: what the image's entrypoint creates in a new volume, plus the `_internal` database. */
   #first(): Data {
     const { env, fs } = this.process;
     const data: Data = { databases: [], users: [] };
@@ -61,7 +64,7 @@ export class Influxdb implements Server {
       const own = { 'x-influxdb-build': 'OSS', 'x-influxdb-version': major === 2 ? `v${version}` : version };
       return { status: 204, headers: own, body: '' };
     }
-    // Shell scripts don't run here, and may have made anything.
+    // Init shell scripts aren't run here and could have created anything, so the response is unknown.
     if (isAssumed(this.process, scripts) || fs.list(scripts).some((name) => name.endsWith('.sh'))) return unknownReply;
     if (major === 2) return this.#second.answer(path, query, request);
     if (!/^\/(?:query|write)$/.test(path) || headers['content-encoding']) return unknownReply;
@@ -76,7 +79,10 @@ export class Influxdb implements Server {
     return this.#kept.use((data) => this.#denial(data, query, request) ?? this.#query(data, form, method));
   }
 
-  /** Tokens pass, and so does each password of a user whose own is random. */
+  /**
+   * Returns a 401 response if the login fails. Any token is accepted, and so is any password for a user whose password
+   * is random.
+   */
   #denial({ users }: Data, query: Query, { headers: { authorization = '' } }: HttpRequest): HttpReply | undefined {
     const isOpen = !this.#wantsLogin || !users.some(({ isAdmin }) => isAdmin);
     if (isOpen || /^(?:Bearer|Token) /.test(authorization)) return undefined;

@@ -26,7 +26,7 @@ function bucketsOf({ org, bucket, seconds }: Setup) {
   return [one(bucket, 'user', seconds), one('_monitoring', 'system', 604_800), one('_tasks', 'system', 259_200)];
 }
 
-/** The first set-up of InfluxDB 2, and the lists that show it. */
+/** Imitates InfluxDB 2's initial setup, and the lists of organisations and buckets that result from it. */
 export class Influxdb2 {
   readonly #kept: Kept<{ setup?: Setup }>;
 
@@ -57,9 +57,9 @@ export class Influxdb2 {
       if (part === 'setup' && method === 'POST') return this.#setUp(data, body);
       if (part === 'setup') return { ...json(200, {}), body: `{\n\t"allowed": ${!setup}\n}` };
       const token = /^(?:Token|Bearer) (.+)/i.exec(headers.authorization ?? '')?.[1];
-      // `influx setup` isn't simulated, and may have chosen any token.
+      // Without a known setup, accept any token: `influx setup` isn't simulated and could have chosen it.
       const fits = token !== undefined && (!setup || setup.sum === sha256(token));
-      // The routes of version 1 also take a user and a password.
+      // The version 1 endpoints also accept a user name and password.
       const hasAccount = !path.startsWith('/api/') && (query.has('p') || /^Basic /i.test(headers.authorization ?? ''));
       if (!fits && !headers.cookie && !hasAccount) return refusal(401, 'unauthorized', 'unauthorized access');
       const isPlain = method === 'GET' && [...query.keys()].every((name) => /^(?:org|orgID|name)$/.test(name));

@@ -1,10 +1,10 @@
-// The statements of InfluxQL that set-up scripts use.
+// Parses and runs the InfluxQL statements that setup scripts use.
 import { formatDuration } from '../../../../formats/duration';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { Point } from './points';
 import { selected, units } from './points';
 
-/** A retention policy with its points. Durations are nanoseconds, and 0 means for ever. */
+/** A retention policy with its points. Durations are in nanoseconds, and 0 means forever. */
 interface Policy {
   readonly name: string;
   readonly duration: number;
@@ -15,7 +15,7 @@ interface Policy {
 
 interface Database {
   readonly name: string;
-  /** The name of its default policy. */
+  /** The name of the database's default retention policy. */
   usual: string;
   policies: Policy[];
 }
@@ -31,16 +31,16 @@ export interface Series {
   readonly values?: readonly (readonly unknown[])[];
 }
 
-/** The named parts of a statement. The request's parameters `db`, `rp` and `epoch` stand in where it has none. */
+/** The named parts of a statement. The request parameters `db`, `rp` and `epoch` supply defaults. */
 type Parts = Readonly<Record<string, string | undefined>>;
-/** Gives a table, the text of an error, or nothing. */
+/** Runs a statement, and returns a table, an error message, or nothing. */
 type Action = (data: Data, parts: Parts) => Series | string | undefined;
 
 const hour = 3_600e9;
 const word = String.raw`(?:"(?:\\.|[^"\\])+"|[a-z_]\w*)`;
 const unquoted = (text: string): string => (/^["']/.test(text) ? text.slice(1, -1).replace(/\\(.)/g, '$1') : text);
 
-/** The nanoseconds of a duration such as `1w2d`. */
+/** Converts a duration such as `1w2d` to nanoseconds. */
 export const lengthOf = (text = ''): number =>
   [...text.matchAll(/(\d+)(\D+)/g)].reduce((sum, [, count, unit]) => sum + Number(count) * (units.get(unit!) ?? 0), 0);
 const table = (head: Series, values: NonNullable<Series['values']>): Series =>
@@ -56,7 +56,7 @@ function policyOf({ name = 'autogen', duration: given, shard, copies = '1' }: Pa
 const isSame = (a: Policy, b: Policy): boolean =>
   a.duration === b.duration && a.shard === b.shard && a.copies === b.copies;
 
-/** An action that needs its database. */
+/** Wraps an action so that it receives the statement's database, or fails if that doesn't exist. */
 const within =
   (action: (database: Database, parts: Parts, data: Data) => ReturnType<Action>): Action =>
   (data, parts) => {
@@ -64,7 +64,7 @@ const within =
     return found ? action(found, parts, data) : parts.db ? `database not found: ${parts.db}` : 'database name required';
   };
 
-/** In these forms, `<x>` is a name and `{x}` is a duration. */
+/** The actions by statement pattern. In a pattern, `<x>` matches a name and `{x}` a duration. */
 const actions: Readonly<Record<string, Action>> = {
   'create database <db>(?<has> with(?: duration {duration})?(?: replication (?<copies>[1-9]))?(?: shard duration {shard})?(?: name <name>)?)?':
     ({ databases }, parts) => {
@@ -166,7 +166,7 @@ export interface Statement {
   readonly action: Action;
 }
 
-/** The statements of a query, each undefined where it isn't simulated. */
+/** Splits a query into parsed statements. An entry is undefined if that statement isn't simulated. */
 export function statementsOf(query: string): readonly (Statement | undefined)[] {
   if (query.length > 20_000) return [undefined];
   const texts = query.replace(/^[ \t]*--.*/gm, '').match(/(?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^;])+/g) ?? [];

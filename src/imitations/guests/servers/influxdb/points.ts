@@ -1,18 +1,18 @@
-// InfluxDB's line protocol, and the rows that a plain SELECT makes of its points.
+// Parses InfluxDB's line protocol, and turns points into the rows of a simple SELECT.
 
 export type Value = string | number | boolean;
 type Pairs = readonly (readonly [name: string, value: Value])[];
 
 export interface Point {
   readonly name: string;
-  /** They are sorted by name. */
+  /** The tags, sorted by name. */
   readonly tags: Pairs;
   readonly fields: Pairs;
-  /** Nanoseconds since 1970, which have too many digits for a number. */
+  /** Nanoseconds since 1970, as a string because a number would lose digits. */
   readonly time: string;
 }
 
-/** Nanoseconds by the names that units have in durations and in the parameters `precision` and `epoch`. */
+/** Nanoseconds per time unit, keyed by the unit's name in durations and in the `precision` and `epoch` parameters. */
 export const units: ReadonlyMap<string, number> = new Map(
   Object.entries({ n: 1, ns: 1, u: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3_600e9, d: 86_400e9, w: 604_800e9 }),
 );
@@ -27,7 +27,7 @@ function valueIn(text: string): Value | undefined {
   return Number.isFinite(number) ? number : undefined;
 }
 
-/** The point in a line, or the name of the line's mistake. */
+/** Parses one line of line protocol. Returns the point, or an error message. */
 export function readPoint(line: string, unit: number, now: bigint): Point | string {
   const [, head = '', set = '', time = ''] =
     /^((?:\\.|[^\\ ])*) *((?:\\.|="(?:\\.|[^"\\])*"|[^\\ ])*) *(.*)$/s.exec(line) ?? [];
@@ -55,7 +55,7 @@ export function readPoint(line: string, unit: number, now: bigint): Point | stri
   return { name: plain(name), tags: sorted, fields, time: String(at) };
 }
 
-/** The points of both lists. Those with the same name, tags and time become one. */
+/** Merges two lists of points, combining those with the same name, tags and time. */
 export function merged(old: readonly Point[], added: readonly Point[]): Point[] {
   const all = new Map<string, Point>();
   for (const point of [...old, ...added]) {
@@ -66,7 +66,10 @@ export function merged(old: readonly Point[], added: readonly Point[]): Point[] 
   return [...all.values()];
 }
 
-/** A time as text, or as an `epoch` in a unit. The latter becomes a bare number when the answer is written. */
+/**
+ * Formats a time as an ISO string, or as `{ epoch }` if a unit is given. The response prints an `epoch` as a bare
+ * number.
+ */
 function shownTime(time: bigint, unit: number | undefined): string | { readonly epoch: string } {
   if (unit) return { epoch: String(time / BigInt(unit)) };
   const part = ((time % 1_000_000_000n) + 1_000_000_000n) % 1_000_000_000n;
@@ -74,7 +77,10 @@ function shownTime(time: bigint, unit: number | undefined): string | { readonly 
   return `${seconds}${`.${String(part).padStart(9, '0')}`.replace(/\.?0*$/, '')}Z`;
 }
 
-/** The columns and rows for the `wanted` names, or for all. A point counts only with one of the wanted fields. */
+/**
+ * Returns the columns and rows for the `wanted` names, or for all names. Skips points that have none of the wanted
+ * fields.
+ */
 export function selected(
   points: readonly Point[],
   wanted: readonly string[] | undefined,

@@ -2,7 +2,10 @@ import type { Guest, Server } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
 import { unknownReply } from '../../common/http';
 
-/** Jenkins 2 sends strangers to its login, as long as its own settings don't take the place of the wizard's. */
+/**
+ * Imitates Jenkins 2, which sends anonymous clients to its login page unless custom configuration replaces the setup
+ * wizard.
+ */
 const open = ({ argv, env, fs, machine }: Process, image = ''): Server => ({
   answer(_port, { headers, path }) {
     const home = env.get('JENKINS_HOME');

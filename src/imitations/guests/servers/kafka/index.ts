@@ -1,7 +1,7 @@
 import type { Guest } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
 
-/** Kafka's last line of its start names its number, and differs with ZooKeeper, which counts brokers from 1001. */
+/** Puts the broker's ID into Kafka's last startup line. With ZooKeeper the line differs, and IDs start at 1001. */
 function kafkaLog(usual: string, { env }: Process): string {
   const setting = (name: string) => env.get(`KAFKA_CFG_${name}`) || env.get(`KAFKA_${name}`);
   const id = /^\d+$/.exec(setting('NODE_ID') ?? setting('BROKER_ID') ?? '')?.[0];

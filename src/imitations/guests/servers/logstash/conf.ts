@@ -1,4 +1,4 @@
-/** A plugin of a pipeline with what it is told. */
+/** A plugin in a Logstash pipeline, with its options. */
 export interface Plugin {
   readonly section: string;
   readonly name: string;
@@ -7,7 +7,10 @@ export interface Plugin {
 
 const tokens = /#[^\n]*|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|=>|[{}[\],]|[^\s{}[\],"'#=]+|=/g;
 
-/** Reads `input { gelf { port => 12201 } }`. Conditions are passed over: what stands in them is done each time. */
+/**
+ * Parses a pipeline such as `input { gelf { port => 12201 } }`. Conditions are ignored, so the plugins inside them
+ * always run.
+ */
 export function pluginsOf(text: string): readonly Plugin[] {
   const words = (text.match(tokens) ?? []).filter((word) => !word.startsWith('#'));
   const plugins: Plugin[] = [];

@@ -11,10 +11,13 @@ import { pluginsOf } from './conf';
 
 const folders = ['/usr/share/logstash/pipeline', '/config-dir', '/etc/logstash/conf.d', '/config'];
 
-/** Ports of inputs that don't name one. */
+/** The default port of each input plugin. */
 const usualPorts: Readonly<Record<string, number>> = { beats: 5_044, gelf: 12_201, http: 8_080, syslog: 514 };
 
-/** Logstash: lines that Docker's drivers send go to the outputs of its pipeline. Filters but `json` leave them as they are. */
+/**
+ * Imitates Logstash. It passes the lines from Docker's log drivers to the pipeline's outputs, and ignores all filters
+ * except `json`.
+ */
 export class Logstash implements Server {
   readonly #plugins: readonly Plugin[];
 
@@ -63,7 +66,7 @@ export class Logstash implements Server {
     return { status: 200, body: '' };
   }
 
-  /** Hands an event to all outputs. */
+  /** Filters an event and sends it to all outputs. */
   #take(given: LogEvent): void {
     const { process } = this;
     let event: LogEvent = { '@version': '1', '@timestamp': momentOf(process), ...given };
@@ -95,7 +98,7 @@ function withJson(event: LogEvent, { source = 'message', target }: Plugin['optio
   }
 }
 
-/** An event as `rubydebug` shows it: names end where the arrows begin. */
+/** Formats an event as JSON for the JSON codecs, and otherwise as `rubydebug` does, with right-aligned names. */
 function shown(event: LogEvent, codec: unknown): string {
   if (codec === 'json' || codec === 'json_lines') return JSON.stringify(event);
   const pairs = Object.entries(event).filter(([, value]) => value !== undefined);

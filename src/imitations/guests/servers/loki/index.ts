@@ -12,15 +12,15 @@ import { timeOf } from '../prometheus/rules';
 
 interface Entry {
   readonly stream: Labels;
-  /** Nanoseconds. */
+  /** The timestamp in nanoseconds. */
   readonly time: bigint;
   readonly line: string;
 }
 
-/** Images that would send lines to a real Loki. */
+/** Matches the images of log shippers, which would send lines to a real Loki. */
 const shippers = /promtail|alloy|grafana\/agent|vector|fluent|logstash|otel|opentelemetry/;
 
-/** The first of these labels gives a stream its `service_name`, since version 3. */
+/** Since Loki 3, a stream's `service_name` comes from the first of these labels that it has. */
 const serviceLabels = 'service_name service app application name container container_name component workload job';
 
 const quoted = /"(?:\\.|[^"\\])*"|`[^`]*`/.source;
@@ -29,10 +29,13 @@ const logQuery = new RegExp(
 );
 const condition = new RegExp(`(\\w*)\\s*([=!~|]+)\\s*(${quoted})`, 'g');
 
-/** A real Loki takes these calls, so a script that only checks their status goes on. */
+/**
+ * Explains a limit of the simulation. The status is 200, as a real Loki would accept the request, so scripts that only
+ * check the status continue.
+ */
 const lacks = (what: string): HttpReply => ({ status: 200, body: `The simulated Loki ${what}\n` });
 
-/** The test of a query with labels and filters of lines. Throws a `QueryError` for all other queries. */
+/** Compiles a query of label matchers and line filters into a predicate. Throws a `QueryError` for any other query. */
 function filterOf(text: string): (entry: Entry) => boolean {
   const [, labels, lines] = logQuery.exec(text) ?? [];
   if (labels === undefined) throw new QueryError();
@@ -45,7 +48,7 @@ function filterOf(text: string): (entry: Entry) => boolean {
   return (entry) => tests.every((test) => test(entry));
 }
 
-/** Nanoseconds of a time in a query: Loki takes seconds, nanoseconds and dates. */
+/** Parses a query's time, given in seconds, in nanoseconds or as a date, into nanoseconds. */
 function momentOf(text: string): bigint {
   if (/^\d{11,}$/.test(text)) return BigInt(text);
   const milliseconds = /^[\d.]+$/.test(text)
@@ -55,7 +58,7 @@ function momentOf(text: string): bigint {
   return BigInt(Math.round(milliseconds)) * 1_000_000n;
 }
 
-/** Loki with the lines that clients push as JSON, until its container ends. */
+/** Imitates Loki. It keeps the lines that clients push as JSON until its container exits. */
 class Loki implements Server {
   #entries: readonly Entry[] = [];
 

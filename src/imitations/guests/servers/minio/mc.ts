@@ -1,4 +1,4 @@
-// MinIO's client. It takes other commands, other options and servers that aren't simulated as done, and says so.
+// Imitates MinIO's client `mc`. If a command, option or server isn't simulated, it prints a note and reports success.
 import { second } from '../../../../simulation/runtime';
 import { standsIn } from '../../../../simulation/unix/built-program';
 import { byteLength } from '../../../../simulation/unix/files/file-facts';
@@ -14,12 +14,18 @@ import { httpRequest } from '../../../../simulation/unix/programs/http/http';
 import { parseUrl, statusText } from '../../../../simulation/unix/programs/http/http-client';
 import type { Run } from '../../../../simulation/unix/run-command';
 
-/** An `error` follows the command's usual words, and `fatal` stands alone. An empty answer means "not simulated". */
+/**
+ * The server's response to `mc`. An `error` is printed after the command's usual failure message, and `fatal` alone. An
+ * empty response means "not simulated".
+ */
 export type McAnswer = { lines?: string[]; files?: [place: string, text: string][]; error?: string; fatal?: string };
 type Alias = { url: string; accessKey?: string | undefined; secretKey?: string | undefined };
 type Ask = (command: string, place: string, more?: object) => Run<McAnswer>;
 
-/** Ends the command with its message. Without one, the command is taken as done. */
+/**
+ * Aborts the `mc` command with an error message. With an empty message, the command counts as successful but not
+ * simulated.
+ */
 class Stop extends Error {}
 
 const failures: Readonly<Record<string, string>> = {
@@ -96,14 +102,14 @@ function* download({ fs, cwd, stdout }: Process, ask: Ask, source: string, targe
 
 function* run(process: Process, { operands, wrong, has, value }: Options): Run<void> {
   const { env, fs, stdout } = process;
-  // A machine keeps its aliases apart, so that the user's real ones stay as they are.
+  // A simulated machine stores its aliases in a separate folder, so that the user's real ones aren't changed.
   const given = value('C') ?? env.get('MC_CONFIG_DIR') ?? `${env.get('HOME') ?? ''}/.mc`;
   const file = normalizePath(`${process.outside ? '/var/lib/mc' : given}/config.json`, process.cwd);
   const aliases = new Map<string, Alias>([['local', { url: 'http://localhost:9000' }]]);
   try {
     for (const pair of Object.entries<Alias>(JSON.parse(fs.read(file) ?? '').aliases)) aliases.set(...pair);
   } catch {
-    // The file is missing or has another form.
+    // The configuration file is missing or has another format.
   }
   for (const [name, url] of env) {
     const [, scheme, accessKey, secretKey, host] = /^(\w+:\/\/)(?:(.*?):(.*)@)?(.*)$/.exec(url) ?? [];
@@ -139,7 +145,8 @@ function* run(process: Process, { operands, wrong, has, value }: Options): Run<v
   if (isPlain && command === 'cp' && words.length === 2 && !aliasOf(last))
     return yield* download(process, ask, words[0]!, last);
   if (!isPlain || remote.length < words.length || !/^(?:cat|ls|mb|pipe|rb|ready|rm|stat)$/.test(command)) {
-    // The server learns what may have changed, so that it doesn't refuse the commands that build on it.
+    // Tell the server what this unsimulated command may have changed, so that it doesn't reject later commands that
+    // depend on it.
     const changes = /^(?:(admin (?:user|accesskey))|anonymous set\S*|cp|mb|mirror|mv|pipe|put|rb|rm) /.exec(line);
     if (changes && remote[0]) yield* ask('guess', remote.at(-1)!, { name: changes[1] ? 'users' : 'objects' });
     throw new Stop();
@@ -172,7 +179,7 @@ export const mc: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'rFpq', values: 'CA', long });
   standsIn(process);
   try {
-    // A server that starts together with its client gets the time to open its port.
+    // Give a server that starts at the same time as this client time to open its port.
     yield sleep(process.sim, process.isProbe ? second / 10 : second);
     if (process.isBuild) throw new Stop();
     yield* run(process, options);

@@ -1,4 +1,4 @@
-// MinIO answers the simulated `mc`, which sends its commands as JSON, and plain requests for objects.
+// Imitates MinIO. It serves the simulated `mc`, which sends its commands as JSON, and simple HTTP requests for objects.
 import { assumedText } from '../../../../api';
 import { listOf, textOf } from '../../../../formats/json';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
@@ -14,23 +14,26 @@ import { shared } from '../../common/replicated-data';
 import { typeOf } from '../../common/site';
 import type { McAnswer } from './mc';
 
-/** An object's path begins with its bucket, and a bucket's own ends in a slash. Large objects have no text. */
+/**
+ * An object or a bucket. An object's path starts with its bucket, and a bucket's path ends in a slash. Large objects
+ * have no `text`.
+ */
 type Item = { path: string; size: number; time: number; text?: string | undefined };
-/** `guessed` names what commands that aren't simulated may have changed: `users` or `objects`. */
+/** MinIO's stored state. `guessed` lists what unsimulated commands may have changed: `users` or `objects`. */
 type Data = { items: Item[]; open: string[]; guessed: string[] };
 
 const wrongPassword =
   'The request signature we calculated does not match the signature you provided. Check your key and signing method.';
 const isBucket = (path: string): boolean => /^[a-z\d][a-z\d.-]{1,61}[a-z\d]\/$/.test(path);
 
-/** `a{1...3}` stands for `a1`, `a2` and `a3`. */
+/** Expands a range such as `a{1...3}` to `a1`, `a2` and `a3`. */
 function expanded(text: string): string[] {
   const [range = '', from = '1', to = '1'] = /\{(\d+)\.\.\.(\d+)\}/.exec(text) ?? [];
   const at = (step: number) => text.replace(range, range && String(Number(from) + step).padStart(from.length, '0'));
   return Array.from({ length: Math.min(64, Number(to) - Number(from) + 1) }, (_, step) => at(step));
 }
 
-/** The root's user or password; undefined where the simulation doesn't know it. */
+/** Returns the root user's name or password, or undefined if the simulation doesn't know it. */
 function rootOf({ env, fs }: Process, name: string, old: string, ofBitnami: string): string | undefined {
   const read = (key: string) => fs.read(normalizePath(env.get(`MINIO_${key}_FILE`) ?? old, '/run/secrets'))?.trim();
   const given = [name, old.toUpperCase()].map((key) => read(key) || env.get(`MINIO_${key}`)).find(Boolean);
@@ -38,7 +41,7 @@ function rootOf({ env, fs }: Process, name: string, old: string, ofBitnami: stri
   return given ?? (env.has('BITNAMI_APP_NAME') ? ofBitnami : 'minioadmin');
 }
 
-/** The last words of a server whose root has too short a name or password. */
+/** Returns the error with which MinIO exits if the root user's name or password is too short. */
 export function minioTrouble(process: Process): string | undefined {
   const user = rootOf(process, 'ROOT_USER', 'access_key', 'minio') ?? 'minio';
   const password = rootOf(process, 'ROOT_PASSWORD', 'secret_key', 'miniosecret') ?? 'miniosecret';
@@ -68,7 +71,7 @@ function listing(items: readonly Item[], start: string, isDeep: boolean): string
   return [...new Map(lines).values()].sort((a, b) => (isDeep ? 0 : Number(a.endsWith('/')) - Number(b.endsWith('/'))));
 }
 
-/** Does a command of `mc` for one place, which has the form `ALIAS/BUCKET/KEY`. */
+/** Runs an `mc` command on one target of the form `ALIAS/BUCKET/KEY`. */
 function act(data: Data, asked: Fields, time: number): McAnswer {
   const [command, place, name] = [textOf(asked.command), textOf(asked.place), textOf(asked.name)];
   const [alias, bucket = '', ...key] = place.split('/');
@@ -153,7 +156,7 @@ export function openMinio(process: Process, argv = process.argv): Server {
   const drive = expanded(drives[0] ?? (env.has('BITNAMI_APP_NAME') ? '/bitnami/minio/data' : '/data'))[0] ?? '';
   const folder = normalizePath(drive.replace(/^\w+:\/\/[^/]*/, ''), process.cwd);
   const store = shared<Data>(process, `${folder}/.minio.sys/simulated`, 'minio', 'up', () => {
-    // Scripts make buckets as folders, and Bitnami's image makes those of a variable.
+    // Initial buckets are the folders that scripts created, plus `MINIO_DEFAULT_BUCKETS` in Bitnami's image.
     const folders = fs.list(folder).filter((name) => isBucket(`${name}/`) && fs.isFolder(`${folder}/${name}`));
     const named = env.has('BITNAMI_APP_NAME') ? listed('DEFAULT_BUCKETS') : [];
     const paths = [...folders, ...named].map((name) => name.replace(/:.*|$/, '/')).sort();
@@ -187,7 +190,7 @@ export function openMinio(process: Process, argv = process.argv): Server {
       if (!isKnown || port !== own || argv.includes('gateway')) return unknownReply;
       return store.use(peers, (data, labels) => {
         const asked = objectIn(body);
-        // Half of the servers suffice to read, and more must be there to write.
+        // Reads need half of the servers, and writes need more than half.
         const needed = peers.length + (isPlain || /^(?:alias|cat|get|ls|stat)$/.test(textOf(asked.command)) ? 0 : 1);
         if (peers.length > 0 && 2 * labels.filter(Boolean).length < needed) return { status: 503, body: '' };
         if (isPlain) return page(data, parsePath(path.replaceAll('+', '%2B')).path.slice(1));

@@ -4,7 +4,10 @@ import { basicAccount } from '../../../../simulation/unix/programs/accounts/pass
 import { unknownReply } from '../../common/http';
 import { askedPath } from '../../common/site';
 
-/** mongo-express asks for a password by default since 1.0.0, and has a switch for that since 1.0.2. */
+/**
+ * Imitates mongo-express's login. It asks for a password by default since 1.0.0, and has a setting to turn that off
+ * since 1.0.2.
+ */
 const open = ({ env, fs }: Process, image = ''): Server => ({
   answer(_port, request) {
     const setting = (name: string) => {

@@ -26,7 +26,7 @@ function valueAt(document: unknown, path: string): unknown {
 
 const plainOf = (value: unknown): unknown => (isDocument(value) ? (value.$date ?? value.$oid ?? value) : value);
 
-/** The regular expression of `$regex`, which is a text or a literal. */
+/** Compiles the value of `$regex`, which is a string or a regular expression literal. */
 function expressionOf(pattern: unknown, flags: string): RegExp {
   if (isDocument(pattern)) return expressionOf(pattern.$regex, String(pattern.$options || flags));
   try {
@@ -36,7 +36,7 @@ function expressionOf(pattern: unknown, flags: string): RegExp {
   }
 }
 
-/** Whether a value is as an operator such as `$gt` wants it. */
+/** Returns true if a value satisfies a query operator such as `$gt`. */
 function passes(value: unknown, operator: string, wanted: unknown, flags = ''): boolean {
   const [a, b] = [plainOf(value) as number, plainOf(wanted) as number];
   const any = (test: (one: unknown) => boolean): boolean => test(value) || (Array.isArray(value) && value.some(test));
@@ -74,7 +74,7 @@ function passes(value: unknown, operator: string, wanted: unknown, flags = ''): 
   }
 }
 
-/** Whether a document is meant by a filter. */
+/** Returns true if a document matches a filter. */
 export function fits(document: Document, filter: Document = {}): boolean {
   return Object.entries(filter).every(([name, wanted]) => {
     if (name === '$and') return (wanted as Document[]).every((one) => fits(document, one));
@@ -101,7 +101,7 @@ function setAt(document: Document, path: string, value: unknown): void {
   }
 }
 
-/** A document after an update: other fields, or `$set`, `$inc` and their like. */
+/** Returns a document after an update, which either replaces its fields or uses operators such as `$set` and `$inc`. */
 export function updated(document: Document, update: Document, isNew = false): Document {
   if (!Object.keys(update).some((key) => key.startsWith('$'))) return { _id: document._id, ...update };
   const result = JSON.parse(JSON.stringify(document)) as Document;
@@ -127,7 +127,7 @@ export function updated(document: Document, update: Document, isNew = false): Do
   return result;
 }
 
-/** The documents that a query wants, in their order and with the fields that it names. */
+/** Runs a `find` query on documents: filter, sort, skip, limit and projection. */
 export function found(documents: readonly Document[], query: Document): Document[] {
   const {
     filter,
@@ -172,10 +172,10 @@ export interface Index {
   readonly partialFilterExpression?: Document;
 }
 
-/** Each collection has this index. */
+/** The index on `_id`, which every collection has. */
 export const idIndex: Index = { key: { _id: 1 }, name: '_id_' };
 
-/** Throws where two documents have the same `_id`, or the same key of a unique index. */
+/** Throws if two documents have the same `_id`, or the same key in a unique index. */
 export function checkUnique(namespace: string, documents: readonly Document[], indexes: readonly Index[]): void {
   for (const { key, name, sparse, partialFilterExpression } of [idIndex, ...indexes.filter(({ unique }) => unique)]) {
     const [fields, seen] = [Object.keys(key), new Set<string>()];

@@ -14,11 +14,11 @@ import { ownPort, setting } from './set';
 
 const folder = '/docker-entrypoint-initdb.d';
 
-/** Whether the image's own entry script runs, and a build, a mount or a config may have given it more scripts. */
+/** Returns true if the image's own entrypoint runs and a build, mount or config may have added init scripts. */
 const hasGivenScripts = ({ argv, definition, mounts, task }: Container): boolean =>
   toolName(argv[0] ?? '') === 'docker-entrypoint.sh' && Boolean(definition.steps || task?.files || mounts.length > 0);
 
-/** Keeps MongoDB's first user, and runs the scripts that it was given, unless it has data already. */
+/** Stores MongoDB's first user and runs the init scripts, unless the server already has data. */
 function* makeCollections(container: Container, process: Process): Run<void> {
   const { fs, env, stdout } = process;
   if (fs.exists(firstStartFile)) fs.remove(firstStartFile);

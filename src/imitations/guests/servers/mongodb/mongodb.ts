@@ -25,20 +25,20 @@ import { hello, status } from './status';
 
 interface State extends Copy {
   readonly databases: Record<string, Record<string, Document[]>>;
-  /** By `DATABASE.USER`. */
+  /** The users, keyed by `DATABASE.USER`. */
   readonly users: Record<string, { user?: string; password: string; db: string; roles: unknown }>;
-  /** The indexes that people made, by `DATABASE.COLLECTION`. */
+  /** The indexes that clients created, keyed by `DATABASE.COLLECTION`. */
   indexes?: Record<string, readonly Index[]>;
-  /** The set has a default write concern of its own. */
+  /** True if a default write concern was set for the replica set. */
   hasConcern?: boolean;
 }
 
 interface Login {
   readonly user?: string;
   readonly password?: string;
-  /** The database that has the user; any, where a client names none. */
+  /** The user's authentication database. Undefined matches any database. */
   readonly source?: string;
-  /** The connection has logged in already. */
+  /** True if the connection has already logged in. */
   readonly isIn?: boolean;
 }
 
@@ -59,16 +59,18 @@ const changes =
   /^(?:insert|update|delete|drop|dropDatabase|create|createIndexes|(?:create|drop|update|grantRolesTo)User)$/;
 const reads = new Set('find count distinct listCollections listIndexes'.split(' '));
 
-/** The image's script has this file while it runs the first scripts, on a server that asks for no login. */
+/**
+ * A file that exists while the image's entrypoint runs the init scripts. During that time the server requires no login.
+ */
 export const firstStartFile = '/tmp/docker-entrypoint-temp-mongod.pid';
 
-/** The file with a server's documents and users. */
+/** Returns the path of the file that stores a server's documents and users. */
 export function collectionsFile(process: Process): string {
   const usual = process.fs.isFolder('/bitnami/mongodb') ? '/bitnami/mongodb' : '/data/db';
   return `${setting(process, 'dbpath') || usual}/collections.json`;
 }
 
-/** The content that a new server gets from its variables. */
+/** Returns a new server's state, with the root user from its environment variables. */
 export function firstState(process: Process): State {
   const user = givenTo(process, 'MONGO_INITDB_ROOT_USERNAME') || 'root';
   const password = givenTo(process, 'MONGO_INITDB_ROOT_PASSWORD', 'MONGODB_ROOT_PASSWORD');
@@ -76,12 +78,15 @@ export function firstState(process: Process): State {
   return { databases: {}, users: password ? { [`admin.${user}`]: root } : {}, writes: 0 };
 }
 
-/** MongoDB: documents on its volume, users, and replica sets whose members have the same ones. */
+/** Imitates MongoDB: documents stored on its volume, users, and replica sets whose members share both. */
 export class Mongodb implements Server {
   readonly keepAlive = 300;
   constructor(private readonly process: Process) {}
 
-  /** The official image's script wants root's name and password together, and the server wants a safe key for its set. */
+  /**
+   * The startup error, if any. The official image needs root's name and password together, and a replica set with
+   * authentication needs a private key file.
+   */
   get trouble(): string | undefined {
     const { argv, env } = this.process;
     const [user, password] = ['MONGO_INITDB_ROOT_USERNAME', 'MONGO_INITDB_ROOT_PASSWORD'];
@@ -95,7 +100,7 @@ export class Mongodb implements Server {
     );
     if (asks && !mayHaveKey && setting(this.process, 'replSet') && !this.#isOld)
       return "BadValue: security.keyFile is required when authorization is enabled with replica sets\ntry 'mongod --help' for more information\n";
-    // Only the modes of secrets and configs are sure.
+    // File modes are only reliable for secrets and configs.
     const key = setting(this.process, 'keyFile');
     if (!key || ![...(this.process.machine?.given ?? [])].includes(key)) return undefined;
     return (this.process.fs.stat(key)?.mode ?? 0) & 0o077
@@ -103,14 +108,14 @@ export class Mongodb implements Server {
       : undefined;
   }
 
-  /** The text that the server wrote last, and its users: each request needs them. */
+  /** The text that the server last stored and the users in it, cached because every request needs them. */
   #stored: { readonly text: string; readonly users: State['users'] } | undefined;
 
   get #state(): State {
     const kept = this.process.fs.read(collectionsFile(this.process));
     if (kept === undefined) return firstState(this.process);
     const state = JSON.parse(kept) as State;
-    // Earlier releases kept users by their names alone.
+    // Earlier releases of the simulation keyed users by name only.
     const users = Object.entries(state.users).map(([key, { user = key, ...one }]) => [
       `${one.db}.${user}`,
       { user, ...one },
@@ -154,7 +159,7 @@ export class Mongodb implements Server {
     return { status: 200, headers: { 'content-type': 'application/mongo' }, body: JSON.stringify(reply) };
   }
 
-  /** Throws when a user may not run a command. */
+  /** Throws if the login fails or the user may not run the command. */
   #admit(name: string, database: string, { user = '', password = '', source, isIn }: Login, client: string): void {
     const stored = this.#stored;
     const { users } =
@@ -175,7 +180,9 @@ export class Mongodb implements Server {
     throw new Refusal(`not authorized on ${database} to execute command { ${name}: ... }`, 13, 'Unauthorized');
   }
 
-  /** Throws where a member has no documents to read, or the older shell hasn't agreed to read those of a secondary. */
+  /**
+   * Throws if this member holds no data, or is a secondary and the legacy shell hasn't enabled reads from secondaries.
+   */
   #checkReadable(state: State, wantsPrimary: unknown): void {
     const me = state.config?.members.find(({ host }) => isSelf(this.process, host));
     if (wantsPrimary && !this.#isPrimary(state))
@@ -216,7 +223,7 @@ export class Mongodb implements Server {
       case 'connectionStatus':
         return {};
       case 'hello': {
-        // Bitnami's image makes its set by itself, which isn't simulated.
+        // Bitnami's image sets up its own replica set, which isn't simulated, so skip the name check.
         const isSure = command.replicaSet && !givenTo(this.process, 'MONGODB_REPLICA_SET_MODE');
         if (isSure && command.replicaSet !== state.config?._id) return { isOtherSet: true };
         const { ismaster: _, ...others } = hello(this.process, state, this.#setName);
@@ -307,7 +314,7 @@ export class Mongodb implements Server {
     return this.process.env.get('MONGO_VERSION') ?? '7.0.16';
   }
 
-  /** The change that a command makes. */
+  /** Returns a function that applies a write command to the state. */
   #work(name: string, database: string, command: Document): Change {
     const collection = String(command[name]);
     return (state) => {
@@ -403,7 +410,9 @@ export class Mongodb implements Server {
     return `${time.padStart(8, '0')}a1b2c3d4e5${(writes * 1_000 + at).toString(16).padStart(6, '0')}`.slice(0, 24);
   }
 
-  /** Does a change, and gives it to the other members. Only the primary of a set takes one. */
+  /**
+   * Applies a change and sends the new state to the other members. In a replica set, only the primary accepts changes.
+   */
   #changed(change: Change, isForced = false): Document {
     const state = this.#latest(this.#state);
     const { process } = this;
@@ -419,7 +428,7 @@ export class Mongodb implements Server {
     return reply;
   }
 
-  /** Keeps the result of an election, so that a former primary comes back as a secondary. */
+  /** Stores the result of an election, so that a former primary comes back as a secondary. */
   #elected(state: State): State {
     const primary = primaryOf(membersSeen(this.process, state), state, this.process.sim.now);
     if (!primary || primary === state.primary) return state;
@@ -433,7 +442,7 @@ export class Mongodb implements Server {
       if (!isSelf(this.process, host)) askMember(this.process, host, { simulatedStore: 1, state });
   }
 
-  /** The state with what other members have seen while this one was away. */
+  /** Returns the newest state, copying it from another member if this one missed writes. */
   #latest(state: State): State {
     const ahead = membersSeen(this.process, state).find(({ copy }) => copy && copy.writes > state.writes);
     if (!ahead) return state;

@@ -11,7 +11,7 @@ const accounts = 'usersInfo createUser dropUser updateUser grantRolesToUser';
 const watches = 'dbStats serverStatus replSetGetStatus replSetGetConfig';
 const manages = 'replSetGetStatus replSetGetConfig replSetInitiate replSetReconfig replSetStepDown setDefaultRWConcern';
 
-/** The commands of the roles that each database has. */
+/** The commands allowed by each role that exists in every database. */
 const ofOne = new Map([
   ['read', reads],
   ['readWrite', `${reads} ${shapes} insert update delete`],
@@ -20,7 +20,7 @@ const ofOne = new Map([
   ['dbOwner', `${reads} ${shapes} ${accounts} insert update delete dropDatabase`],
 ]);
 
-/** The commands of the roles that only `admin` has. They count in all databases. */
+/** The commands allowed by each role that exists only in `admin`. These roles apply to all databases. */
 const ofAll = new Map([
   ...[...ofOne].slice(0, -1).map(([role, commands]) => [`${role}AnyDatabase`, commands] as const),
   ['clusterMonitor', watches],
@@ -34,11 +34,11 @@ const ofAll = new Map([
 
 const has = (commands: string | undefined, name: string): boolean => ` ${commands} `.includes(` ${name} `);
 
-/** Roles in their long form. */
+/** Normalizes roles to the form `{ role, db }`. */
 export const rolesOf = (given: unknown, db: string): Role[] =>
   [given ?? []].flat().map((one) => (typeof one === 'string' ? { role: one, db } : (one as Role)));
 
-/** The roles that a command gives to a user. Throws for one that its database lacks. */
+/** Validates and normalizes the roles that a command grants. Throws for a role that doesn't exist in its database. */
 export function checkedRoles(given: unknown, database: string): Role[] {
   if (!Array.isArray(given)) throw new Refusal('Missing required property: "roles"', 2, 'BadValue');
   const roles = rolesOf(given, database);
@@ -47,13 +47,13 @@ export function checkedRoles(given: unknown, database: string): Role[] {
   return roles;
 }
 
-/** Whether a user may run a command in a database. Roles and commands that aren't listed here allow it. */
+/** Returns true if a user may run a command in a database. Unknown roles and unlisted commands are always allowed. */
 export const mayRun = (user: { readonly roles: unknown; readonly db: string }, name: string, database: string) =>
   !has(ofAll.get('root'), name) ||
   rolesOf(user.roles, user.db).some(({ role, db }) =>
     ofOne.has(role) ? db === database && has(ofOne.get(role), name) : !ofAll.has(role) || has(ofAll.get(role), name),
   );
 
-/** Whether a local client may run a command without a login, while the server has no user. */
+/** Returns true if a local client may run a command without logging in while the server has no users. */
 export const mayBegin = (name: string, database: string): boolean =>
   database === 'admin' && has('createUser listDatabases replSetGetStatus replSetInitiate replSetReconfig', name);

@@ -20,23 +20,23 @@ export interface SetConfig {
   readonly members: readonly SetMember[];
 }
 
-/** Facts that members of a replica set give each other. */
+/** The status that the members of a replica set exchange. */
 export interface Copy {
   readonly self?: string;
   readonly config?: SetConfig;
-  /** Changes that it has seen; who has most leads. */
+  /** The number of writes that this member has seen. The member with the most has the newest state. */
   readonly writes: number;
-  /** The member that led last. */
+  /** The most recent primary. */
   readonly primary?: string;
-  /** When the first election is over. */
+  /** The time at which the first election ends. */
   readonly electedAt?: number;
-  /** The member that stepped down, and when it may lead again. */
+  /** The member that stepped down, and the time when it may become primary again. */
   readonly resting?: { readonly host: string; readonly until: number };
 }
 
 const port = 27_017;
 
-/** The setting of a server's command line or file. */
+/** Reads a setting from the server's command line or configuration file. */
 export function setting({ argv, fs }: Process, name: string): string | undefined {
   const at = argv.findIndex((word) => word === `--${name}` || word.startsWith(`--${name}=`));
   if (at >= 0) return /=(.*)$/s.exec(argv[at]!)?.[1] ?? argv[at + 1] ?? '';
@@ -47,7 +47,7 @@ export function setting({ argv, fs }: Process, name: string): string | undefined
 
 export const ownPort = (process: Process): number => Number(setting(process, 'port') || port);
 
-/** Answer of another server to a command; undefined when it doesn't answer. */
+/** Sends a command to another server. Returns its reply, or undefined if it doesn't respond. */
 export function askMember<Answer>(process: Process, host: string, command: object): Answer | undefined {
   const [name = '', at = port] = host.split(':');
   const address = /^[\d.]+$/.test(name) ? name : hostAddresses(process, name)[0];
@@ -59,7 +59,7 @@ export function askMember<Answer>(process: Process, host: string, command: objec
     : undefined;
 }
 
-/** By which a server knows itself behind any address, such as that of its service. */
+/** Returns an ID by which a server recognizes itself at any address, such as its service's. */
 export const identityOf = ({ hostname, sandbox }: Process): string => `${hostname} ${sandbox?.id ?? ''}`;
 
 export function isSelf(process: Process, host: string): boolean {
@@ -74,11 +74,11 @@ export function isSelf(process: Process, host: string): boolean {
 
 export interface Seen {
   readonly member: SetMember;
-  /** Its documents; undefined when it can't be reached. */
+  /** The member's status, or undefined if it is unreachable. */
   readonly copy: Copy | undefined;
 }
 
-/** All members as this one sees them. */
+/** Queries all members of the replica set for their status. */
 export function membersSeen(process: Process, own: Copy): readonly Seen[] {
   return (own.config?.members ?? []).map((member) => ({
     member,
@@ -88,19 +88,19 @@ export function membersSeen(process: Process, own: Copy): readonly Seen[] {
 
 export const mayLead = ({ arbiterOnly, priority }: SetMember): boolean => !arbiterOnly && priority !== 0;
 
-/** The numbers of members that vote, of those among them with data, and of a majority. */
+/** Returns the number of voting members, the number of those that hold data, and the size of a majority. */
 export function votesOf(members: readonly SetMember[]): readonly [number, number, number] {
   const voters = members.filter(({ votes }) => votes !== 0);
   return [voters.length, voters.filter((one) => !one.arbiterOnly).length, Math.floor(voters.length / 2) + 1];
 }
 
-/** Whether writes wait for a majority where no default is set. Arbiters may end that. */
+/** Returns true if the implicit default write concern is "majority". Arbiters can make it false. */
 export function waitsForMost(members: readonly SetMember[]): boolean {
   const [all, writable, most] = votesOf(members);
   return writable === all || writable > most;
 }
 
-/** The members with what the server fills in. Throws where they can't be a set. */
+/** Returns a replica set's members with the defaults filled in. Throws if the configuration is invalid. */
 export function checkedMembers(process: Process, { _id, version, members: given }: SetConfig): SetMember[] {
   const usual = { arbiterOnly: false, buildIndexes: true, hidden: false, priority: 1, tags: {}, secondaryDelaySecs: 0 };
   const members = given.map(({ _id, host, ...others }) => ({
@@ -128,7 +128,10 @@ export function checkedMembers(process: Process, { _id, version, members: given 
   return members;
 }
 
-/** The primary: the first member with the best priority, unless the last primary has that too. Without a majority there is none. */
+/**
+ * Returns the primary: the first member with the highest priority, except that the previous primary wins a tie. Returns
+ * undefined without a majority.
+ */
 export function primaryOf(seen: readonly Seen[], own: Copy, now: number): string | undefined {
   const alive = seen.filter(({ copy }) => copy);
   const voting = (list: readonly Seen[]) => list.filter(({ member }) => member.votes !== 0).length;
@@ -143,5 +146,5 @@ export function primaryOf(seen: readonly Seen[], own: Copy, now: number): string
   return before && (before.member.priority ?? 1) === best ? last : first;
 }
 
-/** When a new set has its first primary. */
+/** Returns the time at which a new replica set has elected its first primary. */
 export const electionEnd = (members: number, now: number): number => now + (members > 1 ? 11 * second : second / 10);

@@ -5,10 +5,10 @@ import { Refusal } from './documents';
 import type { Copy, SetConfig } from './set';
 import { isSelf, mayLead, membersSeen, primaryOf, votesOf } from './set';
 
-/** The present time, in milliseconds as MongoDB has it. */
+/** Returns the current time as a MongoDB date, with millisecond precision. */
 const dateOf = (process: Process) => ({ $date: timestamp(process.sim.now).replace(/(\.\d{3})\d*Z$/, '$1Z') });
 
-/** The answer to `isMaster`. */
+/** Builds the reply to `hello` and `isMaster`. */
 export function hello(process: Process, state: Copy, setName: string | undefined): Document {
   const usual = {
     maxBsonObjectSize: 16_777_216,
@@ -32,7 +32,7 @@ export function hello(process: Process, state: Copy, setName: string | undefined
     };
   const primary = primaryOf(membersSeen(process, state), state, process.sim.now);
   const isPrimary = primary !== undefined && isSelf(process, primary);
-  // A new member reads the configuration first.
+  // A new member only becomes a secondary after it has read the configuration.
   const begins = (state.electedAt ?? 0) - (state.config.members.length > 1 ? 10 * second : 0);
   const shown = state.config.members.filter((one) => !one.hidden);
   const [hosts, passives = [], arbiters = []] = [
@@ -56,7 +56,7 @@ export function hello(process: Process, state: Copy, setName: string | undefined
   };
 }
 
-/** The answer to `rs.status()`. */
+/** Builds the reply to `rs.status()`. */
 export function status(process: Process, state: Copy, config: SetConfig, version: string): Document {
   const isFrom = (first: string) => version.localeCompare(first, 'en', { numeric: true }) >= 0;
   const seen = membersSeen(process, state);

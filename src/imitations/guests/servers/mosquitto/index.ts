@@ -1,4 +1,4 @@
-// Mosquitto answers its own clients, which send their packets as JSON.
+// Imitates Mosquitto. It serves the simulated Mosquitto clients, which send their packets as JSON.
 import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { listOf, textOf } from '../../../../formats/json';
@@ -26,8 +26,8 @@ function hashOf(password: string, salt: string, rounds: number): string {
 }
 
 /**
- * Whether a file of passwords lets a user in. Any password fits an empty file, or a hash of an older kind. Gives undefined for a user
- * that it lacks: a program that isn't simulated may have added that one.
+ * Returns true if a password file accepts a login. Any password passes for an empty file or an older type of hash.
+ * Returns undefined for an unlisted user, whom an unsimulated program may have added.
  */
 function isListed(text: string, user: string, password: string): boolean | undefined {
   const hash = text
@@ -61,7 +61,7 @@ function open(process: Process, argv = process.argv): Server {
     answer(_port, { method, body, client = '127.' }) {
       if (method !== 'MQTT' || isAssumed(process, file) || settings('include_dir').length > 0) return unknownReply;
       const { user, password, topic, text, retains, filters, since } = objectIn(body);
-      // Version 2 without a listener takes all clients of its own machine, and no others.
+      // Without a configured listener, version 2 accepts all local clients and no others.
       const isLocal = !isOld(process) && settings('listener|port|bind_address').length === 0;
       if (isLocal && !client.startsWith('127.')) return json(200, { mqtt: 'closed' });
       const [passwords, open] = [settings('password_file')[0], settings('allow_anonymous')];
@@ -84,7 +84,10 @@ function open(process: Process, argv = process.argv): Server {
   };
 }
 
-/** `mosquitto_passwd`. Without `-b` and without a person it only forgets the user's former password. */
+/**
+ * Returns the program for `mosquitto_passwd`. Without `-b` or an interactive user, it only removes the user's old
+ * password.
+ */
 function passwd(words: readonly string[]): Program | undefined {
   const { operands, wrong, has } = readOptions(words, { flags: 'bcD', values: 'HI' });
   const [name = '', user, given] = operands;
@@ -121,20 +124,23 @@ const long = {
   verbose: 'v',
 };
 
-/** Addresses that machines and containers may have. The simulated internet has no brokers. */
+/** Matches the addresses that machines and containers can have. The simulated internet has no brokers. */
 const ofSwarm = /^(?:0|10|127|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./;
 
-/** Swarms in which a publisher wasn't simulated. Their subscribers may have missed a message. */
+/** The simulations in which a publish command wasn't simulated, so subscribers may have missed a message. */
 const lossy = new WeakSet<Simulation>();
 
-/** `mosquitto_passwd`, `mosquitto_pub` and `mosquitto_sub`; undefined for other programs, and for checks that aren't simulated. */
+/**
+ * Returns the program for `mosquitto_passwd`, `mosquitto_pub` or `mosquitto_sub`. Returns undefined for other commands
+ * and for health checks that aren't simulated.
+ */
 function mosquittoClient([name = '', ...words]: readonly string[], { first, probe }: Command): Program | undefined {
   const kind = /^mosquitto_(passwd|pub|sub)$/.exec(toolName(name))?.[1];
   if (kind === 'passwd') return passwd(words);
   const { operands, wrong, has, value, values } = readOptions(words, { flags: 'crvE', values: 'hptmuPCWiqk', long });
   const [topics, count, patience] = [values.get('t') ?? [], Number(value('C')), Number(value('W'))];
   const isPub = kind === 'pub' && value('m') !== undefined && !/[+#]/.test(value('t') ?? '#');
-  // The broker has only one of its own topics.
+  // The only `$SYS` topic that the simulated broker has is its version.
   const isLacked = (topic: string) =>
     topic[0] === '$' && (count > 1 || !/^\$SYS\/(?:broker\/)?(?:#|version)$/.test(topic));
   const isSub = kind === 'sub' && topics.length > 0 && !topics.some(isLacked);
@@ -152,7 +158,8 @@ function mosquittoClient([name = '', ...words]: readonly string[], { first, prob
   if (!isKnown) return giveUp;
   return function* (process) {
     const { sim, stdout, stderr } = process;
-    // An application that isn't simulated may send the messages that a subscriber counts.
+    // A subscriber with `-C` gives up after 300 seconds, as its messages may come from an application that isn't
+    // simulated.
     const [host = 'localhost', end] = [value('h'), sim.now + (patience || (count ? 300 : Infinity)) * second];
     const [address] = hostAddresses(process, host);
     const fail = (text: string, code: number) => {
@@ -182,7 +189,7 @@ function mosquittoClient([name = '', ...words]: readonly string[], { first, prob
       if (sim.now >= end) return isOld(process) ? 0 : fail('Timed out', 27);
       since = now ?? since;
       yield end === Infinity ? nextPush(sim) : either(nextPush(sim), sleep(sim, Math.ceil(end - sim.now)));
-      // The publisher's request ends first.
+      // Let the publisher's request finish first.
       yield sleep(sim, 0);
     }
   };

@@ -36,14 +36,14 @@ const spec = {
   },
 };
 
-/** Options of MySQL's and MariaDB's clients that have no effect here. */
+/** Matches the options of MySQL's and MariaDB's clients that have no effect in the simulation. */
 const harmless =
   /^--(?:loose-)?(?:(?:skip|no|disable|enable)-|ssl|tls|defaults?-|connect|auto-|binary-|character-|column-|comments|compress|debug|get-server|server-public|local-infile|login-path|max-|net-|pager|plugin|prompt|quick|raw|reconnect|secure-auth|show-warnings|unbuffered|verbose|wait|line-numbers)/;
 
 const textOf = (value: SqlValue): string =>
   typeof value === 'boolean' ? String(Number(value)) : String(value ?? 'NULL');
 
-/** Rows in a box, as on a terminal. */
+/** Formats rows as a table with borders, as the client does on a terminal. */
 function boxed({ columns = [], rows = [], numbers }: SqlResult, hasNames: boolean): string {
   if (rows.length === 0) return '';
   const cells = [hasNames ? columns : columns.map(() => ''), ...rows.map((row) => row.map(textOf))];
@@ -59,7 +59,7 @@ function boxed({ columns = [], rows = [], numbers }: SqlResult, hasNames: boolea
   return `${hasNames ? line + head : ''}${line}${others.join('')}${line}`;
 }
 
-/** Rows with a line for each column, as after `\G`. */
+/** Formats rows vertically with one line per column, as `\G` does. */
 function standing({ columns = [], rows = [] }: SqlResult): string {
   const width = Math.max(0, ...columns.map(({ length }) => length));
   const stars = '*'.repeat(27);
@@ -76,7 +76,7 @@ interface Wanted {
   readonly place: SqlPlace;
 }
 
-/** The settings of the client's own files, as options. */
+/** Reads the client's option files, such as `~/.my.cnf`, and returns their settings as command-line options. */
 function filed({ argv, cwd, env, fs }: Process): string[] {
   const named = argv.flatMap((word) => /^--defaults-(?:extra-)?file=(.*)/.exec(word)?.[1] ?? []);
   const texts = [`${env.get('HOME') ?? '/root'}/.my.cnf`, ...named].map((file) => fs.read(normalizePath(file, cwd)));
@@ -88,19 +88,19 @@ function filed({ argv, cwd, env, fs }: Process): string[] {
   return [...lines].map(([, name, , value]) => `--${name}=${value}`);
 }
 
-/** Whether the clients are MariaDB's: by the image, or by the package that has brought them. */
+/** Returns true if the clients are MariaDB's, judging by the image or the package that installed them. */
 const isOfMariadb = (process: Process): boolean =>
   process.outside
     ? /^(?:mariadb|default-mysql)/m.test(process.fs.read(askedPackagesFile) ?? '')
     : process.env.has('MARIADB_VERSION') || (!process.env.has('MYSQL_VERSION') && process.hasTool('mariadb'));
 
-/** The password stands right behind `-p`; `-p` alone asks for it. */
+/** Parses a client's connection options. A password must be attached to `-p`; a bare `-p` prompts for it. */
 function* wantedOf(process: Process, own: OptionSpec = spec): Run<Wanted> {
   const words = process.argv.slice(1);
   const options = readOptions([...filed(process), ...words.filter((word) => !/^-p|^--password$/.test(word))], own);
   let password = words.find((word) => /^-p./.test(word))?.slice(2) ?? options.value('#');
   const tool = process.argv[0]!.replace(/^.*\//, '');
-  // MariaDB's client of this name is silent.
+  // MariaDB's client doesn't print this warning, even when it is called as `mysql`.
   if (words.some((word) => /^-p.|^--password=/.test(word)) && tool.startsWith('mysql') && !isOfMariadb(process))
     process.stderr(`${tool}: [Warning] Using a password on the command line interface can be insecure.\n`);
   if (password === undefined && words.some((word) => word === '-p' || word === '--password'))
@@ -143,7 +143,7 @@ function told({ columns, rows = [], tag }: SqlResult): string {
   return `Query OK, ${count} row${count === 1 ? '' : 's'} affected (0.01 sec)\n\n`;
 }
 
-/** The lines before the first prompt of MySQL's or MariaDB's client. */
+/** Returns the banner that MySQL's or MariaDB's client prints before its first prompt. */
 function welcome(isMaria: boolean, server: string, version: string): string {
   const makers = isMaria
     ? '2018, Oracle, MariaDB Corporation Ab and others.'
@@ -163,7 +163,7 @@ Type 'help;' or '\\h' for help. Type '\\c' to clear the current input statement.
 `;
 }
 
-/** `mysql -uUSER -pPASSWORD DATABASE -e STATEMENTS`, statements from the input, and a prompt on a terminal. */
+/** Imitates the `mysql` client. It runs statements from `-e` or stdin, or shows a prompt on a terminal. */
 export const mysql: Program = function* (process) {
   const wanted = yield* wantedOf(process);
   const { options } = wanted;
@@ -179,7 +179,7 @@ export const mysql: Program = function* (process) {
   const isBox = options.has('t') || (onScreen && !options.has('B') && !options.has('s'));
   const run = function* (given: string, typed: boolean): Run {
     const isStanding = options.has('E') || /(?<!\\)\\G/.test(given);
-    // Texts in quotes stay as they are.
+    // Expand `source FILE`, `\g` and `\G`, but leave quoted strings unchanged.
     const whole = given.replace(
       /'(?:[^'\\]|\\.)*'|\\[gG]|(?<=(?:^|;)\s*)(?:source|\\\.) +([^\s;]+)/gi,
       (all, file?: string) => {
@@ -189,7 +189,7 @@ export const mysql: Program = function* (process) {
         return `${statements}\n;`;
       },
     );
-    // Scripts wait for a server with `-e exit`, and end their statements with it.
+    // Drop a trailing `exit`. Scripts use `-e exit` to wait for a server, and often end their statements with it.
     const text = whole.replace(/(?<=^|;)\s*(?:exit|quit|\\q)[\s;]*$/i, '');
     if (text.startsWith('\\')) {
       process.stderr(`mysql: ${text.slice(0, 2)}: the simulated database doesn't know this command\n`);
@@ -233,10 +233,10 @@ export const mysql: Program = function* (process) {
   });
 };
 
-/** `mysqladmin ping`, `status`, `create`, `drop`, `password` and `flush-…`. */
+/** Imitates `mysqladmin`'s commands `ping`, `status`, `create`, `drop`, `password` and `flush-…`. */
 export const mysqladmin: Program = function* (process) {
   const { options, place } = yield* wantedOf(process);
-  // Options that it doesn't know may leave their values among the operands.
+  // Skip numbers, as the values of unknown options may end up among the operands.
   const [verb = '', name = ''] = options.operands.filter((word) => !/^\d+$/.test(word));
   const isPing = options.operands.includes('ping');
   const tool = process.argv[0]!.replace(/^.*\//, '');
@@ -262,13 +262,13 @@ export const mysqladmin: Program = function* (process) {
   } catch (error) {
     if (!(error instanceof NoServer)) throw error;
     const denied = /Access denied.*/.exec(error.message)?.[0];
-    // Servers whose tables aren't simulated answer, too.
+    // A server whose tables aren't simulated still counts as running.
     if (statement !== undefined || !error.message.includes('simulation')) {
       const host = options.value('h') ?? 'localhost';
       const why = denied ?? `Can't connect to MySQL server on '${host}' (111)`;
       if (denied || !options.has('s'))
         process.stderr(`${tool}: connect to server at '${host}' failed\nerror: '${why}'\n`);
-      // A server that refuses the password is alive.
+      // `ping` succeeds even if the server rejects the password.
       return denied && isPing ? 0 : 1;
     }
   }
@@ -277,7 +277,7 @@ export const mysqladmin: Program = function* (process) {
   return 0;
 };
 
-/** Options of `mysqldump` with a letter that change its statements. */
+/** The short flags of the `mysqldump` options that change the dumped statements. */
 const wishes = { 'no-data': 'd', 'no-create-info': 't', 'no-create-db': 'n', 'complete-insert': 'c' };
 
 const ofDump = {
@@ -289,7 +289,10 @@ const ofDump = {
   },
 };
 
-/** `mysqldump DATABASE [TABLE...]`, `--databases NAME...` and `--all-databases`: statements that make the tables again. */
+/**
+ * Imitates `mysqldump`, which prints statements that recreate tables. Supports `DATABASE [TABLE...]`, `--databases` and
+ * `--all-databases`.
+ */
 export const mysqldump: Program = function* (process) {
   const { options, place } = yield* wantedOf(process, ofDump);
   const { operands } = options;

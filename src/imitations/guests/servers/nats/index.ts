@@ -5,7 +5,7 @@ import { startLog } from '../../common/start';
 
 const monitorPort = (argv: readonly string[]) => optionValue(argv, '-m', '--m', '-http_port', '--http_port');
 
-/** NATS opens the port for monitoring only where a flag or a file of settings names it. */
+/** Imitates NATS, which opens its monitoring port only if a flag or a configuration file names it. */
 function open(argv: readonly string[]): Server {
   const hasFile = argv.some((word) => /^--?(?:s?c|config|stan_config|ms|https_port)(?:=|$)/.test(word));
   return {
@@ -14,7 +14,7 @@ function open(argv: readonly string[]): Server {
   };
 }
 
-/** The first lines of NATS, with those that its flags add. */
+/** Adds the lines for monitoring and JetStream to NATS's startup log, if its flags enable them. */
 function natsLog(usual: string, argv: readonly string[]): string {
   const [start, port] = [/\[1\].*?\[INF\] /.exec(usual)?.[0], monitorPort(argv)];
   const stream = argv.some((word) => /^--?(?:js|jetstream)$/.test(word)) ? `${start}Starting JetStream\n` : '';

@@ -1,10 +1,10 @@
-// Whether a Nextcloud is installed, as its `status.php` shows.
+// Decides whether Nextcloud's `status.php` reports it as installed.
 
 import { mountAround } from '../../../../formats/paths';
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import type { Guest } from '../../../../simulation/daemon/guest';
 
-/** An installation leaves this file in the folder of its data. */
+/** The file that an installation leaves in Nextcloud's data folder. */
 const installedMark = '/var/www/html/data/.ncdata';
 
 const ofDatabases = [
@@ -13,13 +13,16 @@ const ofDatabases = [
   ['POSTGRES_DB', 'POSTGRES_USER', 'POSTGRES_PASSWORD', 'POSTGRES_HOST'],
 ];
 
-/** Whether the image's script installs it: that needs an admin and a database. */
+/** Returns true if the image's entrypoint installs Nextcloud, which needs variables for an admin and a database. */
 function installsItself(has: (variable: string) => boolean): boolean {
   const hasAll = (names: readonly string[]) => names.every((name) => has(name) || has(`${name}_FILE`));
   return hasAll(['NEXTCLOUD_ADMIN_USER', 'NEXTCLOUD_ADMIN_PASSWORD']) && ofDatabases.some(hasAll);
 }
 
-/** Hooks, unknown folders and `occ` may have installed it, too. */
+/**
+ * Returns true if Nextcloud may have been installed, whether by the entrypoint, by hooks, by `occ` or in a folder with
+ * unknown contents.
+ */
 function isInstalled(container: Container): boolean {
   const { fs, env } = container.serverProcess()!;
   return (
@@ -33,7 +36,7 @@ function isInstalled(container: Container): boolean {
 export const nextcloud: Guest = {
   fill: (text, container) =>
     text.includes('{{installed}}') ? text.replace('{{installed}}', String(isInstalled(container))) : undefined,
-  // A user's real folder gets no mark of an installation that didn't happen.
+  // Skips the marker file if no installation runs, and never writes it into a user's bind-mounted folder.
   skipsWrites(container) {
     if (container.definition.behaviour.writes?.[installedMark] === undefined) return false;
     const has = (name: string) => container.config.Env?.some((pair) => pair.startsWith(`${name}=`)) ?? false;

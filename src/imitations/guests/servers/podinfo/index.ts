@@ -9,7 +9,10 @@ import { curl } from '../../../../simulation/unix/programs/http/curl';
 import { connect } from '../../../../simulation/unix/programs/network/connection';
 import { finish } from '../../../../simulation/unix/run-command';
 
-/** `podcli check http|tcp ADDRESS`, the health check of podinfo's image. Its line lacks the place in the source and the details. */
+/**
+ * Imitates `podcli check http|tcp ADDRESS`, the health check of podinfo's image. Its log line omits the real one's
+ * source location and details.
+ */
 const podcli: Program = function* (process) {
   const long = { retry: 'r', delay: 'd', timeout: 't', method: 'm', body: 'b' };
   const options = readOptions(process.argv.slice(1), { values: 'rdtmb', long });

@@ -8,12 +8,12 @@ import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwo
 import { json, unknownReply } from '../../common/http';
 import { askedPath } from '../../common/site';
 
-/** This file has the hash of the first account. */
+/** The file that stores the hash of the first administrator's login. */
 const file = '/data/admin.sum';
 
 const refusal = (status: number, message: string): HttpReply => json(status, { message, details: message });
 
-/** The name and password in a request. Go reads their keys in any case. */
+/** Extracts the user name and password from a JSON body. Keys are case-insensitive, as in Go. */
 function accountIn(body: string): readonly [name: string, password: string] | undefined {
   try {
     const { username, password } = Object.fromEntries(
@@ -27,7 +27,10 @@ function accountIn(body: string): readonly [name: string, password: string] | un
   }
 }
 
-/** Portainer's first administrator, whom set-up scripts make and log in. The image's description has its other pages. */
+/**
+ * Imitates the API with which setup scripts create Portainer's first administrator and log in. Its other pages come
+ * from the image's description.
+ */
 class Portainer implements Server {
   constructor(private readonly process: Process) {}
 

@@ -20,7 +20,10 @@ const workers = [
 const lockFile = '/run/postgresql/.s.PGSQL.5432.lock';
 const shared = sqlServer('postgres');
 
-/** It has no `lock` on its data: the real one names a process, and each container sees only its own. */
+/**
+ * The PostgreSQL server. It has no `lock` on its data: the real lock names a process ID, and each container sees only
+ * its own processes.
+ */
 const server: GuestServer = {
   ...shared,
   works: (process) => Boolean(primaryOf(process, dataFolder('postgres', process))),

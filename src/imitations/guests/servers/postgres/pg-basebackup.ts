@@ -17,7 +17,7 @@ const spec = {
   },
 };
 
-/** The lines of `-v` and `-P`, with made-up sizes and places. */
+/** Returns the output of `-v` and `-P`, with made-up sizes and log positions. */
 function report(options: Options): string {
   const [isVerbose, slot] = [options.has('v'), options.value('S')];
   const streams = !/^[fn]/.test(options.value('X') ?? '');
@@ -49,7 +49,7 @@ function report(options: Options): string {
   ].join('');
 }
 
-/** `pg_basebackup -h HOST -D FOLDER [-R]`: copies a server's tables into a folder that another server starts with. */
+/** Imitates `pg_basebackup`, which copies a server's tables into a data folder for another server. */
 export const pgBasebackup: Program = function* (process) {
   const { argv, cwd, env, fs } = process;
   const options = readOptions(argv.slice(1), spec);
@@ -70,7 +70,7 @@ export const pgBasebackup: Program = function* (process) {
         yield* askSql(process, wanted.place, `select pg_create_physical_replication_slot('${slot}')`);
       fs.write(`${folder}/tables.json`, JSON.stringify(yield* askSql(process, wanted.place, '', '/base')));
     } catch (error) {
-      // The simulation knows no tables of a server that isn't described, or that is outside of the swarm.
+      // The simulation has no tables for a server whose image isn't described, or that is outside the swarm.
       if (error instanceof NoServer && (error.message.includes('simulation') || /\.[a-z]+$/.test(host)))
         return yield* other();
       throw error;

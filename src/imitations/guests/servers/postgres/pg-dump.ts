@@ -47,7 +47,7 @@ const spec = {
   },
 };
 
-/** Options of the server's dump by the letters above. */
+/** Maps the short flags in `spec` to the dump options that are sent to the server. */
 const wishes: Readonly<Record<string, string>> = {
   s: 'schema-only',
   a: 'data-only',
@@ -60,10 +60,10 @@ const wishes: Readonly<Record<string, string>> = {
   r: 'globals-only',
 };
 
-/** How the archives begin that `pg_restore` reads. The database's name follows, then its statements. */
+/** The first bytes of an archive for `pg_restore`. The database's name and its statements follow. */
 const mark = 'PGDMP';
 
-/** Writes to the file of `-f`, or to the output. */
+/** Writes text to the file that `-f` names, or to stdout. */
 function put(process: Process, file: string | undefined, text: string): number {
   if (file !== undefined && file !== '-') return writeFile(process, file, text) ? 0 : 1;
   process.stdout(text);
@@ -80,7 +80,7 @@ function* dump(process: Process, all: boolean): Run {
   const wanted = wantedOf(process, options, all ? ['postgres'] : undefined);
   const [format = 'p'] = options.value('F') ?? '';
   return yield* guarded(process, wanted, function* () {
-    // An archive leaves it to `pg_restore` what to drop and to create.
+    // Archive formats ignore `--clean` and `--create`, which `pg_restore` handles.
     const letters = Object.keys(wishes).filter((one) => options.has(one) && (format === 'p' || !'cC'.includes(one)));
     const [tables, without, withoutData, schemas, withoutSchemas] = [...'tT#nN'].map((letter) =>
       options.values.get(letter),
@@ -109,13 +109,13 @@ function* dump(process: Process, all: boolean): Run {
   });
 }
 
-/** `pg_dump DATABASE`: statements that make its tables again. */
+/** Imitates `pg_dump`, which prints statements that recreate a database's tables. */
 export const pgDump: Program = (process) => dump(process, false);
 
-/** `pg_dumpall`: roles and all databases. */
+/** Imitates `pg_dumpall`, which dumps the roles and all databases. */
 export const pgDumpall: Program = (process) => dump(process, true);
 
-/** `pg_restore -d DATABASE FILE`: does what `pg_dump -Fc` wrote, or shows it without a database. */
+/** Imitates `pg_restore`. It restores an archive from `pg_dump -Fc`, or prints its statements if `-d` is missing. */
 export const pgRestore: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), spec);
   const wanted = wantedOf(process, options, []);
@@ -126,7 +126,8 @@ export const pgRestore: Program = function* (process) {
   if (text === undefined) return fail(process, `could not open input file "${file}": No such file or directory`);
   if (text.length < mark.length) return fail(process, `input file is too short (read ${text.length}, expected 5)`);
   if (!text.startsWith(mark)) return fail(process, 'input file appears to be a text format dump. Please use psql.');
-  // A real archive has its list in front of the rows, so `-l` doesn't see a cut far behind their start.
+  // A real archive's table of contents precedes the data, so `-l` still works if the file is truncated well inside the
+  // data.
   const isListed = options.has('l') && /^-- Data for Name: [\s\S]{2000}/m.test(text);
   if (!isListed && !/^-- PostgreSQL database dump complete\s+--\r*\n\r*\n/m.test(text))
     return fail(process, 'could not read from input file: end of file');

@@ -38,7 +38,7 @@ const spec = {
 
 const textOf = (value: SqlValue): string => (typeof value === 'boolean' ? (value ? 't' : 'f') : String(value ?? ''));
 
-/** Rows in columns, as psql draws them: numbers to the right, names in the middle. */
+/** Formats rows as psql's aligned table, with right-aligned numbers and centered column names. */
 function drawn({ title, columns = [], rows = [], numbers, footer, none }: SqlResult, onlyRows: boolean): string {
   if (rows.length === 0 && none !== undefined) return `${none}\n`;
   const cells = rows.map((row) => row.map((value) => textOf(value).split('\n')));
@@ -72,7 +72,7 @@ function drawn({ title, columns = [], rows = [], numbers, footer, none }: SqlRes
   return `${[...lines, ...count].join('\n')}\n\n`;
 }
 
-/** Rows as `\x` draws them: a line for each column. */
+/** Formats rows as `\x` does, with one line per column. */
 function records({ columns = [], rows = [] }: SqlResult, onlyRows: boolean): string {
   const left = Math.max(...columns.map((name) => name.length));
   const right = rows.flat().reduce<number>((most, value) => Math.max(most, textOf(value).length), 0);
@@ -85,7 +85,7 @@ function records({ columns = [], rows = [] }: SqlResult, onlyRows: boolean): str
   return `${rows.length > 0 ? lines.join('\n') : '(0 rows)'}\n\n`;
 }
 
-/** A result as the options want it. */
+/** Formats a result in the output format that the options select. */
 function shown(result: SqlResult, options: Wanted['options'], isExpanded: boolean): string {
   const { columns, rows = [], tag } = result;
   const last = tag === undefined || options.has('q') ? '' : `${tag}\n`;
@@ -108,7 +108,10 @@ interface Wanted {
   readonly options: ReturnType<typeof readOptions>;
 }
 
-/** The password that `~/.pgpass` has for a host, port, database and user. The file must be closed to others. */
+/**
+ * Looks up the password for a host, port, database and user in `~/.pgpass`. Ignores the file if group or others have
+ * access.
+ */
 function keptPassword({ cwd, env, fs }: Process, wanted: readonly string[]): string {
   const path = normalizePath(env.get('PGPASSFILE') ?? `${env.get('HOME')}/.pgpass`, cwd);
   const text = (fs.stat(path)?.mode ?? 0) & 0o077 ? undefined : fs.read(path);
@@ -118,7 +121,7 @@ function keptPassword({ cwd, env, fs }: Process, wanted: readonly string[]): str
   return rows.find((row) => wanted.every((one, at) => row[at] === one || row[at] === '*'))?.[4] ?? '';
 }
 
-/** Whom a tool asks by its options. `names` are its operands: the database, and the user. */
+/** Determines the server and account for a PostgreSQL tool. `names` are its operands: the database, then the user. */
 export function wantedOf(
   process: Process,
   options = readOptions(process.argv.slice(1), spec),
@@ -130,7 +133,7 @@ export function wantedOf(
     address === undefined
       ? undefined
       : /^[^:]*:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/]*)(?::(\d+))?(?:\/([^?]*))?/.exec(address);
-  // `host=db user=app` may stand for the database, too.
+  // The database argument may also be a connection string such as `host=db user=app`.
   const given = options.value('d') ?? first;
   const pair = (key: string) => new RegExp(`(?:^|\\s)${key}='?([^\\s']*)`).exec(given)?.[1];
   const named = pair('host') ?? options.value('h') ?? (url?.[3] || process.env.get('PGHOST'));
@@ -182,7 +185,7 @@ export function* guarded(process: Process, { place }: Wanted, work: () => Run): 
   }
 }
 
-/** The options with those that the settings of `-P` stand for. A setting that none stands for is `wrong`. */
+/** Translates `-P` settings into the equivalent flags. A setting without an equivalent is reported in `wrong`. */
 function withSettings(options: Wanted['options']): Wanted['options'] {
   const flags = new Map<string, boolean>();
   const has = (letter: string) => flags.get(letter) ?? options.has(letter);
@@ -208,14 +211,14 @@ Type:  \\copyright for distribution terms
        \\q to quit
 `;
 
-/** The prompt's sign for the open part of a statement: a quote or a parenthesis. */
+/** Returns the prompt character that shows whether a statement, quote or parenthesis is still open. */
 function promptMark(text: string): string {
   if (text === '') return '=';
   const code = text.replace(/'[^']*'|"[^"]*"|(\$\w*\$)[\s\S]*?\1|--.*/g, '');
   return /['"]|\$(?=\w*\$)/.exec(code)?.[0] ?? (code.split('(').length > code.split(')').length ? '(' : '-');
 }
 
-/** `psql -U USER -d DATABASE -c STATEMENTS`, statements from a file or the input, and a prompt on a terminal. */
+/** Imitates `psql`. It runs statements from `-c`, a file or stdin, or shows a prompt on a terminal. */
 export const psql: Program = function* (process) {
   const wanted = wantedOf(process);
   const options = withSettings(wanted.options);
@@ -233,7 +236,10 @@ export const psql: Program = function* (process) {
     if (text === undefined) process.stderr(`psql: error: ${file}: No such file or directory\n`);
     return text;
   };
-  /** Asks the server, and tells its errors; `where` names a line of a file. Gives the results, or undefined after an error. */
+  /**
+   * Sends statements to the server and prints results and errors. `where` formats a line's location. Returns the
+   * results, or undefined after an error.
+   */
   const ask = function* (text: string, stops: string, where = (_line: number) => '', show = true) {
     const answer = yield* askSql<SqlAnswer>(process, { ...place, headers: { ...place.headers, stops } }, text);
     place = { ...place, headers: { ...place.headers, held: answer.held ?? '{}' } };
@@ -247,14 +253,14 @@ export const psql: Program = function* (process) {
     }
     return error ? undefined : results;
   };
-  /** `\copy` has its file on the client's side. */
+  /** Runs `\copy`, which reads its file on the client. */
   const copy = function* (text: string): Run {
     const [, what, file, rest] = /^\\?copy\s+([^(].*)\sfrom\s+'?([^\s';]+)'?(.*)$/is.exec(text) ?? [];
     if (file === undefined) return lacks(process, '\\copy … to');
     const lines = yield* read(file);
     return lines !== undefined && (yield* ask(`copy ${what} from stdin ${asText(lines)}${rest}`, 'yes')) ? 0 : 1;
   };
-  /** Does a command such as `\dt`; gives its status. */
+  /** Runs a backslash command such as `\dt`, and returns its status. */
   const command = function* (text: string): Run {
     const [, word = '', first = '', rest = ''] = /^\\(\w*)\s*([^\s;]*) *(.*)$/s.exec(text)!;
     const bare = (said: string) => said.replace(/'([^']*)'/g, '$1');
@@ -287,13 +293,13 @@ export const psql: Program = function* (process) {
     return 0;
   };
   const marks = /::|--.*|:(['"]?)(\w+)\1|'[^']*'|\$(\w*)\$[\s\S]*?\$\3\$|\/\*[\s\S]*?\*\/|"[^"]*"/g;
-  /** `:name`, `:'name'` and `:"name"` outside of quotes. */
+  /** Substitutes the variables `:name`, `:'name'` and `:"name"` outside of quotes. */
   const filled = (text: string): string =>
     text.replace(marks, (all, quote = '', name = '') => {
       const value = variables.get(name);
       return value === undefined ? all : quote + (quote ? value.replaceAll(quote, quote + quote) : value) + quote;
     });
-  /** Does statements and commands as they stand in a file; gives 3 when an error stops them. */
+  /** Runs the statements and backslash commands of a script. Returns 3 if an error stops it. */
   const lines = function* (text: string, file?: string): Run {
     let line = 0;
     const parts = withCopies(text).split(/(^[ \t]*\\.*$|\\gexec\b)/m);
@@ -365,7 +371,7 @@ export const psql: Program = function* (process) {
       if (name === 'f') status = yield* script(text);
       else if (/^\\|^copy\b.*\bfrom stdin/is.test(text)) status = yield* (text.startsWith('\\') ? command : copy)(text);
       else if (filled(text) !== text) {
-        // The server gets the text of `-c` as it is.
+        // psql doesn't substitute variables in the text of `-c`, so the server rejects them.
         process.stderr('ERROR:  syntax error at or near ":"\n');
         status = 1;
       } else status = (yield* ask(text, 'whole')) ? 0 : 1;

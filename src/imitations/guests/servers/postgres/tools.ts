@@ -7,7 +7,7 @@ import { psql } from './psql';
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
-/** `createdb`, `dropdb`, `createuser` and `dropuser`: each is one statement for `psql`. */
+/** Creates a tool such as `createdb` or `dropuser`, which runs one statement through `psql`. */
 function wrapper(statement: (name: string, options: ReturnType<typeof readOptions>) => string, needs: string): Program {
   return function* (process) {
     const options = readOptions(process.argv.slice(1), {
@@ -78,7 +78,7 @@ export const dropuser = wrapper(
   'role name',
 );
 
-/** `pg_isready [-h HOST] [-p PORT] [-q]`. */
+/** Imitates `pg_isready`, which reports whether a server accepts connections. */
 export const pgIsReady: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'q',

@@ -17,7 +17,7 @@ import { Alerts, groupsOf, timeOf } from './rules';
 import type { SwarmRole } from './swarm-targets';
 import { swarmTargets } from './swarm-targets';
 
-/** Places of servers: by name, or by what a name's addresses are. */
+/** The part of Prometheus's configuration that discovers servers: statically, by DNS or through the swarm. */
 interface Places {
   readonly static_configs?: readonly { readonly targets?: readonly string[]; readonly labels?: Labels }[];
   readonly dns_sd_configs?: readonly { readonly names?: readonly string[]; readonly port?: number }[];
@@ -48,13 +48,13 @@ interface Target {
   readonly address: string;
   readonly path: string;
   readonly url: string;
-  /** Labels on its page win over those of the target. */
+  /** True if labels on the scraped page override the target's (`honor_labels`). */
   readonly isHonored: boolean;
-  /** Its answer; undefined when it is down. */
+  /** The scraped page, or undefined if the target is down. */
   readonly text: string | undefined;
 }
 
-/** Targets and rules for one evaluation. */
+/** The targets and rules used for one evaluation. */
 interface Present {
   readonly targets: readonly Target[];
   readonly groups: ReturnType<typeof groupsOf>;
@@ -62,7 +62,7 @@ interface Present {
 
 const refusal = (error: string): HttpReply => json(400, { status: 'error', errorType: 'bad_data', error });
 
-/** Prometheus with the targets of its file: whether they are up, and the values that they give now. */
+/** Imitates Prometheus. It reports whether its configured targets are up, and queries their current metrics. */
 export class Prometheus implements Server {
   constructor(
     private readonly process: Process,
@@ -76,7 +76,7 @@ export class Prometheus implements Server {
     return given ?? '/etc/prometheus/prometheus.yml';
   }
 
-  /** The text of its file at the start, or at the last reload. */
+  /** The configuration file's text, as read at startup or at the last reload. */
   #text: string | undefined;
 
   get #file(): string {
@@ -84,7 +84,7 @@ export class Prometheus implements Server {
     return this.#text;
   }
 
-  /** Reads its file again. Gives the mistake of one that it doesn't take. */
+  /** Rereads the configuration file. Returns an error message and keeps the old text if the file is invalid. */
   #reload(): string | undefined {
     const text = this.process.fs.read(this.#path) ?? '';
     const [mistake] = parseDocument(text).errors;
@@ -101,7 +101,10 @@ export class Prometheus implements Server {
     return (parse(this.#file) ?? {}) as Settings;
   }
 
-  /** Targets that a job or a list of Alertmanagers names: all labels, and those that targets keep. */
+  /**
+   * Discovers the targets of a job or an Alertmanager list. Returns all labels of each, and the labels that its samples
+   * keep.
+   */
   #found(places: Places, first: Labels = {}): readonly { readonly all: Labels; readonly labels: Labels }[] {
     const { static_configs = [], dns_sd_configs = [], dockerswarm_sd_configs = [], relabel_configs = [] } = places;
     const fixed = static_configs.flatMap(({ targets = [], labels = {} }) =>
@@ -124,7 +127,10 @@ export class Prometheus implements Server {
     });
   }
 
-  /** The swarm behind the engine's socket, which only root may open, or behind a proxy of a manager's socket. */
+  /**
+   * Returns the swarm reached through the engine's socket, which only root may open, or through a proxy for a manager's
+   * socket.
+   */
   #swarmAt(host: string): ReturnType<Neighbours['swarm']> {
     const { machine, user } = this.process;
     const [, proxy] = /^(?:tcp|https?):\/\/([^:/]+)/.exec(host) ?? [];
@@ -141,7 +147,7 @@ export class Prometheus implements Server {
         isHonored: job.honor_labels === true,
       }));
     });
-    // A target that was found in several ways is one.
+    // Merge targets that were discovered more than once.
     const places = new Map(
       found.map(({ all, labels, isHonored }) => {
         const { __address__: address = '', __metrics_path__: path = '', __scheme__: scheme } = all;
@@ -152,7 +158,10 @@ export class Prometheus implements Server {
     return [...places.values()].map((one) => ({ ...one, text: this.#scraped(one.address, one.path) }));
   }
 
-  /** A target's page of metrics, now or `at` an earlier moment. Undefined when it is down, or doesn't know that moment. */
+  /**
+   * Scrapes a target's metrics, now or `at` an earlier time. Returns undefined if the target is down or can't report
+   * that time.
+   */
   #scraped(instance: string, path: string, at?: Micros): string | undefined {
     const [host = '', port = '80'] = instance.split(':');
     if (host === 'localhost' && port === '9090') return '';
@@ -165,7 +174,7 @@ export class Prometheus implements Server {
     return at === undefined || outcome.headers[momentHeader] ? outcome.body : undefined;
   }
 
-  /** A counter at the beginning of a range, or at the first scrape where that came later. */
+  /** Returns a counter's samples at the start of a range, or at the first scrape if that was later. */
   #past({ targets }: Present, name: string, range: string): ReturnType<Past> {
     const { sim, processes } = this.process;
     const length = timeOf(range, 0);
@@ -244,7 +253,10 @@ export class Prometheus implements Server {
     };
   }
 
-  /** Result of a query at this moment; `within` has the recorded metrics that ask for it. Throws a `QueryError`. */
+  /**
+   * Evaluates a query at the current time. `within` lists the recording rules being evaluated, to detect cycles. Throws
+   * a `QueryError`.
+   */
   #evaluate(text: string, present = this.#present, within: readonly string[] = []): Value {
     const samples = (name: string): readonly Sample[] => {
       if (within.includes(name)) throw new QueryError(`${name} is made of its own values of the past`);
@@ -288,7 +300,7 @@ export class Prometheus implements Server {
     return { targets: this.#targets(), groups: this.#groups() };
   }
 
-  /** The groups of rules with what they found, as the page of alerts has them. */
+  /** Evaluates all rule groups, and returns them in the format of `/api/v1/rules`. */
   #rules() {
     const { now } = this.process.sim;
     const present = this.#present;
@@ -323,7 +335,7 @@ export class Prometheus implements Server {
     return pauseOf(timeOf(this.#settings.global?.evaluation_interval, 0), 60 * second);
   }
 
-  /** Looks at the rules again and again, and tells the servers that the settings name. */
+  /** Evaluates the rules periodically, and sends alerts to the configured Alertmanagers. */
   *work(): Generator<Wait, undefined, void> {
     let told: readonly Alert[] = [];
     while (this.#groups().some(({ rules }) => rules.some(({ alert }) => alert))) {

@@ -9,15 +9,15 @@ export interface Sample {
   readonly value: number;
 }
 
-/** Result of an expression: a number, or samples with their labels. */
+/** The result of a PromQL expression: a number, or samples with their labels. */
 export type Value = number | readonly Sample[];
 
-/** An expression that isn't simulated, or isn't one. */
+/** The error for a query that is invalid or isn't simulated. */
 export class QueryError extends Error {}
 
 const unknown = (what: string): QueryError => new QueryError(`the simulated Prometheus doesn't know ${what}`);
 
-/** Operators from those that bind least; comparisons keep or drop samples. */
+/** The binary operators, from lowest to highest precedence. Comparisons filter samples. */
 const levels = [['or'], ['and', 'unless'], ['==', '!=', '<=', '>=', '<', '>'], ['+', '-'], ['*', '/', '%'], ['^']];
 
 const numeric: Readonly<Record<string, (a: number, b: number) => number>> = {
@@ -56,12 +56,12 @@ const aggregates: Readonly<Record<string, (values: readonly number[]) => number>
   stddev: (values) => Math.sqrt(variance(values)),
 };
 
-/** Aggregations with a number or a label before their samples. */
+/** Matches the aggregations that take a number or a label as their first argument. */
 const withParameter = /^(?:topk|bottomk|quantile|count_values)$/;
 
 const ofDate = (part: (date: Date) => number) => (value: number) => part(new Date(value * 1_000));
 
-/** Functions of each sample's value. Their `length` is the number of arguments that they need. */
+/** The PromQL functions that map each sample's value. A function's `length` is its number of required arguments. */
 const functions: Readonly<Record<string, (value: number, ...more: number[]) => number>> = {
   abs: Math.abs,
   ceil: Math.ceil,
@@ -78,7 +78,7 @@ const functions: Readonly<Record<string, (value: number, ...more: number[]) => n
   clamp_max: Math.min,
 };
 
-/** Functions of a time, which is the present unless they get one. */
+/** The PromQL functions that take a time, which defaults to now. */
 const ofTime: typeof functions = {
   minute: ofDate((date) => date.getUTCMinutes()),
   hour: ofDate((date) => date.getUTCHours()),
@@ -88,24 +88,27 @@ const ofTime: typeof functions = {
   year: ofDate((date) => date.getUTCFullYear()),
 };
 
-/** A number as pages of metrics and labels have it. */
+/** Parses a number from a metrics page or a label, including `Inf` and `NaN`. */
 export const readNumber = (text = 'NaN'): number => Number(text.replace(/inf$/i, 'Infinity'));
 
-/** A number as the API writes it. */
+/** Formats a number as Prometheus's API does. */
 export const numberText = (value: number): string =>
   String(value)
     .replace(/^I/, '+I')
     .replace('inity', '')
     .replace(/(?<=e-)(?=\d$)/, '0');
 
-/** The test of a label's value, as in `=~"a.*"`. Throws a `QueryError`. */
+/** Compiles a label matcher such as `=~"a.*"` into a predicate. Throws a `QueryError` if it is invalid. */
 export function matcher(sign: string, text: string): (value: string) => boolean {
   if (!/^(?:=|!=|=~|!~)$/.test(sign)) throw unknown(`"${sign}"`);
   const pattern = /~/.test(sign) ? whole(text) : undefined;
   return (value) => (pattern?.test(value) ?? value === text) === (sign[0] === '=');
 }
 
-/** A pattern that fits whole values, in Prometheus's own dialect. Throws a `QueryError` for one that can't be read. */
+/**
+ * Compiles a regular expression in Prometheus's dialect, anchored to the whole value. Throws a `QueryError` if it is
+ * invalid.
+ */
 export function whole(pattern: string): Expression {
   try {
     return Expression.of(`^(?s:${pattern})$`, { first: true });
@@ -114,14 +117,14 @@ export function whole(pattern: string): Expression {
   }
 }
 
-/** A replacement with the groups that a pattern has found. */
+/** Expands `$1` and `${1}` in a replacement string with the groups of a match. */
 export const filled = (replacement: string, { groups }: Found): string =>
   replacement.replace(
     /\$(?:\{(\w+)\}|(\w+))/g,
     (_, braced?: string, plain?: string) => groups[Number(braced ?? plain)] ?? '',
   );
 
-/** A sample's labels, without its metric's name. */
+/** Returns a sample's labels without the metric name. */
 const plain = ({ __name__: _, ...labels }: Labels): Labels => labels;
 
 const only = (labels: Labels, names: readonly string[], isWithout: boolean): Labels =>
@@ -132,7 +135,7 @@ const keyOf = (labels: Labels): string => JSON.stringify(Object.entries(labels).
 export const unquoted = (word: string): string =>
   word[0] === '`' ? word.slice(1, -1) : word.slice(1, -1).replace(/\\(.)/g, '$1');
 
-/** Samples by value; those that aren't numbers come last. */
+/** Sorts samples by value, with NaN last. */
 const sorted = (samples: readonly Sample[], isDown: boolean): Sample[] =>
   samples.toSorted(
     (a, b) => +Number.isNaN(a.value) - +Number.isNaN(b.value) || (a.value - b.value) * (isDown ? -1 : 1),
@@ -149,7 +152,7 @@ function grouped(all: readonly Sample[], labelsOf: (sample: Sample) => Labels) {
   return [...groups.values()];
 }
 
-/** The labels that `absent` takes from its words, where those are a selector alone. */
+/** Returns the labels that `absent` copies from its argument, if the argument is a single selector. */
 function namedLabels(words: readonly string[]): Labels {
   if (words[2] !== '{' || words.indexOf('}') !== words.length - 2) return {};
   return Object.fromEntries(
@@ -157,7 +160,7 @@ function namedLabels(words: readonly string[]): Labels {
   );
 }
 
-/** `label_replace` and `label_join`. */
+/** Applies `label_replace` or `label_join` to a sample's labels. */
 function withLabel(name: string, labels: Labels, [target = '', text = '', ...more]: readonly string[]): Labels {
   const found = name === 'label_join' ? undefined : whole(more[1] ?? '').find(labels[more[0] ?? ''] ?? '');
   const value = name === 'label_join' ? more.map((one) => labels[one] ?? '').join(text) : found && filled(text, found);
@@ -165,7 +168,7 @@ function withLabel(name: string, labels: Labels, [target = '', text = '', ...mor
   return Object.fromEntries(Object.entries({ ...labels, [target]: value }).filter(([, one]) => one !== ''));
 }
 
-/** How two sides find each other: `on (a) group_left (b)`. */
+/** The vector matching clause of a binary operator, such as `on (a) group_left (b)`. */
 interface Match {
   readonly names: readonly string[];
   readonly isWithout: boolean;
@@ -173,14 +176,16 @@ interface Match {
   readonly taken: readonly string[];
 }
 
-/** Gives the samples of a metric as they were a range of time ago, such as `5m`, and the seconds of that range. No samples: it
- * wasn't scraped twice yet. Throws a `QueryError`. */
+/**
+ * Returns a metric's samples from one range ago, such as `5m`, and the range in seconds. `samples` is undefined until
+ * the metric has been scraped twice. Throws a `QueryError`.
+ */
 export type Past = (
   name: string,
   range: string,
 ) => { readonly samples: readonly Sample[] | undefined; readonly seconds: number };
 
-/** PromQL for the present, and for the growth of counters. Other values of the past aren't known. */
+/** Evaluates PromQL over current values and the growth of counters. Other past values aren't known. */
 export class Query {
   readonly #words: readonly string[];
   #next = 0;
@@ -199,7 +204,7 @@ export class Query {
         ) ?? [];
   }
 
-  /** Throws a `QueryError`. */
+  /** Evaluates the query. Throws a `QueryError` if it is invalid or isn't simulated. */
   evaluate(): Value {
     const value = this.#binary(0);
     if (this.#next < this.#words.length) throw unknown(`"${this.#words[this.#next]}"`);
@@ -207,7 +212,7 @@ export class Query {
   }
 
   #take(...words: readonly string[]): string | undefined {
-    // Keywords may have capitals.
+    // Keywords are case-insensitive.
     const word = this.#words[this.#next]?.toLowerCase();
     if (word === undefined || !words.includes(word)) return undefined;
     this.#next++;
@@ -218,7 +223,7 @@ export class Query {
     if (!this.#take(word)) throw unknown(`"${this.#words[this.#next] ?? 'the end'}" in place of "${word}"`);
   }
 
-  /** `(a, b)` */
+  /** Parses a list of label names such as `(a, b)`. */
   #names(): readonly string[] {
     const names: string[] = [];
     this.#need('(');
@@ -270,7 +275,7 @@ export class Query {
     return samples;
   }
 
-  /** The arguments of a call, in their brackets. */
+  /** Parses and evaluates the parenthesized arguments of a call. */
   #arguments(): (Value | string)[] {
     const all: (Value | string)[] = [];
     this.#need('(');
@@ -340,7 +345,9 @@ export class Query {
     throw unknown(`these arguments of ${name}()`);
   }
 
-  /** `rate`, `irate` and `increase`. A counter that began within the range has grown from 0. */
+  /**
+   * Evaluates `rate`, `irate` or `increase`. A counter that appeared within the range is assumed to have started at 0.
+   */
   #growth(kind: string): Value {
     this.#need('(');
     const name = this.#words[this.#next++] ?? '';
@@ -377,7 +384,7 @@ function combined(operator: string, left: Value, right: Value, match: Match, isB
   const compare = compares[operator];
   const work = (a: number, b: number): number => (compare ? Number(compare(a, b)) : numeric[operator]!(a, b));
   if (typeof left === 'number' && typeof right === 'number') return work(left, right);
-  /** A result, or undefined where a comparison drops the sample. */
+  /** Computes the result for one sample, or undefined if a comparison drops it. */
   const result = (sample: Sample, a: number, b: number, metric = plain(sample.metric)): Sample | undefined => {
     if (!compare || isBool) return { metric, value: work(a, b) };
     return compare(a, b) ? sample : undefined;

@@ -1,8 +1,8 @@
-/** The result for a share outside of 0 to 1; undefined for those within. */
+/** Returns the infinite result for a quantile outside 0 to 1, or undefined for a valid quantile. */
 const beyond = (share: number): number | undefined =>
   share >= 0 && share <= 1 ? undefined : share * Number.POSITIVE_INFINITY;
 
-/** The value below which a share of the values lies. */
+/** Returns the value below which the given fraction of the values lies. */
 export function quantile(share: number, values: readonly number[]): number {
   const all = values.toSorted((a, b) => a - b);
   const rank = share * (all.length - 1);
@@ -10,7 +10,10 @@ export function quantile(share: number, values: readonly number[]): number {
   return beyond(share) ?? all[Math.floor(rank)]! * (1 - weight) + all[Math.ceil(rank)]! * weight;
 }
 
-/** The same for a histogram, whose values lie evenly within each bucket. A bucket counts those below it, too. */
+/**
+ * Estimates a quantile from a histogram's cumulative buckets, assuming that values are spread evenly within each
+ * bucket.
+ */
 export function bucketQuantile(share: number, buckets: readonly (readonly [bound: number, count: number])[]): number {
   const outside = beyond(share);
   if (outside !== undefined) return outside;

@@ -11,7 +11,7 @@ export interface Relabel {
   readonly action?: string;
 }
 
-/** A target's labels after the steps; undefined when they leave it out. */
+/** Applies relabeling steps to a target's labels. Returns undefined if a step drops the target. */
 export function relabelled(first: Labels, steps: readonly Relabel[]): Labels | undefined {
   let labels = first;
   for (const step of steps) {

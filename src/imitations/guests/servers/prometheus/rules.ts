@@ -32,7 +32,7 @@ export interface Alert {
   readonly value: string;
 }
 
-/** A time as Prometheus writes it: `15s`, `2m`, `1d`. */
+/** Parses a Prometheus duration such as `15s`, `2m` or `1d`. Returns `usual` if it is invalid. */
 export function timeOf(text: unknown, usual: Micros): Micros {
   const days = /^(\d+)([dw])$/.exec(String(text));
   if (days) return Number(days[1]) * (days[2] === 'w' ? 7 : 1) * 86_400 * second;
@@ -40,7 +40,7 @@ export function timeOf(text: unknown, usual: Micros): Micros {
   return given === undefined ? usual : given / 1_000;
 }
 
-/** Files that a name with stars means. */
+/** Expands `*` in a path's file name to the matching files. */
 function meant({ fs }: Process, path: string): readonly string[] {
   const [, folder = '/', name = ''] = /^(.*)\/([^/]*)$/.exec(path) ?? [];
   if (!name.includes('*')) return [path];
@@ -51,7 +51,7 @@ function meant({ fs }: Process, path: string): readonly string[] {
     .map((one) => `${folder}/${one}`);
 }
 
-/** The groups of rules in the files that a configuration names. */
+/** Reads the rule groups from the files that a configuration lists. */
 export function groupsOf(process: Process, config: string, names: readonly string[]): readonly Group[] {
   const folder = config.replace(/\/[^/]*$/, '');
   return names
@@ -77,14 +77,14 @@ const filled = (texts: Labels = {}, labels: Labels, value: number): Labels => {
   return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, fill(String(text))]));
 };
 
-/** `1e+00`, as Go writes numbers short. */
+/** Formats a number in Go's exponent notation, such as `1e+00`. */
 const short = (value: number): string => value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
 
-/** Remembers since when each rule finds what it alerts for. */
+/** Tracks how long each alert has been active. */
 export class Alerts {
   readonly #since = new Map<string, Micros>();
 
-  /** The alerts of a rule at this moment; `troubles` has why a rule can't be evaluated. */
+  /** Returns a rule's current alerts, or the reason in `trouble` if the rule can't be evaluated. */
   of(group: Group, rule: Rule, now: Micros, evaluate: (text: string) => Value): { alerts: Alert[]; trouble?: string } {
     const place = `${group.file} ${group.name} ${rule.alert} `;
     let found: Value;

@@ -7,7 +7,10 @@ export type SwarmRole = 'nodes' | 'services' | 'tasks';
 
 type Values = Readonly<Record<string, string | number | undefined>>;
 
-/** Labels below a beginning, with characters that Prometheus's names may have; what isn't there has none. */
+/**
+ * Turns values into `__meta_dockerswarm_` labels with the prefix `start`. Replaces invalid characters in names, and
+ * skips undefined values.
+ */
 const named = (start: string, values: Values = {}): Labels =>
   Object.fromEntries(
     Object.entries(values).flatMap(([name, value]) =>
@@ -46,7 +49,10 @@ const ofTask = ({ ID, DesiredState, Status, Slot = 0, Spec }: StoredTask): Label
   ...named('container_label_', Spec.ContainerSpec?.Labels),
 });
 
-/** A target that Prometheus finds in a swarm: an address, and the labels that `relabel_configs` choose by. */
+/**
+ * Returns the targets that Prometheus discovers in a swarm, each as its address and the labels that `relabel_configs`
+ * can use.
+ */
 export function swarmTargets(store: Store, role: SwarmRole, port: number): readonly Labels[] {
   const at = (address: string | undefined, published = port): Labels => ({
     __address__: `${hostOf(address ?? '')}:${published}`,
@@ -55,7 +61,9 @@ export function swarmTargets(store: Store, role: SwarmRole, port: number): reado
     const { Spec } = store.get('network', id) ?? {};
     return { ...named('network_', { id, name: Spec?.Name }), ...named('network_label_', Spec?.Labels) };
   };
-  /** One target for each published port at an address in a network, or one without. */
+  /**
+   * Returns one target per published TCP port at a network address, or one with the default port if none is published.
+   */
   const ofPorts = (service: StoredService | undefined, network = '', address = '', start = ''): Labels[] => {
     const ports = (service?.Endpoint?.Ports ?? []).filter(({ Protocol = 'tcp' }) => Protocol === 'tcp');
     const found = ports.map(({ PublishedPort, PublishMode }) => ({

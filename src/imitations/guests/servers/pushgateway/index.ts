@@ -6,12 +6,12 @@ import type { Labels } from '../prometheus/promql';
 
 interface Series {
   readonly name: string;
-  /** The values keep their escapes. */
+  /** The labels, with their values still escaped. */
   readonly labels: Labels;
   readonly value: number;
 }
 
-/** The series of one name; those of a histogram have endings. */
+/** A metric family: all series of one metric, including a histogram's `_bucket`, `_count` and `_sum`. */
 interface Family {
   HELP?: string;
   TYPE: string;
@@ -20,7 +20,7 @@ interface Family {
 
 type Families = Map<string, Family>;
 
-/** Reads a page of metrics. Gives the refusal of one that has a mistake. */
+/** Parses metrics in Prometheus's text format. Returns an error message if they are invalid. */
 function readMetrics(text: string, common: Labels): Families | string {
   const families: Families = new Map();
   const familyOf = (name: string) =>
@@ -62,7 +62,7 @@ function lineOf({ name, labels, value }: Series): string {
   return `${name}{${pairs.map(([label, text]) => `${label}="${text}"`).join()}} ${shown}\n`;
 }
 
-/** The text of some groups, as `/metrics` shows it. */
+/** Formats groups of metrics as `/metrics` shows them. */
 function pageOf(groups: readonly Families[]): string {
   const texts = new Map<string, string>();
   for (const [name, { HELP, TYPE, series }] of groups.flatMap((group) => [...group])) {
@@ -75,7 +75,7 @@ function pageOf(groups: readonly Families[]): string {
     .join('');
 }
 
-/** The Pushgateway of Prometheus: it shows the metrics that scripts have pushed, until its container ends. */
+/** Imitates Prometheus's Pushgateway. It serves the metrics that scripts have pushed until its container exits. */
 class Pushgateway implements Server {
   readonly #groups = new Map<string, Families>();
 

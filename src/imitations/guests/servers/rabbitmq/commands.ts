@@ -20,10 +20,10 @@ const commands =
     /\s+/,
   );
 
-/** Words in the commands that plugins add. */
+/** Matches the names of commands that RabbitMQ's plugins add. */
 const ofPlugins = /amqp10|auth_backend|federation|ldap|mqtt|shovel|signing_key|stats_db|stomp|stream|uaa/;
 
-/** The refusal of a command that `rabbitmqctl` doesn't have. */
+/** Returns the error for a command that `rabbitmqctl` doesn't have, or undefined if the command may exist. */
 export function unknownCommand(command: string): ToolReply | undefined {
   if (command === '' || commands.includes(command) || ofPlugins.test(command)) return undefined;
   const meant = closest(command, commands);

@@ -10,7 +10,7 @@ import type { RabbitNode, State } from './node';
 const told =
   "Done. Don't forget to grant the user permissions to some virtual hosts! See 'rabbitmqctl help set_permissions' to learn more.\n";
 
-/** The two lines of the checks that pass on a running node, which stands in place of `@`. */
+/** The output of each health check that passes on a running node. `@` stands for the node's name. */
 const checks: Readonly<Record<string, string>> = {
   check_running: 'Checking if RabbitMQ is running on node @ ...\nRabbitMQ on node @ is fully booted and running',
   is_running: 'Asking node @ for its status ...\nRabbitMQ on node @ is fully booted and running',
@@ -35,7 +35,7 @@ const unreachable = (node: string): ToolReply => ({
   code: 69,
 });
 
-/** The rows of a list, for `--formatter json`. */
+/** Converts a tab-separated list into objects, for `--formatter json`. */
 function objectsOf(list: string): readonly object[] {
   const [heads = [], ...rows] = list
     .split('\n')
@@ -46,7 +46,7 @@ function objectsOf(list: string): readonly object[] {
   return rows.map((row) => Object.fromEntries(heads.map((name, at) => [name, cell(row[at], name)])));
 }
 
-/** The release of Erlang in an image of RabbitMQ. */
+/** Returns the Erlang release in the image of a RabbitMQ version. */
 const erlangOf = (version: string): string =>
   /^4/.test(version)
     ? '27.3.4'
@@ -79,7 +79,7 @@ export function runTool(rabbit: RabbitNode, argv: readonly string[], isPassed = 
   const reply = runCommand(rabbit, command, rest, option);
   rabbit.share();
   const has = (flags: string) => words.some((word) => new RegExp(`^-(?:${flags})$`).test(word));
-  // The first lines say what is done, and a list has its heads below them.
+  // Split off the banner lines that announce the action. In a list, the column headers follow them.
   const body = (reply.out ?? '').replace(/^(?:.*\.\.\.\n|Will .*\n)*/, '');
   const [isList, isJson] = [command.startsWith('list_') && !reply.err, option('--formatter') === 'json'];
   if (isJson && isList) return { out: `${JSON.stringify(objectsOf(body))}\n` };
@@ -144,7 +144,7 @@ function runCommand(
     case 'start_app':
     case 'stop':
     case 'shutdown':
-      // Scripts start the server again after they end it.
+      // Keep the node running after `stop` and `shutdown`, as scripts start the server again afterwards.
       rabbit.set({ stopped: false });
       return command === 'start_app' ? { out: `Starting node ${node} ...\n` } : untouched(`rabbitmqctl ${command}`);
     case 'node_health_check':

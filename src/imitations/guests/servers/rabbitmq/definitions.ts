@@ -1,4 +1,4 @@
-// RabbitMQ's users and rights, and the files of definitions that hold them.
+// Stores RabbitMQ's users and permissions, and imports and exports definition files.
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 
@@ -13,7 +13,7 @@ interface Policy {
 
 interface User {
   password: string;
-  /** It stands in place of the password where a file gave it. */
+  /** The password hash, which replaces `password` for a user from a definitions file. */
   hash?: string | undefined;
   tags: readonly string[];
 }
@@ -25,11 +25,11 @@ export interface Definitions {
   vhosts: readonly string[];
   permissions: readonly (readonly [vhost: string, user: string, configure: string, write: string, read: string])[];
   policies: readonly Policy[];
-  /** The queues, exchanges and bindings of files. They carry no messages. */
+  /** The queues, exchanges and bindings from definition files. They carry no messages. */
   routes?: Record<string, readonly Entry[]>;
 }
 
-/** Four bytes of salt and the digest of salt and password, in Base64. */
+/** Hashes a password as RabbitMQ does: four bytes of salt plus the digest of salt and password, in Base64. */
 function hashOf(password: string, salt = 'salt', digest: (bytes: Uint8Array) => Uint8Array = sha256): string {
   const bytes = concatBytes(
     Uint8Array.from(salt, (one) => one.charCodeAt(0)),
@@ -38,7 +38,7 @@ function hashOf(password: string, salt = 'salt', digest: (bytes: Uint8Array) => 
   return btoa(salt + String.fromCharCode(...digest(bytes)));
 }
 
-/** Whether a password is a user's. Any password fits a hash of another kind than SHA-256 and SHA-512. */
+/** Checks a user's password. Any password passes if the stored hash is neither SHA-256 nor SHA-512. */
 export function hasPassword(user: User | undefined, password: string): boolean {
   if (!user?.hash) return password !== '' && user?.password === password;
   const digest = /^[\w+/]{48}$/.test(user.hash) ? sha256 : /^[\w+/]{91}=$/.test(user.hash) ? sha512 : undefined;
@@ -55,7 +55,7 @@ function parsed(text: string): Entry | undefined {
   }
 }
 
-/** Adds the definitions of a file; false where it isn't JSON. */
+/** Merges a definitions file into the state. Returns false if the file isn't JSON. */
 export function importDefinitions(state: Definitions, text: string): boolean {
   const file = parsed(text);
   if (!file) return false;

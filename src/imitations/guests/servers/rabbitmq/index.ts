@@ -9,7 +9,7 @@ const tool: Tool = {
   port: 5_672,
   time: 900 * millisecond,
   hasUnknownServers: true,
-  // The time of a start is a guess, so all commands of an entry script wait for it.
+  // The server's simulated startup time is a guess, so every command of an entrypoint script waits for the server.
   retries(argv, isFirst) {
     const command = argv.find((word) => /^(?:wait|await_startup|await_online_nodes)$/.test(word));
     const given = Math.min(3_600, Number(optionValue(argv, '-t', '--timeout')));
@@ -28,7 +28,7 @@ export const rabbitmq: Guest = {
   servers: { rabbitmq: { open: ({ process }) => new Rabbitmq(process) } },
   command: outsideBuilds((command, { behaviour, servers }) => {
     const { argv, name } = command;
-    // The server has to know that `rabbitmqadmin` may have made virtual hosts.
+    // Pass `rabbitmqadmin` to the server too, so that it knows that virtual hosts may have been created.
     const isAdmin = name === 'rabbitmqadmin' && argv.some((word) => /^(?:vhosts?|import)$/.test(word));
     const asks = isAdmin || /^rabbitmq(?:ctl|-diagnostics|-plugins)$/.test(name);
     return asks && (servers?.['rabbitmq-server'] ?? behaviour).site === 'rabbitmq' && serverTool(tool, command);

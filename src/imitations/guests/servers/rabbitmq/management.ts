@@ -4,7 +4,7 @@ import { json, parsePath, unknownApi } from '../../common/http';
 import { exportDefinitions, hasPassword } from './definitions';
 import type { RabbitNode } from './node';
 
-/** The pages and the HTTP API of the management plugin. */
+/** Handles a request for the pages or the HTTP API of RabbitMQ's management plugin. */
 export function managementAnswer(rabbit: RabbitNode, { method, path, headers }: HttpRequest): HttpReply {
   if (!path.startsWith('/api/'))
     return {
@@ -49,11 +49,12 @@ export function managementAnswer(rabbit: RabbitNode, { method, path, headers }: 
     healthchecks: { status: 'ok' },
     health: { status: 'ok' },
   };
-  // No client stays connected.
+  // These lists are empty, as simulated clients don't stay connected.
   if (/^(?:channels|connections|consumers)$/.test(what) && method === 'GET') return json(200, []);
   const all = Object.hasOwn(lists, what) && /^(?:GET|HEAD)$/.test(method) ? lists[what] : undefined;
   if (!Array.isArray(all) || !names[0]) return all ? json(200, all) : unknownApi;
-  // The path of a queue begins with its virtual host. A call that isn't simulated may have made a missing item.
+  // A queue's path starts with its virtual host. A missing item counts as unknown, as an unsimulated request may have
+  // created it.
   const within = what === 'queues' ? all.filter(({ vhost }) => vhost === names[0]) : all;
   const [name, more] = names.slice(Number(what === 'queues'));
   const found = name ? within.find((one) => one.name === name) : within;

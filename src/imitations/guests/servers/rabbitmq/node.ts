@@ -5,22 +5,25 @@ import type { Definitions } from './definitions';
 import { importDefinitions } from './definitions';
 
 export interface State extends Definitions {
-  /** Names of all nodes, with its own. */
+  /** The names of all cluster nodes, including this one. */
   nodes: readonly string[];
   name: string;
   stopped: boolean;
-  /** The start of the container in which `stop_app` came. */
+  /** The start time of the container in which `stop_app` ran. A restart clears `stopped`. */
   run?: number | undefined;
-  /** The nodes of a cluster take the copy with the most changes. */
+  /** The number of changes. Cluster nodes adopt the state with the most. */
   changes?: number;
-  /** A call that isn't simulated may have made virtual hosts. */
+  /** True if an unsimulated command or request may have created virtual hosts. */
   hasMoreVhosts?: boolean;
 }
 
 export type Message = Partial<{ to: string; join: string; leave: string; from: string; state: State; argv: string[] }>;
 
 const file = '/var/lib/rabbitmq/state.json';
-/** RabbitMQ as its tools and its management pages show it: users, rights, policies and the nodes of a cluster. */
+/**
+ * The state of a RabbitMQ node that its tools and management API show: users, permissions, policies and cluster
+ * members.
+ */
 export class RabbitNode {
   constructor(readonly process: Process) {}
 
@@ -42,7 +45,7 @@ export class RabbitNode {
 
   get cookie(): string {
     const { env, fs } = this.process;
-    // Each image makes a cookie of its own unless it is given one.
+    // Each container has its own Erlang cookie unless one is configured.
     const given =
       /-setcookie ['"]?([^\s'"]+)/.exec([...env.values()].join(' '))?.[1] ?? env.get('RABBITMQ_ERLANG_COOKIE');
     return given ?? fs.read('/var/lib/rabbitmq/.erlang.cookie')?.trim() ?? this.process.hostname;
@@ -82,7 +85,7 @@ export class RabbitNode {
       name: this.node,
       stopped: false,
     };
-    // A node that loads definitions makes no user of its own.
+    // A node that loads definitions doesn't create the default user.
     const blank = { ...state, users: {}, vhosts: [], permissions: [] };
     const loads = (into: State, name: string) => importDefinitions(into, fs.read(setting(name) ?? '') ?? '');
     if (loads(blank, '(?:load_definitions|definitions.local.path)')) return blank;
@@ -101,7 +104,10 @@ export class RabbitNode {
     this.change((state) => Object.assign(state, { hasMoreVhosts: true }));
   }
 
-  /** Whether a virtual host is surely missing. Settings in Erlang's terms and folders of definitions aren't read. */
+  /**
+   * Returns true if a virtual host is certain not to exist. Erlang-format settings and folders of definitions aren't
+   * read, so they make this false.
+   */
   lacksVhost(name: string): boolean {
     const [{ vhosts, hasMoreVhosts }, { env, fs }] = [this.state, this.process];
     const settings = [this.#settings, ...fs.list('/etc/rabbitmq'), ...env.keys()].join('\n');
@@ -109,7 +115,7 @@ export class RabbitNode {
     return !vhosts.includes(name) && !hasMoreVhosts && !isUnread && !isAssumed(this.process, '/etc/rabbitmq');
   }
 
-  /** Changes facts that the node doesn't share. */
+  /** Updates the node's local state without counting it as a change to share with the cluster. */
   set(own: Partial<State>): void {
     this.process.fs.write(file, JSON.stringify({ ...this.state, ...own }));
   }
@@ -126,7 +132,7 @@ export class RabbitNode {
     if ((other?.changes ?? 0) > changes) this.set({ ...other, nodes, stopped, run });
   }
 
-  /** Exchanges users, rights and policies with the other nodes that count it as a member. */
+  /** Synchronizes users, permissions and policies with the other nodes that list this one as a member. */
   share(): void {
     for (const node of this.state.nodes) {
       const other = node === this.node ? undefined : this.ask(node, { from: this.node, state: this.state });
@@ -134,7 +140,7 @@ export class RabbitNode {
     }
   }
 
-  /** Asks another node, which wants its own cookie and name. */
+  /** Sends a message to another node, which accepts it only if the cookie and node name are its own. */
   ask<Answer = State>(node: string, body: Message): Answer | undefined {
     const [address] = hostAddresses(this.process, node.replace(/^.*@/, ''));
     if (address === undefined) return undefined;
@@ -149,7 +155,7 @@ export class RabbitNode {
   }
 
   running({ nodes, stopped }: State): readonly string[] {
-    // A new task with the name of a member isn't that member.
+    // A new task that reuses a member's name doesn't count as that member.
     const isUp = (other?: State) => other?.stopped === false && other.nodes.includes(this.node);
     return nodes.filter((one) => (one === this.node ? !stopped : isUp(this.ask(one, {}))));
   }

@@ -1,11 +1,11 @@
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 
-/** The users of a Redis and their passwords. Their rights have no effect. */
+/** The users of a Redis server and their passwords. Their permissions aren't enforced. */
 export class RedisAccounts {
-  /** Each user's state and the hashes of its passwords; `nopass` stands for any. */
+  /** Each user's state and password hashes. `nopass` accepts any password. */
   readonly #users = new Map<string, { isOn: boolean; hashes: string[] }>();
 
-  /** Takes the words of a line `user NAME RULE…`. */
+  /** Applies the arguments of an ACL line `user NAME RULE…`. */
   set([name = '', ...rules]: readonly string[]): void {
     const user = this.#users.get(name) ?? { isOn: false, hashes: [] };
     for (const rule of rules) {
@@ -18,7 +18,10 @@ export class RedisAccounts {
     this.#users.set(name, user);
   }
 
-  /** Whether a password fits. `usual` is `requirepass`. The libraries of applications name no user here, so any user's password fits. */
+  /**
+   * Checks a login. `usual` is the value of `requirepass`. Simulated client libraries send no user name, so then any
+   * user's password passes.
+   */
   admits(name: string | undefined, password: string, usual: string | undefined): boolean {
     if (name === undefined)
       return ['default', ...(password ? this.#users.keys() : [])].some((one) => this.admits(one, password, usual));

@@ -4,13 +4,13 @@ import type { Reply } from './reply';
 import type { Subscriber } from './subscriber';
 import { subscribing } from './subscriber';
 
-/** The subscriptions of one Redis. Each lasts as long as its client. */
+/** The subscriptions on one Redis server. Each lasts as long as its client. */
 export class RedisChannels {
   #clients: Subscriber[] = [];
 
   constructor(private readonly process: Process) {}
 
-  /** `PUBLISH`, `SUBSCRIBE` and `PSUBSCRIBE`; undefined for forms that it lacks. */
+  /** Runs `PUBLISH`, `SUBSCRIBE` or `PSUBSCRIBE`. Returns undefined for forms that aren't simulated. */
   command(command: string, words: readonly string[]): Reply | undefined {
     this.#clients = this.#clients.filter(
       (one) => one.wake && one.process?.alive !== false && one.server === this.process,
@@ -28,7 +28,7 @@ export class RedisChannels {
       return count;
     }
     const client = subscribing.get(this.process.sim);
-    // The server publishes no events of its own, whose channels begin with `__`.
+    // Keyspace events, whose channels start with `__`, aren't simulated.
     if (!client || !/^p?subscribe$/.test(command) || words.some((name) => /^__|\[/.test(name))) return undefined;
     client.server = this.process;
     if (!this.#clients.includes(client)) this.#clients.push(client);

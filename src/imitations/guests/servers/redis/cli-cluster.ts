@@ -10,16 +10,16 @@ import { placeOf, readNodes, slotCount, slotsOf, slotTexts } from './nodes';
 import type { Reply } from './reply';
 import { askRedis, errorOf, plainReply, redisMajor } from './reply';
 
-/** A node as it describes itself, with the host and port that it was reached at. */
+/** A cluster node's own description, with the address at which it was reached. */
 interface Reached extends ClusterNode {
   readonly address: string;
   readonly others: readonly ClusterNode[];
 }
 
-/** Ends the command with its message. */
+/** Aborts the `--cluster` command with an error message. */
 class Failure extends Error {}
 
-/** The least number of operands, by action. */
+/** The minimum number of operands for each action. */
 const actions = new Map(
   Object.entries({ create: 1, check: 1, info: 1, rebalance: 1, call: 2, 'add-node': 2, 'del-node': 2 }),
 );
@@ -27,7 +27,7 @@ const colours: Readonly<Record<string, number>> = { '>>>': 29, '[OK': 32, '[WA':
 
 const replicasOf = ({ id }: ClusterNode, all: readonly ClusterNode[]) => all.filter(({ master }) => master === id);
 
-/** `redis-cli --cluster`. `reach` gives the address of a server, or says why it can't. */
+/** Imitates `redis-cli --cluster`. `reach` returns a server's address, or prints why it can't connect. */
 export class ClusterTool {
   constructor(
     private readonly process: Process,
@@ -94,7 +94,7 @@ export class ClusterTool {
     return own && { ...own, address, host, port, others: all.filter((one) => one !== own) };
   }
 
-  /** A node and those that it knows. */
+  /** Loads a node and all reachable nodes that it knows. */
   *#loadAll(place: string): Run<Reached[]> {
     const first = yield* this.#load(place);
     if (!first) throw new Failure();
@@ -161,7 +161,10 @@ export class ClusterTool {
     return Number(replies.some((text) => text.includes(': ERR the simulated')));
   }
 
-  /** Gives the first nodes of each host the slots, and each of them replicas on other hosts. */
+  /**
+   * Plans a cluster: divides the slots among the first nodes of each host, and assigns them replicas on other hosts if
+   * possible.
+   */
   #plan(all: readonly Reached[], count: number, replicas: number): void {
     const hosts = [...new Set(all.map(({ host }) => host))];
     const rank = (node: Reached) =>
@@ -204,7 +207,7 @@ export class ClusterTool {
   }
 
   #meet(node: Reached, { address, host, port, bus }: Reached): void {
-    // Before version 7 it passes a name on, which the server refuses.
+    // Before version 7, `redis-cli` sends the host name instead of the address, and the server rejects a name.
     const isNew = redisMajor(this.process) >= 7;
     this.#ask(node, 'cluster', 'meet', ...(isNew ? [address, port, bus] : [host, port]));
   }
@@ -279,7 +282,7 @@ export class ClusterTool {
     return 0;
   }
 
-  /** Gives each master its share of the slots. `more` are the weights behind the first. */
+  /** Redistributes the slots among the masters by weight. `more` holds the weight arguments after the first. */
   #rebalance(more: readonly string[], all: readonly Reached[]): number {
     const { options } = this;
     const weights = new Map<Reached, number>();
@@ -306,7 +309,7 @@ export class ClusterTool {
       this.#say(`*** No rebalancing needed! All nodes are within the ${threshold.toFixed(2)}% threshold.`);
       return 0;
     }
-    // The slots that rounding has left go to those that take slots.
+    // Slots left over from rounding go to the nodes that receive slots.
     const takers = shares.filter(({ spare }) => spare <= 0);
     const left = takers.length > 0 ? shares.reduce((sum, { spare }) => sum + spare, 0) : 0;
     for (let turn = 0; turn < left; turn++) takers[turn % takers.length]!.spare--;

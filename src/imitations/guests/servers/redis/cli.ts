@@ -25,7 +25,7 @@ import { Subscriber, subscribing } from './subscriber';
 
 const isValkey = ({ argv }: Process): boolean => argv[0]!.endsWith('valkey-cli');
 
-/** The address of a server that answers; else it says why none does. */
+/** Connects to a server and returns its address, or prints the error and returns undefined. */
 function* reach(process: Process, host: string, port: number): Run<string | undefined> {
   const found = yield* connect(process, host, port);
   if (found.kind === 'open') return found.address;
@@ -34,7 +34,7 @@ function* reach(process: Process, host: string, port: number): Run<string | unde
   return undefined;
 }
 
-/** `redis-cli [-h HOST] [-p PORT] [-a PASSWORD] [-u ADDRESS] [-c] [COMMAND...]`, and the clients of Valkey and KeyDB. */
+/** Imitates `redis-cli` and the equivalent clients of Valkey and KeyDB. */
 export const redisCli: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'cexRSWN23ITVYE',
@@ -44,14 +44,14 @@ export const redisCli: Program = function* (process) {
       ...{ pipe: 'I', cluster: 'C', 'cluster-replicas': 'r', 'cluster-yes': 'Y' },
       ...{ 'cluster-slave': 'V', 'cluster-master-id': 'm' },
       ...{ 'cluster-use-empty-masters': 'E', 'cluster-weight': 'G', 'cluster-threshold': 'H' },
-      // These have no effect.
+      // These options are accepted and ignored.
       ...{ count: 't', cacert: 't', cert: 't', key: 't', tls: 'T', insecure: 'T' },
     },
     inOrder: !process.argv.includes('--cluster'),
   });
   if (options.wrong !== undefined) return lacks(process, options.wrong);
   const action = options.value('C');
-  // Letters that stand for the options of clusters here mean something else to the real one.
+  // `-r` stands for `--cluster-replicas` here, but means something else to the real `redis-cli`.
   if (action === undefined && options.values.has('r')) return lacks(process, "the option -- 'r'");
   const [, named, password, place, at, number] =
     /^(?:redis|valkey)s?:\/\/(?:([^:@]*):([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/.exec(options.value('u') ?? '') ??
@@ -76,7 +76,7 @@ export const redisCli: Program = function* (process) {
     return yield* new ClusterTool(process, options, authorization, (...place) => reach(process, ...place)).run(action);
   let address = yield* reach(process, host, port);
   if (address === undefined) return 1;
-  /** The commands behind `MULTI`, which the server gets at `EXEC`. */
+  /** The commands queued since `MULTI`, which are sent to the server on `EXEC`. */
   let queued: (readonly string[])[] | undefined;
   function* answer(words: readonly string[]): Run<Reply> {
     const name = words[0]?.toUpperCase();
@@ -101,7 +101,10 @@ export const redisCli: Program = function* (process) {
   }
   let status = 0;
   const show = (message: Reply) => process.stdout(`${(isPretty ? prettyReply : plainReply)(message)}\n`);
-  /** False when a redirection leads to a node that doesn't answer, or when the server of a subscription ends. */
+  /**
+   * Runs a command and prints the reply. Returns false if a redirect leads to an unreachable node, or if the server
+   * exits during a subscription.
+   */
   function* ask(words: readonly string[], isTyped = false): Run<boolean> {
     const client = new Subscriber();
     if (!process.outside && /^p?subscribe$/i.test(words[0]!)) subscribing.set(process.sim, client);

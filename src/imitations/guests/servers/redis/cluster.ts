@@ -12,7 +12,7 @@ import { nodeLine, placeOf, readNodes, slotCount, slotsOf } from './nodes';
 import type { Reply } from './reply';
 import { askRedis } from './reply';
 
-/** The hash slot of a key: the CRC16 of it, or of its part in braces. */
+/** Returns a key's hash slot, from the CRC16 of the key or of its part in braces. */
 function slotOf(key: string): number {
   let sum = 0;
   for (const byte of utf8ToBytes(/^[^{]*\{([^}]+)\}/.exec(key)?.[1] ?? key)) {
@@ -39,25 +39,27 @@ const without = (slots: Slots, taken: Slots): Slots =>
 const allSlots: Slots = [[0, slotCount - 1]];
 const refusal = (text: string): Reply => ({ error: `ERR ${text}` });
 
-/** The ID of a server that starts now. */
+/** Generates the ID of a Redis server that starts now. */
 export const newRedisId = ({ hostname, sandbox, sim }: Process): string =>
   bytesToHex(sha1(utf8ToBytes(`${hostname} ${sandbox?.id} ${sim.now}`)));
 
 /**
- * A node of a Redis Cluster. Nodes exchange their lists at their bus ports when a client asks or something changes. Only replicas
- * work meanwhile: they watch their master.
+ * A node of a Redis Cluster. Nodes exchange node lists over their bus ports only when a client asks or something
+ * changes. In between, only replicas are active: they watch their master.
  */
 export class RedisCluster {
   readonly #nodes = new Map<string, ClusterNode>();
   readonly #self: ClusterNode;
-  /** Nodes that it was told to forget, with the millisecond until which it doesn't learn of them. */
+  /**
+   * The nodes removed by `CLUSTER FORGET`, each with the time in milliseconds until which gossip about it is ignored.
+   */
   readonly #banned = new Map<string, number>();
   readonly #started: number;
   readonly #file: string;
   #gossiped = 0;
   readonly busPort: number;
 
-  /** `changed` is called when it has another master than before, or none. */
+  /** `changed` is called when this node gets a different master, or stops being a replica. */
   constructor(
     private readonly process: Process,
     private readonly setting: (name: string) => string,
@@ -128,14 +130,20 @@ export class RedisCluster {
     return this.#all.map((node) => nodeLine(node)).join('');
   }
 
-  /** The list of the node at a bus port, which begins with that node. `who` asks for that line alone. */
+  /**
+   * Sends a message to a node's bus port, and returns its node list, starting with that node. `who` requests only the
+   * first entry.
+   */
   #send({ host, bus }: Pick<ClusterNode, 'host' | 'bus'>, kind: 'who' | 'ping' | 'meet'): ClusterNode[] {
     const words = kind === 'who' ? [kind] : [kind, this.#list, host, this.setting('cluster-announce-ip')];
     const reply = askRedis(this.process, host, bus, words);
     return typeof reply === 'string' ? readNodes(reply) : [];
   }
 
-  /** Answers another node. It takes that node's address from the connection, unless the node announces one. */
+  /**
+   * Handles a bus message from another node. The sender's address comes from the connection unless the sender announces
+   * one.
+   */
   hear([kind, list = '', asked = '', announced]: readonly string[], client: string): Reply {
     if (kind === 'who') return nodeLine(this.#self);
     const told = readNodes(list);
@@ -152,7 +160,7 @@ export class RedisCluster {
     return this.#list;
   }
 
-  /** Its own address is the one in the network of another node. */
+  /** Sets this node's address to the one that it has on the other node's network. */
   #locate(other: string, otherwise: string): void {
     const near = this.process.sandbox?.endpoints.find(({ address }) => address && overlaps(address, `${other}/32`));
     this.#self.host = this.setting('cluster-announce-ip') || (near ? hostOf(near.address) : otherwise);
@@ -162,7 +170,7 @@ export class RedisCluster {
     return (this.#banned.get(id) ?? 0) > this.#now;
   }
 
-  /** Each node speaks for itself; where two claim a slot, the later epoch counts. */
+  /** Merges another node's list. Each node is the authority on itself; if two claim a slot, the higher epoch wins. */
   #learn([told, ...others]: readonly ClusterNode[], host: string): void {
     const self = this.#self;
     const sender = Object.assign(this.#nodes.get(told!.id) ?? {}, told!, { host, isSelf: false, seen: this.#now });
@@ -190,7 +198,7 @@ export class RedisCluster {
     this.changed();
   }
 
-  /** Exchanges lists with all nodes, also with those that it learns of meanwhile. */
+  /** Exchanges node lists with all known nodes, including those discovered along the way. */
   gossip(): void {
     this.#gossiped = this.#now;
     const before = this.#self.master;
@@ -205,7 +213,7 @@ export class RedisCluster {
     if (this.#self.master !== before) this.gossip();
   }
 
-  /** A replica's turn: it takes over when its master is lost, and most masters are there to agree. */
+  /** Runs a replica's periodic check: it takes over if its master is lost and a majority of masters is reachable. */
   watch(): void {
     const { master } = this;
     if (!master) return;
@@ -225,7 +233,7 @@ export class RedisCluster {
     this.gossip();
   }
 
-  /** The error for keys that aren't its own; undefined when it serves them. */
+  /** Returns an error such as `MOVED` if this node can't serve the keys, and otherwise undefined. */
   redirection(keys: readonly string[]): Reply | undefined {
     if (keys.length === 0) return undefined;
     if (this.#now - this.#gossiped >= 1_000) this.gossip();
@@ -237,7 +245,7 @@ export class RedisCluster {
     return owner.isSelf ? undefined : { error: `MOVED ${slot} ${placeOf(owner)}` };
   }
 
-  /** `CLUSTER ...`. */
+  /** Runs a `CLUSTER` subcommand. */
   command([name = '', ...words]: readonly string[], isEmpty: boolean): Reply {
     const action = name.toLowerCase();
     const needed = [/^(?:addslots|forget|keyslot|replicate|set-config-epoch)$/, /^(?:addslotsrange|meet)$/];
@@ -325,7 +333,8 @@ export class RedisCluster {
           return refusal('Master is down or failed, please use CLUSTER FAILOVER FORCE');
         if (this.#hasMajority || /^takeover$/i.test(word)) this.#takeOver(this.master);
         return ok;
-      // The real `rebalance` moves one slot after the other. Ours moves all with these two commands.
+      // The real `rebalance` moves slots one by one. The simulated one moves them in bulk with `give-slots` and
+      // `take-slots`.
       case 'give-slots':
         return this.#giveSlots(Number(word) || 0);
       case 'take-slots': {
@@ -348,7 +357,10 @@ export class RedisCluster {
     }
   }
 
-  /** Hands over the keys of its first slots. The ends of their ranges follow them; the slots go when another node claims them. */
+  /**
+   * Removes and returns the keys of this node's first `count` slots, followed by the slot ranges. The node keeps the
+   * slots until another claims them.
+   */
   #giveSlots(count: number): Reply {
     let left = count;
     const given = this.#self.slots.flatMap(([first, last]): Slots => {
@@ -364,7 +376,9 @@ export class RedisCluster {
     return [part(true), ...given.flat()].join('\n');
   }
 
-  /** `step`: the number of words for each range. */
+  /**
+   * Assigns slots to this node. `step` is the number of arguments per range: 1 for single slots, 2 for first and last.
+   */
   #addSlots(words: readonly string[], step: number, mayBeBusy = false): Reply {
     if (words.length % step > 0 || words.some((word) => !/^\d+$/.test(word) || Number(word) >= slotCount))
       return refusal('Invalid or out of range slot');

@@ -6,9 +6,9 @@ type Kept = string | readonly string[] | Readonly<Record<string, string>>;
 
 export interface Entry {
   readonly value: Kept;
-  /** A set is kept as a list, and a sorted set as a hash of its scores. */
+  /** The Redis type. A set is stored as a list, and a sorted set as a hash of scores. */
   readonly type?: string;
-  /** Virtual time at which it goes. */
+  /** The virtual time at which the key expires. */
   readonly until?: number;
 }
 
@@ -18,14 +18,14 @@ const noInteger = { error: 'ERR value is not an integer or out of range' } as co
 export const reads =
   /^(?:dbsize|echo|exists|info|keys|m?get|ttl|scan|strlen|sync|type|[hlsz](?:m?get|getall|len|keys|vals|exists|index|(?:rev)?range|card|ismember|members|score))$/;
 
-/** Commands by the least number of their words. */
+/** Patterns for the commands that need at least one, two and three arguments. */
 export const least = [
   /^(?:auth|decr|del|echo|exists|m?get|incr|keys|ttl|scan|select|strlen|type|[hlsz](?:getall|len|keys|vals|card|members)|[lr]pop)$/,
   /^(?:append|m?set|setnx|getset|(?:in|de)crby|expire|[lr]push|[hlsz](?:m?get|del|exists|index|add|rem|ismember|score))$/,
   /^(?:setex|ltrim|zadd|[hlz](?:m?set|setnx|incrby|(?:rev)?range))$/,
 ];
 
-/** Commands by the type that their key must have. */
+/** For each Redis type, a pattern for the commands that require a key of that type. */
 const types: Readonly<Record<string, RegExp>> = {
   string: /^(?:get|getset|append|strlen|(?:in|de)cr(?:by)?)$/,
   list: /^(?:[lr](?:push|pop)|l(?:range|trim|index|len))$/,
@@ -51,7 +51,7 @@ export const globOf = (text: string): RegExp =>
       .replaceAll('?', '.')}$`,
   );
 
-/** The keys that a command names. */
+/** Returns the keys among a command's arguments. */
 export function keysOf(command: string, words: readonly string[]): readonly string[] {
   if (/^(?:del|exists|mget|unlink)$/.test(command)) return words;
   if (command === 'mset') return words.filter((_, at) => at % 2 === 0);
@@ -59,7 +59,7 @@ export function keysOf(command: string, words: readonly string[]): readonly stri
   return hasKey && !/^(?:echo|keys|scan|select)$/.test(command) ? words.slice(0, 1) : [];
 }
 
-/** Does a command on the data; undefined for one that isn't known. */
+/** Runs a Redis command on the data. Returns undefined if the command isn't simulated. */
 export function evaluate(
   command: string,
   words: readonly string[],
@@ -71,7 +71,7 @@ export function evaluate(
   const kept = entry?.value;
   const type = Object.keys(types).find((one) => types[one]!.test(command));
   const own = entry && (entry.type ?? (typeof kept === 'string' ? 'string' : Array.isArray(kept) ? 'list' : 'hash'));
-  // Earlier releases kept sets as lists without a type.
+  // Earlier releases of the simulation stored sets as lists without a type.
   if (type && own && type !== own && !(type === 'set' && own === 'list' && !entry.type)) return wrongType;
   const put = (value: Kept): void => {
     if (typeof value === 'object' && Object.keys(value).length === 0) data.delete(key);

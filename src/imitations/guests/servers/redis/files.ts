@@ -3,46 +3,52 @@ import type { Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { redisMajor } from './reply';
 
-/** Data that only the running server has. A file keeps it, so that a stored swarm has it, too. */
+/** The file for the server's in-memory data, kept on disk so that a saved swarm includes it. */
 const memoryFile = '/tmp/.memory';
-/** The master that a running server was told to follow; empty for none. */
+/** The file that holds the master set by `REPLICAOF` at run time. It is empty after `REPLICAOF NO ONE`. */
 export const masterFile = '/tmp/.master';
-/** How files of Redis begin. JSON follows here; earlier releases wrote that alone. */
+/** The first bytes of a Redis data file. In the simulation JSON follows; earlier releases wrote only the JSON. */
 export const mark = 'REDIS0012';
 
-/** The file of settings that a command line names. A swarm's configs and secrets seldom end in `.conf`. */
+/**
+ * Returns the configuration file on a Redis command line. It needn't end in `.conf`, as swarm configs and secrets
+ * seldom do.
+ */
 export const settingsFileOf = (argv: readonly string[]): string | undefined =>
   argv.find((word, at) => {
     const before = argv[at - 1] ?? '';
-    // A cluster's node writes that file itself.
+    // Skip `--cluster-config-file`, which a cluster node writes itself.
     if (/--cluster-config-file \S+$/.test(`${before} ${word}`)) return false;
     return word.endsWith('.conf') || (/^[^-]/.test(word) && /-(?:server|sentinel)$/.test(before));
   });
 
 interface Memory {
-  /** An image that is made of the container doesn't bring it to others. */
+  /** The container's host name, so that containers from an image of this one don't inherit its memory. */
   readonly host: string;
   readonly data: string;
-  /** Changes since the last save, and the time of that. */
+  /** The number of changes since the last save, which happened at `saved`. */
   readonly changes: number;
   readonly saved: number;
-  /** The server's port; absent in older files. */
+  /** The server's port, which files from earlier releases lack. */
   readonly port?: string;
 }
 
-/** Where Redis has its data, as JSON: in memory, in snapshots, and with `appendonly` in a file that gets each change. */
+/**
+ * Stores Redis's data as JSON: in memory, in snapshots, and with `appendonly` in a file that is written on every
+ * change.
+ */
 export class RedisFiles {
   readonly #folder: string;
   readonly #port: string;
   readonly #snapshot: string;
-  /** The file that gets each change, if one does. */
+  /** The file that is written on every change, if any. */
   readonly #log: string | undefined;
-  /** Seconds and changes after which it saves. */
+  /** The save points, as pairs of seconds and number of changes. */
   readonly #points: (readonly number[])[];
-  /** The text that its memory's file had last. Each command looks at that several times. */
+  /** A cache of the parsed memory file, which each command reads several times. */
   #known: { readonly text: string; readonly memory: Memory } | undefined;
 
-  /** `isUnknown`: its settings may ask for anything, so it loses nothing. */
+  /** If `isUnknown` is true, the server's settings are unknown, so every change is saved to avoid losing data. */
   constructor(
     private readonly process: Process,
     setting: (name: string) => string,
@@ -59,26 +65,26 @@ export class RedisFiles {
     this.#points = [...setting('save').matchAll(/(\d+) (\d+)/g)].map((point) => point.slice(1).map(Number));
   }
 
-  /** The path of a file that its settings name. */
+  /** Resolves a file name from the settings against the data folder. */
   placeOf(name: string): string {
     return normalizePath(name, this.#folder);
   }
 
-  /** Keeps a file up to date, where it can be written. */
+  /** Writes a file if its text has changed, and ignores write errors. */
   note(file: string, text: string): void {
     try {
       if (this.process.fs.read(file) !== text) this.process.fs.write(file, text);
     } catch {
-      // A server whose files are read-only goes on all the same.
+      // The server keeps running if its files are read-only.
     }
   }
 
-  /** Whether a server of this container wrote a memory's text. */
+  /** Returns true if a memory file's text was written by a server in this container. */
   #isOfHost(text: string): boolean {
     return text.startsWith(`{"host":${JSON.stringify(this.process.hostname)},`);
   }
 
-  /** Each further server in a container has a file of its own. */
+  /** The path of this server's memory file. Each additional server in a container has its own. */
   get #memoryFile(): string {
     const { fs } = this.process;
     const own = `${memoryFile}-${this.#port}`;
@@ -94,7 +100,7 @@ export class RedisFiles {
     return this.#known.memory;
   }
 
-  /** False where nothing can be written but the volume. */
+  /** Writes the memory file. Returns false if it can't, as in a container where only the volume is writable. */
   #remember(data: string, changes: number, saved: number): boolean {
     try {
       const memory = { host: this.process.hostname, data, changes, saved, port: this.#port };
@@ -106,7 +112,7 @@ export class RedisFiles {
     }
   }
 
-  /** The second of the last save. */
+  /** The time of the last save, in seconds. */
   get saved(): number {
     return Math.floor((this.#memory?.saved ?? this.process.sim.now - second) / second);
   }
@@ -123,20 +129,20 @@ export class RedisFiles {
     return data;
   }
 
-  /** Throws where its volume can't be written. */
+  /** Stores changed data. Throws if the volume can't be written. */
   write(data: string): void {
     const { fs, sim } = this.process;
     const { changes = 0, saved = sim.now } = this.#memory ?? {};
     const file = this.#remember(data, changes + 1, saved) ? this.#log : (this.#log ?? this.#snapshot);
     if (file !== undefined && !fs.isFolder(normalizePath('..', file))) fs.makeFolder(normalizePath('..', file));
     if (file !== undefined) fs.write(file, mark + data);
-    // Later saves wait for a request or for the server's end.
+    // Only save points of up to 300 seconds get a timer. Longer ones are checked on the next request or at shutdown.
     for (const [seconds = 0, needed] of this.#points)
       if (needed === changes + 1 && seconds <= 300)
         sim.at(Math.max(sim.now, saved + seconds * second), () => this.#saveWhenDue());
   }
 
-  /** Throws like `write`. */
+  /** Writes a snapshot. Throws if the volume can't be written. */
   save(data: string): void {
     this.process.fs.write(this.#snapshot, mark + data);
     this.#remember(data, 0, this.process.sim.now);
@@ -150,11 +156,11 @@ export class RedisFiles {
     try {
       if (this.#points.some(isDue)) this.save(memory.data);
     } catch {
-      // The next `SAVE` tells of it.
+      // The next `SAVE` reports the failure.
     }
   }
 
-  /** The server ends, and its memory with it. One that `isAsked` to stop saves first. */
+  /** Discards the in-memory data when the server exits. `isAsked` means a graceful stop, which saves first. */
   end(isAsked: boolean): void {
     this.#saveWhenDue(isAsked);
     if (this.#memory) this.process.fs.remove(this.#memoryFile);

@@ -22,11 +22,11 @@ const server: GuestServer = {
     );
     const trouble = mayFail && new Redis(process).trouble;
     if (trouble || !isOfficial(host, start, 'redis') || !rootLacks(host, 'SETUID', 'SETGID')) return failsWith(trouble);
-    // Redis stays root when a shell starts it, and from version 8 on where it can't change its user.
+    // Redis keeps running as root if a shell starts it, and from version 8 on also if it can't switch users.
     const stays = container.argv.includes('-c') || Number.parseInt(process.env.get('REDIS_VERSION') ?? '', 10) >= 8;
     return failsWith(!stays && 'error: failed switching to "redis": operation not permitted\n');
   },
-  // Its settings choose the lines, and a shell gives it another number.
+  // Adapts the log to the server's settings, and to its process ID if a shell started it.
   log(usual, { process, argv = process.argv }, part) {
     const { commandPid, pid } = process;
     const own = part === 'logs' && usual && hasSettings(process.argv) ? new Redis(process).startLog(usual) : usual;
@@ -42,7 +42,7 @@ export const redis: Guest = {
   programs: { 'keydb-cli': redisCli, 'redis-cli': redisCli, 'valkey-cli': redisCli },
   protocol,
   shortFlags: { 'redis-server': /^-[vh]$/, 'valkey-server': /^-[vh]$/ },
-  // A file of settings may name any address.
+  // With a configuration file the address is unknown, so the process title stays unchanged.
   titles: (program, argv) =>
     program === 'redis-server' && (argv[1] ?? '--').startsWith('--')
       ? { own: [argv[0]!, `*:${/--port (\d+)/.exec(argv.join(' '))?.[1] ?? 6379}`] }

@@ -3,18 +3,18 @@ import { read } from './data';
 
 interface Part {
   readonly entry: Entry;
-  /** Its key and value in the JSON of all, once that was made. */
+  /** The entry's key and value as serialized JSON, cached after first use. */
   text?: string;
 }
 
 const isAlive = ({ until }: Entry, now: number): boolean => until === undefined || until > now;
 
-/** The keys in a server's JSON. The next command mostly finds the text that this one has left, and needn't parse it. */
+/** Caches the parsed keys of a server's JSON, since a command usually finds the text that the previous one wrote. */
 export class RedisKeys {
   #text: string | undefined;
   #parts = new Map<string, Part>();
 
-  /** The entries of a text that haven't expired: those of `keys`, or all. */
+  /** Returns the unexpired entries in a JSON text, either for `keys` or for all keys. */
   entriesIn(text: string, now: number, keys?: readonly string[]): (readonly [key: string, entry: Entry])[] {
     if (text !== this.#text) this.#parts = new Map(Object.entries(read(text)).map(([key, entry]) => [key, { entry }]));
     this.#text = text;
@@ -24,10 +24,13 @@ export class RedisKeys {
     });
   }
 
-  /** The text of the last `entriesIn`, with `entries` in the place of those of the `old` keys, and without expired ones. */
+  /**
+   * Serializes the data of the last `entriesIn` call, with the `old` keys replaced by `entries` and expired keys
+   * dropped.
+   */
   textWith(old: readonly string[], entries: ReadonlyMap<string, Entry>, now: number): string {
     const parts = this.#parts;
-    // A parsed text has numbers before its other keys, and the order mustn't depend on what is kept here.
+    // Parsing puts numeric keys first. Drop the cache when one is added, so that key order doesn't depend on the cache.
     const addsNumber = [...entries.keys()].some((key) => /^\d+$/.test(key) && !parts.has(key));
     for (const key of old) if (!entries.has(key)) parts.delete(key);
     for (const [key, entry] of entries) if (parts.get(key)?.entry !== entry) parts.set(key, { entry });

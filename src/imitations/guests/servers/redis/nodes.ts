@@ -1,19 +1,19 @@
 export const slotCount = 16_384;
 
-/** Hash slots, as ranges in order. */
+/** Hash slots as sorted, inclusive ranges. */
 export type Slots = readonly (readonly [first: number, last: number])[];
 
-/** A line of `CLUSTER NODES` and of `nodes.conf`. */
+/** A cluster node, as described by a line of `CLUSTER NODES` or `nodes.conf`. */
 export interface ClusterNode {
   id: string;
   host: string;
   port: number;
-  /** The port at which nodes speak with each other. */
+  /** The cluster bus port, which nodes use to talk to each other. */
   bus: number;
   isSelf: boolean;
-  /** The ID of the node that it is a replica of. */
+  /** The ID of the node's master, if the node is a replica. */
   master: string | undefined;
-  /** The millisecond of its last answer. */
+  /** The time of the node's last response, in milliseconds. */
   seen: number;
   epoch: number;
   isLinked: boolean;
@@ -36,7 +36,7 @@ export function readNodes(text: string): ClusterNode[] {
   }));
 }
 
-/** `failure`: the flag of a node that doesn't answer. */
+/** Formats a node as a line of `CLUSTER NODES`. `failure` is the flag for an unresponsive node, such as `fail`. */
 export function nodeLine(node: ClusterNode, failure?: string): string {
   const flags = [node.isSelf && 'myself', node.master ? 'slave' : 'master', failure].filter(Boolean).join();
   const times = `${node.isLinked ? 0 : node.seen} ${node.seen}`;
@@ -49,6 +49,6 @@ export const placeOf = ({ host, port }: Pick<ClusterNode, 'host' | 'port'>): str
 export const slotTexts = (slots: Slots): string[] =>
   slots.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`));
 
-/** The number of slots that these nodes serve. */
+/** Counts the slots that these nodes serve. */
 export const slotsOf = (...nodes: readonly ClusterNode[]): number =>
   nodes.flatMap(({ slots }) => slots).reduce((sum, [first, last]) => sum + last - first + 1, 0);

@@ -3,7 +3,7 @@ import type { TextProtocol } from '../../../../simulation/unix/programs/network/
 import type { Headers } from './reply';
 import { commandsOf, headersAfter, redisRequest, replyOf, wireReply } from './reply';
 
-/** Redis's protocol, as people type it into `nc` and `telnet`. */
+/** Redis's wire protocol, for commands typed into `nc` or `telnet`. */
 export const protocol: TextProtocol = {
   port: 6_379,
   requestEnd(text) {

@@ -20,7 +20,10 @@ import type { Reply } from './reply';
 import { askRedis, redisMajor } from './reply';
 import { RedisSentinel, troubleOfSentinel } from './sentinel';
 
-/** A master notes its replicas here: the address that it sees of each, by the replica's own address and port. */
+/**
+ * The file in which a master records its replicas. It maps each replica's own address and port to the address that the
+ * master sees.
+ */
 const replicasFile = '/tmp/.replicas';
 const defaults: Readonly<Record<string, string>> = {
   appendfsync: 'everysec',
@@ -57,7 +60,7 @@ const denied = {
     'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user. In this mode connections are only accepted from the loopback interface.',
 } as const;
 
-/** Redis with the commands that people type to see whether data stays: it saves them on its volume. */
+/** Imitates Redis with the commands that users type to check that data persists. It saves the data on its volume. */
 export class Redis implements Server {
   readonly keepAlive = 300;
   readonly #keys = new RedisKeys();
@@ -65,38 +68,38 @@ export class Redis implements Server {
   /** The settings that `CONFIG SET` has changed. */
   readonly #changed = new Map<string, string>();
 
-  /** Nobody knows what its file of settings says. */
+  /** True if the contents of the configuration file are unknown. */
   readonly #isUnknown: boolean;
 
   readonly files: RedisFiles;
   readonly #channels: RedisChannels;
   readonly #accounts = new RedisAccounts();
-  /** Scripts of images and further files may set passwords that the simulation doesn't read. */
+  /** True if an image's scripts or other files may set passwords that the simulation doesn't read. */
   readonly #hasUnreadUsers: boolean;
 
-  /** The words behind each `sentinel` of its file. */
+  /** The arguments of each `sentinel` line in the configuration file. */
   readonly #watched: string[][] = [];
   readonly #mode: 'standalone' | 'cluster' | 'sentinel';
   #node: RedisCluster | undefined;
   #watcher: RedisSentinel | undefined;
-  /** The last greeting of each sentinel, which the others read here. */
+  /** The latest hello message from each sentinel, which the other sentinels read from this server. */
   readonly #hellos = new Map<string, { readonly words: readonly string[]; readonly at: number }>();
-  /** Ends the rest of a node that has become a replica. */
+  /** Wakes the idle work loop of a cluster node that has become a replica. */
   #wake: (() => void) | undefined;
 
-  /** `argv`: the server's own command line, where a shell started it. */
+  /** `argv` is the server's own command line, which differs from the process's if a shell started it. */
   constructor(
     private readonly process: Process,
     argv = process.argv,
   ) {
     const { cwd, fs } = process;
-    // The makers of images change these two defaults. A package has Redis's own.
+    // Docker images change the defaults of `protected-mode` and `dir`. A distribution's package keeps Redis's own.
     if (!process.env.has('REDIS_VERSION')) this.#options.set('protected-mode', ['yes']).set('dir', [cwd]);
     const file = settingsFileOf(argv);
     const text = file === undefined ? '' : fs.read(normalizePath(file, cwd));
     this.#isUnknown = text === undefined || text.trim() === assumedText;
     for (const [, name = '', values = ''] of (text ?? '').matchAll(/^[ \t]*([a-z][\w-]*)[ \t]+(.+)$/gim)) {
-      // Each line `save` adds a point.
+      // Each `save` line adds a save point.
       const before = name === 'save' && /\d/.test(values) ? (this.#options.get(name) ?? []) : [];
       const words = values.trim().replaceAll('"', '').split(/\s+/);
       if (name.toLowerCase() === 'sentinel') this.#watched.push(words);
@@ -113,7 +116,7 @@ export class Redis implements Server {
       if (word === '--user') this.#accounts.set(this.#setting('user').split(' '));
     }
     const users = this.#options.has('aclfile') ? fs.read(normalizePath(this.#setting('aclfile'), cwd)) : undefined;
-    // A file of users takes the place of `requirepass`.
+    // An ACL file overrides `requirepass`.
     const hasUsers = users !== undefined && users.trim() !== assumedText;
     if (hasUsers) this.#options.delete('requirepass');
     this.#hasUnreadUsers =
@@ -129,11 +132,11 @@ export class Redis implements Server {
     this.files = new RedisFiles(process, this.#setting, this.#isUnknown);
   }
 
-  /** A setting, also by its older name with `slave`. */
+  /** Returns a setting's value, also trying its older name with `slave` for `replica`. */
   readonly #setting = (name: string): string =>
     (this.#options.get(name) ?? this.#options.get(name.replace('replica', 'slave')))?.join(' ') ?? defaults[name] ?? '';
 
-  /** The variables of Bitnami's images. */
+  /** Reads settings from the environment variables of Bitnami's images. */
   #readVariables(isSentinel: boolean): void {
     const given = (name: string) => givenTo(this.process, `REDIS_${name}`);
     const set = (name: string, ...values: readonly string[]) => values[0] && this.#options.set(name, values);
@@ -167,15 +170,15 @@ export class Redis implements Server {
     return this.#watcher;
   }
 
-  /** Why it doesn't start. */
+  /** The error that keeps the server from starting, if any. */
   get trouble(): string | undefined {
-    // A variable without a value leaves the flag alone.
+    // `--requirepass $PASSWORD` with an empty variable leaves the flag without a value.
     if (this.#options.get('requirepass')?.length === 0)
       return "\n*** FATAL CONFIG FILE ERROR (Redis) ***\n>>> 'requirepass'\nwrong number of arguments\n";
     return this.#mode === 'sentinel' ? troubleOfSentinel(this.process, this.#watched) : undefined;
   }
 
-  /** The usual log of its start, as it is with these settings. */
+  /** Adapts the default startup log to this server's port and mode. */
   startLog(usual: string): string {
     return usual
       .replace(/# Warning: no config file.*/, '* Configuration loaded')
@@ -183,7 +186,7 @@ export class Redis implements Server {
       .replace('standalone, port=6379', () => `${this.#mode}, port=${this.#setting('port')}`);
   }
 
-  /** The part of a log that its settings leave. Notices have a star. */
+  /** Removes the log lines that `loglevel` and `save` suppress. Lines with a star are notices. */
   logged(lines: string): string {
     const level = this.#setting('loglevel').toLowerCase();
     if (level === 'nothing') return '';
@@ -193,7 +196,7 @@ export class Redis implements Server {
     return level === 'warning' ? text.replace(/^.*\} \* .*\n/gm, '') : text;
   }
 
-  /** Host and port of the server that it is a replica of. */
+  /** The host and port of this server's master, if it is a replica. */
   get #master(): readonly [host: string, port: number] | undefined {
     const { master } = this.#cluster ?? {};
     if (master) return [master.host, master.port];
@@ -201,13 +204,15 @@ export class Redis implements Server {
     return host ? [host, Number(port)] : undefined;
   }
 
-  /** Asks another Redis; undefined where none answers. */
+  /** Sends a command to another Redis. Returns undefined if none responds. */
   #ask(host: string, port: number, words: readonly string[]): Reply | undefined {
     const [address] = hostAddresses(this.process, host);
     return address && askRedis(this.process, address, port, words, { authorization: this.#setting('masterauth') });
   }
 
-  /** Tells its master that it is there. False while the master doesn't answer, or refuses it. */
+  /**
+   * Registers with the master and copies its data. Returns false if the master doesn't respond or rejects this replica.
+   */
   #connect(): boolean {
     const master = this.#master;
     const port = this.#setting('port');
@@ -216,7 +221,7 @@ export class Redis implements Server {
     return master !== undefined && this.#ask(...master, ['replconf', announced, ...own]) === 1 && this.#copy();
   }
 
-  /** Takes its master's data. False when it gets none. */
+  /** Copies the master's data. Returns false if that fails. */
   #copy(): boolean {
     const master = this.#master;
     const dump = master && this.#ask(...master, ['sync']);
@@ -224,16 +229,19 @@ export class Redis implements Server {
     try {
       if (dump !== mark + this.files.read()) this.files.write(dump.slice(mark.length));
     } catch {
-      // It has the data in its memory.
+      // The data is still in memory even if it can't be saved.
     }
     return true;
   }
 
-  /** A replica looks for its master in its first minute, and later whenever it is asked about it. Sentinels and a cluster's replicas go on watching. */
+  /**
+   * Runs background work. A replica retries its master for the first minute, and later only when asked about it.
+   * Sentinels and cluster replicas keep watching.
+   */
   *work(): Generator<Wait, undefined, void> {
     const { sim } = this.process;
     const watcher = this.#cluster ?? this.#sentinel;
-    // Others call back, so it must listen first.
+    // Wait until this server listens, as its peers connect back to it.
     if (watcher || this.#master) yield sleep(sim, second / 10);
     this.#cluster?.gossip();
     for (let turn = 0; !watcher && this.#master && turn < 60 && !this.#connect(); turn++) yield sleep(sim, second);
@@ -248,7 +256,7 @@ export class Redis implements Server {
     }
   }
 
-  /** Its replicas: the address that it shows of each, and the address and port that lead there. */
+  /** This server's replicas, each as the address that is reported for it and the address and port that reach it. */
   get #replicas(): (readonly [seen: string, host: string, port: number])[] {
     if (this.#cluster) return this.#cluster.replicas.map(({ host, port }) => [host, host, port]);
     return Object.entries(read<string>(this.process.fs.read(replicasFile))).map(([own, seen]) => {
@@ -257,12 +265,15 @@ export class Redis implements Server {
     });
   }
 
-  /** Lets its replicas take its data, and gives those that do. */
+  /** Tells the replicas to copy this server's data, and returns those that did. */
   #feed() {
     return this.#replicas.filter(([, host, port]) => this.#ask(host, port, ['replconf', 'copy']) === 1);
   }
 
-  /** Messages between servers: a sentinel greets, or a replica reports its announced address and its own ones. */
+  /**
+   * Handles `REPLCONF` from another server: a sentinel's hello, or a replica that reports its announced and actual
+   * addresses.
+   */
   #greet([first = '', ...words]: readonly string[], client: string): Reply {
     const { fs, sim } = this.process;
     if (first === 'hello') {
@@ -277,7 +288,7 @@ export class Redis implements Server {
     return 1;
   }
 
-  /** `ROLE`, and the lines of `INFO` that say the same. */
+  /** Returns the reply to `ROLE`, and the replication section of `INFO`. */
   #replication(): { readonly role: Reply; readonly lines: readonly string[] } {
     const master = this.#master;
     const replicas = this.#feed();
@@ -304,7 +315,9 @@ export class Redis implements Server {
     };
   }
 
-  /** `CONFIG GET` of the settings that it was given, and of the usual ones; `CONFIG SET` of those that it reads again each time. */
+  /**
+   * Runs `CONFIG GET` for configured and default settings, and `CONFIG SET` for settings that can change at run time.
+   */
   #settings([action = '', ...patterns]: readonly string[]): Reply {
     if (action.toLowerCase() === 'set' && patterns.length === 2 && changeable.test(patterns.join(' '))) {
       this.recall([[patterns[0]!.toLowerCase(), patterns[1]!]]);
@@ -331,7 +344,7 @@ export class Redis implements Server {
     }
   }
 
-  /** Whether other hosts need a password. Before version 7, `bind` lifts that. */
+  /** True if protected mode is on, so other hosts need a password. Before version 7, setting `bind` turns it off. */
   get #isProtected(): boolean {
     const isLifted = this.#hasUnreadUsers || (redisMajor(this.process) < 7 && this.#options.has('bind'));
     return this.#setting('protected-mode') === 'yes' && !isLifted;
@@ -379,19 +392,19 @@ export class Redis implements Server {
       };
     const admits = (user: string | undefined, password = '') =>
       this.#accounts.admits(user, password, wanted) ||
-      // Settings that the simulation doesn't read may have further users.
+      // Settings that the simulation doesn't read may define more users.
       (this.#hasUnreadUsers && this.#accounts.admits('default', password, wanted));
     if (command === 'auth')
       return admits(words.length > 1 ? words[0] : headers.user, words.at(-1))
         ? ok
         : { error: 'WRONGPASS invalid username-password pair or user is disabled.' };
-    // A real replica keeps a connection to its master, on which it asks for no password.
+    // These messages from the master need no password, as a real replica receives them on its own connection.
     if (command === 'replconf' && words[0] === 'copy') return Number(this.#copy());
     if (command === 'replconf' && words[0] === 'publish' && this.#master)
       return this.#channels.command('publish', words.slice(1)) ?? 0;
     if (!admits(headers.user, headers.authorization)) return { error: 'NOAUTH Authentication required.' };
     const { sim } = this.process;
-    // Health checks need no data.
+    // Reply to `PING` before loading any data, which health checks don't need.
     if (command === 'ping') return words[0] ?? { state: 'PONG' };
     if (command === 'acl' && /^whoami$/i.test(`${words}`)) return headers.user ?? 'default';
     if (command === 'shutdown') return this.#shutDown(words[0]?.toLowerCase());
@@ -406,7 +419,7 @@ export class Redis implements Server {
         error: `ERR unknown command '${name}', with args beginning with: ${words.map((word) => `'${word}' `).join('')}`,
       };
     if (command === 'config') return this.#settings(words);
-    // Messages don't travel between the nodes of a cluster here.
+    // The simulation doesn't forward published messages between cluster nodes.
     if (command === 'publish' || (/^p?subscribe$/.test(command) && !this.#cluster))
       return this.#publish(command, words) ?? lacks([name, ...words]);
     if (command === 'lastsave') return this.files.saved;
@@ -429,7 +442,7 @@ export class Redis implements Server {
     this.#copy();
     const before = this.files.read();
     if (command === 'sync') return mark + before;
-    // Keys of other databases than the first have their number in front.
+    // Keys in databases other than 0 are stored with the database number as a prefix.
     const own = Number(headers.database ?? 0) === 0 ? '' : `\0${headers.database}\0`;
     const isOwn = ([key]: readonly [string, Entry]) => (own === '' ? !key.startsWith('\0') : key.startsWith(own));
     const named = keysOf(command, words).map((key) => own + key);
@@ -459,7 +472,7 @@ export class Redis implements Server {
     return value === undefined ? lacks([name, ...words]) : value;
   }
 
-  /** `CLUSTER ...`, which may move keys. */
+  /** Runs a `CLUSTER` subcommand, and updates the replicas if it moved keys. */
   #askCluster(words: readonly string[]): Reply {
     const cluster = this.#cluster;
     if (!cluster) return { error: 'ERR This instance has cluster support disabled' };
@@ -473,7 +486,7 @@ export class Redis implements Server {
     }
   }
 
-  /** A command of channels. The subscribers of its replicas get a message, too, and don't count. */
+  /** Runs a pub/sub command. Subscribers on replicas also receive a message, but aren't counted in the reply. */
   #publish(command: string, words: readonly string[]): Reply | undefined {
     if (command === 'publish')
       for (const [, host, port] of this.#replicas) this.#ask(host, port, ['replconf', command, ...words]);
@@ -499,7 +512,7 @@ export class Redis implements Server {
     return sections.join('\r\n') || lacks(['INFO', asked]);
   }
 
-  /** Stops the server's process as a signal does, which saves. */
+  /** Runs `SHUTDOWN` by sending SIGTERM to the server's process, which makes it save. */
   #shutDown(manner: string | undefined): Reply {
     const { processes, sim } = this.process;
     if (manner === 'save') this.files.save(this.files.read());
@@ -511,7 +524,7 @@ export class Redis implements Server {
   }
 }
 
-/** Lines of `INFO`: each save is done at once. */
+/** Returns the persistence section of `INFO`. Simulated saves finish instantly. */
 const persistence = (saved: number, appends: boolean): string[] => [
   'loading:0',
   'rdb_bgsave_in_progress:0',
@@ -521,7 +534,7 @@ const persistence = (saved: number, appends: boolean): string[] => [
   'aof_rewrite_in_progress:0',
 ];
 
-/** An empty server takes about a megabyte. */
+/** Returns the memory section of `INFO`. An empty server uses about a megabyte. */
 function memory(data: string, settings: Reply): string[] {
   const used = 1_048_576 + 2 * data.length;
   const [, most = 0, , policy = 'noeviction'] = Array.isArray(settings) ? settings : [];

@@ -3,7 +3,7 @@ import type { Process } from '../../../../simulation/unix/process';
 import type { HttpOutcome, HttpRequest } from '../../../../simulation/unix/programs/http/http';
 import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
 
-/** An answer of Redis: a number, a text, nothing, several of them, a state such as OK, or an error. */
+/** A Redis reply: a number, a string, nil, an array of replies, a status such as OK, or an error. */
 export type Reply = number | string | null | readonly Reply[] | { readonly state?: string; readonly error?: string };
 
 export const errorOf = (reply: Reply | undefined): string | undefined => Object(reply).error;
@@ -11,7 +11,7 @@ export const errorOf = (reply: Reply | undefined): string | undefined => Object(
 type Words = readonly (string | number)[];
 export type Headers = { readonly database?: string; readonly user?: string; readonly authorization?: string };
 
-/** Sends a command to an address; undefined where nothing answers. */
+/** Sends a Redis command to an address. Returns undefined if no server responds. */
 export function askRedis(
   process: Process,
   address: string,
@@ -25,18 +25,18 @@ export function askRedis(
 export const redisRequest = (words: Words, headers: Headers): HttpRequest =>
   databaseQuery('redis', { headers, body: JSON.stringify(words) });
 
-/** The reply in the answer to such a request. */
+/** Extracts the Redis reply from the outcome of a `redisRequest`. */
 export function replyOf(outcome: HttpOutcome, words: Words): Reply | undefined {
   if (outcome.kind !== 'answer' || outcome.raw === '') return undefined;
   if (outcome.headers['content-type'] === 'application/redis') return JSON.parse(outcome.body);
-  // Others than Redis itself answer what shows that they are there.
+  // The server isn't the simulated Redis, so only `PING` and `ECHO` succeed.
   const [command = '', ...rest] = words.map(String);
   if (command.toLowerCase() === 'ping') return { state: rest.join(' ') || 'PONG' };
   if (command.toLowerCase() === 'echo') return rest.join(' ');
   return { error: `ERR the simulated server doesn't know ${command}` };
 }
 
-/** An answer as `redis-cli` prints it into a pipe. */
+/** Formats a reply as `redis-cli` prints it to a pipe. */
 export function plainReply(value: Reply): string {
   if (value === null) return '';
   if (typeof value !== 'object') return String(value);
@@ -44,7 +44,7 @@ export function plainReply(value: Reply): string {
   return value.state ?? `${value.error}\n`;
 }
 
-/** An answer as it prints it on a terminal. */
+/** Formats a reply as `redis-cli` prints it on a terminal. */
 export function prettyReply(value: Reply): string {
   if (value === null) return '(nil)';
   if (typeof value === 'number') return `(integer) ${value}`;
@@ -56,10 +56,10 @@ export function prettyReply(value: Reply): string {
   return value.length === 0 ? '(empty array)' : value.map(item).join('\n');
 }
 
-/** The first number of the version that a container's Redis has. */
+/** Returns the major version of a container's Redis. */
 export const redisMajor = ({ env }: Process): number => Number.parseInt(env.get('REDIS_VERSION') ?? '7', 10);
 
-/** The words of a line, which may be in quotes. */
+/** Splits a line into arguments, which may be quoted. */
 export const wordsOf = (line: string): string[] =>
   (line.match(/"(?:\\.|[^"\\])*"|'[^']*'|\S+/g) ?? []).map((word) =>
     word.replace(/^(["'])(.*)\1$/, (_, quote, text: string) =>
@@ -69,7 +69,7 @@ export const wordsOf = (line: string): string[] =>
     ),
   );
 
-/** The commands of a text: lines of words, or the arrays of Redis's protocol. */
+/** Parses Redis commands from plain lines or from arrays in the wire protocol. */
 export function commandsOf(text: string): string[][] {
   const lines = text.split(/\r?\n/);
   const commands: string[][] = [];
@@ -82,7 +82,7 @@ export function commandsOf(text: string): string[][] {
   return commands.filter((words) => words.length > 0);
 }
 
-/** An answer as it travels in Redis's protocol. */
+/** Encodes a reply in Redis's wire protocol. */
 export function wireReply(value: Reply): string {
   if (value === null) return '$-1\r\n';
   if (typeof value === 'number') return `:${value}\r\n`;
@@ -91,7 +91,7 @@ export function wireReply(value: Reply): string {
   return value.error === undefined ? `+${value.state}\r\n` : `-${value.error}\r\n`;
 }
 
-/** The headers for the later commands of a connection: a successful `AUTH` or `SELECT` changes them. */
+/** Returns the headers for a connection's next commands. A successful `AUTH` or `SELECT` changes them. */
 export function headersAfter(headers: Headers, [name = '', ...words]: readonly string[], reply: Reply): Headers {
   if (Object(reply).state !== 'OK') return headers;
   if (/^select$/i.test(name)) return { ...headers, database: words[0]! };

@@ -12,16 +12,16 @@ import { settingsFileOf } from './files';
 import type { Reply } from './reply';
 import { askRedis, errorOf } from './reply';
 
-/** A file keeps what it has learnt, so that a stored swarm has it, too. */
+/** The file for a sentinel's state, kept on disk so that a saved swarm includes it. */
 const stateFile = '/tmp/.sentinel';
 
-/** A master with its replicas and the other sentinels. Places are `ADDRESS:PORT`. */
+/** A monitored master with its replicas and the other sentinels. Servers are given as `ADDRESS:PORT`. */
 interface Group {
   master: string;
-  /** It counts the failovers: the sentinel with the highest one knows the master. */
+  /** The failover counter. The sentinel with the highest epoch knows the current master. */
   epoch: number;
   replicas: string[];
-  /** The places of the other sentinels, by their IDs. */
+  /** The addresses of the other sentinels, keyed by ID. */
   others: Record<string, string>;
 }
 
@@ -29,15 +29,18 @@ const logLine = ({ sim }: Process, text: string) =>
   `1:X ${formattedTime(sim.now, '%d %b %Y %H:%M:%S.%3N')} # ${text}\n`;
 const partsOf = (place: string) => place.split(':') as [host: string, port: string];
 
-/** Redis Sentinel: it finds replicas and other sentinels at the master, and promotes a replica when enough of them miss the master. */
+/**
+ * Imitates Redis Sentinel. It discovers replicas and other sentinels through the master, and promotes a replica when a
+ * quorum finds the master down.
+ */
 export class RedisSentinel {
   readonly #id: string;
   readonly #groups: Record<string, Group>;
-  /** The time of each master's last answer. */
+  /** The time of each master's last response. */
   readonly #seen = new Map<string, number>();
   #turn = 0;
 
-  /** `lines`: the words behind each `sentinel` of its file. */
+  /** `lines` holds the arguments of each `sentinel` line in the configuration file. */
   constructor(
     private readonly process: Process,
     private readonly lines: readonly (readonly string[])[],
@@ -51,7 +54,7 @@ export class RedisSentinel {
     this.#begin();
   }
 
-  /** Begins to watch each master whose name has an address. */
+  /** Starts monitoring each configured master whose host name resolves. */
   #begin(): void {
     for (const [word, name = '', host = '', port] of this.lines) {
       if (word !== 'monitor' || this.#seen.has(name)) continue;
@@ -65,7 +68,10 @@ export class RedisSentinel {
     return hostAddresses(this.process, host)[0];
   }
 
-  /** Its own address in a server's network, which a service's balancer hides from that server; empty outside of it. */
+  /**
+   * Returns this sentinel's address on a server's network, or an empty string if it has none. A service's load balancer
+   * hides that address from the server.
+   */
   #addressTowards(place: string): string {
     const address = this.#find(partsOf(place)[0]);
     const own =
@@ -73,7 +79,7 @@ export class RedisSentinel {
     return own ? hostOf(own.address) : '';
   }
 
-  /** The last word of a line such as `sentinel auth-pass NAME WORD`. */
+  /** Returns the last argument of a configuration line such as `sentinel auth-pass NAME VALUE`. */
   #value(key: string, name?: string): string | undefined {
     return this.lines.findLast((words) => words[0] === key && (name === undefined || words[1] === name))?.at(-1);
   }
@@ -89,7 +95,7 @@ export class RedisSentinel {
     return this.#send(place, this.#value('auth-pass', name) ?? '', words);
   }
 
-  /** The answers of the other sentinels that are there. */
+  /** Queries the other sentinels, and returns the replies of those that respond. */
   #askOthers(name: string, ...words: readonly string[]): Reply[] {
     const replies = Object.entries(this.#groups[name]!.others).map(([id, place]) =>
       this.#send(place, this.setting('requirepass'), ['sentinel', 'peer', name, id, ...words]),
@@ -116,7 +122,7 @@ export class RedisSentinel {
     return 2 * (1 + this.#askOthers(name).length) > 1 + Object.keys(this.#groups[name]!.others).length;
   }
 
-  /** Its turn of each second. */
+  /** Checks each master and fails over if needed. Called once per second. */
   watch(): void {
     this.#begin();
     for (const name of this.#seen.keys()) {
@@ -126,7 +132,7 @@ export class RedisSentinel {
     this.#turn++;
   }
 
-  /** Learns of replicas and sentinels, and makes each server that has come back follow the master. */
+  /** Discovers replicas and sentinels, and makes each server that has come back follow the current master. */
   #survey(name: string): void {
     const group = this.#groups[name]!;
     for (const place of [group.master, ...group.replicas]) {
@@ -171,7 +177,7 @@ export class RedisSentinel {
     this.#seen.set(name, this.process.sim.now);
   }
 
-  /** False without a replica that answers and may lead. */
+  /** Promotes the best replica. Returns false if no eligible replica responds. */
   #failOver(name: string): boolean {
     const group = this.#groups[name]!;
     const [best] = group.replicas
@@ -216,7 +222,7 @@ export class RedisSentinel {
     });
   }
 
-  /** The section of `INFO`. */
+  /** The lines of the sentinel section of `INFO`. */
   get info(): string[] {
     const lines = Object.entries(this.#groups).map(([name, group], index) => {
       this.#survey(name);
@@ -231,7 +237,10 @@ export class RedisSentinel {
     return ['sentinel', Object.keys(this.#groups)];
   }
 
-  /** `SENTINEL ...`. `peer` is the question of another sentinel whether the master is down, or its news of a failover. */
+  /**
+   * Runs a `SENTINEL` subcommand. With `peer`, another sentinel asks whether the master is down or announces a
+   * failover.
+   */
   command(words: readonly string[]): Reply {
     const [given = '', name = '', id, master = '', epoch] = words;
     const action = given.toLowerCase();
@@ -285,7 +294,10 @@ export class RedisSentinel {
   }
 }
 
-/** Why a sentinel doesn't start: the name of a master has no address, it wasn't told to look for one, or it can't write its file. */
+/**
+ * Returns the error that keeps a sentinel from starting: a master's name doesn't resolve, `resolve-hostnames` is off,
+ * or its configuration file is read-only.
+ */
 export function troubleOfSentinel(process: Process, lines: readonly (readonly string[])[]): string | undefined {
   const { argv, cwd, env, machine } = process;
   const version = env.get('REDIS_VERSION') ?? '7.4.3';

@@ -1,4 +1,5 @@
-// `SUBSCRIBE` of Redis. A request gets only one answer, so the client hands itself to the server for the later messages.
+// Implements Redis's `SUBSCRIBE`. A request gets only one response, so the client passes the server an object that
+// receives later messages.
 import type { Simulation } from '../../../../simulation/runtime';
 import { second } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix/process';
@@ -6,30 +7,30 @@ import { either, sleep } from '../../../../simulation/unix/process';
 import type { Run } from '../../../../simulation/unix/run-command';
 import type { Reply } from './reply';
 
-/** The client whose `SUBSCRIBE` is on its way. */
+/** The client whose `SUBSCRIBE` request is in flight, for each simulation. */
 export const subscribing = new WeakMap<Simulation, Subscriber>();
 
 export class Subscriber {
-  /** The process of the server that took it. */
+  /** The process of the server that accepted the subscription. */
   server?: Process;
-  /** The process of a program. A kill leaves it no time to close its connection. */
+  /** The subscribing program's process, tracked because a killed process can't close its connection. */
   process?: Process;
   readonly channels = new Set<string>();
   readonly patterns = new Set<string>();
   readonly messages: Reply[] = [];
-  /** Ends its wait for a message. A client that has ended has none. */
+  /** Wakes the client while it waits for a message. Undefined once the client has exited. */
   wake: (() => void) | undefined;
 
   get count(): number {
     return this.channels.size + this.patterns.size;
   }
 
-  /** The channels or patterns that a command changes. */
+  /** Returns the set that a command changes: the channels or the patterns. */
   namesFor(command: string): Set<string> {
     return command.startsWith('p') ? this.patterns : this.channels;
   }
 
-  /** Shows messages as they come, until the server ends. */
+  /** Prints messages as they arrive, until the server exits. */
   *listen({ sim }: Process, show: (message: Reply) => void): Run<void> {
     while (this.server?.alive) {
       for (const message of this.messages.splice(0)) show(message);

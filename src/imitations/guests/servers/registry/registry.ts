@@ -19,18 +19,24 @@ const reply = (status: number, value: unknown, headers: Readonly<Record<string, 
 const refusal = (status: number, code: string, message: string, detail?: unknown, headers = {}): HttpReply =>
   reply(status, { errors: [{ code, message, detail }] }, headers);
 
-/** The `registry` image: what was pushed is in its files, so it goes with the container unless a volume keeps it. */
+/**
+ * Imitates the `registry` image. Pushed images are stored in the container's files, so they are lost with it unless a
+ * volume holds them.
+ */
 export class RegistryServer implements Server {
   readonly state = null;
 
   constructor(private readonly process: Process) {}
 
-  /** Version 3 has its settings in another folder. */
+  /** True for version 2, recognized by its configuration folder, which version 3 moved. */
   get #isOld(): boolean {
     return this.process.fs.isFolder('/etc/docker/registry');
   }
 
-  /** `htpasswd` keeps clients out. Engines send it no password, so it takes their word that they have one. */
+  /**
+   * Returns a 401 response if `htpasswd` rejects the request. Simulated engines send no password, and are trusted when
+   * they claim to have one.
+   */
   #withoutLogin({ headers, method }: HttpRequest, path: string, name: string): HttpReply | undefined {
     const { env, fs } = this.process;
     const users = fs.read(env.get('REGISTRY_AUTH_HTPASSWD_PATH') ?? '');
@@ -59,7 +65,7 @@ export class RegistryServer implements Server {
     const answer = this.#answer(request);
     const { method, path, headers, client = '127.0.0.1' } = request;
     const line = `"${method} ${path} HTTP/1.1" ${answer.status} ${answer.body.length} "" "${headers['user-agent'] ?? ''}"`;
-    // Engines also ask for the sake of explanations, which must change nothing.
+    // Log only an engine's pushes. Engines also query the registry for explanations, which must have no side effects.
     if (!request.isProbe && (method === 'PUT' || headers.authorization !== engineLogin))
       this.process.stdout(`${client} - - [${logTime(this.process.sim.now)}] ${line}\n`);
     return answer;
@@ -105,7 +111,7 @@ export class RegistryServer implements Server {
     if (kind && !fs.isFolder(store.manifests(name)))
       return refusal(404, 'NAME_UNKNOWN', 'repository name not known to registry', { name });
     const all = kind ? store.tags(name) : store.names();
-    // Version 2 lists all tags at once.
+    // Version 2 of the registry doesn't paginate tags.
     if (kind && (this.#isOld || all.length === 0)) return reply(200, { name, tags: all.length > 0 ? all : null });
     const n = Number(query.get('n')) || (kind ? all.length : 100);
     const hasLimit =
@@ -118,7 +124,10 @@ export class RegistryServer implements Server {
     return reply(200, kind ? { name, tags: part } : { repositories: part }, rest.length > n ? { link } : {});
   }
 
-  /** A manifest names its own digest: the simulation doesn't work digests out. The files of layers stay empty. */
+  /**
+   * Stores a pushed manifest. The manifest states its own digest, as the simulation doesn't compute digests. Layer
+   * files stay empty.
+   */
   #put(store: RegistryStore, name: string, reference: string, { body, headers }: HttpRequest): HttpReply {
     const { fs, machine } = this.process;
     const architecture = machine?.architecture;
@@ -167,7 +176,7 @@ export class RegistryServer implements Server {
     const found = (body: string, kind: string, id: string): HttpReply =>
       ofGo(200, body, { ...usual, 'content-type': kind, 'docker-content-digest': id, etag: `"${id}"` });
     if (!this.#isOld || !isTag || request.headers.accept?.includes(type)) return found(content, type, digest);
-    // Other clients get the first schema. Its digest names nothing in the registry.
+    // Clients that don't accept schema 2 get a schema 1 manifest, whose digest can't be looked up in the registry.
     const [config = '', ...layers] = partsOf(objectIn(content));
     const fsLayers = layers.reverse().map((blobSum) => ({ blobSum }));
     const history = layers.map((_, at) => ({ v1Compatibility: (at === 0 && store.read(config)) || '{}' }));

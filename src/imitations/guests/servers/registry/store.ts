@@ -9,7 +9,7 @@ interface Manifest {
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
-/** The object in a text; an empty one where the text has none. */
+/** Parses a JSON object, and returns an empty object if the text is invalid. */
 export function objectIn<Shape = Manifest>(text = ''): Partial<Shape> {
   try {
     return { ...JSON.parse(text) };
@@ -20,14 +20,14 @@ export function objectIn<Shape = Manifest>(text = ''): Partial<Shape> {
 
 export const isDigest = (text: unknown): text is string => /^sha256:[0-9a-f]{64}$/.test(`${text}`);
 
-/** The digests of an image's configuration and layers. */
+/** Returns the digests of an image's configuration and layers. */
 export const partsOf = ({ config, layers }: Manifest): string[] =>
   [config, layers]
     .flat()
     .map((part) => part?.digest)
     .filter(isDigest);
 
-/** The settings of a registry, and the folders in which it keeps images. */
+/** Reads a registry's settings and the folders in which it stores images. */
 export class RegistryStore {
   readonly settings: string | undefined;
   readonly root: string;
@@ -56,7 +56,7 @@ export class RegistryStore {
   digestOf = (name: string, tag: string): string | undefined =>
     this.process.fs.read(`${this.manifests(name)}/tags/${tag}/current/link`);
 
-  /** Repositories may have folders in their names. */
+  /** Lists the repositories recursively, as their names may contain slashes. */
   names(folder = `${this.root}/repositories`, above = ''): string[] {
     return this.list(folder).flatMap((name) => {
       if (name === '_manifests') return above.slice(0, -1);
@@ -65,7 +65,10 @@ export class RegistryStore {
   }
 }
 
-/** `registry garbage-collect [--dry-run] [--delete-untagged] FILE`; undefined for other commands. */
+/**
+ * Returns the program for `registry garbage-collect [--dry-run] [--delete-untagged] FILE`, or undefined for other
+ * commands.
+ */
 export function garbageCollector({ behaviour }: ImageDefinition, argv: readonly string[]): Program | undefined {
   const isOwn = behaviour.server === 'registry' && /^(?:registry|entrypoint\.sh)$/.test(toolName(argv[0] ?? ''));
   return isOwn && argv.includes('garbage-collect') && !argv.includes('--help') ? collect : undefined;

@@ -1,4 +1,4 @@
-// MySQL's accounts and PostgreSQL's `pg_hba.conf` decide which clients may log in.
+// Splits a MySQL account `user@host` into user and host.
 import { overlaps } from '../../../../simulation/network/ipam';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
@@ -7,7 +7,10 @@ import type { Data, Logins } from './tables';
 export const partsOf = (account: string): string[] => account.split(/@(?!.*@)/);
 const named = (logins: Logins, user: string) => Object.keys(logins).filter((one) => partsOf(one)[0] === user);
 
-/** All accounts. Users from a replica's source or an earlier release have one for any host, and root has a local one too. */
+/**
+ * Returns all MySQL accounts. A user without one, from a replica's source or an earlier release, gets an account for
+ * any host; root also gets a local one.
+ */
 export function loginsOf({ logins = {}, users }: Data): Logins {
   const all = { ...logins };
   for (const [user, password] of Object.entries(users))
@@ -16,14 +19,17 @@ export function loginsOf({ logins = {}, users }: Data): Logins {
   return all;
 }
 
-/** Takes the host behind a user's name. */
+/** Parses the `@host` after a user name. Returns `%` if there is none. */
 export function hostAt(reader: Reader): string {
   const [whole = '', host = '%'] = /^@\s*['"`]?([^'"`\s,;=]*)/.exec(reader.source.slice(reader.at)) ?? [];
   for (const end = reader.at + whole.length; reader.at < end; ) reader.skip();
   return host.toLowerCase() || '%';
 }
 
-/** Makes or changes an account. `old` says what becomes of its second password. */
+/**
+ * Creates or changes a MySQL account. `old` retains the current password as a secondary one, or discards the secondary
+ * one.
+ */
 export function setLogin(data: Data, account: string, password: string | undefined, old?: 'retain' | 'discard'): void {
   const [user = '', host] = partsOf(account);
   const logins = loginsOf(data);
@@ -32,7 +38,7 @@ export function setLogin(data: Data, account: string, password: string | undefin
   if (host !== 'localhost' || named(data.logins, user).length === 1) data.users[user] = password ?? first;
 }
 
-/** Lets the local account of a user, or of all users, come from any host. */
+/** Makes the `localhost` account of a user, or of all users, valid from any host. */
 export function openLogins(data: Data, user: string | undefined): void {
   const logins = loginsOf(data);
   for (const [account, passwords] of Object.entries(logins)) {
@@ -44,7 +50,7 @@ export function openLogins(data: Data, user: string | undefined): void {
   data.logins = logins;
 }
 
-/** Drops an account. A user whose hosts aren't known goes with any of them. */
+/** Drops a MySQL account. If the user's hosts aren't known, any host matches. */
 export function dropLogin(data: Data, user: string, host: string, mayLack: boolean): void {
   const logins = loginsOf(data);
   const isUnsure = Object.hasOwn(data.users, user) && user !== 'root' && named(data.logins ?? {}, user).length === 0;
@@ -56,7 +62,10 @@ export function dropLogin(data: Data, user: string, host: string, mayLack: boole
   if (named(logins, user).length === 0) delete data.users[user];
 }
 
-/** The account that lets a client in. The socket file prefers `localhost`, which other hosts never get. Each other host stands for all. */
+/**
+ * Finds the MySQL account that accepts a login. Socket clients prefer `localhost`, which remote clients never match.
+ * Any other host name is treated as `%`.
+ */
 export function accountFor(data: Data, user: string, password: string, from: 'socket' | 'loopback' | 'afar') {
   const logins = loginsOf(data);
   const local = `${user}@localhost`;
@@ -65,7 +74,10 @@ export function accountFor(data: Data, user: string, password: string, from: 'so
   return fitting.find((one) => logins[one]?.includes(password));
 }
 
-/** Whether the first line of a `pg_hba.conf` that fits another host trusts it; undefined when none fits. */
+/**
+ * Returns true if the first `pg_hba.conf` line that matches a remote client uses `trust`, or undefined if no line
+ * matches.
+ */
 export function isTrusted(rules: string, user: string, database: string, client: string): boolean | undefined {
   const lines = rules.matchAll(/^[ \t]*host(?:nossl)?\s+(\S+)\s+(\S+)\s+(\S+)\s+(?:[\d.]+\s+)?(\S+)/gm);
   const has = (list: string, name: string) => list.split(',').some((one) => [name, `"${name}"`, 'all'].includes(one));

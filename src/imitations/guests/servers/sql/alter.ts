@@ -8,7 +8,7 @@ import { SqlError } from './reader';
 import type { Session } from './session';
 import type { Column, Table } from './tables';
 
-/** Changes one column of a table, which is there. */
+/** Changes one column of a table. Throws if the column doesn't exist. */
 function changeColumn(reader: Reader, table: Table, session: Session, change: Partial<Column> | undefined): void {
   const name = reader.name();
   const at = table.columns.findIndex((column) => column.name === name);
@@ -16,7 +16,7 @@ function changeColumn(reader: Reader, table: Table, session: Session, change: Pa
   table.columns[at] = { ...table.columns[at]!, ...(change ?? changeOf(reader)) };
 }
 
-/** `SET DEFAULT …`, `SET NOT NULL` and their like. */
+/** Parses a column change: `SET DEFAULT …`, `SET NOT NULL` or `DROP NOT NULL`. */
 function changeOf(reader: Reader): Partial<Column> {
   if (reader.take('set not null')) return { notNull: true };
   if (reader.take('drop not null')) return { notNull: false };
@@ -29,7 +29,7 @@ function changeOf(reader: Reader): Partial<Column> {
   throw reader.unknown();
 }
 
-/** One of the changes of `ALTER TABLE`. */
+/** Parses and applies one action of an `ALTER TABLE` statement. */
 function alteration(reader: Reader, title: string, table: Table, session: Session): void {
   const { columns } = table;
   if (reader.take('alter')) {
@@ -76,13 +76,13 @@ function alteration(reader: Reader, title: string, table: Table, session: Sessio
   else if (!takeOption(reader, table)) throw reader.unknown();
 }
 
-/** `ALTER TABLE`, behind these words. */
+/** Runs `ALTER TABLE`. The reader must be just past these keywords. */
 export function alterTable(reader: Reader, session: Session): SqlResult {
   const mayLack = reader.take('if exists');
   reader.take('only');
   const { tables, name, key, given } = place(reader, session);
   if (Object.hasOwn(tables, key)) {
-    // A copy takes the changes, so that a refused one leaves the table as it was.
+    // Change a copy, so that a failed action leaves the table unchanged.
     const old = tables[key]!;
     const table = { ...old, columns: [...old.columns], primary: [...old.primary] };
     reader.list(() => alteration(reader, name, table, session));

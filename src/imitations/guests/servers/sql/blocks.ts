@@ -1,4 +1,4 @@
-// `DO` of PostgreSQL, with the part of PL/pgSQL that makes roles and tables only where they are missing.
+// Implements PostgreSQL's `DO`, with enough PL/pgSQL to create roles and tables only if they are missing.
 import type { SqlResult } from './client';
 import { expression } from './expression';
 import { textOf } from './functions';
@@ -8,10 +8,10 @@ import { Reader, SqlError } from './reader';
 import type { Session } from './session';
 import { begin, rollBack } from './transaction';
 
-/** Runs a part of a block; true after `RETURN`. `caught` is the message of the error that a handler has taken. */
+/** Runs part of a block, and returns true after `RETURN`. `caught` is the error message inside an exception handler. */
 type Step = (caught?: string) => boolean | undefined;
 
-/** The conditions that a handler may name, by the messages of their errors. */
+/** The conditions that an exception handler may name, each with a pattern for its error messages. */
 const conditions: Readonly<Record<string, RegExp>> = {
   duplicate_column: /^column .* already exists/,
   duplicate_object: /^role .* already exists/,
@@ -26,7 +26,7 @@ const conditions: Readonly<Record<string, RegExp>> = {
 
 const plain = /^(?:alter|analyze|comment|create|delete|drop|grant|insert|revoke|set|truncate|update)$/;
 
-/** Reads a whole block before any of it runs, so one that the simulation refuses changes nothing. */
+/** Parses a whole PL/pgSQL block before running any of it, so that an unsupported block changes nothing. */
 class Block {
   constructor(
     private readonly reader: Reader,
@@ -35,7 +35,7 @@ class Block {
     private readonly notices: string[],
   ) {}
 
-  /** `BEGIN … EXCEPTION … END`. An error undoes what stands before the handlers. */
+  /** Parses `BEGIN … EXCEPTION … END`. An error rolls back the body before a handler runs. */
   read(): Step {
     const { reader, session } = this;
     reader.need('begin');
@@ -59,7 +59,7 @@ class Block {
         if (!(error instanceof SqlError)) throw error;
         rollBack({ ...session, transaction });
         const [, handler] = handlers.find(([pattern]) => pattern.test(error.message)) ?? [];
-        // No handler hides what the simulation lacks.
+        // Handlers don't catch errors about features that aren't simulated.
         if (!handler || error.message.includes('simulated')) throw error;
         return handler(error.message.replace(/\n(?:DETAIL|HINT):.*/s, ''));
       }
@@ -99,7 +99,7 @@ class Block {
     const start = reader.take('perform') ? 'select ' : '';
     if (!start && !reader.seesName(plain)) throw reader.unknown();
     const { at } = reader;
-    // psql fills in no variables between `$$`.
+    // psql doesn't substitute variables between `$$`, so a leftover `:name` is a syntax error.
     for (; !reader.atEnd && !reader.sees(';'); reader.skip())
       if (reader.sees(':') && !reader.sees(': =') && !/\[|json_object/i.test(reader.since(at)))
         throw new SqlError('syntax error at or near ":"');
@@ -148,7 +148,10 @@ class Block {
   }
 }
 
-/** `DO`; undefined for other statements. `run` does a plain statement. Messages go into `notices`, so an error doesn't lose them. */
+/**
+ * Runs a `DO` block, or returns undefined for other statements. `run` executes a plain statement. Messages go into
+ * `notices`, so that they survive an error.
+ */
 export function doBlock(reader: Reader, session: Session, run: (reader: Reader) => SqlResult, notices: string[]) {
   if (session.dialect !== 'postgres' || !reader.take('do')) return undefined;
   reader.take('language plpgsql');

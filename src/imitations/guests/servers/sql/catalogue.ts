@@ -17,7 +17,7 @@ const attributes = {
   bypassrls: 'Bypass RLS',
 };
 
-/** `\dt`, `\d TABLE`, `\l` and `\du` of psql; undefined for what isn't known. */
+/** Runs psql's listing commands, such as `\dt`, `\d TABLE`, `\l` and `\du`. Returns undefined for unknown ones. */
 export function listing(words: string, session: Session): SqlResult | undefined {
   const { data, database } = session;
   const owner = Object.keys(data.users)[0]!;
@@ -71,7 +71,7 @@ export function listing(words: string, session: Session): SqlResult | undefined 
     const access = `=c/${owner}\n${owner}=CTc/${owner}`;
     const names = [...Object.keys(data.databases), 'template0', 'template1'].sort();
     const since = (first: number, ...values: string[]) => (release >= first ? values : []);
-    // Version 15 has the provider and its locale behind the others, and no rules.
+    // Version 15 prints the ICU locale and the provider after the other locale columns, and has no rules column.
     const locale = (provider: string, collate: string, ctype: string, own: string, rules: string) =>
       release >= 16 ? [provider, collate, ctype, own, rules] : [collate, ctype, ...since(15, own, provider)];
     const titles = locale('Locale Provider', 'Collate', 'Ctype', release >= 17 ? 'Locale' : 'ICU Locale', 'ICU Rules');

@@ -1,4 +1,4 @@
-// Changes of rows that are there: by `UPDATE`, and by an `INSERT` that finds its key taken.
+// Changes existing rows, for `UPDATE` and for an `INSERT` that conflicts with an existing key.
 import { namesIn } from './definitions';
 import type { Expression, Scope } from './expression';
 import { expression } from './expression';
@@ -10,10 +10,10 @@ import type { Session } from './session';
 import type { Key, Table } from './tables';
 import { kept, keysOf } from './tables';
 
-/** New values by the places of their columns. */
+/** The expressions for the new values, keyed by column index. */
 type Changes = ReadonlyMap<number, Expression>;
 
-/** `a = 1, b = b + 1`. */
+/** Parses assignments such as `a = 1, b = b + 1`. */
 export function changesOf(reader: Reader, table: Table, session: Session): Changes {
   return new Map(
     reader.list(() => {
@@ -26,7 +26,10 @@ export function changesOf(reader: Reader, table: Table, session: Session): Chang
   );
 }
 
-/** A row after its changes; the same row where they change nothing. `number` counts the rows of the statement. */
+/**
+ * Applies changes to a row. Returns the same array if nothing changes. `number` is the row's number within the
+ * statement.
+ */
 export function changedRow(
   { columns }: Table,
   row: Value[],
@@ -45,13 +48,16 @@ export function changedRow(
 }
 
 interface Conflict {
-  /** Keys that a new row may find taken without an error. */
+  /** The keys on which a new row may conflict without an error. */
   readonly keys: readonly Key[];
-  /** The row that takes the old one's place; undefined where that stays. */
+  /** Returns the row that replaces the old one, or undefined to keep the old one. */
   resolve(old: Value[], fresh: Value[]): Value[] | undefined;
 }
 
-/** `ON CONFLICT` or `ON DUPLICATE KEY UPDATE` behind the values of an `INSERT`. MySQL has a `manner` in front of them, too. */
+/**
+ * Parses `ON CONFLICT` or `ON DUPLICATE KEY UPDATE` after an `INSERT`'s values. `manner` is a MySQL keyword before
+ * them, such as `IGNORE`.
+ */
 export function conflictOf(
   reader: Reader,
   { name, table }: Omit<Source, 'rows'>,

@@ -11,40 +11,45 @@ import type { Run } from '../../../../simulation/unix/run-command';
 
 export type SqlValue = string | number | boolean | null;
 
-/** The result of a statement: rows, or a word such as `INSERT 0 1`. Lists of `psql` also have a title and lines below. */
+/**
+ * The result of a statement: rows, or a command tag such as `INSERT 0 1`. psql's listings also have a title and a
+ * footer.
+ */
 export interface SqlResult {
   readonly columns?: readonly string[];
   readonly rows?: readonly (readonly SqlValue[])[];
-  /** Columns of numbers; decimal ones come as texts, with all their digits. */
+  /** True for each numeric column. Decimals are sent as strings, to keep all their digits. */
   readonly numbers?: readonly boolean[];
-  /** Columns of dates and timestamps, which come as texts. */
+  /** True for each date or timestamp column. Their values are sent as strings. */
   readonly times?: readonly boolean[];
   readonly tag?: string;
-  /** The first number that `INSERT` counted for its rows. */
+  /** The first auto-increment value that an `INSERT` generated. */
   readonly id?: number;
   readonly error?: string;
-  /** A note of the simulation, which the client shows among its errors. */
+  /** A note from the simulation, which the client prints to stderr. */
   readonly remark?: string;
-  /** PostgreSQL's messages of the level NOTICE. Those of another level begin with its name. */
+  /** PostgreSQL's NOTICE messages. Messages of another level start with the level's name. */
   readonly notices?: readonly string[];
   readonly code?: string;
   readonly line?: number;
   readonly title?: string;
   readonly footer?: readonly string[];
-  /** The text in place of an empty list. */
+  /** The message to print instead of an empty listing. */
   readonly none?: string;
 }
 
 export interface SqlAnswer {
   readonly results: readonly SqlResult[];
   readonly error?: { readonly message: string; readonly code: string; readonly line: number };
-  /** The database that is in use now. */
+  /** The connection's current database. */
   readonly database: string;
-  /** The connection's variables and its open transaction, for the header of that name in the next request. */
+  /**
+   * The connection's variables and open transaction, which the client sends back in the next request's `held` header.
+   */
   readonly held?: string;
 }
 
-/** Choices of a client for its dump. `has` names those without a value. */
+/** A client's options for a dump. `has` lists the flags that take no value. */
 export interface DumpOptions {
   readonly has: readonly string[];
   readonly all?: boolean;
@@ -52,24 +57,24 @@ export interface DumpOptions {
   readonly tables?: readonly string[] | undefined;
   readonly schemas?: readonly string[] | undefined;
   readonly withoutSchemas?: readonly string[] | undefined;
-  /** Tables that are left out, and those that come without rows. */
+  /** The tables to exclude. `withoutData` lists those to dump without rows. */
   readonly without?: readonly string[] | undefined;
   readonly withoutData?: readonly string[] | undefined;
   readonly where?: string | undefined;
 }
 
-/** Where a client asks, and as whom. */
+/** The server that an SQL client connects to, and the account that it uses. */
 export interface SqlPlace {
   readonly host: string;
   readonly port: number;
-  /** Whether the client takes the server's socket file, which a container doesn't share with its machine. */
+  /** True if the client uses the server's socket file, which a container doesn't share with its machine. */
   readonly overSocket: boolean;
-  /** The client probes its connection after so many seconds of silence. */
+  /** The idle time in seconds after which the client sends a keepalive probe. */
   readonly keepAlive?: number;
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** Why a server can't be asked at all. `address` is that of its name, where that was found. */
+/** The error for a failed connection or login. `address` is the server's resolved address, if its name resolved. */
 export class NoServer extends Error {
   constructor(
     message: string,
@@ -79,13 +84,15 @@ export class NoServer extends Error {
   }
 }
 
-/** A connection that was open has failed. */
+/** The error for an open connection that has failed. */
 export class LostConnection extends NoServer {}
 
-/** Clients that have their connection: all their statements reach one task of a service. */
+/**
+ * The client processes that are already connected. All statements of such a client go to the same task of a service.
+ */
 const connected = new WeakSet<Process>();
 
-/** Asks a database server. Throws `NoServer` when none is there, or when it lets nobody in of that name and password. */
+/** Sends a request to a database server. Throws `NoServer` if the server is unreachable or rejects the login. */
 export function* askSql<Answer>(process: Process, place: SqlPlace, body: string, path = '/'): Run<Answer> {
   const { host, port, headers, keepAlive } = place;
   if (place.overSocket && process.outside) throw new NoServer('Connection refused');
@@ -120,11 +127,14 @@ function* unanswered(process: Process, outcome: Parameters<typeof failureOf>[1],
   );
 }
 
-/** Whether a text has only whole, plain statements. */
+/** Returns true if a text consists only of complete, simple statements. */
 const isWhole = (text: string): boolean =>
   /;\s*$/.test(text) && !/['"`$\\]|\/\*|--|\b(?:stdin|delimiter)\b/i.test(text.replace(/'[^'\\]*'|"[^"\\]*"/g, ''));
 
-/** Runs piped statements, each time that the input pauses behind whole ones, and at its end. A status other than 0 ends that. */
+/**
+ * Runs statements from a pipe whenever the input pauses after complete statements, and when it ends. Stops at a nonzero
+ * status.
+ */
 export function* runPiped({ stdin, sim }: Process, run: (text: string) => Run): Run {
   let text = stdin.take();
   while (!stdin.ended) {
@@ -155,18 +165,18 @@ export function* runPiped({ stdin, sim }: Process, run: (text: string) => Run): 
   return yield* run(text + stdin.take());
 }
 
-/** The statements that make a server's tables again, or why there are none. */
+/** Requests a dump from the server. Returns the statements that recreate its tables, or an error. */
 export const askDump = (process: Process, place: SqlPlace, options: DumpOptions) =>
   askSql<string | { readonly error: string }>(process, place, JSON.stringify(options), '/dump');
 
 export const asText = (lines: string): string => `'${lines.replaceAll('\\', '\u0001').replaceAll("'", "''")}'`;
 
 /**
- * Puts the lines below each `COPY … FROM stdin;` into a text behind it, as the simulated server wants them. A backslash
- * would end that text, so another character stands for it.
+ * Inlines the data lines of each `COPY … FROM stdin;` as a string literal, as the simulated server expects.
+ * Backslashes, which would end the literal, become U+0001.
  */
 export function withCopies(text: string): string {
-  // What went through a terminal has other ends of lines.
+  // Text that went through a terminal has CRLF line endings.
   return text
     .replaceAll('\r\n', '\n')
     .replace(
@@ -175,7 +185,7 @@ export function withCopies(text: string): string {
     );
 }
 
-/** Statements as they are typed, each with what prompts for it; undefined when the input ends. */
+/** Prompts for and reads one typed statement, which may span lines. Returns undefined at the end of input. */
 export function* typedStatement(process: Process, promptAfter: (text: string) => string): Run<string | undefined> {
   let text = '';
   for (;;) {
@@ -183,7 +193,7 @@ export function* typedStatement(process: Process, promptAfter: (text: string) =>
     process.stdout(prompt);
     const line = yield* readAtPrompt(process, prompt);
     if (line === '') return undefined;
-    // Ctrl-C drops the statement.
+    // Ctrl-C discards the statement typed so far.
     if (line.includes('\x03')) process.stdout('\n');
     text = (text + line).split('\x03').at(-1)!;
     const whole = text.trim();

@@ -1,4 +1,4 @@
-// `CHECK` and foreign keys.
+// Enforces `CHECK` constraints and foreign keys.
 import { expression } from './expression';
 import { isCalled, scopeOf } from './places';
 import type { Dialect, Value } from './reader';
@@ -7,7 +7,7 @@ import { nameOf } from './schemas';
 import type { Session } from './session';
 import type { Constraint, Table, Tables } from './tables';
 
-/** The constraints of a table with the names that the database gives them, and their definitions. */
+/** Returns a table's constraints, each with its name, generated if needed, and its SQL definition. */
 export function constraintsOf(
   { constraints = [] }: Table,
   table: string,
@@ -28,7 +28,7 @@ export function constraintsOf(
   });
 }
 
-/** A condition that the simulation can't work out has no effect. */
+/** Returns true if a row violates a `CHECK`. A condition that the simulation can't evaluate is ignored. */
 function breaks(check: string, name: string, table: Table, row: Value[], session: Session): boolean {
   try {
     const value = expression(new Reader(check, session.dialect)).of(
@@ -45,14 +45,17 @@ type Rows = Table['rows'];
 
 const hasOnlyGrown = ({ rows }: Table, old: Rows): boolean => old.every((row, at) => rows[at] === row);
 
-/** The rows that a statement has added or changed. */
+/** Returns the rows that a statement added or changed. */
 function freshRows(table: Table, old: Rows): Rows {
   if (hasOnlyGrown(table, old)) return table.rows.slice(old.length);
   const known = new Set(old);
   return table.rows.filter((row) => !known.has(row));
 }
 
-/** Checks the rows that a statement changed, and follows the actions of keys. Tells whether these changed more rows. */
+/**
+ * Checks one constraint against the rows that a statement changed, and applies foreign key actions. Returns true if an
+ * action changed more rows.
+ */
 function enforce(
   tables: Tables,
   key: string,
@@ -114,7 +117,7 @@ function enforce(
     );
   table.rows = table.rows.flatMap((row) => {
     if (!lost.has(row)) return [row];
-    // An update leaves rows in their places.
+    // An update keeps the order of rows, so the changed parent is at its old index.
     const next = action === 'CASCADE' ? parent.rows[were.get(small(row, own))!] : undefined;
     return action === 'CASCADE' && !isUpdate
       ? []
@@ -123,7 +126,7 @@ function enforce(
   return true;
 }
 
-/** Runs a statement. One that changes rows is undone when it breaks a constraint. */
+/** Runs a statement, and rolls back its row changes if they violate a constraint. */
 export function constrained<Result>(reader: Reader, session: Session, run: () => Result): Result {
   const { dialect, data } = session;
   const databases = Object.values(data.databases).filter((one) =>

@@ -1,4 +1,4 @@
-// `COPY` of PostgreSQL, with lines of text or CSV.
+// Implements PostgreSQL's `COPY` in text and CSV format.
 import type { Process } from '../../../../simulation/unix';
 import type { SqlResult } from './client';
 import { namesIn } from './definitions';
@@ -8,7 +8,7 @@ import { SqlError } from './reader';
 import type { Session } from './session';
 import { checkRow, kept } from './tables';
 
-/** A value in the lines below `COPY`. */
+/** Escapes a value for the text format of `COPY`. */
 export const copied = (value: Value): string => {
   if (value === null) return '\\N';
   if (typeof value === 'boolean') return value ? 't' : 'f';
@@ -21,7 +21,7 @@ const restoredValue = (text: string): Value => {
   return text === '\\N' ? null : text.replace(/\\(.)/g, (_, one: string) => letters[one] ?? one);
 };
 
-/** Options in the old form and in brackets. */
+/** Parses the options of `COPY`, in the legacy syntax or in parentheses. */
 function formOf(reader: Reader) {
   let [isCsv, hasHeader] = [false, false];
   let between: string | undefined;
@@ -45,7 +45,7 @@ function csvRows(text: string, between: string): Value[][] {
   return rows.slice(0, -1);
 }
 
-/** `COPY … FROM` a file of the server or the text that a client puts behind `STDIN`. */
+/** Runs `COPY … FROM`, reading a file on the server or the string that the client put after `STDIN`. */
 export function copy(reader: Reader, session: Session, { fs }: Process): SqlResult | undefined {
   if (session.dialect !== 'postgres' || !reader.take('copy')) return undefined;
   const { name, table } = tableAt(reader, session);

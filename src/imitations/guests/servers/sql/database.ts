@@ -45,7 +45,7 @@ import type { Data } from './tables';
 import { attributesOf } from './tables';
 import { begin, rollBack, transact } from './transaction';
 
-/** `pg_ctl promote`. */
+/** Imitates `pg_ctl promote`, which turns a standby into a primary. */
 export const pgPromote: Program = (process) => {
   const folder = dataFolder('postgres', process);
   if (!primaryOf(process, folder)) {
@@ -57,14 +57,19 @@ export const pgPromote: Program = (process) => {
   return 0;
 };
 
-/** A connection between two requests: its client holds this, with the data as an open transaction has changed it. */
+/**
+ * A connection's state, which the client holds between requests. During a transaction it includes the uncommitted data.
+ */
 type Held = Partial<Pick<Session, 'variables' | 'transaction' | 'data'>> & { readonly account?: string };
 
-/** PostgreSQL and MySQL with the statements that people type to see whether data stays: tables are kept on the volume. */
+/**
+ * Imitates PostgreSQL and MySQL with the statements that users type to check that data persists. Tables are stored on
+ * the volume.
+ */
 export class Database implements Server {
   readonly #globals: Record<string, Value> = {};
   readonly #standbys: Standbys;
-  /** The reason why a standby couldn't keep its primary's tables. */
+  /** The error message if this standby couldn't store its primary's tables. */
   #writeFailure: string | undefined;
 
   constructor(
@@ -75,7 +80,7 @@ export class Database implements Server {
     this.#standbys = new Standbys(process);
   }
 
-  /** Its process with the server's own words, which differ where a shell has started it. */
+  /** The process with the server's own arguments, which differ from the process's if a shell started the server. */
   get #started(): Process {
     return derive(this.process, { argv: this.argv });
   }
@@ -97,7 +102,7 @@ export class Database implements Server {
     return this.dialect === 'postgres' ? primaryOf(this.process, this.#folder) : undefined;
   }
 
-  /** Takes the tables of its primary; false when it has none that answers. */
+  /** Copies the primary's tables. Returns false if there is no primary or it doesn't respond. */
   #follow(): boolean {
     const primary = this.#primary;
     const text = primary && fromPrimary(this.process, primary);
@@ -111,18 +116,18 @@ export class Database implements Server {
     return true;
   }
 
-  /** A standby looks for its primary for ten minutes, and after that with each request. */
+  /** Runs background work: a standby retries its primary for ten minutes, and after that on each request. */
   *work(): Generator<Wait, undefined, void> {
     const { fs, sim, stderr } = this.process;
     const label = `${this.#folder}/backup_label`;
     try {
       if (fs.exists(label)) fs.remove(label);
     } catch {
-      // The next request reports a folder that can't be written.
+      // If the folder can't be written, the next request reports it.
     }
     for (let turn = 0; turn < 120 && this.#primary; turn++) {
       const isReached = this.#follow();
-      // The log of its start has the first try.
+      // The startup log already reports the first attempt.
       if (turn > 0) stderr(receiverLine(this.process, this.#primary, isReached));
       if (isReached) break;
       yield sleep(sim, 5 * second);
@@ -134,12 +139,15 @@ export class Database implements Server {
     return givenTo(this.process, ...names);
   }
 
-  /** PostgreSQL leaves its usual port to its own clients, as the scripts of its first start ask there. */
+  /**
+   * Reports whether the server listens on a port. With a custom port, PostgreSQL still accepts local clients on the
+   * default one, which init scripts use.
+   */
   listens(port: number, client = '127.0.0.1'): boolean | undefined {
     const { env, fs } = this.process;
     const told = toldPort(this.dialect, { argv: this.argv, env, fs });
     if (port === told) return true;
-    // Files that the simulation doesn't have may name another port.
+    // Configuration files that the simulation doesn't have may set another port.
     const isSure = this.dialect === 'postgres' && !/config.file|bitnami/.test(this.argv.join());
     return told && isSure && !client.startsWith('127.') ? false : undefined;
   }
@@ -161,7 +169,7 @@ export class Database implements Server {
     const path = isMysql ? '' : firstPath(this.process, data, user, database);
     let count = 0;
     const uuid = (): string => {
-      // Requests of one moment differ in the data that they find.
+      // Seed with a hash of the data, so that requests at the same instant get different UUIDs.
       count ||= hashText(JSON.stringify(data));
       const digits = identity('uuid', `${hostname} ${now} ${count++}`);
       return digits.replace(/^sha256:(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, '$1-$2-4$3-a$4-$5');
@@ -212,7 +220,7 @@ export class Database implements Server {
           return positionOf(data);
         },
       });
-    // An empty database has 7.5 MB, and a table two pages at least.
+    // An empty database takes 7.5 MB, and each table at least two pages.
     for (const [name, tables] of isMysql ? [] : Object.entries(data.databases))
       Object.defineProperty(session.known, `pg_database_size(${name})`, {
         get: () => 7_696_867 + 8_192 * (2 * Object.keys(tables).length + (JSON.stringify(tables).length >> 13)),
@@ -220,7 +228,10 @@ export class Database implements Server {
     return session;
   }
 
-  /** The functions that name both ends of a connection. Tutorials ask them which task answered. */
+  /**
+   * Returns the values of the SQL functions that identify both ends of a connection. Tutorials use them to see which
+   * task responded.
+   */
   #ends(port: number, client: string, user: string, account: string, overSocket: boolean): Record<string, Value> {
     const isLocal = client.startsWith('127.');
     if (this.dialect === 'mysql')
@@ -238,7 +249,7 @@ export class Database implements Server {
     };
   }
 
-  /** The account that a password opens, or that needs none. */
+  /** Returns the account that a login gets, by password or by trust. Returns undefined if authentication fails. */
   #account(data: Data, user: string, database: string, password: string, client: string, overSocket: boolean) {
     const isLocal = client.startsWith('127.');
     if (this.dialect === 'mysql' && this.argv.includes('--skip-grant-tables')) return `${user}@localhost`;
@@ -249,7 +260,7 @@ export class Database implements Server {
     return (isTrusted(rules ?? '', user, database, client) ?? trustsAll(this.process)) ? user : undefined;
   }
 
-  /** Why somebody may not come in; undefined for those who may. */
+  /** Returns the error message that rejects a connection, or undefined if it is accepted. */
   #refusal(
     data: Data,
     user: string,
@@ -287,7 +298,10 @@ export class Database implements Server {
     return undefined;
   }
 
-  /** With `stops` an error ends the text. `whole` also undoes it then, as PostgreSQL does with the statements of one request. */
+  /**
+   * Runs the statements of a request. If `stops` is `yes`, an error skips the rest. `whole` also rolls everything back,
+   * as PostgreSQL does within one request.
+   */
   #run(text: string, session: Session, stops: string | undefined): SqlAnswer {
     noteUnchecked(this.process.sim, 'sql', this.dialect);
     const results: SqlResult[] = [];
@@ -332,7 +346,7 @@ export class Database implements Server {
         if (this.dialect === 'mysql' && message.includes('simulated')) noteRefused(reader.since(at), session);
         if (said.length > 0) results.push(told(said));
         const line = lineAt(this.dialect === 'mysql' ? at : reader.at);
-        // A statement that only the simulation lacks doesn't spoil the others.
+        // An error about an unsimulated statement doesn't abort the transaction.
         if (session.transaction && this.dialect === 'postgres' && !message.includes('simulated'))
           session.transaction.failed = true;
         if (stops === 'yes' || stops === 'whole') error = { message, code, line };
@@ -348,11 +362,14 @@ export class Database implements Server {
     return { status: 400, body: '' };
   }
 
-  /** The user, the database and the password come as headers; `/dump` and `\dt` ask what is there, `/source` what a replica needs. */
+  /**
+   * Handles an SQL request, whose headers hold the user, database and password. It also serves `/dump`, listings such
+   * as `\dt`, and `/source` for replicas.
+   */
   query(port: number, { protocol, path, headers, body, client = '127.0.0.1' }: DatabaseQuery): HttpReply | undefined {
     if (protocol !== 'sql') return undefined;
     const { fs } = this.process;
-    // Two standbys may name each other.
+    // Don't sync on `/base`, as two standbys that name each other as primary would recurse forever.
     if (path !== '/base') this.#follow();
     const before = fs.read(this.#file);
     const held = JSON.parse(headers.held ?? '{}') as Held;
@@ -364,20 +381,20 @@ export class Database implements Server {
       headers: { 'content-type': 'application/sql' },
       body: JSON.stringify(value),
     });
-    // Each standby comes in, whatever `pg_hba.conf` says.
+    // Standbys are always admitted, whatever `pg_hba.conf` says.
     if (this.dialect === 'postgres' && (path === '/base' || path === '/follow')) {
       this.#standbys.note(headers);
       return reply(200, data);
     }
     if (this.#writeFailure) return reply(403, `FATAL:  could not write "${this.#file}": ${this.#writeFailure}`);
     const overSocket = headers.socket !== undefined;
-    // A connection stays when its password changes.
+    // An open connection stays valid if its password changes.
     const account = held.account ?? this.#account(data, user, database, authorization, client, overSocket);
     const refusal = this.#refusal(data, user, database, authorization, client, account !== undefined);
     if (refusal !== undefined) return reply(403, refusal);
     const session = this.#session(data, user, database, held.variables);
     Object.assign(session.known, this.#ends(port, client, user, account!, overSocket));
-    // A connection keeps its database when it loses its rights there.
+    // An open connection keeps its database even if it loses its privileges there.
     if (database !== '' && !held.account && isClosed(database, session))
       return reply(403, `ERROR 1044 (42000): ${denial(database, session)}`);
     if (headers.application) session.known['@@application_name'] = headers.application;

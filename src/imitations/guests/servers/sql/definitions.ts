@@ -1,4 +1,4 @@
-// Columns and keys, as `CREATE TABLE` and `ALTER TABLE` define them.
+// Parses the column and key definitions of `CREATE TABLE` and `ALTER TABLE`.
 import { addition } from './expression';
 import { place } from './places';
 import type { Reader } from './reader';
@@ -7,7 +7,7 @@ import type { Session } from './session';
 import type { Column, Constraint, Table } from './tables';
 import { typeName } from './tables';
 
-/** `(a, b)`. Keys may add a length and an order to each name. */
+/** Parses a list of names such as `(a, b)`. Skips the length and sort order that a key may add to each. */
 export function namesIn(reader: Reader): string[] {
   reader.need('(');
   const names = reader.list(() => {
@@ -20,7 +20,7 @@ export function namesIn(reader: Reader): string[] {
   return names;
 }
 
-/** The last part of a name that may have its schema in front. */
+/** Parses a name that may be schema-qualified, and returns it without the schema. */
 function lastName(reader: Reader): string {
   const name = reader.name();
   return reader.take('.') ? reader.name() : name;
@@ -39,14 +39,14 @@ function typeOf(reader: Reader): string {
   return word + size;
 }
 
-/** The text of the value that comes next. */
+/** Parses the next value, and returns its source text. */
 function valueText(reader: Reader): string {
   const at = reader.at;
   addition(reader);
   return reader.since(at);
 }
 
-/** Reads `CHECK` or `REFERENCES`; false where neither comes. */
+/** Parses a `CHECK` or `REFERENCES` clause. Returns false if neither follows. */
 function takeRule(reader: Reader, table: Table, name: string, columns: readonly string[], session: Session): boolean {
   let rule: Partial<Constraint>;
   if (reader.take('check')) {
@@ -67,7 +67,7 @@ function takeRule(reader: Reader, table: Table, name: string, columns: readonly 
   return true;
 }
 
-/** Passes over a clause of a column that has no effect here; false where none comes. */
+/** Skips a column clause that the simulation ignores. Returns false if none follows. */
 function skipClause(reader: Reader): boolean {
   if (reader.takeAny('comment', 'character set', 'charset', 'collate')) {
     if (reader.text() === undefined) lastName(reader);
@@ -87,7 +87,7 @@ export function columnOf(reader: Reader, table: Table, session: Session): Column
   };
   for (;;) {
     const title = reader.take('constraint') && !reader.sees('check') ? reader.name() : '';
-    // MySQL reads a column's `REFERENCES`, and forgets it.
+    // MySQL parses a column's `REFERENCES` but ignores it.
     const owner = reader.dialect === 'mysql' && reader.sees('references') ? { ...table } : table;
     if (takeRule(reader, owner, title, [name], session)) continue;
     if (reader.take('not null')) column = { ...column, notNull: true };
@@ -110,7 +110,7 @@ export function columnOf(reader: Reader, table: Table, session: Session): Column
   }
 }
 
-/** Reads a key or constraint of a table; false where none comes. Plain indexes have no effect. */
+/** Parses a table's key or constraint. Returns false if none follows. Plain indexes are ignored. */
 export function takeConstraint(reader: Reader, table: Table, session: Session): boolean {
   const isNamed = reader.take('constraint') && !reader.seesName(/^(?:primary|unique|foreign|check)$/);
   let name = isNamed ? reader.name() : '';
@@ -135,7 +135,10 @@ export function takeConstraint(reader: Reader, table: Table, session: Session): 
   return true;
 }
 
-/** Reads an option of a table, such as its engine; false where none comes. Only the counter's next number has an effect. */
+/**
+ * Parses a table option such as `ENGINE`. Returns false if none follows. Only `AUTO_INCREMENT` and MyISAM, which drops
+ * foreign keys, have an effect.
+ */
 export function takeOption(reader: Reader, table: Table): boolean {
   const counts = reader.take('auto_increment');
   if (!counts && !reader.takeAny('engine', 'comment', 'default charset', 'default character set')) return false;

@@ -26,10 +26,10 @@ SET row_security = off;
 
 `;
 
-/** A table's or sequence's name with its schema. */
+/** Returns the schema-qualified name of a table or sequence. */
 const full = (key: string): string => `${q(schemaOf(key))}.${q(nameOf(key))}`;
 
-/** The statements that `pg_dump` writes for a database. */
+/** Returns the statements that `pg_dump` writes for a database. */
 export function postgresDump(session: Session, options: DumpOptions): string {
   const { data, database, known } = session;
   const isAmong = (key: string, patterns: readonly string[] = []) => patterns.some((one) => isMeant(one, key, session));
@@ -55,7 +55,7 @@ export function postgresDump(session: Session, options: DumpOptions): string {
           : 0,
       ),
     );
-  // Rows alone go into tables that have their foreign keys already.
+  // A data-only dump is restored into tables that already have foreign keys, so parent tables come first.
   if (has.includes('data-only')) tables.sort(([, a], [, b]) => depthOf(a) - depthOf(b));
   if (options.tables && chosen.length === 0) throw new SqlError('no matching tables were found');
   const item = (title: string, type: string, text: string): string =>
@@ -159,7 +159,7 @@ export function postgresDump(session: Session, options: DumpOptions): string {
   return `${title}${settings(version)}${made}${drops}${chosen.length + schemas.length > 0 ? all.join('') : ''}--\n-- PostgreSQL database dump complete\n--\n\n`;
 }
 
-/** The statements of a whole server: its roles, and its databases one after the other. */
+/** Returns the statements that `pg_dumpall` writes: the roles, then each database. */
 export function clusterDump(session: Session, options: DumpOptions): string {
   const { users, databases } = session.data;
   const { has } = options;
@@ -183,7 +183,7 @@ export function clusterDump(session: Session, options: DumpOptions): string {
   return `--\n-- PostgreSQL database cluster dump\n--\n\nSET default_transaction_read_only = off;\n\nSET client_encoding = 'UTF8';\nSET standard_conforming_strings = on;\n\n--\n-- Roles\n--\n\n${roles.join('')}\n--\n-- User Configurations\n--\n\n\n\n\n\n\n--\n-- Databases\n--\n\n${has.includes('globals-only') ? '' : parts.join('')}--\n-- PostgreSQL database cluster dump complete\n--\n\n`;
 }
 
-/** Statements that stand in dumps alone; undefined for all others. */
+/** Runs the statements that occur only in dumps, such as `setval`. Returns undefined for all others. */
 export function restored(reader: Reader, session: Session): SqlResult | undefined {
   if (session.dialect !== 'postgres') return undefined;
   if (reader.take('select pg_catalog . set_config')) {

@@ -2,39 +2,39 @@ import { functions, later, numberOf, postgresFunctions, sqliteFunctions } from '
 import type { Reader, Value } from './reader';
 import { SqlError } from './reader';
 
-/** What an expression is asked about: a row, or several that are summed up. */
+/** The context in which an SQL expression is evaluated: a row, or a group of rows for aggregates. */
 export interface Scope {
   get(name: string): Value;
-  /** Digits behind the point that a column of decimal numbers shows. */
+  /** Returns the number of decimal places that a column shows. */
   digits(name: string): number | undefined;
   readonly group: readonly Scope[];
-  /** Values of functions without arguments, such as `version`, and of those with one, as `pg_database_size(shop)`. */
+  /** Precomputed function results, keyed like `version` without an argument and `pg_database_size(shop)` with one. */
   readonly known: Readonly<Record<string, Value>>;
-  /** The rows of a query within a statement. */
+  /** Runs a subquery and returns its rows. */
   query(text: string): readonly (readonly Value[])[];
-  /** Runs a function that asks or changes the server; undefined for one that it lacks. */
+  /** Calls a function that reads or changes the server's state. Returns undefined for an unknown function. */
   readonly call?: ((name: string, values: readonly Value[]) => Value | undefined) | undefined;
 }
 
 export interface Expression {
   of(scope: Scope): Value;
-  /** What PostgreSQL calls its column. */
+  /** The column name that PostgreSQL gives the expression. */
   readonly title: string;
-  /** It needs all rows, such as `count(*)`. */
+  /** True if the expression contains an aggregate such as `count(*)`. */
   readonly sums?: boolean;
-  /** Digits behind the point that a decimal number shows; undefined for a whole one. */
+  /** Returns the number of decimal places to show, or undefined for an integer. */
   digits?(scope: Scope): number | undefined;
 }
 
-/** The digits of a number that shows as many as it has. */
+/** The `digits` value of a number that is shown with all its decimal places. */
 export const floating = Number.POSITIVE_INFINITY;
 
-/** A value as it is shown: `10.50`, where the number is 10.5. */
+/** Evaluates an expression for display, with fixed decimal places: 10.5 may become `10.50`. */
 export function shownValue({ of, digits }: Expression, scope: Scope): Value {
   const value = of(scope);
   const wanted = typeof value === 'number' ? digits?.(scope) : undefined;
   if (typeof value !== 'number' || wanted === undefined || wanted === floating) return value;
-  // A number of the machine has 15 digits that are sure.
+  // A double has only 15 reliable digits, so pad the rest with zeros.
   const sure = Math.max(0, Math.min(wanted, 15 - Math.max(1, Math.trunc(Math.abs(value)).toString().length)));
   const text = value.toFixed(sure);
   return sure === wanted ? text : `${text}${sure === 0 ? '.' : ''}${'0'.repeat(wanted - sure)}`;
@@ -43,7 +43,7 @@ export function shownValue({ of, digits }: Expression, scope: Scope): Value {
 const folded = (value: Value, reader: Reader): Value =>
   typeof value === 'string' && reader.dialect === 'mysql' ? value.toLowerCase() : value;
 
-/** Less than 0, 0 or more; undefined when one of them is nothing. */
+/** Compares two SQL values. Returns a negative number, 0 or a positive number, or undefined if either is NULL. */
 export function compare(a: Value, b: Value): number | undefined {
   if (a === null || b === null) return undefined;
   if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : a > b ? 1 : 0;
@@ -68,7 +68,7 @@ const sums: Readonly<Record<string, (values: readonly Value[]) => Value>> = {
   max: (values) => values.reduce((a, b) => ((compare(a, b) ?? 0) >= 0 ? a : b), values[0] ?? null),
 };
 
-/** Digits of a result by those of its two sides; undefined where both are whole numbers. */
+/** Derives a result's decimal places from those of its operands. They are undefined if both are integers. */
 const digitsOf =
   (left: Expression, right: Expression, join: (a: number, b: number) => number): Expression['digits'] =>
   (scope) => {
@@ -85,10 +85,10 @@ export function like(text: Value, wanted: Value, ignoreCase: boolean): Value {
   return new RegExp(`^${source}$`, ignoreCase ? 'i' : '').test(String(text));
 }
 
-/** Reads an expression, with `or` binding least. */
+/** Parses an SQL expression, starting with `OR`, which has the lowest precedence. */
 export function expression(reader: Reader): Expression {
   let left = conjunction(reader);
-  // MySQL takes a text for the number that it begins with.
+  // MySQL treats a string as the number that it starts with.
   const holds = (value: Value) =>
     typeof value === 'string' && reader.dialect === 'mysql' ? Number.parseFloat(value) : value;
   while (reader.takeAny('or', '||'))
@@ -104,13 +104,13 @@ const joined = (left: Expression, right: Expression, join: (a: Value, b: Value) 
   sums: left.sums || right.sums || false,
 });
 
-/** A calculation gives nothing when one of its sides is nothing. */
+/** Combines two expressions so that the result is NULL if either operand is NULL. */
 const strict = (left: Expression, right: Expression, join: (a: Value, b: Value) => Value): Expression =>
   joined(left, right, (a, b) => (a === null || b === null ? null : join(a, b)));
 
 const mapped = (inner: Expression, change: (value: Value) => Value): Expression => strict(inner, constant(0), change);
 
-/** `(SELECT …)`, if that comes next: the values of its first column. */
+/** Parses a `(SELECT …)` if one follows, and returns a function that yields its first column. */
 function subquery(reader: Reader): ((scope: Scope) => Value[]) | undefined {
   if (!reader.sees('( select')) return undefined;
   const { at } = reader;
@@ -186,7 +186,7 @@ function condition(reader: Reader): Expression {
   return left;
 }
 
-/** Casts that change a value. */
+/** The casts that change a value, each with a pattern for its type names. */
 const casts: readonly (readonly [type: RegExp, cast: (value: Value) => Value])[] = [
   [/^(?:small|big)?int/, (value) => Math.round(numberOf(value))],
   [/^bool/, (value) => /^(?:t|y|on|1)/i.test(String(value))],
@@ -195,7 +195,7 @@ const casts: readonly (readonly [type: RegExp, cast: (value: Value) => Value])[]
   [/^(?:numeric|decimal|float|double|real)/, numberOf],
 ];
 
-/** Reads the type of `::` or `CAST`, and gives a value of that type. */
+/** Parses the type of a `::` or `CAST`, and returns the converted expression. */
 function typed(reader: Reader, value: Expression): Expression {
   if (reader.dialect === 'sqlite' && reader.take('integer')) return mapped(value, (one) => Math.trunc(numberOf(one)));
   if (reader.dialect === 'sqlite' && !reader.seesName(/^(?:float|real|text)$/)) throw reader.unknown();
@@ -217,14 +217,14 @@ function typed(reader: Reader, value: Expression): Expression {
   };
 }
 
-/** `INTERVAL '1 day'` or `INTERVAL 1 DAY`, behind its first word. */
+/** Parses the rest of `INTERVAL '1 day'` or `INTERVAL 1 DAY` after the first keyword. */
 function interval(reader: Reader): Expression {
   const count = single(reader);
   const unit = reader.seesName(/^(?:year|month|week|day|hour|minute|second)$/) ? reader.name() : '';
   return mapped(count, (value) => `${value} ${unit}`.trim());
 }
 
-/** Reads a value without comparisons, as defaults of columns are. */
+/** Parses an expression without comparisons, such as a column's default. */
 export function addition(reader: Reader): Expression {
   let left = product(reader);
   for (;;) {
@@ -243,14 +243,17 @@ export function addition(reader: Reader): Expression {
   }
 }
 
-/** PostgreSQL gives a quotient 16 digits or more, and counts them in groups of four. */
+/**
+ * Returns the decimal places of a quotient in PostgreSQL, which keeps at least 16 significant digits and counts in
+ * groups of four.
+ */
 function quotientDigits(a: number, b: number): number {
   const weight = (number: number) => (number === 0 ? 0 : Math.floor(Math.log10(Math.abs(number)) / 4));
   const first = (number: number) => Math.floor(Math.abs(number) / 10_000 ** weight(number));
   return 16 - 4 * (weight(a) - weight(b) - Number(first(a) <= first(b)));
 }
 
-/** `/`, `%` and MySQL's `DIV`. PostgreSQL drops the rest when it divides whole numbers. */
+/** Builds the expression for `/`, `%` or MySQL's `DIV`. PostgreSQL truncates when it divides integers. */
 function divided(left: Expression, sign: string, right: Expression, isMysql: boolean): Expression {
   const own = digitsOf(left, right, Math.max)!;
   const of = (scope: Scope): Value => {
@@ -282,7 +285,7 @@ function product(reader: Reader): Expression {
   }
 }
 
-/** The most digits that one of several values has. */
+/** Returns the largest number of decimal places among several expressions. */
 const widest =
   (values: readonly Expression[]): Expression['digits'] =>
   (scope) => {
@@ -290,7 +293,7 @@ const widest =
     return all.length > 0 ? Math.max(...all) : undefined;
   };
 
-/** `CASE … END`, behind its first word. */
+/** Parses the rest of `CASE … END` after the first keyword. */
 function choice(reader: Reader): Expression {
   const subject = reader.sees('when') ? undefined : expression(reader);
   const branches: (readonly [test: Expression, result: Expression])[] = [];
@@ -310,7 +313,7 @@ function choice(reader: Reader): Expression {
   };
 }
 
-/** `ARRAY[…]`, behind its bracket. Its value is the text that PostgreSQL shows. */
+/** Parses the rest of `ARRAY[…]` after the opening bracket. The array evaluates to the text that PostgreSQL prints. */
 function array(reader: Reader): Expression {
   const items = reader.sees(']') ? [] : reader.list(() => expression(reader));
   reader.need(']');
@@ -323,7 +326,7 @@ function array(reader: Reader): Expression {
 
 const constant = (value: Value): Expression => ({ of: () => value, title: '?column?' });
 
-/** A value, with the types that PostgreSQL lets people write behind it. */
+/** Parses a value and any PostgreSQL `::type` casts after it. */
 function single(reader: Reader): Expression {
   let value = bare(reader);
   while (reader.take('::')) value = typed(reader, value);
@@ -370,7 +373,7 @@ function bare(reader: Reader): Expression {
   }
   if (reader.take('array [')) return array(reader);
   if (reader.sees('interval')) throw reader.unknown();
-  // MySQL's `VALUES(a)` is PostgreSQL's `excluded.a`: the value of the row that found its key taken.
+  // MySQL's `VALUES(a)` equals PostgreSQL's `excluded.a`: the value in the new row that conflicted.
   const isRefused = reader.take('values (');
   const name = isRefused ? 'excluded' : reader.name();
   const known = name.toLowerCase();
@@ -420,7 +423,7 @@ function call(reader: Reader, given: string): Expression {
   const all = { postgres: postgresFunctions, mysql: functions, sqlite: sqliteFunctions }[reader.dialect];
   const isOfTimes = reader.dialect === 'sqlite' && /date|time/.test(name);
   const known = Object.hasOwn(all, name) ? all[name] : undefined;
-  // A query works a value out several times, and the server is to act once.
+  // Cache the results, as a query may evaluate a call several times but its side effect must happen once.
   const results = new Map<string, Value | undefined>();
   return {
     title: name,

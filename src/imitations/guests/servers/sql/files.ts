@@ -16,19 +16,22 @@ const mariaFolders = 'mysql performance_schema sys';
 const mariaFiles =
   'aria_log.00000001 aria_log_control ib_buffer_pool ib_logfile0 ibdata1 ibtmp1 mariadb_upgrade_info multi-master.info';
 
-/** Where images of PostgreSQL, MySQL and MariaDB keep their data. */
+/** Returns the data folder of a PostgreSQL, MySQL or MariaDB image. */
 export function dataFolder(dialect: 'postgres' | 'mysql', { env, fs }: Pick<Process, 'env' | 'fs'>): string {
   const ofBitnami = ['/bitnami/postgresql', '/bitnami/mysql', '/bitnami/mariadb'].find((folder) => fs.isFolder(folder));
   return ofBitnami ?? (dialect === 'mysql' ? '/var/lib/mysql' : (env.get('PGDATA') ?? '/var/lib/postgresql/data'));
 }
 
-/** The password of root where a variable asks for a random one. It is always the same, so each container of a volume knows it. */
+/**
+ * Returns root's password if a variable requests a random one. It is a constant, so that every container on a volume
+ * knows it.
+ */
 export const generatedPassword = (process: Pick<Process, 'cwd' | 'env' | 'fs'>): string | undefined =>
   givenTo(process, 'MYSQL_RANDOM_ROOT_PASSWORD', 'MARIADB_RANDOM_ROOT_PASSWORD')
     ? 'SimulatedRandomRootPassword00001'
     : undefined;
 
-/** The user, the password and the database that a new server has by its variables. */
+/** Returns the user, password and database that a new server gets from its environment variables. */
 export function firstOwner(dialect: 'postgres' | 'mysql', process: Pick<Process, 'cwd' | 'env' | 'fs'>) {
   const given = (...names: readonly string[]) => givenTo(process, ...names);
   if (dialect === 'mysql')
@@ -45,7 +48,7 @@ export function firstOwner(dialect: 'postgres' | 'mysql', process: Pick<Process,
   };
 }
 
-/** The content that a new server gets from its variables. */
+/** Returns the initial users and databases that a new server gets from its environment variables. */
 export function firstData(dialect: 'postgres' | 'mysql', process: Pick<Process, 'cwd' | 'env' | 'fs'>): Data {
   const { user, password, database } = firstOwner(dialect, process);
   const own = { [user]: password };
@@ -62,7 +65,7 @@ export function firstData(dialect: 'postgres' | 'mysql', process: Pick<Process, 
   };
 }
 
-/** Puts the accounts and databases of the variables on the volume, so that other variables change nothing later. */
+/** Stores the initial accounts and databases on the volume, so that later changes to the variables have no effect. */
 export function keepFirstStart(dialect: 'postgres' | 'mysql', process: Pick<Process, 'cwd' | 'env' | 'fs'>): void {
   const folder = dataFolder(dialect, process);
   keepFirst(process, `${folder}/tables.json`, JSON.stringify(firstData(dialect, process)));
@@ -73,16 +76,16 @@ export function keepFirstStart(dialect: 'postgres' | 'mysql', process: Pick<Proc
   keepFirst(process, `${folder}/pg_hba.conf`, `${local}\nhost all all all ${method}\n`);
 }
 
-/** Whether a database was made in a folder before: its server asks for no password then. */
+/** Returns true if the data folder is already initialized, in which case the image needs no password variable. */
 export function hasDatabase(dialect: 'postgres' | 'mysql', process: Pick<Process, 'env' | 'fs'>): boolean {
   const folder = dataFolder(dialect, process);
   return ['PG_VERSION', 'ibdata1', 'tables.json'].some((name) => process.fs.exists(`${folder}/${name}`));
 }
 
-/** The line of PostgreSQL's entry script for a folder that isn't new. */
+/** The line that PostgreSQL's entrypoint prints if the data folder is already initialized. */
 export const hasDataLine = '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n';
 
-/** The last words of PostgreSQL where another major version made its data. */
+/** Returns the error with which PostgreSQL exits if another major version initialized its data. */
 export function otherVersion({ env, fs, sim }: Pick<Process, 'env' | 'fs' | 'sim'>): string | undefined {
   const made = fs.read(`${dataFolder('postgres', { env, fs })}/PG_VERSION`)?.trim();
   const own = env.get('PG_MAJOR');
@@ -95,7 +98,10 @@ export function otherVersion({ env, fs, sim }: Pick<Process, 'env' | 'fs' | 'sim
   );
 }
 
-/** The files that people find on the volume of a database. What is in its tables stands in one of its own. */
+/**
+ * Creates the files and folders that users expect on a database's volume. They are placeholders; the tables are in
+ * `tables.json`.
+ */
 export function makeDatabase(dialect: 'postgres' | 'mysql', process: Pick<Process, 'cwd' | 'env' | 'fs'>): void {
   const { env, fs } = process;
   const folder = dataFolder(dialect, process);
@@ -119,11 +125,11 @@ export function makeDatabase(dialect: 'postgres' | 'mysql', process: Pick<Proces
     }
     own(folder, dialect === 'mysql' ? 0o755 : 0o700);
   } catch {
-    // A folder that cannot be written is what the first statement tells of.
+    // If the folder can't be written, the first statement reports it.
   }
 }
 
-/** Whether PostgreSQL lets everybody in for want of a password, as its images did until February 2020. */
+/** Returns true if PostgreSQL trusts all clients because no password is set, as its images did until February 2020. */
 export const isLeftOpen = (process: Pick<Process, 'cwd' | 'env' | 'fs'>): boolean =>
   /^(?:9\.[0-3]\.\d+|9\.[45]\.1?\d|9\.6\.(?:\d|1[0-6])|10\.(?:\d|1[01])|11\.[0-6]|12\.[01])\b/.test(
     process.env.get('PG_VERSION') ?? '',
@@ -132,7 +138,7 @@ export const isLeftOpen = (process: Pick<Process, 'cwd' | 'env' | 'fs'>): boolea
 export const trustsAll = (process: Pick<Process, 'cwd' | 'env' | 'fs'>): boolean =>
   givenTo(process, 'POSTGRES_HOST_AUTH_METHOD') === 'trust' || isLeftOpen(process);
 
-/** The last words of an official image that can't make its database in the folder for it. */
+/** Returns the error with which an official image exits if its data folder is read-only or not empty. */
 export function unfitFolder(image: string, process: Pick<Process, 'env' | 'fs'>): string | undefined {
   if (image !== 'postgres' && image !== 'mysql') return undefined;
   const folder = dataFolder(image, process);

@@ -1,4 +1,4 @@
-// Functions of SQL that need only their arguments.
+// Implements the SQL functions that depend only on their arguments.
 import { md5 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Value } from './reader';
@@ -11,7 +11,7 @@ export function numberOf(value: Value): number {
   return Number(value);
 }
 
-/** A function that gives nothing when an argument is nothing. */
+/** Wraps a string function so that it returns NULL if any argument is NULL. */
 const ofText =
   (work: (text: string, ...more: readonly Value[]) => Value): Known =>
   (first = null, ...more) =>
@@ -21,14 +21,14 @@ const ofNumber = (work: (number: number) => number): Known => ofText((text) => w
 
 const units = ['year', 'month', 'day', 'hour', 'minute', 'second'];
 
-/** The six numbers of a time, from its year to its second. */
+/** Parses a timestamp into year, month, day, hour, minute and second. */
 function partsOf(time: Value): number[] {
   const parts = /^(\d{4})-(\d\d)-(\d\d)(?:[ T](\d\d):(\d\d):(\d\d))?/.exec(String(time));
   if (!parts) throw new SqlError(`the simulated database can't read "${time}" as a time`);
   return parts.slice(1).map((one) => Number(one ?? 0));
 }
 
-/** A time plus an interval, such as `-2 days`. With `keepsDate`, a date stays one when whole days are added. */
+/** Adds an interval such as `-2 days` to a time. With `keepsDate`, a date plus whole days stays a date. */
 export function later(time: Value, interval: string, keepsDate: boolean): string {
   const [, count, unit = ''] = /^(-?\d+) *([a-z]+?)s?$/i.exec(interval.replace(/^--/, '')) ?? [];
   const isWeek = /^week$/i.test(unit);
@@ -38,7 +38,7 @@ export function later(time: Value, interval: string, keepsDate: boolean): string
   const parts = partsOf(time);
   parts[at]! += Number(count) * (isWeek ? 7 : 1);
   const [year = 0, month = 0, day = 0, ...clock] = parts;
-  // A month after 31 January is the last of February.
+  // Clamp the day: a month after 31 January is the last day of February.
   const last = at < 2 ? new Date(Date.UTC(year, month, 0)).getUTCDate() : day;
   const text = new Date(Date.UTC(year, month - 1, Math.min(day, last), ...clock)).toISOString().replace('T', ' ');
   return text.slice(0, keepsDate && at < 3 && String(time).length === 10 ? 10 : 19) + String(time).slice(19);
@@ -94,13 +94,13 @@ const keywords = new Set(
   ),
 );
 
-/** A name, in quotes where PostgreSQL needs them. */
+/** Quotes an identifier if PostgreSQL requires it. */
 export const quotedName = (name: string): string =>
   /^[a-z_][a-z\d_]*$/.test(name) && !keywords.has(name) ? name : `"${name.replaceAll('"', '""')}"`;
 
 const quotedText = (text: string): string => `${text.includes('\\') ? 'E' : ''}'${text.replace(/['\\]/g, '$&$&')}'`;
 
-/** A value as PostgreSQL puts it into a text. */
+/** Converts a value to text as PostgreSQL does. */
 export const textOf = (value: Value): string => (typeof value === 'boolean' ? `${value}`[0]! : `${value ?? ''}`);
 
 function format(form: Value = null, ...values: readonly Value[]): Value {
@@ -118,7 +118,7 @@ function format(form: Value = null, ...values: readonly Value[]): Value {
   });
 }
 
-/** Functions that MySQL lacks, or that do something else there. */
+/** PostgreSQL's functions: the common ones, plus those that MySQL lacks or defines differently. */
 export const postgresFunctions: typeof functions = {
   ...functions,
   format,
@@ -126,7 +126,7 @@ export const postgresFunctions: typeof functions = {
   quote_literal: ofText(quotedText),
 };
 
-/** A time in a form of SQLite, after its changes, such as `-1 day`. The containers' own time is UTC. */
+/** Implements SQLite's `strftime`, with modifiers such as `-1 day`. Local time in containers is UTC. */
 function strftime(form: Value = null, time: Value = '', ...changes: readonly Value[]): Value {
   if (time === null) return null;
   if (/[+-]\d\d:\d\d$/.test(String(time).replace('+00:00', '')))

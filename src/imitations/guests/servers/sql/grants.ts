@@ -1,4 +1,5 @@
-// The rights of MySQL's accounts. The server notes them for `SHOW GRANTS`, and closes the databases in which an account has none.
+// Tracks the privileges of MySQL's accounts, for `SHOW GRANTS` and to deny access to databases in which an account has
+// none.
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { partsOf } from './accounts';
@@ -8,21 +9,21 @@ import { Reader, SqlError } from './reader';
 import type { Session } from './session';
 import type { Grants } from './tables';
 
-/** MySQL's rights, in the order in which it shows them. */
+/** MySQL's privileges, in the order in which it prints them. */
 const rights =
   'SELECT, INSERT, UPDATE, DELETE, CREATE, DROP, RELOAD, SHUTDOWN, PROCESS, FILE, REFERENCES, INDEX, ALTER, SHOW DATABASES, SUPER, CREATE TEMPORARY TABLES, LOCK TABLES, EXECUTE, REPLICATION SLAVE, REPLICATION CLIENT, CREATE VIEW, SHOW VIEW, CREATE ROUTINE, ALTER ROUTINE, CREATE USER, EVENT, TRIGGER, CREATE TABLESPACE, CREATE ROLE, DROP ROLE'.split(
     ', ',
   );
 const [all, option] = ['ALL PRIVILEGES', 'GRANT OPTION'];
 
-/** The rights that the images give to root, and to the user of their variables. */
+/** Returns the privileges that the images grant to root and to the user from their environment variables. */
 export const firstGrants = (user: string, database: string): Grants => ({
   ...(user && { [`${user}@%`]: database ? { [`\`${database.replaceAll('_', '\\_')}\`.*`]: [all] } : {} }),
   'root@%': { '*.*': [all, option] },
   'root@localhost': { '*.*': [all, option] },
 });
 
-/** `'user'@'host'`, with or without its quotes and its host. It passes over the clauses behind that. */
+/** Parses an account `'user'@'host'`, whose quotes and host are optional, and skips the clauses after it. */
 function accountAt(reader: Reader): string {
   const { at } = reader;
   reader.skipItem();
@@ -32,7 +33,7 @@ function accountAt(reader: Reader): string {
   return `${quoted ?? plain}@${host}`;
 }
 
-/** Notes what a successful statement did to accounts and their rights. */
+/** Records the changes that a successful statement made to accounts and privileges. */
 export function noteGrants(statement: string, { data, database }: Session): void {
   const { grants } = data;
   const [, verb = '', what = '', where = '', whom = ''] =
@@ -40,7 +41,7 @@ export function noteGrants(statement: string, { data, database }: Session): void
     /^(create|drop)\s+user\s*()()(?:if\s+(?:not\s+)?exists)?(.*)/is.exec(statement) ??
     [];
   if (!grants || !verb) return;
-  // The simulation's dumps make their accounts this way, without their rights.
+  // The simulation's dumps create accounts this way, without their privileges.
   if (database === 'mysql' && statement.startsWith('CREATE USER IF NOT EXISTS')) data.hasOtherGrants = true;
   const named = what
     .toUpperCase()
@@ -75,7 +76,7 @@ export function noteGrants(statement: string, { data, database }: Session): void
   });
 }
 
-/** Notes that a statement which only the simulation refuses may give rights on a real server. */
+/** Marks the privileges as uncertain if a statement that the simulation rejected could grant some on a real server. */
 export function noteRefused(statement: string, { data, database }: Session): void {
   const isOfServer = database === 'mysql' || /\bmysql`?\./i.test(statement);
   if (
@@ -85,7 +86,10 @@ export function noteRefused(statement: string, { data, database }: Session): voi
     data.hasOtherGrants = true;
 }
 
-/** Whether the user of a session surely has no right in a database. Its accounts for all hosts count, and each global right opens all. */
+/**
+ * Returns true if a session's user is certain to have no privileges in a database. Its accounts for all hosts count,
+ * and any global privilege grants access.
+ */
 export function isClosed(name: string, { data, user, skipsGrants }: Session): boolean {
   if (skipsGrants || data.hasOtherGrants || data.replica || /^(?:information|performance)_schema$/i.test(name))
     return false;
@@ -95,7 +99,7 @@ export function isClosed(name: string, { data, user, skipsGrants }: Session): bo
   return accounts.length > 0 && accounts.every(([, own]) => own && !Object.entries(own).some(opens));
 }
 
-/** Throws MySQL's error for such a database. */
+/** Throws MySQL's "Access denied" error if the user has no privileges in the database. */
 export function needOpen(name: string, session: Session): void {
   if (isClosed(name, session)) throw new SqlError(denial(name, session), '1044 (42000)');
 }
@@ -103,7 +107,7 @@ export function needOpen(name: string, session: Session): void {
 export const denial = (name: string, { known }: Session): string =>
   `Access denied for user '${partsOf(String(known.current_user)).join("'@'")}' to database '${name}'`;
 
-/** `SHOW GRANTS`, behind these words. */
+/** Runs `SHOW GRANTS`. The reader must be just past these keywords. */
 export function showGrants(reader: Reader, { data: { grants = {}, users }, known }: Session): SqlResult {
   const isOwn = !reader.take('for') || reader.takeAny('current_user ( )', 'current_user');
   const names = Object.keys(grants);
@@ -112,7 +116,7 @@ export function showGrants(reader: Reader, { data: { grants = {}, users }, known
     : accountAt(reader);
   const [user = '', host] = account?.split(/@(?!.*@)/) ?? [];
   const own = grants[account ?? ''];
-  // A replica has the users of its source without their rights, and so has the data of earlier releases.
+  // Privileges are unknown for users copied from a replica's source, and for data from earlier releases.
   if (own === null || !account || (Object.hasOwn(users, user) && !names.some((one) => one.startsWith(`${user}@`))))
     throw new SqlError("the simulated database doesn't know the rights of this account");
   if (!own) throw new SqlError(`There is no such grant defined for user '${user}' on host '${host}'`, '1141 (42000)');

@@ -1,4 +1,4 @@
-// The roles of PostgreSQL that a role is a member of. That has no effect: the server notes them among its attributes for `\du`.
+// Tracks PostgreSQL's role memberships. They aren't enforced, only stored among a role's attributes for `\du`.
 import type { Data } from './tables';
 import { attributesOf } from './tables';
 
@@ -11,7 +11,7 @@ const creation = new RegExp(
   'is',
 );
 
-/** Notes the memberships that a statement has given or taken. */
+/** Records the memberships that a statement granted or revoked. */
 export function noteMembers(statement: string, data: Data): void {
   const made = creation.exec(statement);
   const [, verb = '', groups, members] = made ? ['', 'grant', made[2], made[1]] : (change.exec(statement) ?? []);
@@ -23,7 +23,7 @@ export function noteMembers(statement: string, data: Data): void {
   }
 }
 
-/** The roles that a role is a member of, as an array's text. */
+/** Returns the roles that a role is a member of, formatted as a PostgreSQL array. */
 export function memberOf(data: Data, name: string): string {
   const groups = attributesOf(data, name).flatMap((one) => /^in (.*)/.exec(one)?.[1] ?? []);
   return `{${groups.filter((one) => one.startsWith('pg_') || Object.hasOwn(data.users, one))}}`;

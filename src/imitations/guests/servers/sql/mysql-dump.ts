@@ -33,7 +33,7 @@ function structure(name: string, table: Table): string {
   return `CREATE TABLE ${quoted(name)} (\n${lines.join(',\n')}\n) ENGINE=InnoDB ${next > 1 ? `AUTO_INCREMENT=${next} ` : ''}DEFAULT CHARSET=utf8mb4;\n`;
 }
 
-/** The statements that `mysqldump` writes. */
+/** Returns the statements that `mysqldump` writes. */
 export function mysqlDump(session: Session, { has, ...options }: DumpOptions): string {
   const { databases } = session.data;
   const isPlain = has.includes('compact') || has.includes('skip-comments');
@@ -63,13 +63,13 @@ export function mysqlDump(session: Session, { has, ...options }: DumpOptions): s
     const made = has.includes('no-create-db')
       ? ''
       : `CREATE DATABASE /*!32312 IF NOT EXISTS*/ ${quoted(database)};\n\n`;
-    // Views come behind the tables, in the order in which they were made.
+    // Views come after the tables, in order of creation.
     const all = Object.keys(databases[database]);
     const views = all.filter((name) => databases[database]![name]!.view);
     const tables = (options.tables ?? [...all.filter((name) => !views.includes(name)).sort(), ...views])
       .filter((name) => !options.without?.includes(`${database}.${name}`))
       .map((name) => ofTable(database, name));
-    // They stand for the rows of `mysql.user`.
+    // These statements replace the rows of `mysql.user` in a real dump.
     const accounts = Object.entries(database === 'mysql' && session.user === 'root' ? loginsOf(session.data) : {}).map(
       ([account, [password = '']]) =>
         `CREATE USER IF NOT EXISTS ${partsOf(account).map(literal).join('@')} IDENTIFIED BY ${literal(password)};\n`,

@@ -1,9 +1,9 @@
-// The variables of MySQL and MariaDB: their usual values, and those that flags and files give.
+// Provides the system variables of MySQL and MariaDB: their defaults, and the values from flags and option files.
 import type { Process } from '../../../../simulation/unix';
 
 type Settings = Readonly<Record<string, string>>;
 
-/** The lines of MySQL's or MariaDB's files of settings, without the sections for other programs. */
+/** Returns the lines of the server's sections in MySQL's or MariaDB's option files. */
 export function serverLines({ fs }: Pick<Process, 'fs'>): readonly string[] {
   const folders = ['/etc/mysql/conf.d', '/etc/mysql/mariadb.conf.d', '/etc/my.cnf.d'].filter((one) => fs.isFolder(one));
   const files = [
@@ -17,7 +17,10 @@ export function serverLines({ fs }: Pick<Process, 'fs'>): readonly string[] {
     .flatMap((section) => section.split('\n').map((line) => line.trim()));
 }
 
-/** The settings of its files and flags, by their names with underscores. The last one counts, and a switch has no value. */
+/**
+ * Returns the settings from option files and flags, keyed by name with underscores. The last occurrence wins, and a
+ * switch has an empty value.
+ */
 function givenSettings(process: Pick<Process, 'argv' | 'fs'>): Map<string, string> {
   const flags = process.argv.flatMap((word, at, all) => {
     if (!word.startsWith('--')) return [];
@@ -32,11 +35,11 @@ function givenSettings(process: Pick<Process, 'argv' | 'fs'>): Map<string, strin
   return given;
 }
 
-/** A setting from its flags or its files. */
+/** Returns a MySQL setting from the server's flags or option files. */
 export const settingOf = (process: Pick<Process, 'argv' | 'fs'>, name: string): string | undefined =>
   givenSettings(process).get(name);
 
-/** Settings that people look at, with their values in a new container of MySQL 8. */
+/** Commonly inspected settings, with their values in a new MySQL 8 container. */
 const usual: Settings = {
   auto_increment_increment: '1',
   auto_increment_offset: '1',
@@ -107,7 +110,7 @@ const notOfMariadb: Settings = {
   super_read_only: 'OFF',
 };
 
-/** MariaDB and MySQL 5 share these values. */
+/** The defaults that MariaDB and MySQL 5 share. */
 const older: Settings = {
   event_scheduler: 'OFF',
   innodb_autoinc_lock_mode: '1',
@@ -143,7 +146,7 @@ const ofMysql5: Settings = {
     'ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_AUTO_CREATE_USER,NO_ENGINE_SUBSTITUTION',
 };
 
-/** A value of a flag or file as `SHOW VARIABLES` has it; `before` is the usual one. */
+/** Normalizes a value from a flag or file as `SHOW VARIABLES` prints it. `before` is the default value. */
 function written(name: string, value: string, before = ''): string {
   if (name === 'log_bin') return 'ON';
   if (/^(?:ON|OFF)$/.test(before))
@@ -170,7 +173,7 @@ export function variables(process: Process, version: string): Settings {
     else if (value !== '' || Object.hasOwn(all, name))
       all[name] = written(name, value, Object.hasOwn(all, name) ? all[name] : '');
   }
-  // Each character set has a collation of its own.
+  // The default collation is unknown for a different character set.
   if (all.character_set_server !== letters && !given.has('collation_server')) delete all.collation_server;
   if (all.super_read_only === 'ON') all.read_only = 'ON';
   return {

@@ -8,12 +8,12 @@ import type { Session } from './session';
 import type { Column, Table, Tables } from './tables';
 import { affinityOf, kept } from './tables';
 
-/** Rows of one table or several, joined. */
+/** A table that a query reads, with its rows. */
 export interface Source {
   readonly name: string;
   readonly table: Table;
   readonly rows: readonly (readonly Value[])[];
-  /** The real table has more columns. */
+  /** True if the real table has more columns than the simulated one. */
   readonly isPartial?: boolean;
 }
 
@@ -35,10 +35,10 @@ export function tablesOf(session: Session): Tables {
   return tables;
 }
 
-/** Tables that the servers keep for themselves. */
+/** Matches the names of system schemas and tables. */
 const ofServer = /^(pg_\w*|information_schema|performance_schema|mysql|sys)$/;
 
-/** The place of a table: `key` finds it among `tables`, and `given` is its name in the message that it is missing. */
+/** A resolved table name. `key` indexes `tables`, and `given` is the name to use in a "does not exist" error. */
 interface Place {
   readonly tables: Tables;
   readonly name: string;
@@ -46,7 +46,10 @@ interface Place {
   readonly given: string;
 }
 
-/** A table's name, which may have its schema or database in front. A new table goes into the first schema of the path. */
+/**
+ * Parses and resolves a table name, which may be qualified by a schema or database. A new table goes into the search
+ * path's first schema.
+ */
 export function place(reader: Reader, session: Session, isNew = false): Place {
   if (reader.seesName(ofServer)) throw reader.unknown();
   const first = reader.name();
@@ -75,7 +78,7 @@ export function tableAt(reader: Reader, session: Session, mayBeView = false): Pl
   return { ...found, table };
 }
 
-/** `to_regclass`. Sequences and most indexes aren't kept, so their usual names get no answer. */
+/** Implements `to_regclass`. Sequences and most indexes aren't stored, so it throws for names that look like theirs. */
 function relation(text: Value, session: Session): Value {
   if (text === null) return null;
   const { tables, name, key } = place(new SqlReader(String(text), 'postgres'), session);
@@ -86,14 +89,16 @@ function relation(text: Value, session: Session): Value {
   return null;
 }
 
-/** Digits behind the point of a type: 2 of `numeric(10,2)`. Without a size it shows those that a number has. */
+/**
+ * Returns a type's decimal places, such as 2 for `numeric(10,2)`. Without a size, all of a number's digits are shown.
+ */
 function digitsOf(type: string): number | undefined {
   const [, size] = /^(?:numeric|decimal)(?:\((.*)\))?$/.exec(type) ?? [type, undefined];
   if (size === undefined) return /^(?:numeric|decimal|real|float|double)/.test(type) ? floating : undefined;
   return Number(size.split(',')[1] ?? 0);
 }
 
-/** MySQL and SQLite take the name of a column in any case of its letters. */
+/** Returns true if a column has this name. MySQL and SQLite ignore case. */
 export const isCalled = (column: Pick<Column, 'name'>, name: string, { dialect }: Session): boolean =>
   column.name === name || (dialect !== 'postgres' && column.name.toLowerCase() === name.toLowerCase());
 
@@ -137,7 +142,7 @@ export function scopeOf(sources: readonly Source[], values: readonly (readonly V
   return scope;
 }
 
-/** The value of a column that a new row doesn't name. */
+/** Evaluates a column's default, for a new row that omits the column. */
 export function defaultOf(column: Column, session: Session, row: number): Value {
   if (column.default === undefined) return null;
   const value = expression(new SqlReader(column.default, session.dialect)).of(scopeOf([], [], session));

@@ -1,4 +1,4 @@
-// `SELECT`, and the clauses that other statements share with it.
+// Implements `SELECT` and the clauses that other statements share with it.
 import type { SqlResult } from './client';
 import { namesIn } from './definitions';
 import type { Expression, Scope } from './expression';
@@ -11,7 +11,7 @@ import { serverTable } from './server-tables';
 import type { Session } from './session';
 import type { Table } from './tables';
 
-/** `WHERE`: tells whether a row is meant. */
+/** Parses an optional `WHERE` or `HAVING` clause into a predicate on rows. */
 export function filter(reader: Reader, word = 'where'): (scope: Scope) => boolean {
   if (!reader.take(word)) return () => true;
   const condition = expression(reader);
@@ -20,17 +20,17 @@ export function filter(reader: Reader, word = 'where'): (scope: Scope) => boolea
 
 interface Shown extends Expression {
   readonly name: string;
-  /** The type of a table's column that it shows unchanged. */
+  /** The column's type, if the expression is just a table column. */
   readonly type?: string | undefined;
 }
 
 export interface Found extends SqlResult {
-  /** SQLite alone: the columns whose whole numbers have a fraction. */
+  /** SQLite only: true for each column of floats, whose whole numbers are printed with a fraction. */
   readonly floats?: readonly boolean[];
   readonly types?: readonly (string | undefined)[];
 }
 
-/** The columns that a query wants, of rows that are there already. */
+/** Parses a select list against tables that are already known. */
 function columnsOf(reader: Reader, sources: readonly Source[]): readonly Shown[] {
   return reader
     .list((): Shown[] => {
@@ -82,7 +82,10 @@ function listOf(columns: readonly Shown[], scopes: readonly Scope[]) {
   };
 }
 
-/** Reads `RETURNING` and the end of a statement, before that changes rows. Gives its answer for those rows. */
+/**
+ * Parses `RETURNING` and the statement's end before any rows change. Returns a function that builds the result for the
+ * changed rows.
+ */
 export function returned(reader: Reader, source: Omit<Source, 'rows'>, session: Session) {
   const sources = [{ ...source, rows: [] }];
   const columns = reader.take('returning') ? columnsOf(reader, sources) : undefined;
@@ -96,7 +99,7 @@ export function returned(reader: Reader, source: Omit<Source, 'rows'>, session: 
       : {};
 }
 
-/** The rows of a query within a statement. It doesn't see the columns around it. */
+/** Runs a subquery and returns its rows. It can't refer to the outer query's columns. */
 export function rowsOf(text: string, session: Session): readonly (readonly Value[])[] {
   const reader = new Reader(text, session.dialect);
   try {
@@ -109,7 +112,7 @@ export function rowsOf(text: string, session: Session): readonly (readonly Value
   }
 }
 
-/** A result as a table. Its values decide the types of columns that were worked out. */
+/** Converts a query result to a table. The types of computed columns are inferred from their values. */
 export function asTable({ columns = [], rows = [], numbers = [], types = [] }: Found): Table {
   const typeOf = (at: number): string => {
     const values = rows.flatMap((row) => row[at] ?? []);
@@ -126,7 +129,7 @@ export function asTable({ columns = [], rows = [], numbers = [], types = [] }: F
   };
 }
 
-/** The rows behind `VALUES`. */
+/** Parses and evaluates the rows after `VALUES`. */
 function listed(reader: Reader, session: Session): Found {
   const rows = reader.list(() => {
     reader.need('(');
@@ -140,7 +143,7 @@ function listed(reader: Reader, session: Session): Found {
   return { columns: first.map((_, at) => `column${at + 1}`), rows, numbers };
 }
 
-/** `(SELECT …)` or `(VALUES …)`. */
+/** Evaluates `(SELECT …)` or `(VALUES …)` as a table. */
 function inBrackets(reader: Reader, session: Session): Table {
   reader.need('(');
   const table = asTable(
@@ -152,12 +155,12 @@ function inBrackets(reader: Reader, session: Session): Table {
 
 const longestSeries = 100_000;
 
-/** A join compares each row with each, which would hold the simulation for minutes. */
+/** Throws if a join is too large. Joins compare every pair of rows, which could block the simulation for minutes. */
 function needFew(pairs: number): void {
   if (pairs > 1_000_000) throw new SqlError("the simulated database doesn't join so many rows");
 }
 
-/** `generate_series(1, 10)`, behind its bracket. */
+/** Evaluates `generate_series(1, 10)`. The reader must be just past the opening parenthesis. */
 function series(reader: Reader, session: Session): Table {
   const bounds = reader.list(() => expression(reader).of(scopeOf([], [], session)));
   reader.need(')');
@@ -169,7 +172,7 @@ function series(reader: Reader, session: Session): Table {
   return asTable({ columns: ['generate_series'], rows, numbers: [true] });
 }
 
-/** The table behind `FROM` or `JOIN`. */
+/** Parses and resolves the table after `FROM` or `JOIN`. */
 function sourceAt(reader: Reader, session: Session): Omit<Source, 'rows'> {
   if (reader.sees('(')) return { name: '', table: inBrackets(reader, session) };
   if (session.dialect === 'postgres' && reader.take('generate_series ('))
@@ -194,7 +197,7 @@ function sourceAt(reader: Reader, session: Session): Omit<Source, 'rows'> {
 
 export const seesQuery = (reader: Reader): boolean => reader.sees('select') || reader.sees('with');
 
-/** A whole query: `WITH`, and `SELECT`s that `UNION` joins. */
+/** Runs a whole query, including `WITH` and `UNION`. */
 export function query(reader: Reader, outer: Session): Found {
   const named = new Map(outer.named);
   const session: Session = { ...outer, named, query: (text) => rowsOf(text, session) };
@@ -223,7 +226,7 @@ export function query(reader: Reader, outer: Session): Found {
     rows = [...rows, ...(distinct ? unique(more.rows) : more.rows)];
     if (!keepsAll) rows = unique(rows);
   }
-  // Columns of a result may share a name, so they go by their numbers.
+  // Result columns may share a name, so refer to them by index.
   const table = asTable({ ...list, rows, columns: list.columns.map((_, at) => `${at}`) });
   const sources = [{ name: '', table, rows: table.rows }];
   const columns = columnsOf(new Reader('*', session.dialect), sources).map((one, at) => ({
@@ -243,7 +246,7 @@ interface Selected {
   readonly distinct?: boolean;
 }
 
-/** `SELECT` up to its `HAVING`. The text of its columns is read once its tables are known. */
+/** Runs a `SELECT` up to and including `HAVING`. The select list is parsed only after the tables are known. */
 function select(reader: Reader, session: Session): Selected {
   reader.need('select');
   const distinct = reader.take('distinct');
@@ -255,7 +258,7 @@ function select(reader: Reader, session: Session): Selected {
     if (reader.sees('(')) reader.skipBrackets();
     else reader.skip();
   }
-  // A series among the columns gives a row for each of its numbers, as one behind `FROM` does.
+  // `generate_series` in the select list yields one row per number, as it does after `FROM`.
   const [call] =
     (!reader.sees('from') && /(?<!'[^',]*)\bgenerate_series\s*\([^()]*\)/i.exec(reader.since(begin))) || [];
   const wanted = new Reader(
@@ -334,14 +337,14 @@ function select(reader: Reader, session: Session): Selected {
       get: (group[0] ?? none).get,
       group,
     }));
-    // SQLite sorts the rows to find their groups.
+    // SQLite returns groups in sorted order, as it groups by sorting.
     if (session.dialect === 'sqlite')
       scopes.sort((a, b) => groups.map((one) => order(one.of(a), one.of(b), session)).find(Boolean) ?? 0);
   }
   return { columns, distinct, scopes: scopes.filter(filter(reader, 'having')) };
 }
 
-/** `ORDER BY` and `LIMIT`. */
+/** Applies `ORDER BY`, `LIMIT` and `OFFSET`. */
 function ordered(reader: Reader, { columns, scopes, distinct }: Selected, session: Session): Found {
   const orders = reader.take('order by') ? reader.list(() => orderOf(reader, columns)) : [];
   scopes.sort((a, b) => {
@@ -367,7 +370,10 @@ function ordered(reader: Reader, { columns, scopes, distinct }: Selected, sessio
   return { ...list, ...floats, types, rows: (distinct ? unique(all) : all).slice(first, first + most) };
 }
 
-/** The servers' images sort texts without regard to case. `NULL` comes last in PostgreSQL, and first elsewhere. */
+/**
+ * Compares two values for sorting. The PostgreSQL and MySQL images ignore case. `NULL` comes last in PostgreSQL, and
+ * first elsewhere.
+ */
 function order(a: Value, b: Value, { dialect }: Session): number {
   const small = (value: Value) => (typeof value === 'string' && dialect !== 'sqlite' ? value.toLowerCase() : value);
   return compare(small(a), small(b)) ?? (Number(a === null) - Number(b === null)) * (dialect === 'postgres' ? 1 : -1);

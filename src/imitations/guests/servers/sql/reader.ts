@@ -4,7 +4,7 @@ export type Value = SqlValue;
 export type ServerDialect = 'postgres' | 'mysql';
 export type Dialect = ServerDialect | 'sqlite';
 
-/** What a database refuses, with MySQL's number where there is one. */
+/** An error from the database, with MySQL's error code if there is one. */
 export class SqlError extends Error {
   constructor(
     message: string,
@@ -23,19 +23,26 @@ interface Token {
 const pattern =
   /\s+|--[^\n]*|\/\*[\s\S]*?\*\/|(?<text>'(?:[^'\\]|''|\\[\s\S])*')|(?<quoted>"(?:[^"\\]|""|\\.)*"|`[^`]*`)|(?<number>\d+(?:\.\d+)?)|(?<word>@{0,2}[A-Za-z_\u0080-\uffff][\w$\u0080-\uffff]*)|(?<sign><>|<=|>=|!=|\|\||::|[^\s])/gy;
 
-/** In PostgreSQL a backslash means something only behind `E'`, and the body of a function stands between `$$`. */
+/**
+ * PostgreSQL's token pattern. Backslash escapes work only in `E'…'` strings, and function bodies are quoted with `$$`.
+ */
 const ofPostgres = `${/(?<body>\$(?<mark>\w*)\$(?<inner>[\s\S]*?)\$\k<mark>\$)/.source}|${pattern.source.replace('(?<text>', "(?<text>'(?:[^']|'')*'|[eE]")}`;
 
 const patterns = { postgres: new RegExp(ofPostgres, 'gy'), mysql: new RegExp(`#[^\\n]*|${pattern.source}`, 'gy') };
 
-/** MySQL runs what dumps write in comments with a version. Only these change anything here. */
+/**
+ * Matches the versioned `/*!` comments in dumps that matter to the simulation. MySQL runs the code in such comments.
+ */
 const conditional = /\/\*!\d* ?(?:IF NOT EXISTS|DROP DATABASE|SET [^*]*FOREIGN_KEY_CHECKS)[^*]*\*\//g;
 const blank = (text: string): string => ' '.repeat(text.length);
 
-/** The lines from `DELIMITER $$` to the next such line. */
+/** Matches the lines from one `DELIMITER` command to the next. */
 const delimited = /^([ \t]*delimiter +(\S+).*)((?:\r?\n(?![ \t]*delimiter ).*)*)/gim;
 
-/** Statements with the usual end in place of a delimiter of their own. A semicolon ends none of those. All words keep their places. */
+/**
+ * Replaces custom delimiters with semicolons, and blanks out the semicolons inside those statements. All tokens keep
+ * their offsets.
+ */
 const withSemicolons = (source: string): string =>
   source.replace(delimited, (_, line: string, mark: string, statements: string) => {
     if (mark === ';') return blank(line) + statements;
@@ -68,7 +75,7 @@ function tokensOf(source: string, dialect: Dialect): readonly Token[] {
   return tokens;
 }
 
-/** Goes through a text of SQL, word by word. */
+/** Reads SQL text token by token. */
 export class Reader {
   readonly #tokens: readonly Token[];
   #next = 0;
@@ -92,19 +99,19 @@ export class Reader {
     return this.#next >= this.#tokens.length;
   }
 
-  /** Where the next word begins. */
+  /** The offset of the next token. */
   get at(): number {
     return this.#token.at;
   }
 
-  /** The text between a place and the next word. */
+  /** Returns the source text from an offset up to the next token. */
   since(at: number): string {
     return this.source.slice(at, this.at).trim();
   }
 
-  /** Takes words if they come next, in any case of their letters: `take('if not exists')`. */
+  /** Consumes a sequence of keywords if it comes next, ignoring case: `take('if not exists')`. */
   take(words: string): boolean {
-    // Most tries fail at the first letter.
+    // Fast path: most attempts fail at the first letter.
     if (this.#tokens[this.#next]?.text[0]?.toLowerCase()[0] !== words[0]) return false;
     const wanted = words.split(' ');
     const fits = wanted.every((word, index) => {
@@ -119,12 +126,12 @@ export class Reader {
     if (!this.take(words)) throw this.unknown();
   }
 
-  /** Throws when a clause is left over. A statement asks that before it changes anything. */
+  /** Throws if the statement has unparsed text left. Statements call this before they change anything. */
   needEnd(): void {
     if (!this.atEnd && !this.sees(';')) throw this.unknown();
   }
 
-  /** Whether a word comes next; it stays. */
+  /** Returns true if the keywords come next, without consuming them. */
   sees(word: string): boolean {
     const before = this.#next;
     const found = this.take(word);
@@ -144,7 +151,7 @@ export class Reader {
     return this.#token.kind === 'text' ? this.#tokens[this.#next++]!.text : undefined;
   }
 
-  /** A name, in quotes or not. PostgreSQL writes those without quotes small. */
+  /** Consumes an identifier, quoted or not. PostgreSQL folds unquoted ones to lower case. */
   name(): string {
     const { kind, text } = this.#token;
     if (kind !== 'word' && kind !== 'quoted') throw this.unknown();
@@ -152,19 +159,19 @@ export class Reader {
     return kind === 'word' && this.dialect === 'postgres' ? text.toLowerCase() : text;
   }
 
-  /** `a, b, c`, each read by a function. */
+  /** Parses a comma-separated list, calling `read` for each item. */
   list<Item>(read: () => Item): Item[] {
     const items = [read()];
     while (this.take(',')) items.push(read());
     return items;
   }
 
-  /** Takes the first of several phrases that comes next. */
+  /** Consumes the first of the phrases that matches the next tokens. */
   takeAny(...phrases: readonly string[]): boolean {
     return phrases.some((words) => this.take(words));
   }
 
-  /** Passes over the rest of an item of a list. */
+  /** Skips the rest of a list item. */
   skipItem(): void {
     while (!this.atEnd && ![',', ')', ';'].some((sign) => this.sees(sign))) {
       if (this.sees('(')) this.skipBrackets();
@@ -172,7 +179,7 @@ export class Reader {
     }
   }
 
-  /** Passes over what stands in brackets, if they come next. */
+  /** Skips a parenthesized group, if one comes next. */
   skipBrackets(): void {
     if (!this.take('(')) return;
     while (!this.atEnd && !this.take(')')) {
@@ -181,17 +188,20 @@ export class Reader {
     }
   }
 
-  /** Passes over a word. */
+  /** Skips one token. */
   skip(): void {
     this.#next++;
   }
 
-  /** Passes over the rest of a statement. */
+  /** Skips the rest of a statement. */
   skipStatement(): void {
     while (!this.atEnd && !this.sees(';')) this.skip();
   }
 
-  /** What is valid SQL elsewhere may not be known here: no syntax error is claimed. */
+  /**
+   * Returns the error for unparsable SQL. It says "unknown" rather than "syntax error", as a real server may accept the
+   * statement.
+   */
   unknown(): SqlError {
     const near = this.atEnd ? 'the end' : `"${this.#token.text}"`;
     return new SqlError(`the simulated database doesn't know this statement, from ${near} on`);

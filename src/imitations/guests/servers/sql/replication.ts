@@ -6,12 +6,12 @@ import { settingOf } from './mysql-settings';
 import type { Reader, Value } from './reader';
 import type { BinaryLog, Data } from './tables';
 
-/** Data that a source gives its replicas. */
+/** The data that a MySQL source sends to its replicas. */
 interface Source extends Pick<Data, 'databases' | 'users'> {
   readonly log: BinaryLog;
 }
 
-/** The place in the log of changes; undefined for a server that keeps none. */
+/** Returns the server's position in its binary log, or undefined if binary logging is off. */
 export function binaryLog(process: Process, { databases }: Data, version: string): BinaryLog | undefined {
   const given = settingOf(process, 'log_bin');
   const isUsual = !/MariaDB/.test(version) && Number.parseInt(version, 10) >= 8;
@@ -20,7 +20,7 @@ export function binaryLog(process: Process, { databases }: Data, version: string
   return { file: `${name}.000003`, position: 157 + JSON.stringify(databases).length };
 }
 
-/** Brings a replica up to its source. */
+/** Updates a MySQL replica with its source's data. */
 export function follow(process: Process, data: Data): void {
   const { replica } = data;
   if (!replica?.running) return;
@@ -53,7 +53,10 @@ const usualNames =
 
 const yesOrNo = (text: string): string => (text === '0' ? 'No' : 'Yes');
 
-/** Options of `CHANGE MASTER` that change nothing but the status: each with its column, and the way that this shows it. */
+/**
+ * The options of `CHANGE MASTER` that only affect the replica status, each with its status column and an optional
+ * formatter.
+ */
 const options: Readonly<Record<string, readonly [column: string, show?: (text: string) => string]>> = {
   auto_position: ['Auto_Position'],
   connect_retry: ['Connect_Retry'],
@@ -67,7 +70,9 @@ const options: Readonly<Record<string, readonly [column: string, show?: (text: s
   use_gtid: ['Using_Gtid', (text) => text.toLowerCase().replace(/(?<![a-z])[a-z]/g, (first) => first.toUpperCase())],
 };
 
-/** `SHOW SLAVE STATUS` and `SHOW REPLICA STATUS`. The columns about GTIDs are there once an option has set them. */
+/**
+ * Builds the result of `SHOW SLAVE STATUS` or `SHOW REPLICA STATUS`. GTID columns appear once an option has set them.
+ */
 function statusOf({ replica }: Data, hostname: string, isNew: boolean): SqlResult {
   const names = [...new Set([...usualNames, ...Object.keys(replica?.shown ?? {})])];
   const columns = names.map((name) =>
@@ -109,7 +114,7 @@ function statusOf({ replica }: Data, hostname: string, isNew: boolean): SqlResul
   return { columns, rows: [names.map((name) => (name in values ? values[name]! : isCount.test(name) ? 0 : ''))] };
 }
 
-/** The statements of replication; undefined for all others. */
+/** Runs MySQL's replication statements. Returns undefined for all others. */
 export function replicate(reader: Reader, data: Data, process: Process, version: string): SqlResult | undefined {
   const done: SqlResult = { tag: 'OK 0' };
   const rest = (): string => {

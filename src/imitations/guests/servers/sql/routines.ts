@@ -1,10 +1,13 @@
-// Functions, procedures, triggers and events. The scripts that make tables define them, and the simulation runs none.
+// The kinds of routines. Schema scripts may define them, but the simulation never runs them.
 import type { SqlResult } from './client';
 import type { Reader } from './reader';
 
 const kinds = ['function', 'procedure', 'trigger', 'event'];
 
-/** `CREATE` of a routine, behind that word; undefined where something else is made. A later call of it is refused. */
+/**
+ * Accepts and skips a routine's definition after `CREATE`; calling the routine later fails. Returns undefined for other
+ * objects.
+ */
 export function createRoutine(reader: Reader): SqlResult | undefined {
   if (reader.take('definer ='))
     while (!reader.atEnd && !reader.sees(';') && !kinds.some((kind) => reader.sees(kind))) reader.skip();
@@ -18,7 +21,7 @@ export function createRoutine(reader: Reader): SqlResult | undefined {
   };
 }
 
-/** `DROP` of a routine, behind that word; undefined where something else is dropped. */
+/** Accepts and skips the rest of a `DROP` of a routine. Returns undefined for other objects. */
 export function dropRoutine(reader: Reader): SqlResult | undefined {
   const kind = kinds.find((one) => reader.take(one));
   if (kind === undefined) return undefined;

@@ -1,4 +1,4 @@
-// Schemas of PostgreSQL. A database keeps the tables of all its schemas in one record.
+// Implements PostgreSQL's schemas. A database stores the tables of all its schemas in one record.
 
 import { fitsPattern } from '../../../../simulation/unix/shell/expansion/pattern';
 import type { SqlResult } from './client';
@@ -6,38 +6,44 @@ import type { Reader } from './reader';
 import { SqlError } from './reader';
 import type { Session } from './session';
 
-/** A table's key in that record. No name has a zero byte, and tables of `public` go by their names alone. */
+/**
+ * Returns a table's key in its database: schema and name joined by a zero byte, which no name contains, or just the
+ * name in `public`.
+ */
 export const tableKey = (schema: string, name: string): string => (schema === 'public' ? name : `${schema}\0${name}`);
 export const schemaOf = (key: string): string => (key.includes('\0') ? key.split('\0')[0]! : 'public');
 export const nameOf = (key: string): string => key.slice(key.indexOf('\0') + 1);
 
-/** The owners of a database's schemas, by schema. */
+/** Returns a database's schemas, each mapped to its owner. */
 export const schemasOf = ({ data, database }: Pick<Session, 'data' | 'database'>): Readonly<Record<string, string>> =>
   data.schemas?.[database] ?? { public: 'pg_database_owner' };
 
-/** The schemas of `search_path` that exist. Data of releases without schemas has all its tables in `public`. */
+/** Returns the existing schemas in `search_path`. Data from releases without schemas has all its tables in `public`. */
 export const searchPath = (session: Session): string[] =>
   String((session.data.schemas && (session.path ?? session.known['@@search_path'])) ?? 'public')
     .split(',')
     .map((one) => one.trim().replaceAll('"', '').replace('$user', session.user))
     .filter((one) => Object.hasOwn(schemasOf(session), one));
 
-/** The key of the table that a name without a schema means; undefined where there is none. */
+/** Resolves an unqualified table name to its key. Returns undefined if no such table is visible. */
 export function visibleKey(name: string, session: Session): string | undefined {
-  // The libraries of applications don't pass on their `search_path`, so they look in every schema.
+  // Simulated client libraries don't send their `search_path`, so search every schema for them.
   const others = session.known['@@application_name'] ? [] : Object.keys(schemasOf(session));
   const keys = [...searchPath(session), ...others].map((schema) => tableKey(schema, name));
   return keys.find((key) => Object.hasOwn(session.data.databases[session.database] ?? {}, key));
 }
 
-/** Whether a pattern of `psql` or `pg_dump` fits a name. Letters outside of quotes count as small ones. */
+/** Returns true if a `psql` or `pg_dump` pattern matches a name. Unquoted letters are folded to lower case. */
 export const fitsName = (pattern: string, name: string): boolean =>
   fitsPattern(
     pattern.replace(/"([^"]*)"|[^"]+/g, (all, own) => own ?? all.toLowerCase()),
     name,
   );
 
-/** Whether such a pattern means a table. Without a schema it means only tables that the path leads to. */
+/**
+ * Returns true if a `psql` or `pg_dump` pattern matches a table. Without a schema, it only matches tables on the search
+ * path.
+ */
 export function isMeant(pattern: string, key: string, session: Session): boolean {
   const [name = '', schema] = pattern.match(/(?:"[^"]*"|[^.])+/g)?.reverse() ?? [];
   return (
@@ -45,7 +51,7 @@ export function isMeant(pattern: string, key: string, session: Session): boolean
   );
 }
 
-/** `CREATE`, `ALTER` and `DROP` of a schema; undefined for other statements. */
+/** Runs `CREATE`, `ALTER` or `DROP SCHEMA`. Returns undefined for other statements. */
 export function changeSchema(reader: Reader, session: Session): SqlResult | undefined {
   const verb = ['create', 'alter', 'drop'].find((one) => reader.dialect === 'postgres' && reader.take(`${one} schema`));
   if (verb === undefined) return undefined;
@@ -87,6 +93,6 @@ export function changeSchema(reader: Reader, session: Session): SqlResult | unde
   return { tag: `${verb.toUpperCase()} SCHEMA`, notices };
 }
 
-/** A table's name as messages have it: with its schema where the path doesn't lead to it. */
+/** Returns a table's name for messages, schema-qualified if the search path doesn't find it. */
 export const shownName = (key: string, session: Session): string =>
   visibleKey(nameOf(key), session) === key ? nameOf(key) : `${schemaOf(key)}.${nameOf(key)}`;

@@ -1,4 +1,4 @@
-// Tables in which a server tells what it has. Scripts ask them before they create, copy or drop something.
+// Implements the system catalog tables, which scripts query before they create, copy or drop something.
 
 import { loginsOf, partsOf } from './accounts';
 import type { SqlResult } from './client';
@@ -10,7 +10,10 @@ import { receiverPid } from './standby';
 import type { Data } from './tables';
 import { attributesOf } from './tables';
 
-/** The columns that the simulation knows, the rows, and whether the real table has no other columns. */
+/**
+ * A catalog table: the simulated columns, a function that returns the rows, and true if the real table has no other
+ * columns.
+ */
 type View = readonly [columns: string, rows: (session: Session) => Value[][], isWhole?: true];
 
 const owner = ({ data }: Session): string => Object.keys(data.users)[0]!;
@@ -21,11 +24,11 @@ const roles = (session: Session): Value[][] =>
 const schemas = (session: Session): Value[][] =>
   ['pg_toast', 'pg_catalog', 'information_schema', ...Object.keys(schemasOf(session))].map((name) => [name]);
 
-/** A made-up place in the log, which grows with the data. */
+/** Returns a made-up position in the write-ahead log, which grows with the data. */
 export const positionOf = (data: Data): string =>
   `0/${(0x3000060 + 8 * JSON.stringify(data).length).toString(16).toUpperCase()}`;
 
-/** The process of a session in PostgreSQL. */
+/** The process ID that PostgreSQL reports for every session. */
 export const backendPid = 96;
 
 const ofPostgres: Readonly<Record<string, View>> = {
@@ -48,7 +51,7 @@ const ofPostgres: Readonly<Record<string, View>> = {
   ],
   pg_namespace: ['nspname', schemas],
   'information_schema.schemata': ['schema_name', schemas],
-  // Five processes of the server itself, and one for each standby, stand beside the one that asks.
+  // Lists the current session, one process per standby, and five background processes.
   pg_stat_activity: [
     'pid datname usename state application_name client_addr',
     ({ database, user, known, standbys }) => [
@@ -146,7 +149,7 @@ const ofMysql: Readonly<Record<string, View>> = {
   ],
 };
 
-/** `SHOW PROCESSLIST`. A server here keeps no connections, so it knows only the one that asks. */
+/** Runs `SHOW PROCESSLIST`. The simulated server doesn't track connections, so it lists only the current one. */
 export function processList({ database, known, user }: Session, statement: string): SqlResult {
   const isMaria = String(known.version).includes('MariaDB');
   const host = String(known.user).replace(/.*@/, '').replace(/\d$/, '$&:41200');
@@ -159,7 +162,7 @@ export function processList({ database, known, user }: Session, statement: strin
   };
 }
 
-/** Takes the name of such a table if one comes next, and gives its rows. */
+/** Consumes the name of a catalog table if one comes next, and returns the table with its rows. */
 export function serverTable(reader: Reader, session: Session): Source | undefined {
   const views = Object.entries(session.dialect === 'postgres' ? ofPostgres : ofMysql);
   const takes = (name: string) =>

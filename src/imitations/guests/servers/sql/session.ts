@@ -4,36 +4,36 @@ import type { Slots } from './slots';
 import type { Primary, Standby } from './standby';
 import type { Data, Table } from './tables';
 
-/** User and place of a statement. */
+/** The context in which an SQL statement runs, including its user and database. */
 export interface Session {
   readonly data: Data;
   readonly dialect: Dialect;
   readonly user: string;
   database: string;
   readonly known: Record<string, Value>;
-  /** Values that `SET` and `INSERT` left for later statements of the connection, by the names that `known` has. */
+  /** Values that `SET` and `INSERT` stored for the connection's later statements, keyed like `known`. */
   readonly variables: Record<string, Value>;
   readonly query: Scope['query'];
-  /** The standbys that follow the server, and its replication slots. */
+  /** Returns the standbys that follow this server. */
   readonly standbys?: () => readonly Standby[];
   readonly slots?: Slots;
-  /** The primary of a standby, while that answers. */
+  /** Returns this standby's primary, if it responds. */
   readonly followed?: () => Primary | undefined;
-  /** The results that `WITH` named for the query at hand. */
+  /** The results that `WITH` defined for the current query. */
   readonly named?: ReadonlyMap<string, Table>;
-  /** The `search_path` of the view at hand. */
+  /** The `search_path` of the view being evaluated. */
   readonly path?: string;
   transaction?: Transaction | undefined;
-  /** MySQL checks no rights, or has some from a file that isn't read here. */
+  /** True if MySQL skips privilege checks, or may get privileges from an init file that isn't read here. */
   readonly skipsGrants?: boolean;
-  /** Its client holds a transaction between requests. */
+  /** True if the client can keep a transaction open between requests. */
   holds?: boolean;
 }
 
-/** A transaction that is open. Between two requests its client holds it. */
+/** An open transaction. The client holds it between requests. */
 export interface Transaction {
-  /** The server's data at its start, as JSON. */
+  /** The server's data at the start of the transaction, as JSON. */
   readonly base: string;
-  /** PostgreSQL takes no more statements after an error. */
+  /** True after an error, when PostgreSQL rejects further statements in the transaction. */
   failed?: boolean;
 }

@@ -30,7 +30,7 @@ const ofPostgres: Settings = {
   work_mem: '4MB',
 };
 
-/** A setting that PostgreSQL has from a flag, or from its file of settings. */
+/** Returns a PostgreSQL setting from the server's flags or its configuration file. */
 export function postgresSetting(
   { argv, env, fs }: Pick<Process, 'argv' | 'env' | 'fs'>,
   name: string,
@@ -45,7 +45,7 @@ export function postgresSetting(
   return flag(name) ?? line?.[2] ?? line?.[3];
 }
 
-/** The port that a server's flags, files or variables name. */
+/** Returns the port that a server's flags, files or environment variables set, if any. */
 export function toldPort(dialect: Dialect, process: Pick<Process, 'argv' | 'env' | 'fs'>): number | undefined {
   const { argv, env } = process;
   const told =
@@ -55,7 +55,10 @@ export function toldPort(dialect: Dialect, process: Pick<Process, 'argv' | 'env'
   return Number(told) || undefined;
 }
 
-/** A setting as `SELECT @@name` shows it. A switch is a number, unless it has more states than two. */
+/**
+ * Converts a setting as `SELECT @@name` shows it. ON and OFF become 1 and 0, unless the setting has more than two
+ * states.
+ */
 function selected(name: string, value: Value): Value {
   if (!/^(?:on|off|true|false)$/i.test(String(value))) return /^\d+$/.test(String(value)) ? Number(value) : value;
   const isOn = /^(?:on|true)$/i.test(String(value));
@@ -63,17 +66,20 @@ function selected(name: string, value: Value): Value {
   return Number(isOn);
 }
 
-/** MySQL's settings as `@@name`. */
+/** Returns MySQL's settings, keyed as `@@name`. */
 export const systemVariables = (process: Process, version: string): Record<string, Value> =>
   Object.fromEntries(
     Object.entries(variables(process, version)).map(([name, value]) => [`@@${name}`, selected(`@@${name}`, value)]),
   );
 
-/** A list of schemas as `SHOW search_path` has it. */
+/** Parses a list of schemas, and formats it as `SHOW search_path` does. */
 const pathAt = (reader: Reader): string =>
   reader.list(() => (reader.text() ?? reader.name()).replace(/.*[^a-z\d_].*/, '"$&"')).join(', ');
 
-/** `RESET`, and the `search_path` of a database or role; undefined for other statements. Their other settings have no effect. */
+/**
+ * Runs `RESET search_path`, and `ALTER DATABASE` or `ALTER ROLE` with `SET`, where only `search_path` has an effect.
+ * Returns undefined for other statements.
+ */
 export function keepSetting(reader: Reader, session: Session): SqlResult | undefined {
   const { data, dialect, known, variables } = session;
   if (dialect !== 'postgres') return undefined;
@@ -100,13 +106,16 @@ export function keepSetting(reader: Reader, session: Session): SqlResult | undef
   return { tag: `ALTER ${kind.toUpperCase()}` };
 }
 
-/** The `search_path` with which a connection starts. */
+/** Returns the `search_path` that a new connection starts with. */
 export function firstPath(process: Process, { paths = {} }: Data, user: string, database: string): string {
   const own = paths[`role ${user} ${database}`] ?? paths[`role ${user}`] ?? paths[`database ${database}`];
   return own ?? postgresSetting(process, 'search_path') ?? '"$user", public';
 }
 
-/** `SET name = value` holds for the connection; `SET GLOBAL` also goes into `globals`. Other forms have no effect. */
+/**
+ * Runs `SET name = value` for the connection. `SET GLOBAL` also stores the value in `globals`. Other forms have no
+ * effect.
+ */
 export function setVariables(reader: Reader, session: Session, globals: Record<string, Value>): SqlResult | undefined {
   if (reader.sees('set password') || !reader.take('set')) return undefined;
   reader.list(() => {
@@ -121,9 +130,9 @@ export function setVariables(reader: Reader, session: Session, globals: Record<s
     const { at } = reader;
     reader.skipItem();
     const text = reader.since(at);
-    // PostgreSQL has lists of values.
+    // In PostgreSQL a comma continues a list of values, which is ignored.
     if (reader.dialect === 'postgres' && reader.sees(',')) return reader.skipStatement();
-    // Dumps save settings in variables, and put them back.
+    // Ignore the statements with which dumps save settings in variables and restore them.
     if (!hasValue || /^default$|@@/i.test(text) || (name.startsWith('@@') && /^[^'"]*[@(]/.test(text))) return;
     const value = /^[a-z_]\w*$/i.test(text)
       ? text
@@ -136,7 +145,9 @@ export function setVariables(reader: Reader, session: Session, globals: Record<s
   return { tag: 'SET' };
 }
 
-/** `SHOW VARIABLES` and `SHOW STATUS` of MySQL, `SHOW name` of PostgreSQL; undefined for other statements. */
+/**
+ * Runs MySQL's `SHOW VARIABLES` and `SHOW STATUS`, or PostgreSQL's `SHOW name`. Returns undefined for other statements.
+ */
 export function showSettings(reader: Reader, process: Process, { known }: Session): SqlResult | undefined {
   if (reader.dialect === 'postgres') {
     if (!reader.take('show')) return undefined;

@@ -1,4 +1,4 @@
-// Physical replication slots of PostgreSQL. Each is a folder among the server's files, so no standby copies it.
+// PostgreSQL's physical replication slots. Each is stored as a folder beside the data, so standbys don't copy it.
 import type { Process } from '../../../../simulation/unix';
 import type { Value } from './reader';
 import { SqlError } from './reader';
@@ -15,7 +15,7 @@ export class Slots {
     return this.fs.isFolder(this.folder) ? this.fs.list(this.folder) : [];
   }
 
-  /** The result of a function that makes or drops a slot; undefined for other functions. */
+  /** Runs an SQL function that creates or drops a slot. Returns undefined for other functions. */
   readonly call = (name: string, [first, ...more]: readonly Value[]): Value | undefined => {
     const makes = name === 'pg_create_physical_replication_slot';
     if ((!makes && name !== 'pg_drop_replication_slot') || first === undefined || more[1]) return undefined;

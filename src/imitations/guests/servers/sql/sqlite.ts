@@ -1,4 +1,4 @@
-// SQLite for programs in Python. A database's file has its tables as JSON.
+// Imitates SQLite for Python programs. A database file holds its tables as JSON.
 
 import { timestamp } from '../../../../simulation/runtime';
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
@@ -17,18 +17,18 @@ import { keysOf } from './tables';
 
 const header = 'SQLite format 3, simulated\n';
 
-/** The text of a file that has missed a change. */
+/** The contents that mark a database file as unreliable, because it missed an unsimulated change. */
 const lost = `${header}lost`;
 
-/** An error in SQLite's own words. Any other means that the statement isn't simulated. */
+/** An error with SQLite's own message. Any other error means that the statement isn't simulated. */
 class Refusal extends Error {}
 
 interface Connection {
-  /** Undefined for a database in memory. */
+  /** The database file, or undefined for an in-memory database. */
   readonly path: string | undefined;
-  /** The text of a database in memory. */
+  /** The contents of an in-memory database. */
   text: string;
-  /** The text at the start of its transaction, and the tables once that has changed them. */
+  /** The open transaction: the database's contents at its start, and the tables once it has changed them. */
   open?: { readonly base: string; tables?: Tables } | undefined;
   checksKeys: number;
   lastRow: number;
@@ -42,17 +42,23 @@ function tablesIn(text: string): Tables {
   }
 }
 
-/** Tables that a statement may change. Only a definition changes a row itself: other statements put a new one in its place. */
+/**
+ * Copies the tables before a statement changes them. Only schema changes need a deep copy, as other statements replace
+ * rows instead of mutating them.
+ */
 function copyOf(tables: Tables, isDefinition: boolean): Tables {
   if (isDefinition) return tablesIn(JSON.stringify(tables));
   const copied = (table: Table): Table => ({ ...table, columns: [...table.columns], rows: [...table.rows] });
   return Object.fromEntries(Object.entries(tables).map(([name, table]) => [name, copied(table)]));
 }
 
-/** The parts of a statement in which signs mean nothing, and the signs that the reader lacks. */
+/**
+ * Matches strings and comments, which stay unchanged, and the placeholders and `==`, which the reader doesn't
+ * understand.
+ */
 const parts = /'[^']*'|"[^"]*"|--.*|\/\*[\s\S]*?\*\/|\?|[:@$]\w+|==/g;
 
-/** A statement with the literals of its parameters in their places. */
+/** Replaces a statement's placeholders with the parameters' literals. */
 function filled(sql: string, values: Readonly<Record<string, string>>): string {
   let count = 0;
   const text = sql.replace(parts, (part) => {
@@ -68,14 +74,17 @@ function filled(sql: string, values: Readonly<Record<string, string>>): string {
 const simulated =
   /^(?:select|with|insert|replace|update|delete|create (?:table|view|index|unique index)|drop (?:table|view)|alter table \S+ add)\b/i;
 
-/** Clauses of definitions that the reader would pass over. */
+/** Matches definitions with clauses that the reader would silently ignore. */
 const overlooked = /^(?:create|alter) .*\b(?:collate|on conflict|strict|without rowid)\b/i;
 
-/** The place of the column that has the numbers of a table's rows; -1 without one. */
+/** Returns the index of a table's `INTEGER PRIMARY KEY` column, or -1 if it has none. */
 const rowidOf = ({ columns, primary }: Table): number =>
   columns.findIndex(({ name, type }) => type === 'integer' && primary.join() === name);
 
-/** Gives the next row the number after the highest one. With `AUTOINCREMENT`, numbers of deleted rows don't come again. */
+/**
+ * Sets a table's next row ID to one above the highest; `AUTOINCREMENT` never reuses deleted IDs. Returns a function to
+ * call after the statement.
+ */
 function counting(table: Table): () => void {
   const at = rowidOf(table);
   const column = table.columns[at];
@@ -90,12 +99,12 @@ function counting(table: Table): () => void {
   };
 }
 
-/** SQLite's words for an error of the engine, which has those of the servers. */
+/** Translates an error of the shared SQL engine, which uses MySQL's and PostgreSQL's wording, into SQLite's. */
 function wordsFor({ message }: SqlError, sql: string, session: Session): string | undefined {
   const named = (form: RegExp) => form.exec(message)?.[1];
   const tables = tablesOf(session);
   const missed = named(/^Table 'main\.(?!sqlite_)(.*)' doesn't exist/);
-  // A program that isn't simulated may have filled an empty database.
+  // In an empty database the result is unknown, as an unsimulated program may have created the table.
   if (missed) return Object.keys(tables).length > 0 ? `no such table: ${missed}` : undefined;
   if (named(/^Table '(.*)' already exists/)) return message.replace(/Table '(.*)'/, 'table $1');
   if (named(/^Duplicate column name '(.*)'/)) return message.replace(/.*'(.*)'/, 'duplicate column name: $1');
@@ -112,7 +121,7 @@ function wordsFor({ message }: SqlError, sql: string, session: Session): string 
   return rule && `CHECK constraint failed: ${rule.name || rule.check!.slice(1, -1).trim()}`;
 }
 
-/** `sqlite_master` without its indexes and definitions, for a query that asks for the names of tables. */
+/** Provides `sqlite_master`, without indexes and definitions, for a query that asks for table names. */
 function catalogue(sql: string, tables: Tables): Map<string, Table> {
   if (!/\btype\s*=\s*'table'/i.test(sql) || /select\s+\*/i.test(sql)) return new Map();
   const all = Object.entries(tables).filter(([, { view }]) => !view);
@@ -141,16 +150,19 @@ function pragma(words: string, connection: Connection, session: Session): Found 
   return {};
 }
 
-/** The connections of one program. */
+/** The SQLite connections of one program. */
 export class Sqlite {
   readonly #connections = new Map<unknown, Connection>();
 
-  /** The text that was read or written last, and its tables. Statements work on copies. */
+  /** A cache of the last text read or written, and its parsed tables. Statements work on copies. */
   #known: { readonly text: string; readonly tables: Tables } | undefined;
 
   constructor(private readonly process: Process) {}
 
-  /** `path` opens the connection `id`, `sql` runs in it, and neither closes it. */
+  /**
+   * Handles a request for the connection `id`: `path` opens it, `sql` runs a statement, and a request with neither
+   * closes it.
+   */
   readonly ask = ({ id, path, sql, values, isScript }: Readonly<Record<string, unknown>>): object => {
     const connection = this.#connections.get(id);
     try {
@@ -188,7 +200,7 @@ export class Sqlite {
     return path === undefined ? text : (this.process.fs.read(path) ?? '');
   }
 
-  /** False where the system refuses that. */
+  /** Stores a database's contents. Returns false if the file can't be written. */
   #write(connection: Connection, text: string): boolean {
     try {
       if (connection.path === undefined) connection.text = text;
@@ -199,7 +211,7 @@ export class Sqlite {
     }
   }
 
-  /** A real database stays as it is. */
+  /** Marks a database as unreliable after an unsimulated change. A real SQLite file is left untouched. */
   #lose(connection: Connection): void {
     connection.open = undefined;
     const text = this.#read(connection);
@@ -216,7 +228,7 @@ export class Sqlite {
     }
   }
 
-  /** `BEGIN`, `COMMIT` and `ROLLBACK`. */
+  /** Runs `BEGIN`, `COMMIT` or `ROLLBACK`. */
   #transact(word: string, connection: Connection): Found {
     const { open } = connection;
     const text = this.#read(connection);
@@ -227,7 +239,7 @@ export class Sqlite {
     return {};
   }
 
-  /** `base`: the text that the changes began with. */
+  /** Commits changed tables. `base` is the text that the changes started from, used to detect concurrent writes. */
   #store(connection: Connection, tables: Tables, base: string): void {
     const text = header + JSON.stringify(tables);
     if (text === base) return;

@@ -1,4 +1,5 @@
-// Streaming replication of PostgreSQL. A standby takes its primary's tables before each request, and the primary tells it of each change.
+// Implements PostgreSQL's streaming replication. A standby copies its primary's tables before each request, and the
+// primary notifies it of each change.
 import { timestamp } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
@@ -7,11 +8,11 @@ import { routeFor } from '../../../../simulation/unix/programs/network/interface
 import type { Reader } from './reader';
 import { SqlError } from './reader';
 
-/** Bitnami's image has no such file. This one says that its standby was promoted. */
+/** The file that marks a Bitnami standby as promoted, as that image has no `standby.signal` to remove. */
 const promoted = 'promoted.simulated';
 const marks = ['standby.signal', 'recovery.conf'];
 
-/** The primary of a standby, and the user that it connects as. */
+/** A standby's primary, and the user that the standby connects as. */
 export interface Primary {
   readonly host: string;
   readonly port: number;
@@ -21,7 +22,7 @@ export interface Primary {
 
 export type Standby = readonly [address: string, user: string, slot: string];
 
-/** The primary that a server with this data folder follows; undefined when it isn't a standby. */
+/** Returns the primary that the server with this data folder follows, or undefined if it isn't a standby. */
 export function primaryOf({ argv, env, fs }: Process, folder: string): Primary | undefined {
   const given = (name: string) => env.get(`POSTGRESQL_${name}`) ?? env.get(`POSTGRES_${name}`);
   const host = given('MASTER_HOST');
@@ -46,10 +47,10 @@ export function primaryOf({ argv, env, fs }: Process, folder: string): Primary |
 const logLine = ({ sim }: Process, pid: number, text: string): string =>
   `${timestamp(sim.now).replace(/T(.{8})\.?(\d*)Z/, (_, time, part) => ` ${time}.${part.padEnd(3, '0').slice(0, 3)}`)} UTC [${pid}] ${text}\n`;
 
-/** The process that receives the primary's log. */
+/** The process ID of a standby's WAL receiver. */
 export const receiverPid = 30;
 
-/** The line that a standby logs after it has tried to reach its primary. */
+/** Returns the line that a standby logs after trying to reach its primary. */
 export function receiverLine(process: Process, { host, port }: Primary, isReached: boolean): string {
   if (isReached)
     return logLine(process, receiverPid, 'LOG:  started streaming WAL from primary at 0/3000000 on timeline 1');
@@ -62,7 +63,7 @@ export function receiverLine(process: Process, { host, port }: Primary, isReache
   return logLine(process, receiverPid, `FATAL:  could not connect to the primary server: ${why}`);
 }
 
-/** The log of a server's start, with other last lines for a standby. */
+/** Adapts the last lines of PostgreSQL's startup log if the server is a standby. */
 export function standbyLog(usual: string, process: Process, folder: string): string {
   const end = /^(.*\[29\] LOG: {2})database system was shut down (at .*)\n(.*\[1\] .* accept )connections\n/m;
   const primary = end.test(usual) && primaryOf(process, folder);
@@ -81,7 +82,7 @@ export function standbyLog(usual: string, process: Process, folder: string): str
   });
 }
 
-/** Makes a primary of a standby. */
+/** Promotes a standby to a primary. */
 export function promote(process: Process, folder: string): void {
   const { fs } = process;
   const lines = ['received promote request', 'selected new timeline ID: 2', 'archive recovery complete'];
@@ -91,7 +92,10 @@ export function promote(process: Process, folder: string): void {
   if (folder.startsWith('/bitnami/')) fs.write(`${folder}/${promoted}`, '');
 }
 
-/** Gives the primary's data as JSON, and names the standby to it; undefined while the primary doesn't answer. */
+/**
+ * Fetches the primary's data as JSON, and registers this standby there. Returns undefined if the primary doesn't
+ * respond.
+ */
 export function fromPrimary(process: Process, { host, port, user, slot = '' }: Primary): string | undefined {
   const [address] = host === '' ? [] : hostAddresses(process, host);
   if (address === undefined) return undefined;
@@ -100,7 +104,7 @@ export function fromPrimary(process: Process, { host, port, user, slot = '' }: P
   return outcome.kind === 'answer' && outcome.headers['content-type'] === 'application/sql' ? outcome.body : undefined;
 }
 
-/** The standbys of a primary, by address, each with its user and slot. */
+/** Tracks a primary's standbys by address, each with its user and slot. */
 export class Standbys {
   readonly #users = new Map<string, Standby>();
 
@@ -110,7 +114,7 @@ export class Standbys {
     if (standby) this.#users.set(standby, [standby, user, slot]);
   }
 
-  /** Lets each one take the tables, and gives those that still follow. */
+  /** Tells each standby to copy the tables, and returns those that still follow. */
   tell(): readonly Standby[] {
     const known = [...this.#users.keys()];
     this.#users.clear();
@@ -119,7 +123,7 @@ export class Standbys {
   }
 }
 
-/** Throws where the next statement changes something. */
+/** Throws PostgreSQL's read-only error if the next statement would change data. */
 export function needReading(reader: Reader): void {
   if (reader.sees('alter system')) return;
   const kinds = ['create', 'drop', 'alter'].flatMap((verb) =>

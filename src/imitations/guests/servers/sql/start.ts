@@ -26,13 +26,13 @@ import { standbyLog } from './standby';
 
 const folder = '/docker-entrypoint-initdb.d';
 
-/** The line of the log that the scripts' own output stands before, or in place of. */
+/** Matches the position in the startup log where the init scripts' output is inserted. */
 const places: Readonly<Record<ServerDialect, RegExp>> = {
   mysql: /^(?=.*Stopping temporary server$)/m,
   postgres: /^.*ignoring \/docker-entrypoint-initdb.d.*$/m,
 };
 
-/** The lines of MySQL and MariaDB about the database and the user that variables ask for. */
+/** Returns the log lines in which MySQL and MariaDB report creating the database and user from their variables. */
 function madeLines(process: Process): readonly string[] {
   const [database, user] = ['DATABASE', 'USER'].map((name) => givenTo(process, `MYSQL_${name}`, `MARIADB_${name}`));
   return [
@@ -42,10 +42,16 @@ function madeLines(process: Process): readonly string[] {
   ];
 }
 
-/** Errors that a real server surely has as well. Others may come from a statement that the simulation has refused or ignored. */
+/**
+ * Matches errors that a real server would certainly report too. Others may result from a statement that the simulation
+ * rejected or ignored.
+ */
 const sureErrors = /ERROR: {2}(?:database|role) ".*" already exists|^ERROR (?:1007|1046) /;
 
-/** Tells how a new database was made, and runs the scripts that its user gave it. Gives the status with which one of them ends the container. */
+/**
+ * Logs a new database's initialization and runs the init scripts. Returns a nonzero status if a failing script ends the
+ * container.
+ */
 function* makeTables(container: Container, behaviour: Behaviour, dialect: ServerDialect, process: Process): Run {
   const { fs, sim } = process;
   const names = fs.isFolder(folder) ? fs.list(folder).filter((name) => /\.(?:sh|sql|sql\.gz)$/.test(name)) : [];
@@ -86,7 +92,8 @@ function* makeTables(container: Container, behaviour: Behaviour, dialect: Server
     const input = name.endsWith('.gz') ? `gunzip -c ${path} | ${client}` : `${client} < ${path}`;
     const status = yield* call(derive(process, { argv: isScript ? ['bash', path] : ['sh', '-c', input], env, stderr }));
     if (isOfficial && sureErrors.test(firstError ?? '')) {
-      // The image's script stops psql at the first error, unless the file says otherwise. Here psql always goes on.
+      // The real entrypoint stops psql at the first error unless the file overrides that. Here psql always continues,
+      // so the failure is applied afterwards.
       if (status !== 0 || !(isScript || fs.read(path)?.includes('ON_ERROR_STOP'))) return status || 3;
       firstError = '';
     }
@@ -96,7 +103,7 @@ function* makeTables(container: Container, behaviour: Behaviour, dialect: Server
   return 0;
 }
 
-/** The lines of a database's start with its own port and system. */
+/** Adapts a database's startup log to its port and operating system. */
 function databaseLog(name: ServerDialect, usual: string, process: Process): string {
   if (!/5432|3306/.test(usual)) return usual;
   let text = usual.replace(/\b(?:5432|3306)\b/g, (port) => `${toldPort(name, process) ?? port}`);
@@ -108,7 +115,7 @@ function databaseLog(name: ServerDialect, usual: string, process: Process): stri
     : text;
 }
 
-/** The parts of a start that PostgreSQL and MySQL share. */
+/** Returns the startup hooks that PostgreSQL and MySQL share. */
 export const sqlServer = (dialect: ServerDialect) =>
   ({
     open: ({ process, argv }) => new Database(process, dialect, argv),
@@ -116,7 +123,7 @@ export const sqlServer = (dialect: ServerDialect) =>
     check({ container: { definition, mounts }, process }, { byEntryScript, isNew }) {
       const unfit =
         isNew && byEntryScript && mounts.some((one) => !one.anonymous) && unfitFolder(definition.name, process);
-      // Not all tags of images that are made from it show the version.
+      // Check the version only for the official image, as the tags of derived images don't always show it.
       const said = unfit || (!isNew && definition.name === 'postgres' && otherVersion(process));
       return said ? { after: 100 * millisecond, said } : undefined;
     },

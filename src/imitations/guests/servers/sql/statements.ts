@@ -23,7 +23,7 @@ function createTable(reader: Reader, session: Session, kind = 'TABLE', replaces 
   let tag = `CREATE ${kind}`;
   if (reader.take('as') || kind === 'VIEW' || seesQuery(reader)) {
     const { at } = reader;
-    // A view that takes another's place can't be made of that one.
+    // A replacement view can't select from the view that it replaces.
     const others = Object.fromEntries(Object.entries(tables).filter(([one]) => !replaces || one !== key));
     const data = { ...session.data, databases: { ...session.data.databases, [session.database]: others } };
     table = asTable(query(reader, replaces ? { ...session, data } : session));
@@ -52,7 +52,7 @@ function createTable(reader: Reader, session: Session, kind = 'TABLE', replaces 
   return { tag };
 }
 
-/** A unique index of plain columns is a key. Others have no effect. */
+/** Runs `CREATE UNIQUE INDEX`. An index on plain columns becomes a key; others have no effect. */
 function createUniqueIndex(reader: Reader, session: Session): SqlResult {
   const at = reader.at;
   reader.skipStatement();
@@ -68,7 +68,7 @@ function createUniqueIndex(reader: Reader, session: Session): SqlResult {
   return { tag: 'CREATE INDEX' };
 }
 
-/** Only unique indexes are kept, so any other name counts as dropped. */
+/** Runs `DROP INDEX`. Only unique indexes are stored, so dropping any other name succeeds. */
 function dropIndex(reader: Reader, session: Session): SqlResult {
   for (const words of ['concurrently', 'if exists']) reader.take(words);
   const { tables, name, key, given } = place(reader, session);
@@ -87,7 +87,10 @@ function giveDatabase(name: string, owner: string, session: Session): void {
   session.data.owners = { ...session.data.owners, [name]: owner };
 }
 
-/** A new or renamed database gets the schemas of another one, and loses the path that an earlier one of its name left. */
+/**
+ * Copies another database's schemas to a new or renamed one, and clears any `search_path` left by an earlier database
+ * of that name.
+ */
 function inherit(name: string, database: string, { data }: Session): void {
   if (data.schemas) data.schemas[name] = schemasOf({ data, database });
   delete data.paths?.[`database ${name}`];
@@ -153,7 +156,10 @@ function createUser(reader: Reader, session: Session, isNew = true, first = ['lo
   return { tag: 'CREATE ROLE' };
 }
 
-/** `noteGrants` keeps the rights. Before MySQL 8, and in MariaDB, `IDENTIFIED BY` makes the user. */
+/**
+ * Validates a `GRANT`, whose privileges `noteGrants` records. Before MySQL 8, and in MariaDB, `IDENTIFIED BY` creates
+ * the user.
+ */
 function grant(reader: Reader, session: Session): SqlResult {
   while (!reader.atEnd && !reader.sees(';') && !reader.take('to')) {
     const name = reader.take('on database') ? reader.name() : reader.skip();
@@ -172,7 +178,7 @@ function grant(reader: Reader, session: Session): SqlResult {
   return { tag: 'GRANT' };
 }
 
-/** `ALTER DATABASE`: only a new name or owner has an effect. */
+/** Runs `ALTER DATABASE`. Only a new name or owner has an effect. */
 function alterDatabase(reader: Reader, session: Session): SqlResult {
   const { databases } = session.data;
   const name = reader.name();
@@ -191,7 +197,10 @@ function alterDatabase(reader: Reader, session: Session): SqlResult {
   return { tag: 'ALTER DATABASE' };
 }
 
-/** `VALUES (generate_series(1, 9), 'a')` gives the rows that a `SELECT` of these values gives. */
+/**
+ * Evaluates `VALUES (generate_series(1, 9), 'a')` as a `SELECT` of the same values. Returns undefined for other
+ * `VALUES`.
+ */
 function seriesOf(reader: Reader, session: Session): SqlResult | undefined {
   if (!reader.sees('values ( generate_series')) return undefined;
   reader.skip();
@@ -263,7 +272,7 @@ function insert(reader: Reader, session: Session, manner?: 'ignore' | 'replace')
       else clashes(result);
       checkRow(table, name, result, dialect, mayClash);
       fresh.push(result);
-      // MySQL counts a row that takes the place of another twice.
+      // MySQL counts a replaced or updated row as two affected rows.
       count += rival && dialect === 'mysql' ? 2 : 1;
     }
   } catch (error) {
@@ -314,7 +323,7 @@ function remove(reader: Reader, session: Session): SqlResult {
   return { ...answer([...gone]), tag: `DELETE ${gone.size}` };
 }
 
-/** `CASCADE` also empties the tables whose foreign keys lead to these. */
+/** Runs `TRUNCATE`. `CASCADE` also empties the tables whose foreign keys reference these. */
 function truncate(reader: Reader, session: Session): SqlResult {
   reader.take('table');
   const tables = new Map(reader.list(() => tableAt(reader, session)).map(({ key, table }) => [key, table]));
@@ -366,7 +375,7 @@ function listed(reader: Reader, title: string, names: readonly string[]): SqlRes
   return { columns: [wanted ? `${title} (${wanted})` : title], rows };
 }
 
-/** `SHOW …` and `DESCRIBE` of MySQL. */
+/** Runs MySQL's `SHOW …` statements. */
 function show(reader: Reader, session: Session, start: number): SqlResult {
   if (reader.take('grants')) return showGrants(reader, session);
   if (reader.takeAny('processlist', 'full processlist')) return processList(session, reader.since(start));
@@ -380,7 +389,7 @@ function show(reader: Reader, session: Session, start: number): SqlResult {
     const all = [...Object.keys(session.data.databases), ...own].filter((name) => !isClosed(name, session)).sort();
     const isOld = /^5\.[\d.]+$/.test(version);
     if (isOld) all.unshift(...all.splice(all.indexOf('information_schema'), 1));
-    // Other users have no rights to the server's own.
+    // Users other than root don't see the system databases.
     const hidden = ['mysql', 'sys', ...(isOld || version.includes('MariaDB') ? ['performance_schema'] : [])];
     return listed(reader, 'Database', session.user === 'root' ? all : all.filter((name) => !hidden.includes(name)));
   }
@@ -394,7 +403,7 @@ function show(reader: Reader, session: Session, start: number): SqlResult {
 }
 
 function describe(reader: Reader, session: Session): SqlResult {
-  // These words ask for the plan of a query.
+  // `DESCRIBE` before these keywords asks for a query plan, which isn't simulated.
   if (['table', 'select', 'insert', 'update', 'delete'].some((word) => reader.sees(word))) throw reader.unknown();
   const { name, table } = tableAt(reader, session, true);
   const unique = uniqueKeys(table, name, 'mysql').map(({ columns }) => columns.join());
@@ -411,12 +420,12 @@ function describe(reader: Reader, session: Session): SqlResult {
   };
 }
 
-/** Statements that change nothing here. */
+/** Statements that are accepted but have no effect in the simulation. */
 const accepted = 'set revoke flush lock unlock analyze vacuum comment checkpoint'
   .split(' ')
   .concat('alter default privileges');
 
-/** Does the next statement. Throws an `SqlError` for what the database refuses, or doesn't know. */
+/** Runs the next statement. Throws an `SqlError` if the database rejects it or it isn't simulated. */
 export function runStatement(reader: Reader, session: Session): SqlResult {
   const { dialect } = session;
   if (seesQuery(reader)) return query(reader, session);
@@ -430,7 +439,7 @@ export function runStatement(reader: Reader, session: Session): SqlResult {
   if (dialect === 'sqlite' && reader.take('insert or ignore into')) return insert(reader, session, 'ignore');
   if (dialect === 'sqlite' && reader.take('insert or replace into')) return insert(reader, session, 'replace');
   if (dialect !== 'postgres' && reader.take('replace into')) return insert(reader, session, 'replace');
-  // After this, each user may come from any host.
+  // Updating the host in `mysql.user` lets the named user, or all users, connect from any host.
   if (
     dialect === 'mysql' &&
     (reader.take('update mysql . user set host') ||

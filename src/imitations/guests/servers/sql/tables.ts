@@ -3,71 +3,74 @@ import { SqlError } from './reader';
 
 export interface Column {
   readonly name: string;
-  /** As the database calls it. */
+  /** The type's name as the database shows it. */
   readonly type: string;
   readonly notNull?: boolean;
   readonly unique?: boolean;
-  /** It counts by itself. */
+  /** True for an auto-increment column. */
   readonly counts?: boolean;
-  /** An expression. */
+  /** The SQL expression for the default value. */
   readonly default?: string;
-  /** An expression for its value whenever its row changes. */
+  /** The SQL expression for the column's new value whenever its row is updated. */
   readonly onUpdate?: string;
 }
 
-/** Columns whose values no two rows share. */
+/** A set of columns whose values must be unique across rows. */
 export interface Key {
   readonly name: string;
   readonly columns: readonly string[];
 }
 
-/** `CHECK`, or a foreign key. */
+/** A `CHECK` constraint or a foreign key. */
 export interface Constraint {
-  /** Empty where the database gives one. */
+  /** The constraint's name, or an empty string if the database generates one. */
   readonly name: string;
   readonly columns: readonly string[];
   readonly check?: string;
   readonly parent?: string;
-  /** Columns of the parent; none: its primary key. */
+  /** The referenced columns of the parent table. If there are none, its primary key is used. */
   readonly keys?: readonly string[];
-  /** Such as `ON DELETE CASCADE`. */
+  /** The referential actions, such as `ON DELETE CASCADE`. */
   readonly actions?: string;
 }
 
 export interface Table {
   readonly columns: Column[];
   readonly primary: string[];
-  /** Unique keys that stand apart from their columns; a name may be empty. */
+  /** Unique keys declared separately from their columns. A key's name may be empty. */
   keys?: readonly Key[];
   constraints?: readonly Constraint[];
   /** The query of a view, which has no rows of its own. */
   readonly view?: string;
-  /** The `search_path` with which a view was made, where that isn't `public`. */
+  /** The `search_path` at the time a view was created, unless it was `public`. */
   readonly path?: string;
-  /** PostgreSQL alone: the user who made it. */
+  /** PostgreSQL only: the user who created the table. */
   readonly owner?: string;
   rows: Value[][];
-  /** The next number of the column that counts. */
+  /** The next value of the auto-increment column. */
   next: number;
 }
 
 export type Tables = Record<string, Table>;
 
-/** All that a database server keeps. */
+/** Everything that a database server stores. */
 export interface Data {
-  /** Passwords by user. */
+  /** The passwords, keyed by user name. */
   readonly users: Record<string, string>;
   readonly databases: Record<string, Tables>;
-  /** PostgreSQL alone: the owners of databases, and the attributes of roles, such as `createdb`. */
+  /** PostgreSQL only: the owner of each database. `roles` holds each role's attributes, such as `createdb`. */
   owners?: Record<string, string>;
   roles?: Record<string, string[]>;
-  /** PostgreSQL alone: the schemas of each database with their owners, and the `search_path` of `database NAME` and `role NAME`. */
+  /**
+   * PostgreSQL only: each database's schemas with their owners. `paths` holds the `search_path` for `database NAME` and
+   * `role NAME`.
+   */
   schemas?: Record<string, Readonly<Record<string, string>>>;
   paths?: Record<string, string>;
-  /** MySQL alone: the source of a replica, and the rights and passwords of accounts. */
+  /** MySQL only, like the fields below: the source that this replica follows. */
   replica?: Replica;
   grants?: Grants;
-  /** A statement may have given rights that `grants` lacks. */
+  /** True if a statement may have granted privileges that `grants` doesn't list. */
   hasOtherGrants?: true;
   logins?: Logins;
 }
@@ -87,7 +90,7 @@ const longNames: Readonly<Record<string, string>> = {
   varchar: 'character varying',
 };
 
-/** The name of a type as the database shows it. */
+/** Returns a type's name as the database shows it. */
 export function typeName(given: string, dialect: Dialect): string {
   if (dialect === 'sqlite') return given;
   const [, name = '', size = ''] = /^([^([]*)(.*)$/s.exec(given) ?? [];
@@ -98,14 +101,14 @@ export function typeName(given: string, dialect: Dialect): string {
 const isNumber = (type: string): boolean =>
   /^(?:(?:tiny|small|medium|big)?int(?:eger|\d)?|numeric|decimal|real|float\d?|double)\b[^[]*$/.test(type);
 
-/** SQLite takes each name of a type, and finds the kind of its values by parts of that name. */
+/** Returns a column's type affinity. SQLite accepts any type name, and derives the affinity from substrings of it. */
 export function affinityOf(type: string): 'text' | 'none' | 'real' | 'number' {
   if (type.includes('int')) return 'number';
   if (/char|clob|text/.test(type)) return 'text';
   return /^$|blob/.test(type) ? 'none' : /real|floa|doub/.test(type) ? 'real' : 'number';
 }
 
-/** SQLite changes a value that fits its column's kind, and keeps any other. */
+/** Converts a value to its column's affinity if possible, as SQLite does, and otherwise leaves it unchanged. */
 function withAffinity(given: NonNullable<Value>, type: string): Value {
   const value = typeof given === 'boolean' ? Number(given) : given;
   const affinity = affinityOf(type);
@@ -113,7 +116,7 @@ function withAffinity(given: NonNullable<Value>, type: string): Value {
   return affinity !== 'none' && /^ *[-+]?(?:\d+\.?\d*|\.\d+) *$/.test(String(value)) ? Number(value) : value;
 }
 
-/** A value as a column keeps it. Throws for what doesn't fit. */
+/** Converts a value to a column's type for storage. Throws if the value is invalid for that type. */
 export function kept(value: Value, { name, type }: Column, dialect: Dialect, row: number): Value {
   if (value === null) return null;
   if (dialect === 'sqlite') return withAffinity(value, type);
@@ -142,7 +145,7 @@ export function kept(value: Value, { name, type }: Column, dialect: Dialect, row
   return type.startsWith('timestamp without') ? text.replace(/\+\d\d$/, '') : text;
 }
 
-/** The unique keys of a table besides the primary one, with the names that the database gives them. */
+/** Returns a table's unique keys other than the primary key, generating names as the database does. */
 export function uniqueKeys({ columns, keys = [] }: Table, table: string, dialect: Dialect): Key[] {
   const own = columns.filter(({ unique }) => unique).map(({ name }) => ({ name: '', columns: [name] }));
   return [...own, ...keys].map(({ name, columns }) => ({
@@ -151,7 +154,7 @@ export function uniqueKeys({ columns, keys = [] }: Table, table: string, dialect
   }));
 }
 
-/** All keys of a table, the primary one first. */
+/** Returns all keys of a table, starting with the primary key. */
 export function keysOf(table: Table, name: string, dialect: Dialect): Key[] {
   const primary = { name: dialect === 'mysql' ? 'PRIMARY' : `${name}_pkey`, columns: table.primary };
   return [...(table.primary.length > 0 ? [primary] : []), ...uniqueKeys(table, name, dialect)];
@@ -160,7 +163,7 @@ export function keysOf(table: Table, name: string, dialect: Dialect): Key[] {
 const placesOf = (table: Table, key: Key): number[] =>
   key.columns.map((one) => table.columns.findIndex((column) => column.name === one));
 
-/** The other row that has a row's values in a key. */
+/** Finds another row that has the same values in a key's columns. */
 export function rivalOf(table: Table, key: Key, row: readonly Value[]): Value[] | undefined {
   const at = placesOf(table, key);
   if (at.some((one) => row[one] === null)) return undefined;
@@ -171,7 +174,10 @@ export function rivalOf(table: Table, key: Key, row: readonly Value[]): Value[] 
   );
 }
 
-/** Says for each row whether an earlier one may have one of its keys. Many rows need no search then. */
+/**
+ * Returns a function that reports whether a row may share a key with an earlier one, so that bulk changes needn't
+ * search for every row.
+ */
 export function clashesOf(table: Table, keys: readonly Key[]): (row: readonly Value[]) => boolean {
   const places = keys.map((key) => placesOf(table, key));
   const taken = new Set<string>();
@@ -184,7 +190,7 @@ export function clashesOf(table: Table, keys: readonly Key[]): (row: readonly Va
   return clashes;
 }
 
-/** Throws when a row may not stand in a table. */
+/** Throws if a row violates a NOT NULL or unique constraint. */
 export function checkRow(table: Table, name: string, row: readonly Value[], dialect: Dialect, mayClash = true): void {
   const { columns, primary } = table;
   const empty = columns.find((column, at) => row[at] === null && (column.notNull || primary.includes(column.name)));
@@ -205,7 +211,7 @@ export function checkRow(table: Table, name: string, row: readonly Value[], dial
   }
 }
 
-/** The attributes of a role of PostgreSQL. The first one has them all. */
+/** Returns a PostgreSQL role's attributes. By default the first role has all of them. */
 export const attributesOf = ({ roles, users }: Data, name: string): readonly string[] =>
   roles && Object.hasOwn(roles, name)
     ? roles[name]!
@@ -213,22 +219,25 @@ export const attributesOf = ({ roles, users }: Data, name: string): readonly str
       ? ['superuser', 'createrole', 'createdb', 'login', 'replication', 'bypassrls']
       : ['login'];
 
-/** The passwords of each `user@host`: its own, and one that it has retained. */
+/** The passwords of each `user@host`: the current one, and optionally a retained secondary one. */
 export type Logins = Record<string, readonly string[]>;
 
-/** Rights by `user@host` and by their place, such as `*.*`. An account has `null` when the simulation can't follow its rights. */
+/**
+ * Privileges keyed by `user@host` and then by scope, such as `*.*`. An account is `null` if the simulation can't track
+ * its privileges.
+ */
 export type Grants = Record<string, Record<string, readonly string[]> | null>;
 
-/** Where a replica of MySQL or MariaDB takes its tables from. */
+/** The source from which a MySQL or MariaDB replica copies its tables. */
 export interface Replica {
   readonly host: string;
   readonly port: number;
   readonly user: string;
   readonly password: string;
   readonly running: boolean;
-  /** The columns of its status that further options of `CHANGE MASTER` have set. */
+  /** The status columns that additional `CHANGE MASTER` options have set. */
   readonly shown?: Readonly<Record<string, string>>;
-  /** Why the source refuses its replica, or can't be reached; absent while it answers. */
+  /** The error if the source rejects the replica or is unreachable. */
   readonly error?: string;
   readonly log?: BinaryLog;
 }

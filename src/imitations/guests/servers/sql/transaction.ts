@@ -6,7 +6,7 @@ import type { Data } from './tables';
 
 export const begin = ({ data }: Session): Transaction => ({ base: JSON.stringify(data) });
 
-/** Brings the data of the transaction's start back. Counters keep their numbers. */
+/** Restores the data from the start of the transaction. Auto-increment counters aren't reset. */
 export function rollBack(session: Session): void {
   if (!session.transaction) return;
   const old = JSON.parse(session.transaction.base) as Data;
@@ -18,11 +18,14 @@ export function rollBack(session: Session): void {
   session.transaction = undefined;
 }
 
-/** `BEGIN`, `COMMIT` and `ROLLBACK`; undefined for other statements. It sees each statement first. */
+/**
+ * Runs `BEGIN`, `COMMIT` and `ROLLBACK`, and returns undefined for other statements. Must be called first for every
+ * statement.
+ */
 export function transact(reader: Reader, session: Session): SqlResult | undefined {
   const { dialect, known, transaction } = session;
   const isMysql = dialect === 'mysql';
-  // A program's library holds no transaction between its requests, so its changes are made already.
+  // Simulated client libraries can't hold a transaction between requests, so their changes are already committed.
   if (reader.sees('rollback') && !transaction && !session.holds) throw reader.unknown();
   const word = ['begin', 'start transaction', 'commit', 'end', 'rollback'].find((one) => reader.take(one));
   if (word === undefined) {
@@ -32,7 +35,7 @@ export function transact(reader: Reader, session: Session): SqlResult | undefine
       (one) => !isMysql && transaction && reader.sees(one),
     );
     if (alone) throw new SqlError(`${alone.toUpperCase()} cannot run inside a transaction block`);
-    // MySQL commits at each definition.
+    // MySQL commits implicitly before each schema change.
     if (isMysql && reader.seesName(/^(?:create|alter|drop|truncate|grant|lock|unlock)$/))
       session.transaction = undefined;
     else if (known['@@autocommit'] === 0 && reader.seesName(/^(?:insert|update|delete|replace)$/))
@@ -45,7 +48,7 @@ export function transact(reader: Reader, session: Session): SqlResult | undefine
     return { tag: word.toUpperCase() };
   }
   reader.takeAny('work', 'transaction');
-  // Savepoints are refused, so nothing that was to be undone may be committed.
+  // Savepoints aren't simulated, so `ROLLBACK TO` fails the transaction to keep its changes from being committed.
   if (transaction && reader.sees('to')) transaction.failed = true;
   reader.needEnd();
   const undoes = word === 'rollback' || transaction?.failed;

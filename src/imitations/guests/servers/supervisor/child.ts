@@ -15,16 +15,18 @@ export type State = 'STOPPED' | 'STARTING' | 'RUNNING' | 'BACKOFF' | 'STOPPING' 
 /** The parts of supervisord that a child needs. */
 export interface Parent {
   readonly process: Process;
-  /** Writes a line of the log, which begins with its level. */
+  /** Writes a log line, which must start with its level. */
   log(line: string): void;
-  /** Lets it look at its children again. */
+  /** Makes supervisord check its children again. */
   wake(): void;
 }
 
-/** `supervisorctl tail` shows as many letters. */
+/** The number of characters that `supervisorctl tail` shows. */
 const tailLength = 1_600;
 
-/** Writes to a file of Supervisor's settings. Only the container's own output gets all of it. */
+/**
+ * Writes to a log file from Supervisor's configuration. Only the container's stdout and stderr get the complete output.
+ */
 export function writeLog(daemon: Process, file: string, text: string): void {
   if (/^\/(?:dev\/stdout|(?:dev|proc\/\w+)\/fd\/1)$/.test(file)) daemon.stdout(text);
   else if (/^\/(?:dev\/stderr|(?:dev|proc\/\w+)\/fd\/2)$/.test(file)) daemon.stderr(text);
@@ -33,19 +35,20 @@ export function writeLog(daemon: Process, file: string, text: string): void {
     try {
       addToLog(daemon.fs, normalizePath(file, daemon.cwd), text);
     } catch {
-      // The real one refuses such a file at its start, but a package may have made its folder or rights.
+      // The real supervisord rejects an unwritable log at startup, but a package might have created its folder or
+      // permissions.
     }
 }
 
-/** A process of Supervisor, with its states. */
+/** A process that Supervisor manages, with its state machine. */
 export class Child {
   state: State = 'STOPPED';
   job: Job | undefined;
-  /** The time of its last start or end. */
+  /** The time when the process last started or exited. */
   changed: Micros | undefined;
-  /** The reason why its start failed. */
+  /** The reason why the process failed to start. */
   failure = '';
-  /** The time of its next step. */
+  /** The time of the next scheduled state change. */
   due: Micros | undefined;
   readonly tails = { stdout: '', stderr: '' };
   #failures = 0;
@@ -77,7 +80,7 @@ export class Child {
     this.parent.wake();
   }
 
-  /** Takes note of its job's end, or takes the step that is due. */
+  /** Handles the job's exit, or makes the state change that is due. */
   step(): void {
     const { name, startsecs } = this.settings;
     const isDue = this.due !== undefined && this.due <= this.parent.process.sim.now;
@@ -111,7 +114,7 @@ export class Child {
       stderr: writer(redirectsStderr ? 'stdout' : 'stderr'),
     };
     const parent = derive(daemon, { backgroundSince: daemon.sim.now, descriptors: new Map(), ...(user && { user }) });
-    // A program that the simulation doesn't know is a server here, as behind `exec`.
+    // Treat a program that the simulation doesn't know as a server, as `exec` does.
     const found = findProgram(derive(parent, { ...options, takesPlace: true }), argv[0] ?? '');
     this.changed = daemon.sim.now;
     if (typeof found === 'string' || daemon.processes.full) {

@@ -12,7 +12,7 @@ import { mainFileOf, readSettings, SettingsError } from './settings';
 
 type Action = (daemon: Daemon, names: readonly string[], process: Process) => Run | number;
 
-/** The children that `all`, `NAME`, `GROUP:NAME` or `GROUP:*` means. */
+/** Returns the children that match `all`, `NAME`, `GROUP:NAME` or `GROUP:*`. */
 const named = ({ children }: Daemon, name: string): Child[] =>
   children.filter(({ settings: { group, name: own }, title }) =>
     ['all', title, `${group}:${own}`, `${group}:*`, `${group}:`].includes(name),
@@ -46,7 +46,7 @@ function* settled(children: readonly Child[], { sim }: Process): Run<void> {
     yield sleep(sim, 100 * millisecond);
 }
 
-/** Starts or stops children, and waits for the result. */
+/** Creates the action that starts or stops children and waits for the result. */
 const change = (verb: 'start' | 'stop'): Action =>
   function* (daemon, names, process) {
     const say = (name: string, text: string) => process.stdout(`${name}: ${text}\n`);
@@ -82,7 +82,7 @@ function* act(action: Action, ...given: Parameters<Action>): Run {
   return typeof result === 'number' ? result : yield* result;
 }
 
-/** The groups whose settings differ from those in the files now. */
+/** Returns the groups whose running configuration differs from the files. */
 function changesOf(daemon: Daemon) {
   const { programs } = readSettings(daemon.file, daemon.process);
   const before = daemon.children.map(({ settings }) => settings);
@@ -142,7 +142,7 @@ const actions: Readonly<Record<string, Action>> = {
   },
 };
 
-/** `supervisorctl [-c FILE] ACTION [NAME...]`. */
+/** Imitates `supervisorctl`, which shows and controls the processes of a running supervisord. */
 export const supervisorctl: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { values: 'csup', long: { configuration: 'c' }, inOrder: true });
   const [verb = 'status', ...names] = options.operands;
@@ -155,7 +155,7 @@ export const supervisorctl: Program = function* (process) {
     process.stdout(`${url} ${isSocket ? 'no such file' : 'refused connection'}\n`);
     return verb === 'status' ? 4 : 7;
   }
-  // A request wakes a new daemon, which starts its programs then.
+  // A request wakes a newly started daemon, which then starts its programs at once.
   for (const child of daemon.children) if (child.changed === undefined && child.due !== undefined) child.start();
   if (Object.hasOwn(actions, verb)) return yield* act(actions[verb]!, daemon, names, process);
   process.stderr(`supervisorctl: ${verb} isn't simulated; ${Object.keys(actions).join(', ')} are\n`);

@@ -12,7 +12,7 @@ import { isTrue, mainFileOf, readSettings } from './settings';
 const asRoot =
   'CRIT Supervisor is running as root.  Privileges were not dropped because no user is specified in the config file.  If you intend to run as root, you can set user=root in the config file to avoid this message.';
 
-/** The supervisord of each container that has one. */
+/** The running supervisord of each container, keyed by the container's process table. */
 export const daemons = new WeakMap<ProcessTable, Daemon>();
 
 export class Daemon implements Parent {
@@ -47,7 +47,7 @@ export class Daemon implements Parent {
     this.#resume?.();
   }
 
-  /** Stops its children, and ends. */
+  /** Makes supervisord stop its children and exit. */
   end(): void {
     this.#isEnding = true;
     const names = this.children.filter(({ job }) => job).map(({ settings }) => settings.name);
@@ -81,7 +81,7 @@ export class Daemon implements Parent {
     daemons.set(processes, this);
     this.#greet();
     const woken: Wait = (resume) => {
-      // Its next turn is an event of its own: a child that ends may be in the middle of its work.
+      // Resume in a separate event, as the exiting child may still be in the middle of its work.
       this.#resume = () => {
         this.#resume = undefined;
         sim.after(0, resume);
@@ -110,7 +110,7 @@ export class Daemon implements Parent {
   }
 }
 
-/** `supervisord [-n] [-c FILE]`: without `-n` or `nodaemon` it goes on in the background. */
+/** Imitates `supervisord`. Without `-n` or `nodaemon` it runs in the background. */
 export const supervisord: Program = (process) => {
   const file = mainFileOf(process);
   const settings = readSettings(file, process);

@@ -12,7 +12,10 @@ import { findMainFile, SettingsError } from './settings';
 
 const isSupervisord = (command: string): boolean => toolName(command) === 'supervisord';
 
-/** The program of Supervisor that a process names. Undefined for other programs, and where its settings may be among the image's unlisted files. */
+/**
+ * Returns the Supervisor program that a process runs. Returns undefined for other programs, or if the configuration may
+ * be among the image's unlisted files.
+ */
 function supervisorProgram(asking: Process): Program | undefined {
   const [command = '', ...words] = asking.argv;
   const name = toolName(command);

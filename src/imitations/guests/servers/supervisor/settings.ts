@@ -1,4 +1,4 @@
-// Reads Supervisor's files of settings.
+// Parses Supervisor's configuration files.
 import { splitWords } from '../../../../formats/words';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
@@ -6,12 +6,12 @@ import type { Process } from '../../../../simulation/unix/process';
 import { glob } from '../../../../simulation/unix/shell/expansion/glob';
 import { signalOf } from '../../../../simulation/unix/signal-names';
 
-/** A mistake in the settings, in Supervisor's words. */
+/** A configuration error, with Supervisor's own message. */
 export class SettingsError extends Error {}
 
 type Section = Readonly<Record<string, string>>;
 
-/** One process that Supervisor looks after. */
+/** The settings of one process that Supervisor manages. */
 export interface Supervised {
   readonly name: string;
   readonly group: string;
@@ -27,7 +27,7 @@ export interface Supervised {
   readonly startretries: number;
   readonly stopsignal: number;
   readonly stopwaitsecs: number;
-  /** Files for its output; without one, only `supervisorctl tail` shows it. */
+  /** The log files for the process's output. Without one, only `supervisorctl tail` shows the output. */
   readonly stdout: string | undefined;
   readonly stderr: string | undefined;
   readonly redirectsStderr: boolean;
@@ -36,13 +36,13 @@ export interface Supervised {
 export interface Settings {
   readonly sections: ReadonlyMap<string, Section>;
   readonly programs: readonly Supervised[];
-  /** Lines about included files, each behind its level. */
+  /** Log lines about included files, each starting with its level. */
   readonly remarks: readonly string[];
 }
 
 export const isTrue = (word = ''): boolean => /^(?:true|yes|on|1)$/i.test(word);
 
-/** The sections of a file in the form of Python's ConfigParser. */
+/** Parses a file in the format of Python's ConfigParser into sections. */
 function sectionsOf(text: string, file: string): Map<string, Record<string, string>> {
   const sections = new Map<string, Record<string, string>>();
   let section: Record<string, string> | undefined;
@@ -73,7 +73,7 @@ function sectionsOf(text: string, file: string): Map<string, Record<string, stri
   return sections;
 }
 
-/** Fills in `%(ENV_HOME)s` and `%(process_num)02d`. */
+/** Expands placeholders such as `%(ENV_HOME)s` and `%(process_num)02d`. */
 function expand(text: string, names: ReadonlyMap<string, string>, place: string): string {
   return text.replace(/%%|%\((\w+)\)(\d*)[sd]/g, (_, name: string | undefined, width: string) => {
     if (name === undefined) return '%';
@@ -97,7 +97,7 @@ function wordsOf(command: string): string[] {
   }
 }
 
-/** The processes of a section `[program:NAME]`. */
+/** Returns the processes that a `[program:NAME]` section defines. */
 function processesOf(title: string, sections: Settings['sections'], process: Process): Supervised[] {
   const section = sections.get(title)!;
   const program = title.replace(/^[^:]*:/, '');
@@ -150,13 +150,13 @@ const usualFiles = [
 
 const givenFile = (argv: readonly string[]) => optionValue(argv, '--configuration', '-c', '-nc');
 
-/** The main file that a command line means; undefined when it isn't there. */
+/** Returns the main configuration file for a command line, or undefined if it doesn't exist. */
 export function findMainFile({ argv, cwd, fs }: Process): string | undefined {
   const given = givenFile(argv);
   return (given ? [given] : usualFiles).map((one) => normalizePath(one, cwd)).find((one) => fs.read(one) !== undefined);
 }
 
-/** The same file. Throws when it isn't there. */
+/** Returns the main configuration file for a command line, or throws if it doesn't exist. */
 export function mainFileOf(process: Process): string {
   const [given, file] = [givenFile(process.argv), findMainFile(process)];
   if (file !== undefined) return file;
@@ -167,7 +167,7 @@ export function mainFileOf(process: Process): string {
   );
 }
 
-/** Reads a main file and those that it includes. Throws a `SettingsError` at a mistake. */
+/** Parses a main configuration file and the files that it includes. Throws a `SettingsError` if they are invalid. */
 export function readSettings(file: string, process: Process): Settings {
   const { fs } = process;
   const sections = sectionsOf(fs.read(file) ?? '', file);

@@ -14,10 +14,13 @@ import { unknownReply } from '../../common/http';
 const isOn = ({ labels }: Labelled, name: string): boolean =>
   /^(?:1|t|true)$/i.test(labels[`swarm.cronjob.${name}`] ?? '');
 
-/** Whether a job is due at a local time. `age`: seconds since it was added. */
+/** Returns true if a job is due at a local time. `age` is the number of seconds since the job was added. */
 type Schedule = (time: Date, age: number) => boolean;
 
-/** Reads five or six fields, `@daily` and its like, or `@every 90s`; undefined for other texts. */
+/**
+ * Parses a cron schedule: five or six fields, a shorthand such as `@daily`, or `@every 90s`. Returns undefined if it is
+ * invalid.
+ */
 function scheduleOf(text: string): Schedule | undefined {
   const pause = text.startsWith('@every ') ? durationOf(text.slice(7)) : undefined;
   if (pause !== undefined) return (_, age) => age % Math.max(1, Math.floor(pause / 1e9)) === 0;
@@ -30,7 +33,7 @@ function scheduleOf(text: string): Schedule | undefined {
   return fields.length === 6 && /^\s*[\d*]/.test(whole) ? (time) => isDue(fields, time) : undefined;
 }
 
-/** swarm-cronjob: it starts the tasks of services at the times that their labels name. */
+/** Imitates swarm-cronjob, which starts a service's tasks on the schedule in its labels. */
 class SwarmCronjob implements Server {
   readonly #jobs = new Map<
     string,
@@ -46,7 +49,7 @@ class SwarmCronjob implements Server {
     return unknownReply;
   }
 
-  /** With `DOCKER_HOST` it is taken to ask a proxy of a manager's socket. */
+  /** The engine to query. `DOCKER_HOST` is assumed to name a proxy for a manager's socket. */
   get #asked() {
     return this.process.env.has('DOCKER_HOST') ? 'a manager' : 'here';
   }
@@ -65,7 +68,7 @@ class SwarmCronjob implements Server {
       const now = Math.floor(sim.now / second);
       const services = this.neighbours.services(this.#asked).filter((service) => isOn(service, 'enable'));
       this.#follow(services, now);
-      // Starting jobs takes time, and those of the seconds between come late.
+      // Starting jobs takes time, so catch up on the seconds that were missed.
       const seconds = Array.from({ length: Math.min(now - last, 60) }, (_, back) => now - back);
       const offset = zoneOf(this.process, sim.now).minutes * 60;
       last = now;

@@ -5,7 +5,7 @@ import { below, typeOf } from '../../common/site';
 const folder = '/usr/local/tomcat/webapps';
 const usualPages = ['index.html', 'index.htm', 'index.jsp'];
 
-/** Tomcat with the applications in its folder. Their plain pages are known; what their programs answer isn't. */
+/** Imitates Tomcat. It serves the static pages of the applications in `webapps`, but can't run their code. */
 class Tomcat implements Server {
   constructor(private readonly process: Process) {}
 

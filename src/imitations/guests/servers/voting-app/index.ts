@@ -1,4 +1,4 @@
-// Docker's example voting app: its page puts votes into Redis, and its worker moves them to PostgreSQL.
+// Imitates Docker's example voting app. Its page pushes votes to Redis, and its worker moves them to PostgreSQL.
 
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { millisecond, second } from '../../../../simulation/runtime';
@@ -74,7 +74,7 @@ class VotePage implements Server {
 const makeTable = 'CREATE TABLE IF NOT EXISTS votes (id VARCHAR(255) NOT NULL UNIQUE, vote VARCHAR(255) NOT NULL)';
 const quoted = (text: string): string => `'${text.replaceAll("'", "''")}'`;
 
-/** The voter and the choice in an entry of the list; undefined for other texts. */
+/** Parses an entry of the Redis list into voter and vote. Returns undefined if it is invalid. */
 function voteIn(entry: string): readonly [voter: string, vote: string] | undefined {
   try {
     const { voter_id: voter, vote } = JSON.parse(entry);
@@ -95,7 +95,7 @@ class VoteWorker implements Server {
     const { sim, stdout } = this.process;
     for (;;) {
       yield sleep(sim, 100 * millisecond);
-      // The database may be a new one.
+      // Create the table on every turn, as the database may have been replaced.
       while (!this.#run(makeTable)) {
         stdout('Waiting for db\n');
         yield sleep(sim, second);
@@ -111,7 +111,7 @@ class VoteWorker implements Server {
     }
   }
 
-  /** Runs a statement; false when the database doesn't let the worker in. */
+  /** Runs a statement. Returns false if the database is unreachable or rejects the worker's login. */
   #run(body: string): boolean {
     const [address] = hostAddresses(this.process, 'db');
     if (address === undefined) return false;

@@ -7,10 +7,10 @@ import { optionValue } from '../../../../simulation/unix/option-value';
 import { headerName } from '../../../../simulation/unix/programs/http/http-client';
 import { startLog } from '../../common/start';
 
-/** `traefik/whoami`: tells who it is and how it was asked. */
+/** Imitates `traefik/whoami`, which responds with its host name, its addresses and the request. */
 class Whoami implements Server {
   readonly waits = true;
-  /** The status of `/health`, which a POST sets. */
+  /** The status code of `/health`, which a POST request can set. */
   #health = 200;
 
   constructor(private readonly process: Process) {}

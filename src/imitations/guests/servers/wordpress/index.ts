@@ -8,7 +8,7 @@ import { askedPath, below, isOfRootAlone } from '../../common/site';
 import { givenTo } from '../../common/start';
 import { Apache, ofDebian, packagedPhp } from '../apache/apache';
 
-/** The headers of a page, in Apache's order. */
+/** Returns a page's response headers in Apache's order. */
 const headersWith = ({ env }: Process, own: Readonly<Record<string, string>>) => ({
   date: '',
   server: ofDebian,
@@ -28,7 +28,7 @@ const withoutDatabase =
   '<!DOCTYPE html>\n<html>\n<head>\n\t<title>Database Error</title>\n</head>\n<body id="error-page">\n' +
   '\t<div class="wp-die-message"><h1>Error establishing a database connection</h1></div></body>\n</html>\n';
 
-/** WordPress logs in to its database for each page, with the variables of the official image. */
+/** Imitates WordPress, which logs in to its database for each page using the official image's variables. */
 class Wordpress implements Server {
   constructor(
     private readonly process: Process,
@@ -41,7 +41,7 @@ class Wordpress implements Server {
     const file = below('/var/www/html', path);
     if (file !== '/var/www/html/index.php' && fs.stat(file)?.kind === 'file')
       return new Apache(this.process).answer(port, request);
-    // Before 5.7 the image's script made the database itself, as root.
+    // Before 5.7 the image's entrypoint created the database itself, as root.
     const isOld = /:(?:[34]|5\.[0-6])\b/.test(this.image);
     if (isOld || fs.exists('/var/www/html/wp-config.php') || !/\/$|\.php$/.test(path)) return unknownReply;
     const given = [...env.keys()].filter((name) => name.startsWith('WORDPRESS_'));
@@ -50,11 +50,14 @@ class Wordpress implements Server {
       return { status: 302, headers: headersWith(this.process, { location, 'content-length': '' }), body: '' };
     }
     const fails = given.some((name) => name.startsWith('WORDPRESS_DB_')) && this.#isRefused(request);
-    // The image's description has the pages of a WordPress that works.
+    // The pages of a working WordPress come from the image's description.
     return fails ? { status: 500, headers: headersWith(this.process, ofFailure), body: withoutDatabase } : unknownReply;
   }
 
-  /** Whether the login surely fails. A database outside of the simulation, or a secret that is assumed, may be right. */
+  /**
+   * Returns true if the database login is certain to fail. A database outside the simulation or an assumed secret might
+   * work.
+   */
   #isRefused({ isProbe }: HttpRequest): boolean {
     const { process } = this;
     const [place = '', user = '', authorization = '', database = ''] = Object.entries({
@@ -71,7 +74,8 @@ class Wordpress implements Server {
     const [host = '', port] = place.split(':');
     const [address] = hostAddresses(process, host);
     const isOutside = host.includes('.');
-    // A health check mustn't fail a stack that is tried without the stack of its database.
+    // Pass health checks if the database's name doesn't resolve, so that a stack can be tried without its database's
+    // stack.
     if (address === undefined) return !isOutside && !isProbe;
     const login = databaseQuery('sql', { headers: { user, database, authorization } });
     const outcome = process.http(address, Number(port) || 3_306, login);

@@ -7,7 +7,7 @@ import { JavaScriptError, plain, wordsOf } from './words';
 
 export { Scope, Thrown } from './scope';
 
-/** Reads a program, and makes what does it. */
+/** Parses JavaScript source and compiles it into generator functions. */
 class Reader {
   readonly #words: readonly Word[];
   #next = 0;
@@ -50,7 +50,10 @@ class Reader {
     return text;
   }
 
-  /** All statements; the value of the last one is the program's. */
+  /**
+   * Parses statements up to the token `end` or the end of the source. The block evaluates to its last statement's
+   * value.
+   */
   block(end?: string): Work {
     const all: Work[] = [];
     while (!this.atEnd && !(end && this.#sees(end))) if (!this.#take(';')) all.push(this.#statement());
@@ -165,7 +168,7 @@ class Reader {
     };
   }
 
-  /** The body of a loop: false when it leaves the loop. */
+  /** Wraps a loop body so that it returns false after `break`, and enforces the step limit. */
   #repeated(work: Work): (scope: Scope) => Run<boolean> {
     return function* (scope) {
       if (scope.steps.left-- <= 0)
@@ -209,7 +212,7 @@ class Reader {
     };
   }
 
-  /** `(a, b) { … }`, behind `function`. */
+  /** Parses the `(a, b) { … }` that follows the keyword `function`. */
   #function(): Work {
     if (this.#word.kind === 'name') this.#next++;
     this.#need('(');
@@ -245,7 +248,7 @@ class Reader {
     );
   }
 
-  /** `a, b` as a statement of its own. */
+  /** Parses a comma expression such as `a, b`. */
   #list(): Work {
     let value = this.#expression();
     while (this.#take(',')) {
@@ -292,7 +295,7 @@ class Reader {
     return sign === undefined ? value : this.#assignment(begin, this.#next, sign, this.#expression());
   }
 
-  /** Sets what the words from `begin` on name. */
+  /** Compiles an assignment whose target starts at the token index `begin`. */
   #assignment(begin: number, behind: number, sign: string, value: Work): Work {
     const after = this.#next;
     this.#next = begin;
@@ -312,7 +315,7 @@ class Reader {
     };
   }
 
-  /** The object that is changed, and the name of its member; for a variable its name alone. */
+  /** Parses an assignment's target into its object and property name. For a variable, the object is undefined. */
   #place(end: number): readonly [Work | undefined, string | Work] {
     let place = this.#primary();
     let last: readonly [Work | undefined, string | Work] = [undefined, this.#words[this.#next - 1]?.text ?? ''];
@@ -400,7 +403,7 @@ class Reader {
     return values;
   }
 
-  /** `.name`, `[key]` or `(values)` behind a value. */
+  /** Parses a `.name`, `[key]` or `(arguments)` that follows a value. */
   #suffix(value: Work): Work | undefined {
     const isSafe = this.#take('?.');
     if (this.#take('.') || (isSafe && this.#word.kind === 'name')) {
@@ -529,7 +532,10 @@ class Reader {
   }
 }
 
-/** Does a program; gives the value of its last statement. Throws a `JavaScriptError` for what isn't well written, and `Thrown`. */
+/**
+ * Runs a JavaScript program and returns the value of its last statement. Throws `JavaScriptError` for invalid code, and
+ * `Thrown` for an uncaught `throw`.
+ */
 export function* runProgram(source: string, scope: Scope): Run<unknown> {
   return yield* new Reader(source).block()(scope);
 }

@@ -4,13 +4,13 @@ import { JavaScriptError } from './words';
 
 export type Work = (scope: Scope) => Run<unknown>;
 
-/** Variables of a block, with those around it. */
+/** The variables of a block, with a link to the enclosing scope. */
 export class Scope {
   readonly #own = new Map<string, unknown>();
 
   constructor(
     readonly around?: Scope,
-    /** Steps that the program may still take. */
+    /** The number of steps that the program may still run. */
     readonly steps: { left: number } = around?.steps ?? { left: 1_000_000 },
   ) {}
 
@@ -30,7 +30,7 @@ export class Scope {
   }
 }
 
-/** The value of an error that a program throws, and the way in which loops and functions end early. */
+/** Carries a value that the interpreted program throws. `Left`, below, signals `break`, `continue` and `return`. */
 export class Thrown extends Error {
   constructor(readonly value: unknown) {
     super(
@@ -98,7 +98,7 @@ export function operated(sign: string, left: unknown, right: unknown): unknown {
   }
 }
 
-/** Work that takes no time and waits for nothing. */
+/** Wraps a synchronous function as `Work` that takes no simulated time. */
 export const now = (read: (scope: Scope) => unknown): Work =>
   // biome-ignore lint/correctness/useYield: it is done as those are that wait.
   function* (scope) {

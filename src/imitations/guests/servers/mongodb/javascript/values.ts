@@ -1,19 +1,19 @@
 import type { Run } from '../../../../../simulation/unix/run-command';
 import { JavaScriptError } from './words';
 
-/** A function of a program, or one that the program is given. */
+/** A function that the interpreted program can call, either its own or a built-in one. */
 export class Callable {
   constructor(readonly call: (...values: readonly unknown[]) => Run<unknown>) {}
 }
 
-/** A function that takes no time. */
+/** Wraps a synchronous function as a `Callable` that takes no simulated time. */
 export const given = (call: (...values: readonly unknown[]) => unknown): Callable =>
   // biome-ignore lint/correctness/useYield: it is called as those are that wait.
   new Callable(function* (...values) {
     return call(...values);
   });
 
-/** An object whose members are made when they are asked for, as `db.books`. */
+/** An object whose properties are created on access, such as `db.books`. */
 export abstract class Host {
   abstract get(name: string): unknown;
 }
@@ -27,14 +27,14 @@ export const isPlain = (value: unknown): value is Plain =>
   !(value instanceof Host) &&
   !(value instanceof Callable);
 
-/** A value as text. */
+/** Converts a value of the interpreted program to a string. */
 export function textOf(value: unknown): string {
   if (Array.isArray(value)) return value.map((one) => (one == null ? '' : textOf(one))).join(',');
   if (isPlain(value)) return String(value.$oid ?? value.$date ?? value.message ?? '[object Object]');
   return value instanceof Callable ? '[Function]' : String(value);
 }
 
-/** Methods of lists that call a function for each item. */
+/** Returns an array method that takes a callback, such as `map`, or undefined for other names. */
 function eachOf(list: unknown[], name: string): Callable | undefined {
   const walks: Readonly<Record<string, (results: readonly unknown[]) => unknown>> = {
     forEach: () => undefined,
@@ -65,10 +65,10 @@ const ofTexts = new Set(
   ),
 );
 
-/** Characters of a text that a method makes. */
+/** The largest length or count that `repeat`, `padStart` and `padEnd` accept. */
 const longest = 1_000_000;
 
-/** `value.name`. */
+/** Evaluates the property access `value.name`. */
 export function member(value: unknown, name: string): unknown {
   if (value === undefined || value === null)
     throw new JavaScriptError(`TypeError: Cannot read properties of ${value} (reading '${name}')`);

@@ -1,9 +1,9 @@
-/** A word of a program in JavaScript. */
+/** A token of JavaScript source. */
 export interface Word {
   readonly kind: 'name' | 'number' | 'text' | 'template' | 'pattern' | 'sign' | 'end';
   readonly text: string;
   readonly at: number;
-  /** Whether a line ends before it. */
+  /** True if the token is the first on its line. */
   readonly first: boolean;
 }
 
@@ -13,7 +13,7 @@ const pattern = /\/((?:[^/\\\n[]|\\.|\[(?:[^\]\\\n]|\\.)*\])+)\/[a-z]*/y;
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0: '\0', '\n': '' };
 
-/** A text without its quotes. */
+/** Resolves the escape sequences in the contents of a string literal. */
 export const plain = (text: string): string =>
   text.replace(/\\(?:u([\da-f]{4})|([\s\S]))/gi, (_, code: string | undefined, one: string) =>
     code === undefined ? (escapes[one] ?? one) : String.fromCharCode(Number.parseInt(code, 16)),
@@ -27,7 +27,7 @@ export function wordsOf(source: string): readonly Word[] {
   let at = 0;
   while (at < source.length) {
     const before = words.at(-1);
-    // A slash behind a value divides it.
+    // A slash after a value is a division, not the start of a regular expression.
     const isValue = before && (/^(?:name|number|text|template)$/.test(before.kind) || /^[)\]}]$/.test(before.text));
     pattern.lastIndex = at;
     const regular = source[at] === '/' && !/^\/[/*]/.test(source.slice(at, at + 2)) && !isValue && pattern.exec(source);

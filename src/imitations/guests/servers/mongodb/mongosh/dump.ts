@@ -1,4 +1,5 @@
-// MongoDB's tools for files. Those of `mongodump` have the real names, and JSON in place of BSON.
+// Imitates MongoDB's dump, restore, import and export tools. `mongodump`'s files have the real names, but hold JSON
+// instead of BSON.
 
 import { bytesOf, contentOf } from '../../../../../formats/octets';
 import { normalizePath } from '../../../../../simulation/unix/files/file-system';
@@ -25,9 +26,9 @@ interface Job {
   readonly process: Process;
   readonly options: Options;
   readonly ask: Ask;
-  /** Empty for all databases. */
+  /** The database to work on, or an empty string for all databases. */
   readonly database: string;
-  /** The file of `--archive`, with `-` for the input or the output. */
+  /** The file that `--archive` names, or `-` for stdin or stdout. */
   readonly archive: string | undefined;
   log(text: string): void;
 }
@@ -45,7 +46,7 @@ const spec = {
 
 const counted = (count: number): string => `${count} document${count === 1 ? '' : 's'}`;
 
-/** A tool that does its work once it has reached the server. */
+/** Creates a program that parses the common options, connects to the server and then runs `work`. */
 const tool = (work: (job: Job) => Run<void>): Program =>
   function* (process) {
     const words = process.argv.slice(1);
@@ -85,7 +86,7 @@ const [ofServer, ofUsers] = ['system.version', 'system.users'];
 
 function* collectionsOf({ process, ask, database: given, options }: Job): Run<Dumped[]> {
   const { databases } = yield* ask('admin', { listDatabases: 1 });
-  // Each server has this document, so a whole dump is never empty.
+  // Every server has this version document, so a full dump is never empty.
   const version = process.env.get('MONGO_VERSION')?.split('.', 2).join('.') ?? '7.0';
   const documents = [{ _id: 'featureCompatibilityVersion', version }];
   const all: Dumped[] = given ? [] : [{ database: 'admin', collection: ofServer, documents }];
@@ -142,7 +143,10 @@ function parsed<Value>(name: string, text: string | undefined): Value {
   }
 }
 
-/** The collections that lie so many folders below a path, with the names that `--gzip` asks for. The folder of each names its database. */
+/**
+ * Reads the dumped collections exactly `depth` levels below a path. `end` is the file suffix, `.gz` with `--gzip`. A
+ * file's folder names its database.
+ */
 function filed(fs: Process['fs'], path: string, depth: number, end: string): Dumped[] {
   if (fs.isFolder(path))
     return depth > 0 ? fs.list(path).flatMap((name) => filed(fs, `${path}/${name}`, depth - 1, end)) : [];
@@ -212,7 +216,7 @@ export const mongorestore = tool(function* (job) {
   log(`${done} document(s) restored successfully. ${failed} document(s) failed to restore.`);
 });
 
-/** The documents of a text: an array, or one behind the other. */
+/** Parses documents from a JSON array, or from JSON objects on consecutive lines. */
 function documentsIn(text: string, isArray: boolean): unknown[] {
   if (text.trimStart().startsWith('[') !== isArray)
     throw new Error(

@@ -16,7 +16,7 @@ import { cursorOf, Quit, shellScope } from './shell';
 const oldRefusal = (host: string): string =>
   `Error: couldn't connect to server ${host}, connection attempt failed: SocketException: Error connecting to ${host} :: caused by :: Connection refused :\nconnect@src/mongo/shell/mongo.js:372:17\n@(connect):2:6\nexception: connect failed\nexiting with code 1\n`;
 
-/** `show dbs` and `use shop` aren't JavaScript. */
+/** Translates shell commands such as `show dbs` and `use shop` into JavaScript. */
 function translated(text: string): string {
   const [, command, name = ''] = /^\s*(?:\.(?=exit))?(show|use|exit|quit)\b\s*([\w.-]*)\s*;?\s*$/.exec(text) ?? [];
   if (command === 'use') return `use(${JSON.stringify(name)})`;
@@ -29,11 +29,11 @@ function translated(text: string): string {
       : 'db.getCollectionNames().forEach(one => print(one))';
 }
 
-/** Whether a program goes on in the next line. */
+/** Returns true if a parse error means that the statement continues on the next line. */
 const isOpen = (error: unknown): boolean =>
   error instanceof JavaScriptError && /Unexpected end of input/.test(error.message);
 
-/** `mongosh` and the older `mongo`: programs in JavaScript that ask a server. */
+/** Imitates `mongosh` and the legacy `mongo` shell, which run JavaScript against a server. */
 export const mongosh: Program = function* (process) {
   const isModern = /mongosh$/.test(process.argv[0] ?? '');
   if (process.argv.includes('--version')) {
@@ -63,7 +63,7 @@ export const mongosh: Program = function* (process) {
     ask: yield* asking(process, host, wanted, isModern),
   };
   const scope = shellScope(shell);
-  // The older shell ends with a status for each stage.
+  // The legacy shell has a different exit code for a failure at each stage: login, `--eval` and script files.
   let status = 1;
   try {
     if (wanted.user !== '') yield* shell.ask(wanted.database, { connectionStatus: 1 });
@@ -73,7 +73,7 @@ export const mongosh: Program = function* (process) {
     status = 252;
     const isJson = process.argv.some((word) => /^--json\b/.test(word));
     for (const [at, given] of wanted.programs.entries()) {
-      // mongosh takes all that follows `use` as its operands, and prints the last result alone.
+      // mongosh treats everything after `use` as its arguments, and prints only the result of the last `--eval`.
       const program = isModern ? given.replace(/^\s*use\s+([\w.;-]+)\s+\S.*/s, 'use("$1")') : given;
       if (at < wanted.programs.length - 1) yield* runProgram(translated(program), scope);
       else yield* shownResult(program, scope, shell, isJson);
@@ -111,7 +111,7 @@ function* shownResult(program: string, scope: Scope, { process, isModern }: Shel
   }
 }
 
-/** What the shell says when it starts. */
+/** Prints the shell's startup banner. */
 function* greet({ process, ask, isModern }: Shell, host: string): Run<void> {
   const { version = '' } = yield* ask('admin', { buildInfo: 1 });
   process.stdout(
@@ -121,7 +121,7 @@ function* greet({ process, ask, isModern }: Shell, host: string): Run<void> {
   );
 }
 
-/** Statements from the input, each with its prompt. */
+/** Reads statements from stdin and runs them, printing a prompt before each. */
 function* typed(shell: Shell, scope: Scope, isQuiet: boolean): Run {
   const { process, isModern } = shell;
   const isTyped = process.isTerminal?.(0) ?? process.tty;

@@ -1,6 +1,6 @@
 import { Callable, Host, isPlain, textOf } from '../javascript/values';
 
-/** Characters that a list or an object may have in one line. */
+/** The maximum length of an array or object that is printed on one line. */
 const width = 80;
 
 const special = (value: Readonly<Record<string, unknown>>, quote: string): string | undefined => {
@@ -9,7 +9,7 @@ const special = (value: Readonly<Record<string, unknown>>, quote: string): strin
   return undefined;
 };
 
-/** A value as `mongosh` shows it, with how deep it is. */
+/** Formats a value as `mongosh` does, and returns the text and its nesting depth. */
 function shown(value: unknown, indent: number): { readonly text: string; readonly depth: number } {
   if (value instanceof Host || value instanceof Callable) return { text: textOf(value), depth: 0 };
   if (typeof value === 'string')
@@ -36,7 +36,7 @@ function shown(value: unknown, indent: number): { readonly text: string; readonl
   };
 }
 
-/** A value as the older `mongo` writes it. */
+/** Formats a value as the legacy `mongo` shell does. */
 function written(value: unknown, indent: string): string {
   if (typeof value === 'string') return JSON.stringify(value);
   const isList = Array.isArray(value);
@@ -51,7 +51,7 @@ function written(value: unknown, indent: string): string {
   return inner.length === 0 ? `${begin} ${end}` : `${begin}\n${inner.join(',\n')}\n${indent}${end}`;
 }
 
-/** A value as the shell prints the result of a statement. */
+/** Formats a statement's result for `mongosh` or the legacy shell. */
 export function valueText(value: unknown, isModern: boolean): string {
   if (isModern) return shown(value, 0).text;
   const text = written(value, '');

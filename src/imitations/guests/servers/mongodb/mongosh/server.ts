@@ -1,4 +1,4 @@
-// The way from a client's words to a server of MongoDB.
+// Parses a MongoDB client's arguments and connects to the server.
 import { percentDecoded } from '../../../../../formats/percent';
 import { second } from '../../../../../simulation/runtime';
 import { askHttp } from '../../../../../simulation/unix/outside';
@@ -19,20 +19,23 @@ interface Wanted {
   user: string;
   password: string;
   quiet: boolean;
-  /** The database that has the user; undefined where that isn't sure. */
+  /** The user's authentication database, or undefined if it isn't known. */
   source?: string | undefined;
-  /** The server has taken the password. */
+  /** True once the server has accepted the password. */
   isIn?: boolean;
-  /** It names a replica set, and wants the primary. */
+  /** True if the arguments name a replica set, so the client looks for the primary. */
   seeksPrimary?: boolean;
   replicaSet?: string | undefined;
-  /** Its words allow it to read from a secondary. */
+  /** True if the read preference allows reading from a secondary. */
   takesSecondary?: boolean;
-  /** Milliseconds that it looks for its server. */
+  /** The server selection timeout in milliseconds. */
   patience?: number;
 }
 
-/** The server, account and programs that a client's words name. `source` has the user where they name no database. */
+/**
+ * Parses a client's arguments into hosts, account and scripts. `source` is the authentication database if the arguments
+ * name none.
+ */
 export function wantedOf(given: readonly string[], source?: string, database = 'test'): Wanted {
   const words = given.flatMap((word) => {
     const [, name, value] = /^(--[\w-]+)=([\s\S]*)$/.exec(word) ?? [];
@@ -72,7 +75,7 @@ export function wantedOf(given: readonly string[], source?: string, database = '
         source = /^[\w-]+$/.test(wanted.database) ? wanted.database : undefined;
     }
   }
-  // A replica set may be in front of its hosts: `rs0/one:27017,two:27017`.
+  // The hosts may be prefixed with a replica set's name: `rs0/one:27017,two:27017`.
   if (host !== '') wanted.hosts.push(...host.replace(/^[^/]*\//, '').split(','));
   if (wanted.hosts.length === 0) wanted.hosts.push('127.0.0.1');
   for (const [at, one] of wanted.hosts.entries()) if (!one.includes(':')) wanted.hosts[at] = `${one}:${port || 27_017}`;
@@ -87,7 +90,7 @@ export function wantedOf(given: readonly string[], source?: string, database = '
   };
 }
 
-/** The first host that answers, or why the last one does not. */
+/** Returns the first host that accepts a connection, or the error from the last host tried. */
 function* firstOpen(process: Process, hosts: readonly string[]): Run<{ readonly host: string; readonly why?: string }> {
   let why = '';
   for (const one of hosts) {
@@ -104,7 +107,10 @@ function* firstOpen(process: Process, hosts: readonly string[]): Run<{ readonly 
   return { host: hosts[0]!, why };
 }
 
-/** The server that a client takes. It waits for a set's primary, and stays with the first host where it can't reach that one. */
+/**
+ * Selects the client's server. For a replica set it waits for a primary, and falls back to the first host if the
+ * primary is unreachable.
+ */
 export function* reached(process: Process, wanted: Wanted): ReturnType<typeof firstOpen> {
   const first = yield* firstOpen(process, wanted.hosts);
   if (first.why !== undefined || !wanted.seeksPrimary) return first;
@@ -119,7 +125,10 @@ export function* reached(process: Process, wanted: Wanted): ReturnType<typeof fi
   return { host: first.host, why: `Server selection timed out after ${patience} ms` };
 }
 
-/** Gives a function that asks the server at `host:port`, with the account that `wanted` has then. */
+/**
+ * Returns a function that sends commands to `host:port`, using the account that `wanted` holds at the time of each
+ * call.
+ */
 export function* asking(process: Process, host: string, wanted: Wanted, isModern: boolean): Run<Ask> {
   const [name = '', port = ''] = host.split(':');
   const [address = name] = yield* addressesOf(process, name);
@@ -128,7 +137,7 @@ export function* asking(process: Process, host: string, wanted: Wanted, isModern
     const body = JSON.stringify({ database, command, user, password, source, isIn });
     const outcome = yield* askHttp(process, address, Number(port), databaseQuery('mongo', { body, isSequel: true }));
     if (outcome.kind !== 'answer') throw new Thrown('MongoNetworkError: connection closed');
-    // Others than MongoDB itself answer what shows that they are there.
+    // The server isn't the simulated MongoDB, so only commands that check that it is up succeed.
     if (outcome.headers['content-type'] !== 'application/mongo') {
       const [what = ''] = Object.keys(command);
       if (/shard|balancer|chunk|^(?:movePrimary|split)$/i.test(what))

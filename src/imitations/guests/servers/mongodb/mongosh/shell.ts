@@ -8,7 +8,7 @@ import { valueText } from './print';
 
 export type Command = Readonly<Record<string, unknown>>;
 
-/** Asks the server for something in a database. Throws `Thrown` for what it refuses. */
+/** Sends a command to a database on the server. Throws `Thrown` if the server rejects it. */
 export type Ask = (database: string, command: Command) => Run<Record<string, unknown>>;
 
 export interface Shell {
@@ -16,20 +16,20 @@ export interface Shell {
   readonly ask: Ask;
   readonly isModern: boolean;
   database: string;
-  /** The older shell reads from a secondary only after `rs.secondaryOk()`. */
+  /** True if the shell may read from a secondary. The legacy shell needs `rs.secondaryOk()` first. */
   takesSecondary: boolean;
-  /** Gives a function that takes the login back. */
+  /** Switches to another account, and returns a function that restores the previous one. */
   login(user: string, password: string, database: string): () => void;
 }
 
-/** Ends the shell with a status. */
+/** Thrown to make the shell exit with a status. */
 export class Quit {
   constructor(readonly status: number) {}
 }
 
 const method = (call: (...values: readonly unknown[]) => Run<unknown>): Callable => new Callable(call);
 
-/** Methods that the real shell has. Any other name means a collection. */
+/** Matches methods of the real shell that aren't simulated. Any other unknown name is treated as a collection. */
 const realMethods =
   /^(?:aggregate|bulkWrite|mapReduce|watch|explain|findAndModify|findOneAnd\w+|renameCollection|createIndexes|dropIndex(?:es)?|getShardDistribution|(?:create|drop|update|get)Roles?|createView|currentOp|fsync(?:L|Unl)ock|print\w+(?:Info|Status))$/;
 
@@ -47,10 +47,10 @@ const takeSecondary = (shell: Shell): Callable =>
 
 const first = (value: unknown): unknown => (Array.isArray(value) ? value[0] : value);
 
-/** The result of a change as the older shell tells it. */
+/** Formats the result of a write as the legacy shell does. */
 const written = (counts: Command): string => `WriteResult(${valueText(counts, false)})`;
 
-/** What the server says to a command. The older shell shows refusals as answers, where the newer one throws them. */
+/** Sends a command and returns the reply. The legacy shell returns errors as replies, while `mongosh` throws them. */
 function* replied({ ask, isModern }: Shell, database: string, command: Command): Run<unknown> {
   try {
     return yield* ask(database, command);
@@ -61,7 +61,7 @@ function* replied({ ask, isModern }: Shell, database: string, command: Command):
   }
 }
 
-/** The result of `find`: a cursor that asks for its documents when the program reads them. */
+/** The result of `find`: a cursor that fetches its documents when the script reads them. */
 class Cursor extends Host {
   readonly #change: Record<string, unknown> = {};
 
@@ -99,7 +99,7 @@ class Cursor extends Host {
   }
 }
 
-/** The documents of a cursor, which the shell prints; undefined for other values. */
+/** Fetches a cursor's documents for printing. Returns undefined if the value isn't a cursor. */
 export const cursorOf = (value: unknown): Run<unknown[]> | undefined =>
   value instanceof Cursor ? value.documents() : undefined;
 
@@ -218,7 +218,7 @@ class Collection extends Host {
   }
 }
 
-/** `db`. */
+/** The shell's `db` object. */
 export class Database extends Host {
   constructor(
     readonly shell: Shell,
@@ -336,7 +336,7 @@ interface SetConfig {
   readonly members: readonly SetMember[];
 }
 
-/** `rs`. */
+/** The shell's `rs` object, with the replica set commands. */
 class ReplicaSet extends Host {
   constructor(readonly shell: Shell) {
     super();
@@ -403,7 +403,7 @@ class ReplicaSet extends Host {
   }
 }
 
-/** `sh`. */
+/** The shell's `sh` object. Sharding isn't simulated, so every method throws. */
 class Sharding extends Host {
   get(name: string): unknown {
     return new Callable(() => {
@@ -412,7 +412,7 @@ class Sharding extends Host {
   }
 }
 
-/** What the shell gives to its programs. */
+/** Creates the global scope for the shell's scripts, with `db`, `rs`, `print` and the other built-ins. */
 export function shellScope(shell: Shell): Scope {
   const scope = new Scope();
   const { process, isModern } = shell;
