@@ -1,4 +1,4 @@
-// Data that goes out by a backup comes back by its restore.
+// Tests that data survives a backup and restore.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../program/sh/testing/run';
 
@@ -17,13 +17,13 @@ it.each([
   ['rsync', `rsync -a ${volumes}/aa/_data/ ${volumes}/bb/_data`],
   ['mv', `mv ${volumes}/aa/_data/* ${volumes}/bb/_data`],
   ['docker cp', 'docker cp one:/d - | docker cp - $(docker create -v bb:/d alpine):/'],
-])('owners, modes, times, links and empty folders come through %s', async (_, copy) => {
+])('copying a volume with %s preserves owners, modes, times, links and empty folders', async (_, copy) => {
   const { out } = await run(`docker run --name one -v aa:/d alpine sh -c '${make}'; docker volume create bb > /dev/null
     ${copy}; docker run -v bb:/d alpine sh -c '${show}'`);
   expect(out).toBe(same);
 });
 
-it('they come through the archives of images, and modes and links through a folder of the user', async () => {
+it('docker save and export preserve file metadata, and docker cp via a local folder keeps modes and links', async () => {
   const { out } = await run(`docker run --name one alpine sh -c '${make}'; docker commit one own > /dev/null
     docker save own | ssh swarm-2 docker load > /dev/null; docker -H ssh://swarm-2 run own sh -c '${show}'
     docker export one | docker import - flat > /dev/null; docker run flat sh -c '${show}'
@@ -32,7 +32,7 @@ it('they come through the archives of images, and modes and links through a fold
   expect(out).toBe(`${same}${same}640\nf\n`);
 });
 
-it('the machine and its containers see the changes of each other to modes and owners', async () => {
+it("a machine and its containers see each other's changes to file modes and owners", async () => {
   const { out } = await run(`docker run -v aa:/d alpine sh -c '${make}'; docker run -v aa:/d alpine chmod 750 /d/sub
     cat ${volumes}/aa/_data/sub/g; chown 5 ${volumes}/aa/_data/f; echo 'echo ran' > /opt/x; chmod +x /opt/x
     docker run -v aa:/d -v /opt/x:/x alpine sh -c 'stat -c %u /d/f; /x'
@@ -40,7 +40,7 @@ it('the machine and its containers see the changes of each other to modes and ow
   expect(out).toBe('b\n5\nran\n');
 });
 
-it('mysqldump writes the databases and tables that it is asked for', async () => {
+it('mysqldump dumps all databases or selected tables, and another server restores the dump', async () => {
   const { out } = await run(String.raw`
     for one in aa bb; do docker run -d --name $one -e MYSQL_ALLOW_EMPTY_PASSWORD=1 mysql; done > /dev/null
     sleep 30; docker exec -i aa mysql <<'END'
@@ -55,7 +55,7 @@ END
   expect(out).toBe('1\t3\n3\t1\nCREATE TABLE `t`\n');
 });
 
-it('pg_dump and pg_restore keep names and texts, and heed their options', async () => {
+it('pg_dump and pg_restore preserve quoted names and escaped text, and apply their options', async () => {
   const { out } = await run(String.raw`
     docker run -d --name aa -e POSTGRES_PASSWORD=p -e PGUSER=postgres -e POSTGRES_DB=my-app postgres > /dev/null
     sleep 20; docker exec -i aa bash <<'END'
@@ -70,19 +70,19 @@ END`);
 });
 
 it.each([
-  ['a stop saves', '', 'docker stop aa', '1'],
-  ['a kill loses', '', 'docker kill aa', ''],
-  ['a stop without points to save at loses', '--save ""', 'docker stop aa', ''],
-  ['a point to save at keeps', '--save 5 1', 'sleep 9; docker kill aa', '1'],
-  ['the append only file keeps', '--appendonly yes', 'docker kill aa', '1'],
+  ['docker stop saves', '', 'docker stop aa', '1'],
+  ['docker kill loses', '', 'docker kill aa', ''],
+  ['docker stop without save points loses', '--save ""', 'docker stop aa', ''],
+  ['a save point keeps', '--save 5 1', 'sleep 9; docker kill aa', '1'],
+  ['the append-only file keeps', '--appendonly yes', 'docker kill aa', '1'],
   ['a reboot saves', '', 'reboot; sleep 30', '1'],
-])('%s the latest keys of Redis', async (_, options, end, value) => {
+])("%s Redis's latest keys", async (_, options, end, value) => {
   const { out } = await run(`{ docker run -d --name aa redis ${options}; sleep 1; docker exec aa redis-cli set a 1
     docker exec aa redis-cli -n 1 set a 2; ${end}; docker start aa; sleep 1; } > /dev/null; docker exec aa redis-cli get a`);
   expect(out).toBe(`${value}\n`);
 });
 
-it('a server goes into the background when asked, and a build that waits for one ends', async () => {
+it('redis-server --daemonize runs in the background, and a build that waits for a server fails', async () => {
   const { out, err } = await run(`
     docker run -q redis sh -c 'redis-server --daemonize yes; sleep 1; redis-cli info memory | grep -c ^used'
     printf 'FROM mysql\nRUN mysqld & until mysqladmin ping; do sleep 1; done' | docker build -; echo $?`);
@@ -90,7 +90,7 @@ it('a server goes into the background when asked, and a build that waits for one
   expect(err).toContain('no server runs in a simulated build');
 });
 
-it('a machine tells what it does in another way than a real one', async () => {
+it('a machine prints notes for unsimulated effects of swarm backups, sysctl, yum and a delayed shutdown', async () => {
   const { out, err } = await run(`
     cp -a /var/lib/docker/swarm /opt; : > /opt/swarm/raft/wal*/*.wal; systemctl -q stop docker; /etc/init.d/docker start; echo - >&2
     systemctl -q stop docker; rm -r /var/lib/docker/swarm; cp -a /opt/swarm /var/lib/docker; systemctl start docker; systemctl restart docker
@@ -103,7 +103,7 @@ it('a machine tells what it does in another way than a real one', async () => {
   expect(err).toMatch(/^-\n# This backup has no .*\n# .* forwards .*\n# yum search .*\n# .* wait for that time.*\n$/);
 });
 
-it('Redis saves its keys when its machine is shut down, and not at a power cut', async () => {
+it('Redis saves its keys when its machine shuts down, but not when the machine is killed', async () => {
   const { out } = await run(`{ docker-machine create n1; eval $(docker-machine env n1)
     docker run -d --restart always --name aa redis; sleep 1
     for how in stop kill; do
@@ -112,7 +112,7 @@ it('Redis saves its keys when its machine is shut down, and not at a power cut',
   expect(out).toBe('stop\n');
 });
 
-it('a web server that was built here serves its pages after save and load', async () => {
+it('a locally built nginx image serves its pages after docker save and load on another node', async () => {
   const { out } =
     await run(`printf 'FROM nginx:alpine\\nRUN echo own > /usr/share/nginx/html/index.html' | docker build -qt site:1 - > /dev/null
     docker save site:1 | ssh swarm-2 'docker load -q && docker run -d -p 81:80 --name site site:1' > /dev/null
@@ -120,13 +120,13 @@ it('a web server that was built here serves its pages after save and load', asyn
   expect(out).toBe('own\n1\n');
 });
 
-it('a folder goes with the files that containers wrote there, and can be made again', async () => {
+it('removing a bind-mounted folder deletes the files that containers wrote, and it can be created again', async () => {
   const { out } = await run(`for turn in 1 2; do mkdir -p state/db; echo a > state/db/given
     docker run -q --rm --mount type=bind,src=$PWD/state/db,dst=/db busybox sh -c 'ls /db; touch /db/made'; rm -rf state/db; ls -A state; done`);
   expect(out).toBe('given\ngiven\n');
 });
 
-it("a running manager's backup brings its services back, also from another machine's archive", async () => {
+it("a backup of another running manager's swarm folder restores the swarm's services", async () => {
   const { out } =
     await run(`docker service create -qd --name web httpd > /dev/null; docker node promote swarm-2 > /dev/null; sleep 10
     ssh swarm-2 'sudo tar czf - -C /var/lib/docker swarm' > swarm.tgz; docker service rm web > /dev/null
@@ -135,7 +135,7 @@ it("a running manager's backup brings its services back, also from another machi
   expect(out).toBe('web\n');
 });
 
-it("Flask's reloader ends at SIGTERM, and ab shows the first word of a server's name", async () => {
+it('Flask exits on SIGTERM only in debug mode, and ab prints the first word of the Server header', async () => {
   const { out } = await run(`for debug in True False; do
       printf 'FROM python:3\\nRUN pip install flask\\nCOPY a.py .\\nCMD ["python", "a.py"]' > Dockerfile
       printf 'import flask\\nflask.Flask("a").run(debug=%s)' $debug > a.py; docker build -qt a . > /dev/null
@@ -144,7 +144,7 @@ it("Flask's reloader ends at SIGTERM, and ab shows the first word of a server's 
   expect(out).toMatch(/^0\n137\nServer Software: +Apache\/[\d.]+\n$/);
 });
 
-it('systemctl status shows since when a service is active', async () => {
+it('systemctl status shows how long a service has been active', async () => {
   const { out } = await run(`
     sleep 600; systemctl start ufw; systemctl restart docker ssh; systemctl status docker ufw ssh`);
   expect(out).toMatch(/since .* 00:10:0\d UTC; \ds ago\n.*00:10:0\d swarm-1 systemd\[1\]: Started docker/s);

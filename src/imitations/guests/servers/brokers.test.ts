@@ -6,7 +6,7 @@ const helpers = `docker network create n > /dev/null; d() { docker run -dq --net
   x() { docker exec -i "$@" 2>&1; }; r() { docker run -q --rm --network n "$@" 2>&1; }`;
 const lines = async (script: string) => (await run(`${helpers}\n${script}`)).out.trimEnd().split('\n');
 
-it('the nodes of RabbitMQ wait for each other, share their users, and refuse commands while they are stopped', async () => {
+it('RabbitMQ nodes join a cluster, share their users, and reject commands while stopped', async () => {
   const said = await lines(`c() { x $1 rabbitmqctl "\${@:2}"; }; code() { c "$@" > /dev/null; echo -n "$? "; }
     printf 'FROM rabbitmq:4\\nENTRYPOINT ["sh", "-c", "rabbitmq-server -detached; rabbitmqctl add_vhost v && sleep 999"]' | docker build -qt own - > /dev/null
     d aa -e RABBITMQ_ERLANG_COOKIE=k --network-alias other -p 15672:15672 rabbitmq:4-management; d bb -e RABBITMQ_ERLANG_COOKIE=k own
@@ -21,7 +21,7 @@ it('the nodes of RabbitMQ wait for each other, share their users, and refuse com
   ]);
 });
 
-it('Consul reads its settings, needs a leader for its keys, and reads flags as Go does', async () => {
+it('Consul reads its JSON settings, needs a leader to store keys, and parses flags as Go does', async () => {
   const said =
     await lines(`agent() { d $1 -e CONSUL_LOCAL_CONFIG='{"server":true,"bootstrap_expect":2,"retry_join":["aa:8301"]}' consul:1.15 agent; }
     agent aa; sleep 2; x aa consul kv put a 1 | grep -o 'No cl.*r'; agent bb; sleep 4; docker logs aa | grep -c 'New leader elected'
@@ -33,7 +33,7 @@ it('Consul reads its settings, needs a leader for its keys, and reads flags as G
   ]);
 });
 
-it('Mosquitto passes messages on, checks passwords, and takes only local clients without a listener', async () => {
+it('Mosquitto delivers messages, checks passwords, and accepts only local clients without a listener', async () => {
   const said = await lines(`m=eclipse-mosquitto:2; r -v $PWD:/w $m mosquitto_passwd -b -c /w/pw bob pw
     printf 'listener 1883\\npassword_file /w/pw\\n' > m.conf; d aa -v $PWD:/w $m mosquitto -c /w/m.conf; d bb $m; sleep 1
     pub() { x bb mosquitto_pub "$@" | tail -1; }; pub -h aa -t a -m 0; pub -h aa -u bob -P no -t a -m 0; pub -h aa -u bob -P pw -t a/r -m 1 -r
@@ -43,7 +43,7 @@ it('Mosquitto passes messages on, checks passwords, and takes only local clients
   expect(said).toEqual([refused, refused, 'a/r 1', 'a/b 2', 'Error: Connection refused', 'Timed out', '1']);
 });
 
-it('etcd, MinIO and NATS refuse wrong settings, and answer as their flags say', async () => {
+it('etcd, MinIO and NATS exit on invalid settings, and respond according to their flags', async () => {
   const said =
     await lines(`e=quay.io/coreos/etcd:v3.5.9; r $e etcd --name a --initial-cluster b=http://b:2380 | cut -c 1-34
     r -e MINIO_ROOT_USER=admin -e MINIO_ROOT_PASSWORD=short minio/minio server /data | head -c 6; r nats -c /none.conf
@@ -56,7 +56,7 @@ it('etcd, MinIO and NATS refuse wrong settings, and answer as their flags say', 
   ]);
 });
 
-it("Mosquitto's clients don't fail where the simulation can't follow them", async () => {
+it("Mosquitto's clients print a note instead of failing on features that aren't simulated", async () => {
   const said =
     await lines(`m=eclipse-mosquitto:2; printf 'listener 1883\\nallow_anonymous true\\npassword_file /pw\\n' > m.conf
     d aa -v $PWD:/w $m mosquitto -c /w/m.conf; d s1 $m mosquitto_sub -h aa -t a -d; d s2 $m mosquitto_sub -h mq.example.org -t a; sleep 9
@@ -67,7 +67,7 @@ it("Mosquitto's clients don't fail where the simulation can't follow them", asyn
   expect(said).toEqual(['3', '1', '1', '0', 'kept', '0', '0', '1', '1', '1', '1']);
 });
 
-it("servers start and answer where the simulation doesn't know their files or peers", async () => {
+it("Consul, NATS and etcd start even if the simulation doesn't know their files or peers", async () => {
   const said = await lines(`c='consul:1.15 agent -server -bootstrap-expect 3'
     d c1 $c -retry-join 192.168.1.10 -config-file /consul/config; d nn nats:1.4.1 -c /gnatsd.conf
     d c2 -e CONSUL_LOCAL_CONFIG={} $c -hcl 'retry_join=["c1"]' -config-file /consul/config/local.json
@@ -78,7 +78,7 @@ it("servers start and answer where the simulation doesn't know their files or pe
   expect(said).toEqual(['0', '1/1', ...Array(2).fill('Success! Data written to: a'), '2', '404', '200']);
 });
 
-it("RabbitMQ lists in JSON, and Mosquitto's hash is that of Python's pbkdf2_hmac", async () => {
+it("rabbitmqctl lists users as JSON, and mosquitto_passwd's hash matches Python's pbkdf2_hmac", async () => {
   const said = await lines(`d aa rabbitmq:3.13; sleep 30; x aa rabbitmqctl list_users --formatter json
     r eclipse-mosquitto sh -c 'mosquitto_passwd -c -b /p bob sécret; cut -d$ -f5 /p'`);
   expect(said).toEqual([

@@ -4,13 +4,13 @@ import { scriptFolder } from '../../../program/sh/testing/run';
 const { run } = scriptFolder();
 const status = 'c() { curl -so /dev/null -w "%{http_code} " "$@"; }';
 const start = (words: string) => `docker run -qd ${words} >/dev/null; sleep 5`;
-/** `g PATH [BODY]` asks Grafana as its administrator, and `s` tells the status alone. */
+/** Shell helpers: `g PATH [BODY]` calls Grafana's API as the administrator, and `s` prints only the status code. */
 const grafana = `${status}; g() { curl -su admin:admin -H content-type:application/json localhost/api/"$1" \${2:+-d "$2"} $3; }
   s() { g "$1" "$2" "-o /dev/null -w %{http_code}, $3"; }`;
 const query = 'q() { curl -s "localhost/query?db=a&$2" --data-urlencode "q=$1"; }';
 const unknown = "The simulation doesn't know this part of the API";
 
-it("Grafana wants the password of its volume's first start, unless unread settings may change it", async () => {
+it("Grafana requires the password from its volume's first start, unless unread settings may change it", async () => {
   const { out } = await run(`${status}; echo secret > pw
     ${start('--name app -p 80:3000 -v data:/var/lib/grafana -v $PWD/pw:/pw -e GF_SECURITY_ADMIN_USER=ann -e GF_SECURITY_ADMIN_PASSWORD__FILE=/pw grafana/grafana')}
     c localhost/api/health; c localhost/login; c localhost/api/org; c -u admin:admin localhost/api/org; c -H 'Authorization: Bearer x' localhost/api/org
@@ -23,7 +23,7 @@ it("Grafana wants the password of its volume's first start, unless unread settin
   expect(out).toBe('200 200 401 401 200 401 200 {"message":"Invalid username or password"}"ann"\n401 200 200 403 200 ');
 });
 
-it('Grafana keeps data sources, folders and dashboards', async () => {
+it("Grafana's API creates and finds data sources, folders and dashboards, and rejects conflicts", async () => {
   const { out } = await run(`${grafana}; ${start('-p 80:3000 grafana/grafana:10.4.18')}
     p='{"Name":"a b","uid":"p","type":"prometheus","access":"proxy"}'; s datasources "$p"; s datasources "$p"; s datasources '{'
     s datasources/1; s datasources/uid/p; s datasources/name/a%20b '' -XDELETE; s datasources/1; s folders '{"title":"F","uid":"f"}'
@@ -34,7 +34,7 @@ it('Grafana keeps data sources, folders and dashboards', async () => {
 ["/dashboards/f/f/f","/d/i/i","/d/x/my-x"]\n["F"]\n${unknown}`);
 });
 
-it('Grafana reads its provisioning files, and skips those with mistakes', async () => {
+it('Grafana reads its provisioning files and skips invalid ones', async () => {
   const { out } = await run(`${grafana}; mkdir -p p/datasources p/dashboards
     echo 'datasources: [{name: P, type: prometheus, url: "http://$TO:9090"}, 7]' > p/datasources/a.yml
     echo '[: {' > p/datasources/b.yml; echo 'datasources: &a [*a]' > p/datasources/c.yml
@@ -46,7 +46,7 @@ it('Grafana reads its provisioning files, and skips those with mistakes', async 
   expect(out).toBe('["http://prom:9090"]\n403,400,["Ops",[1],1]\n');
 });
 
-it('InfluxDB 1 keeps databases and points on its volume', async () => {
+it('InfluxDB 1 stores databases and points on its volume', async () => {
   const image = '--name app -p 80:8086 -v data:/var/lib/influxdb -e INFLUXDB_DB=a influxdb:1.8';
   const { out } = await run(String.raw`${status}; ${query}; ${start(image)}; c localhost/ping
     w() { printf "$1" | c "localhost/write?db=$2" --data-binary @-; }
@@ -68,7 +68,7 @@ ERR: user not found
 `);
 });
 
-it('InfluxDB 1 checks passwords, and refuses too much data and a damaged file', async () => {
+it('InfluxDB 1 checks passwords, and returns errors for too much data and for a damaged data file', async () => {
   const login = '-e INFLUXDB_HTTP_AUTH_ENABLED=true -e INFLUXDB_ADMIN_USER=u -e INFLUXDB_ADMIN_PASSWORD=p';
   const { out } = await run(`${status}; ${start(`--name app -p 80:8086 -e INFLUXDB_DB=a ${login} influxdb:1.8-alpine`)}
     w() { c -u $1 localhost/write?db=a --data-binary "$2"; }; w u:bad 'm v=1'; w u:p 'm v=1'
@@ -77,7 +77,7 @@ it('InfluxDB 1 checks passwords, and refuses too much data and a damaged file', 
   expect(out).toBe('401 204 507 2\n500 ');
 });
 
-it('InfluxDB 2 is set up once, and wants its token', async () => {
+it('InfluxDB 2 can be set up only once, and then requires its token', async () => {
   const init = ['MODE=setup', 'USERNAME=u', 'PASSWORD=password', 'ORG=o', 'BUCKET=b', 'RETENTION=1d', 'ADMIN_TOKEN=t'];
   const { out } = await run(`${status}; ${start('-p 80:8086 influxdb')}; u=localhost/api/v2
     b='{"username":"u","password":"password","org":"o","bucket":"b"}'; curl -s $u/setup | jq .allowed; c -d '[' $u/setup

@@ -6,7 +6,7 @@ const start = `docker network create net > /dev/null; d() { docker run -dq --net
   x() { docker exec "$@" 2> /dev/null || echo no; }`;
 const printed = async (script: string) => (await run(`${start}\n${script}`)).out.trim().split('\n');
 
-it('a volume keeps the first start of a database that no client has used', async () => {
+it('a database volume keeps the password from its first start, even if no client has connected', async () => {
   expect(
     await printed(`for p in old new; do docker rm -f my pg mo > /dev/null 2>&1
       d my -v my:/var/lib/mysql -e MYSQL_ROOT_PASSWORD=$p -e MYSQL_DATABASE=d$p mysql:8.0
@@ -17,7 +17,7 @@ it('a volume keeps the first start of a database that no client has used', async
   ).toEqual(['dold', '1', '2', 'no', 'no', 'no']);
 });
 
-it('MySQL has an account for each host, and retains a password', async () => {
+it('MySQL has a separate account per host, and supports RETAIN CURRENT PASSWORD', async () => {
   expect(
     await printed(`d my -e MYSQL_ROOT_PASSWORD=x mysql:8.0; who() { x my mysql "$@" -Ne 'select current_user()'; }
     x my mysql -px -e "alter user 'root'@'%' identified by 'y'"; who -px; who -py; who -hmy -py
@@ -27,7 +27,7 @@ it('MySQL has an account for each host, and retains a password', async () => {
   ).toEqual(['root@localhost', 'no', 'root@%', 'root@localhost', 'no', 'a@%', 'no', 'no']);
 });
 
-it('PostgreSQL follows its port and its files', async () => {
+it('PostgreSQL uses a custom port, and applies postgresql.conf and pg_hba.conf', async () => {
   expect(
     await printed(`d aa -e POSTGRES_PASSWORD=x postgres:16-alpine -c port=5433; d bb -e POSTGRES_PASSWORD=x -e PGPORT=5433 postgres:16
     docker logs aa 2>&1 | grep -c 'port 5433\\|musl'; x aa pg_isready -qh bb; q() { x bb psql -h aa -U postgres -Atc 'show max_connections'; }
@@ -36,7 +36,7 @@ it('PostgreSQL follows its port and its files', async () => {
   ).toEqual(['4', 'no', 'no', '222', 'pgbench: is in the image, but what it does is not simulated']);
 });
 
-it('MongoDB has its users by database, and a connection outlasts its password', async () => {
+it('MongoDB keeps users per database, and a connection stays valid after its password changes', async () => {
   expect(
     await printed(`d mo -e MONGO_INITDB_ROOT_USERNAME=r -e MONGO_INITDB_ROOT_PASSWORD=p mongo:7; u=mongodb://r:p@localhost
     x mo mongosh $u/app --eval 1; x mo mongodump -u r -p p -d app
@@ -45,7 +45,7 @@ it('MongoDB has its users by database, and a connection outlasts its password', 
   ).toEqual(['no', 'no', '1', '0']);
 });
 
-it('mongosh finds the primary of a set, whose members need a safe key for logins', async () => {
+it("mongosh finds a replica set's primary, and members with authentication need a private key file", async () => {
   expect(
     await printed(`for m in aa bb; do d $m mongo:7 --replSet rs; done
     x aa mongosh --eval 'rs.initiate({_id: "rs", members: [{_id: 0, host: "aa"}, {_id: 1, host: "bb"}]}).ok'
@@ -56,8 +56,8 @@ it('mongosh finds the primary of a set, whose members need a safe key for logins
   ).toEqual(['1', 'true', 'true', 'no', '2', 'too open', '1']);
 });
 
-it('RabbitMQ takes users from its settings and from definitions', async () => {
-  // RabbitMQ 3.10 made this hash of "dp".
+it('RabbitMQ creates users from rabbitmq.conf and from definition files', async () => {
+  // RabbitMQ 3.10 generated this hash for the password "dp".
   const user = { name: 'du', password_hash: 'lQNL2MzQIGNA4xZpHv5NxCvHu7Hx0/jmIoFLKaEvO2m+ibIO', tags: 'administrator' };
   expect(
     await printed(`printf 'default_user = cu\\ndefault_pass = cp\\n' > aa.conf; echo 'load_definitions = /d.json' > bb.conf
@@ -68,7 +68,7 @@ it('RabbitMQ takes users from its settings and from definitions', async () => {
   ).toEqual(['Success', 'no', 'no', 'Success']);
 });
 
-it('an account of MySQL moves to all hosts, and its name may stand right before a new password', async () => {
+it('MySQL opens an account to all hosts by updating mysql.user, and parses SET PASSWORD without spaces', async () => {
   const { out } = await run(`docker run -dq --name my -e MYSQL_ROOT_PASSWORD=a mysql:8.0 > /dev/null; sleep 30
     docker exec my mysql -pa -e "create user e@localhost identified by 'x'; update mysql.user set host='%' where user='e';
       alter user e@'%' identified by 'y'; set password for root@localhost='b'"
@@ -76,7 +76,7 @@ it('an account of MySQL moves to all hosts, and its name may stand right before 
   expect(out).toBe('e@%\nroot@localhost\n');
 });
 
-it('MariaDB closes the databases in which a user has no rights, while it knows all grants', async () => {
+it('MariaDB denies access to databases without privileges, as long as it can track all grants', async () => {
   const denied = "Access denied for user 'u'@'%' to database 'b'";
   expect(
     await printed(`d my -e MARIADB_ROOT_PASSWORD=x -e MARIADB_USER=u -e MARIADB_PASSWORD=p -e MARIADB_DATABASE=a_1 mariadb
@@ -93,7 +93,7 @@ it('MariaDB closes the databases in which a user has no rights, while it knows a
 const mongo = async (script: string) =>
   (await printed(`e() { x $1 mongosh "\${@:3}" --eval "$2"; }\n${script}`)).join('|');
 
-it('a set of MongoDB keeps its new primary, and takes an arbiter after a default write concern', async () => {
+it('a MongoDB replica set keeps its new primary, and needs a default write concern to add an arbiter', async () => {
   expect(
     await mongo(`for m in aa bb cc; do d $m mongo:7 --replSet rs; done
     e aa 'rs.initiate({_id: "rs", members: [{_id: 0, host: "aa"}, {_id: 1, host: "bb"}]}).ok'; sleep 15
@@ -104,7 +104,7 @@ it('a set of MongoDB keeps its new primary, and takes an arbiter after a default
   ).toBe('1|no|1|false|no|bb:27017|2|no');
 });
 
-it('the older shell reads from a secondary only when it is asked to', async () => {
+it('the legacy mongo shell reads from a secondary only after rs.slaveOk()', async () => {
   expect(
     await mongo(`for m in aa bb; do d $m mongo:4.2 --replSet rs; done; o() { x $1 mongo --quiet --eval "$2"; }
     o aa 'rs.initiate({_id: "rs", members: [{_id: 0, host: "aa"}, {_id: 1, host: "bb"}]}).ok'; sleep 15
@@ -112,7 +112,7 @@ it('the older shell reads from a secondary only when it is asked to', async () =
   ).toBe('1|uncaught exception: Error: not master and slaveOk=false|no|0');
 });
 
-it('MongoDB follows roles, and a dump brings users and indexes back', async () => {
+it('MongoDB enforces roles, and mongorestore restores users and indexes', async () => {
   expect(
     await mongo(`d mo mongo:7 --auth; r='-u r -p p --authenticationDatabase admin'; a='-u a -p p shop'; put='db.c.insertOne({_id: 1}).insertedId'
     e mo "$put"; e mo 'db.createUser({user: "r", pwd: "p", roles: ["root"]}).ok' admin
@@ -124,7 +124,7 @@ it('MongoDB follows roles, and a dump brings users and indexes back', async () =
   ).toBe('no|1|n_1|no|1|1|1|no|2|0');
 });
 
-it("MongoDB's first scripts need no login", async () => {
+it("MongoDB's init scripts run without a login", async () => {
   expect(
     await mongo(`echo 'mongosh --eval "db.c.insertOne({})"' > first.sh
     d mo -v $PWD/first.sh:/docker-entrypoint-initdb.d/first.sh -e MONGO_INITDB_ROOT_USERNAME=r -e MONGO_INITDB_ROOT_PASSWORD=p mongo:7

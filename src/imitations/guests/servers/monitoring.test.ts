@@ -4,7 +4,7 @@ import { emptyFolder } from '../../../program/sh/testing/empty-folder';
 const { run, printed } = emptyFolder();
 const begin = 'docker network create n >/dev/null; d() { docker run -dq --network n --name "$@" >/dev/null; }';
 
-it('Alertmanager ends an alert at the time that it has, and else after five minutes', async () => {
+it('Alertmanager expires an alert at its endsAt time, or after five minutes if it has none', async () => {
   expect(
     await printed(`start -p 9093:9093 prom/alertmanager
     send() { curl -s -d "[{\\"labels\\":{\\"alertname\\":\\"$1\\"}\${2:+,\\"endsAt\\":\\"$(date -u -d "$2" +%FT%TZ)\\"}}]" localhost:9093/api/v2/alerts; }
@@ -13,7 +13,7 @@ it('Alertmanager ends an alert at the time that it has, and else after five minu
   ).toBe('open long\nlong\n');
 });
 
-it('Alertmanager gives an alert that fires again a new start', async () => {
+it('Alertmanager assigns a new start time to a resolved alert that fires again', async () => {
   expect(
     await printed(`start -p 9093:9093 prom/alertmanager; url=localhost:9093/api/v2/alerts
     send() { curl -s -d '[{"labels":{"alertname":"a"}'"$1"'}]' $url; }
@@ -21,7 +21,7 @@ it('Alertmanager gives an alert that fires again a new start', async () => {
   ).toBe('01\n');
 });
 
-it('monitoring servers answer the calls that they know, and say so for the others', async () => {
+it('the APIs of Loki, RabbitMQ and Traefik answer simulated requests and explain unsimulated ones', async () => {
   const { out } =
     await run(`${begin}; c() { curl -sw '%{http_code} ' "$@" | grep -oE 'simulat|[0-9]{3} $' | tr -d '\\n'; }
     d loki -p 3100:3100 grafana/loki:3.0.0; d mq -p 15672:15672 rabbitmq:3-management
@@ -37,7 +37,7 @@ it('monitoring servers answer the calls that they know, and say so for the other
 simulat200 simulat200 "RabbitMQ"\nsimulat200 PathPrefixStrip:/a\n`);
 });
 
-it('the Pushgateway keeps groups of metrics, which Prometheus scrapes', async () => {
+it('the Pushgateway stores groups of pushed metrics, and Prometheus scrapes them', async () => {
   const { out } =
     await run(String.raw`docker network create n >/dev/null; docker run -d --network n --name gw -p 80:9091 prom/pushgateway >/dev/null
     p() { printf "$3" | curl -s -X$1 --data-binary @- localhost/metrics/job/$2; }

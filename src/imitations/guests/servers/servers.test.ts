@@ -20,7 +20,7 @@ const job = (name: string, schedule: string, rest: string) =>
   );
 const status = 'c() { curl -so /dev/null -w "%{http_code} " "$@"; }';
 
-it("a database takes the routines of a script, and says that it doesn't run a trigger", async () => {
+it("PostgreSQL and MySQL accept definitions of routines, and report that they don't run them", async () => {
   const { out, err } = await run(`
     docker run -qd --name pg -e POSTGRES_PASSWORD=a postgres > /dev/null; docker run -qd --name my -e MYSQL_ROOT_PASSWORD=a mysql > /dev/null; sleep 60
     docker exec -i pg psql -At -U postgres <<'E'
@@ -40,14 +40,14 @@ E`);
   expect(err).toMatch(/^# .* run this trigger\n.* function f\n.* at line 6: .* "call" on\n$/);
 });
 
-it('a database refuses a folder that has other files', async () => {
+it('a database exits if its data folder is read-only or, for PostgreSQL, holds a dotfile', async () => {
   const { out } = await run(`mkdir d; touch d/.gitkeep
     db() { id=$(docker run -dq -e POSTGRES_PASSWORD=x -e MYSQL_ROOT_PASSWORD=x -v "$@"); sleep 5; docker inspect -f {{.State.ExitCode}} $id; }
     db $PWD/d:/var/lib/postgresql/data postgres:16; db $PWD/d:/var/lib/mysql mysql:8; db ro:/var/lib/mysql:ro mysql:8`);
   expect(out).toBe('1\n0\n1\n');
 });
 
-it('podcli checks podinfo, and curl spaces its connections', async () => {
+it("podcli works as podinfo's health check, and curl --rate spaces out its requests", async () => {
   const { out, err } =
     await run(`docker service create -q --name pi --replicas 2 -p 80:9898 --health-cmd 'podcli check http localhost:9898/healthz' --health-interval 2s stefanprodan/podinfo > /dev/null
     s=$SECONDS; curl -s0 --rate 30/m -w '%{stderr}[%{urlnum}%{num_retries}]%{onerror}!' 'localhost/?[1-4]' | grep hostname | sort -u | wc -l; echo $((SECONDS - s))`);
@@ -55,7 +55,7 @@ it('podcli checks podinfo, and curl spaces its connections', async () => {
   expect(err).toContain('[00][00][00][00]');
 });
 
-it('etcd is ready with a majority and wants a key, and memcached has an uptime', async () => {
+it('etcd becomes ready with a majority and rejects an empty key, and memcached reports its uptime', async () => {
   const said =
     await lines(`e() { d $1 quay.io/coreos/etcd:v3.5.0 etcd --name $1 --initial-cluster aa=http://aa:2380,bb=http://bb:2380; }
     e aa; d mc -p 11211:11211 memcached; sleep 10; echo stats | nc localhost 11211 | grep -c 'uptime 1[2-9]'
@@ -63,7 +63,7 @@ it('etcd is ready with a majority and wants a key, and memcached has an uptime',
   expect(said).toEqual(['1', '0', '1', 'Error: etcdserver: key is not provided', '0']);
 });
 
-it('rabbitmqctl refuses unknown commands and virtual hosts', async () => {
+it('rabbitmqctl rejects unknown commands and missing virtual hosts', async () => {
   const said =
     await lines(`d qq rabbitmq:4-management; sleep 20; c() { x qq rabbitmqctl "$@" > /dev/null; echo -n "$? "; }
     { x qq rabbitmq-plugins list; x qq rabbitmqctl list_bindings; } | grep -c ^Listing
@@ -73,21 +73,21 @@ it('rabbitmqctl refuses unknown commands and virtual hosts', async () => {
   expect(said).toEqual(['2', "Did you mean 'list_users'? ", '64 0 0 69 65 0']);
 });
 
-it('whoami takes a status for its health, and waits', async () => {
+it('whoami sets its health status by POST, and delays its response for ?wait', async () => {
   const { out } = await run(`
     docker run -qd -p 80:80 traefik/whoami > /dev/null; sleep 1; curl -s -d 500 localhost/health
     ${code} localhost/health; ${code} 'localhost/?wait=1s'; ${code} 'localhost/?wait=3s'`);
   expect(out).toBe('500\n200\n000\n');
 });
 
-it('a server whose command names the engine’s socket isn’t a proxy for it', async () => {
+it("a server whose command line names the engine's socket isn't treated as a socket proxy", async () => {
   const { out } = await run(`
     docker run -dq -p 8099:80 -v /var/run/docker.sock:/var/run/docker.sock traefik:v3 --providers.docker.endpoint=unix:///var/run/docker.sock > /dev/null
     sleep 2; curl -s localhost:8099`);
   expect(out).toBe('404 page not found\n');
 });
 
-it('Supervisor keeps a server running that a shell starts', async () => {
+it('Supervisor keeps a server running that is started through bash -c', async () => {
   const { out } = await run(`mkdir sv; cd sv
     printf '[supervisord]\\n[program:a]\\ncommand=bash -c "cd /; ruby app.rb"\\n' > a.conf; touch app.rb
     printf 'FROM ruby\\nRUN apt-get update && apt-get install -y supervisor\\nCOPY app.rb /\\nCOPY a.conf /etc/supervisord.conf\\nCMD ["supervisord","-n"]' > Dockerfile
@@ -95,7 +95,7 @@ it('Supervisor keeps a server running that a shell starts', async () => {
   expect(out).toBe('success\n');
 });
 
-it("a server's command for one piece of work ends, and lets the server start behind it", async () => {
+it("a server's one-off command such as kong migrations exits, so the server can start after it", async () => {
   const { out, err } = await run(`
     timeout 60 docker run -q cockroachdb/cockroach init --insecure; echo $?
     docker run -dq --name gate kong sh -c 'kong migrations bootstrap && echo migrated && kong docker-start' > /dev/null
@@ -104,7 +104,7 @@ it("a server's command for one piece of work ends, and lets the server start beh
   expect(err).toContain('takes it as done');
 });
 
-it('a server that its shell waits for ends in order', async () => {
+it('a server started by a shell shuts down gracefully, and the shell then continues', async () => {
   const { out } =
     await run(`${begin}; d db redis:7-alpine sh -c 'redis-server --loglevel warning; echo "ended $?"; redis-server'
     sleep 3; docker exec db redis-cli set a 1; docker exec db pkill -x redis-server; sleep 3; docker exec db redis-cli get a
@@ -116,7 +116,7 @@ it('a server that its shell waits for ends in order', async () => {
   );
 });
 
-it('a server in Python that slept at its start answers at once in a stored swarm', async () => {
+it('a Python server that sleeps at startup responds at once after its swarm is saved and restored', async () => {
   const lab = await Lab.create({ nodes: 1 });
   const { daemon } = lab.live.cluster.engines[0]!;
   daemon.images.pull('python:3', () => {});
@@ -140,7 +140,7 @@ it('a server in Python that slept at its start answers at once in a stored swarm
   expect(exec(restored, restored.containers.get('web'), ['curl', '-s', '127.0.0.1:8000']).out).toBe('up');
 });
 
-it('Jenkins keeps its first password, and Nextcloud is installed once it had an admin and a database', async () => {
+it('Jenkins keeps its initial password, and Nextcloud stays installed once it had an admin and a database', async () => {
   const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; r() { docker run -q --rm "$@" 2>&1; }; gone() { docker rm -f "$@" > /dev/null; }`;
   const { out } = await run(`${helpers}
     j() { d jj -v jv:/var/jenkins_home jenkins/jenkins; docker exec jj cat /var/jenkins_home/secrets/initialAdminPassword; docker logs jj 2>&1 | grep ^5d1; gone jj; }
@@ -150,14 +150,14 @@ it('Jenkins keeps its first password, and Nextcloud is installed once it had an 
   expect(out).toBe('4\nfalse\ntrue\ntrue\n');
 });
 
-it('whoami gives no late answer after a kill', async () => {
+it('whoami sends no delayed response after its container is killed', async () => {
   const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; r() { docker run -q --rm "$@" 2>&1; }; gone() { docker rm -f "$@" > /dev/null; }`;
   const { out } = await run(`${helpers}; d who -p 80:80 traefik/whoami; sleep 1
     (sleep 2; docker kill who > /dev/null) & curl -s 'localhost/?wait=9s'; echo $?`);
   expect(out).toBe('52\n');
 });
 
-it("a server's tools end, and certutil writes archives for unzip", async () => {
+it('the tools in server images exit, and elasticsearch-certutil writes archives that unzip extracts', async () => {
   const { out } = await run(`r() { timeout 60 docker run -q --rm "$@" 2>&1; }; es=elasticsearch:8.15.0
     r -u 0 -v certs:/c $es /usr/share/elasticsearch/bin/elasticsearch-certutil ca --silent --pem --out /c/ca.zip
     r -u 0 -v certs:/c $es bash -c 'cd /c; unzip -q ca.zip; printf "instances:\\n- name: elasticsearch\\n" > in.yml
@@ -182,14 +182,14 @@ kafka-topics.sh: what this program does is not simulated
 {}`);
 });
 
-it("a server doesn't answer an unknown call with its sign of health", async () => {
+it('InfluxDB answers an unsimulated query with a note instead of a success response', async () => {
   const { out } = await run(
     `docker run -dp 8086:8086 influxdb:1.8 >/dev/null; curl -s localhost:8086/query -d 'q=show shards'`,
   );
   expect(out).toContain('nothing was read or changed');
 });
 
-it('servers follow their settings for ports and paths', async () => {
+it('MinIO, Grafana, nginx and Portainer use the ports and paths from their settings', async () => {
   const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; code() { curl -so /dev/null -w '%{http_code} %{redirect_url}\\n' "$@"; }`;
   write({
     'php.conf':
@@ -212,7 +212,7 @@ it('servers follow their settings for ports and paths', async () => {
   ]);
 });
 
-it('swarm-cronjob starts jobs at their times, and skips those that still run', async () => {
+it('swarm-cronjob starts jobs on schedule, and with skip-running skips those that still run', async () => {
   const { out } = await run(`${create(`--name cron ${onManager} crazymax/swarm-cronjob`)}
     ${job('aa', '* * * * *', 'busybox echo tick')}; ${job('bb', '@every 70s', '-l swarm.cronjob.replicas=2 busybox true')}
     ${job('cc', '0/30 * * * * ?', '-l swarm.cronjob.skip-running=true busybox sleep 999')}; ${job('dd', '@daily', 'busybox true')}
@@ -223,7 +223,7 @@ it('swarm-cronjob starts jobs at their times, and skips those that still run', a
   );
 });
 
-it('Portainer takes one administrator, who stays on its volume', async () => {
+it('Portainer accepts only one initial administrator, and stores that account on its volume', async () => {
   const start = 'docker run -d --name pp -v pd:/data -p 80:9000 portainer/portainer-ce >/dev/null; sleep 5';
   const { out } = await run(`${start}; ${status}; u=localhost/api; a='{"Username":"ann","password":"twelve-letters"}'
     c $u/users/admin/check; c $u/users/admin/init -d null; c $u/users/admin/init -d "$a"; docker rm -f pp >/dev/null; ${start}
@@ -231,7 +231,7 @@ it('Portainer takes one administrator, who stays on its volume', async () => {
   expect(out).toMatch(/^404 400 200 204 409 422 \{"jwt":"eyJ.*"Version"/s);
 });
 
-it('servers ask for a login, name their version and refuse a removed flag', async () => {
+it('mongo-express and Jenkins require a login, Tomcat shows its version, and Portainer rejects --swarm', async () => {
   const { out } =
     await run(`d() { docker run -dq --name "$@" > /dev/null; }; c() { curl -so /dev/null -w '%{http_code} ' "$@"; }
     d me -p 81:8081 mongo-express; d old -p 82:8081 mongo-express:0.54; d open -p 83:8081 -e ME_CONFIG_BASICAUTH=false mongo-express
@@ -250,7 +250,7 @@ it('servers ask for a login, name their version and refuse a removed flag', asyn
   ]);
 });
 
-it('http-echo answers with the text of its command line, and Jenkins writes its first password', async () => {
+it('http-echo responds with the text from its command line, and Jenkins writes its initial password', async () => {
   const { out } = await run(`
     docker run -d --name echo -p 8080:81 hashicorp/http-echo -listen :81 -status-code=404 -text="hi there"
     docker run -d --name jenkins -v home:/var/jenkins_home jenkins/jenkins:lts; sleep 20

@@ -6,7 +6,7 @@ import { scriptFolder } from '../../../program/sh/testing/run';
 const { cwd, run } = scriptFolder();
 const helpers = `d() { docker run -dq --name "$@" > /dev/null; }`;
 
-it('servers with their own users end where they may not write the folder for their data', async () => {
+it("servers that run as their own user exit if they can't write their data folder", async () => {
   fs.mkdirSync(path.join(cwd, 'real'));
   const { out } =
     await run(`${helpers}; mkdir plain given open group mine; chown 472 given; chmod 777 open; chmod g+w group
@@ -26,7 +26,7 @@ it('servers with their own users end where they may not write the folder for the
   expect(out).toBe("jenkins loki made plain prometheus\nGF_PATHS_DATA='/var/lib/grafana' is not writable.\n");
 });
 
-it('Kafka names its number and its kind, Traefik lists routers for TCP, and omgwtfssl writes its files', async () => {
+it('Kafka logs its ID and mode, Traefik lists TCP routers, and omgwtfssl writes its certificates', async () => {
   const { out } = await run(`${helpers}; d raft -e KAFKA_NODE_ID=2 apache/kafka
     d kafka -e KAFKA_ADVERTISED_HOST_NAME=kafka -e KAFKA_ZOOKEEPER_CONNECT=zookeeper:2181 wurstmeister/kafka
     d traefik -p 8080:8080 -v /var/run/docker.sock:/var/run/docker.sock traefik:v3.3 --api.insecure --providers.docker --entryPoints.db.address=:6379

@@ -4,7 +4,7 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { cwd, run } = scriptFolder();
 
-it('httpd refuses wrong settings at its start and in its own check', async () => {
+it('httpd rejects an invalid configuration at startup and with httpd -t', async () => {
   fs.writeFileSync(`${cwd}/short.conf`, 'Listen 80\n');
   const { out } = await run(`t() { docker run -q httpd sh -c "printf '$1' >> conf/httpd.conf; $2" 2>&1 | tail -1; }
     t 'ProxyPass / http://web/' 'exec httpd-foreground'; t 'DocumentRot /' 'httpd -t'; t '<Location />' 'httpd -t'; t 'Include no.conf' 'httpd -t'
@@ -17,7 +17,7 @@ it('httpd refuses wrong settings at its start and in its own check', async () =>
   );
 });
 
-it('httpd applies the directives of a virtual host, its folders and its locations', async () => {
+it('httpd applies redirects, aliases, headers, logins and proxying from its virtual hosts', async () => {
   fs.writeFileSync(
     `${cwd}/more.conf`,
     `${['proxy', 'proxy_http', 'proxy_balancer', 'slotmem_shm', 'lbmethod_byrequests'].map((name) => `LoadModule ${name}_module modules/mod_${name}.so`).join('\n')}
@@ -50,7 +50,7 @@ it('httpd applies the directives of a virtual host, its folders and its location
   expect(out).toBe('301 404 403 403 401 200 301 X-Node: one\r\n');
 });
 
-it("Apache follows each change of its files, and rules that it doesn't simulate lock no client out", async () => {
+it('Apache picks up changes to its configuration, and unsimulated access rules never deny a client', async () => {
   const cases = {
     '<IfModule mod_ssl.c>\nRequire all denied\n</IfModule>': 200,
     '<IfModule mod_headers.c>\nRequire all denied\n</IfModule>': 403,

@@ -1,10 +1,10 @@
-// Logs that go to servers of the swarm by the drivers of Docker.
+// Tests Docker's log drivers, which send container logs to servers in the swarm.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('gelf: Logstash shows the lines of services and puts them into Elasticsearch', async () => {
+it('Logstash prints lines from the gelf log driver and forwards them to Elasticsearch', async () => {
   const { out } = await run(`docker network create -d overlay --attachable logging > /dev/null
     docker service create -q --name es --network logging elasticsearch:7.17.0 > /dev/null
     docker service create -q --name logstash --network logging -p 12201:12201/udp logstash:7.17.0 -e '
@@ -17,7 +17,7 @@ it('gelf: Logstash shows the lines of services and puts them into Elasticsearch'
   expect(out).toMatch(/^ +"message" => "ok",\n +"tag" => "one",\n +"message" => "hello",\nalpine\n$/);
 });
 
-it('fluentd: lines go where the file of Fluentd says, by their tags', async () => {
+it('Fluentd routes lines from the fluentd log driver by tag, as its configuration says', async () => {
   const { out } =
     await run(`printf '%s\\n' '<source>' '@type forward' '</source>' '<match app.**>' '@type stdout' '</match>' > fluent.conf
     docker run -d --name fluentd -p 24224:24224 -v $PWD/fluent.conf:/fluentd/etc/fluent.conf fluent/fluentd > /dev/null 2>&1; sleep 3
@@ -29,7 +29,7 @@ it('fluentd: lines go where the file of Fluentd says, by their tags', async () =
   );
 });
 
-it('syslog: a container starts only when the TCP port of its server is open', async () => {
+it("a container with the syslog driver over TCP starts only if the server's port is open", async () => {
   const { out } = await run(`to='--log-driver syslog --log-opt syslog-address'
     docker service create -qd --name web --restart-condition none $to=tcp://127.0.0.1:5140 nginx > /dev/null; sleep 20
     docker service ps --no-trunc --format '{{.Error}}' web
@@ -40,14 +40,14 @@ it('syslog: a container starts only when the TCP port of its server is open', as
   );
 });
 
-it("a log driver doesn't know the names of services, unless its machine's /etc/hosts has them", async () => {
+it("a log driver can't resolve a service's name unless the machine's /etc/hosts lists it", async () => {
   const { out } = await run(`docker service create -d --name logs nginx > /dev/null
     run() { docker run -q --log-driver gelf --log-opt gelf-address=udp://$1:12201 alpine echo ran 2>&1 | grep -Eo 'dial.*|^ran'; }
     run logs; run elsewhere; echo 127.0.0.1 logs >> /etc/hosts; run logs`);
   expect(out).toBe('dial udp: lookup logs: no such host\nran\nran\n');
 });
 
-it('fluentd and gelf need their TCP port, too, unless fluentd is asynchronous', async () => {
+it('the fluentd and gelf log drivers need an open TCP port, unless fluentd-async is set', async () => {
   const { out } =
     await run(`run() { docker run -q --log-driver "$@" alpine echo ran 2>&1 | grep -o -e ^ran -e 'driver: .*'; }
     run fluentd; run fluentd --log-opt fluentd-address=swarm-2; run fluentd --log-opt fluentd-async=true
@@ -58,7 +58,7 @@ it('fluentd and gelf need their TCP port, too, unless fluentd is asynchronous', 
   );
 });
 
-it("json-file: a machine has the files of its containers' logs, and emptying one empties the log", async () => {
+it("the json-file driver writes log files on the machine, and truncating one empties the container's log", async () => {
   const { out } =
     await run(`docker run -dq --name one alpine sh -c 'echo "a<b"; sleep 5; echo c >&2; sleep 99' > /dev/null
     file=$(docker inspect -f {{.LogPath}} one); [ -f $file ] && sudo cat $file; sleep 6; jq -r .stream < $file
@@ -67,7 +67,7 @@ it("json-file: a machine has the files of its containers' logs, and emptying one
   expect(out).toMatch(/^{"log":"a\\u003cb\\n","stream":"stdout","time":"2026-\S+Z"}\nstdout\nstderr\none\n"far\\n"\n$/);
 });
 
-it('the worker of the voting app waits for its databases', async () => {
+it("the voting app's worker waits for PostgreSQL and Redis", async () => {
   const { out } =
     await run(`docker network create back > /dev/null; start() { docker run -dq --net back --name "$@" > /dev/null; sleep 9; }
     start worker dockersamples/examplevotingapp_worker; start db -e POSTGRES_PASSWORD=postgres postgres; start redis redis
@@ -77,7 +77,7 @@ it('the worker of the voting app waits for its databases', async () => {
   );
 });
 
-it('service logs has a starting task only where an older one has run on its node, and ping passes over a port', async () => {
+it('service logs shows a starting task only if an older one ran on its node, and ping ignores a port', async () => {
   const { out } = await run(`
     docker service create -d --name w --constraint node.role==manager --health-cmd true --health-interval 30s \\
       --update-order start-first -e V=old alpine sh -c 'ping -c1 127.0.0.11:53 > /dev/null; echo $V $?; sleep 999' > /dev/null

@@ -7,13 +7,13 @@ const helpers = `docker network create n > /dev/null; d() { docker run -dq --net
 const lines = async (script: string) => (await run(`${helpers}\n${script}`)).out.trimEnd().split(/\r?\n/);
 const begin = 'docker network create n >/dev/null; d() { docker run -dq --network n --name "$@" >/dev/null; }';
 
-it('rs.status() has the fields of its version', async () => {
+it("rs.status() returns the fields of the server's MongoDB version", async () => {
   const said = await lines(`for v in 3.4 4.2 4.4; do d m$v mongo:$v --replSet r; sleep 9
     x m$v mongo --quiet --eval 'rs.initiate(); rs.status()' | grep -oE 'majorityVote|votingMembers|configTerm|syncingTo' | xargs; done`);
   expect(said).toEqual(['syncingTo', 'majorityVote syncingTo', 'majorityVote votingMembers configTerm']);
 });
 
-it("MongoDB keeps unique indexes, and refuses operators that it doesn't know", async () => {
+it("MongoDB enforces unique indexes, and rejects query operators that aren't simulated", async () => {
   expect(
     await printed(`start mongo:7; m() { docker exec app mongosh --quiet a --eval "$1" 2>&1; }
     m 'db.t.createIndex({n: 1}, {unique: true}); db.t.insertMany([{n: "Ann"}, {n: "Bob"}, {n: "Cy"}]); db.t.getIndexes().length'
@@ -25,13 +25,13 @@ it("MongoDB keeps unique indexes, and refuses operators that it doesn't know", a
   );
 });
 
-it('mongosh says which database it uses, and prints an empty line for no documents', async () => {
+it('mongosh reports the database after use, and prints an empty line if find has no results', async () => {
   expect(
     await printed(`start mongo:7; printf 'use a\\nuse a\\ndb.t.find()\\n' | docker exec -i app mongosh --quiet`),
   ).toBe('test> switched to db a\na> already on db a\na> \na> \n');
 });
 
-it('mongosh says that sharding is not simulated', async () => {
+it('mongosh reports that sharding is not simulated', async () => {
   const { out } = await run(`${begin}; d router mongo:6 mongos --configdb c/c:27017; sleep 15
     for one in 'sh.status()' 'db.adminCommand({listShards: 1})'; do docker exec router mongosh --quiet --eval "$one" 2>&1 || echo failed; done`);
   expect(out).toMatch(/^(?:MongoshUnimplementedError: sharding isn't simulated.*\nfailed\n){2}$/);

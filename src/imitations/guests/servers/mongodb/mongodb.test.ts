@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { exec, run, testNode } from '../../../../simulation/daemon/testing/node';
 import { second } from '../../../../simulation/runtime';
 
-it('mongosh makes a replica set, which lives on without its first primary', () => {
+it('mongosh creates a replica set, which elects a new primary when the first one stops', () => {
   const { daemon, sim } = testNode({ preload: ['mongo:7'] });
   const nodes = ['one', 'two', 'three'].map((name) =>
     run(daemon, 'mongo:7', ['--replSet', 'rs0'], { Hostname: name }, {}, name),
@@ -36,7 +36,7 @@ it('mongosh makes a replica set, which lives on without its first primary', () =
   expect(ask(2, 'db.hello().primary').out).toBe('three:27017\n');
 });
 
-it('users need their passwords', () => {
+it('MongoDB rejects commands without a login, and accepts root and a newly created user', () => {
   const { daemon, sim } = testNode({ preload: ['mongo:4.4'] });
   const Env = ['MONGO_INITDB_ROOT_USERNAME=root', 'MONGO_INITDB_ROOT_PASSWORD=pw'];
   const server = run(daemon, 'mongo:4.4', [], { Env });
@@ -51,7 +51,7 @@ it('users need their passwords', () => {
   expect(ask('mongodb://app:x@localhost/test', '--eval', 'db.items.insert({a: 1}); db.items.count()').out).toBe('1\n');
 });
 
-it('mongorestore reads what mongodump wrote', () => {
+it('mongorestore restores folders and archives that mongodump wrote', () => {
   const { daemon, sim } = testNode({ preload: ['mongo:7'] });
   const server = run(daemon, 'mongo:7', []);
   sim.runFor(5 * second);

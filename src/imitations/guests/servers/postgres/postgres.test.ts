@@ -5,7 +5,7 @@ const { run, runText, printed } = emptyFolder();
 const begin = 'docker network create n >/dev/null; d() { docker run -dq --network n --name "$@" >/dev/null; }';
 const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; r() { docker run -q --rm "$@" 2>&1; }; gone() { docker rm -f "$@" > /dev/null; }`;
 
-it('PostgreSQL ends on the data of another major version', async () => {
+it('PostgreSQL exits if its data is from another major version', async () => {
   const { out } = await run(`for tag in 15 15.4 16; do
       docker run -qd --name db -e POSTGRES_PASSWORD=x -v data:/var/lib/postgresql/data postgres:$tag > /dev/null; sleep 5
       docker inspect -f '{{.State.Status}}' db; docker logs db 2>&1 | grep -o 'initialized by.*15'; docker rm -f db > /dev/null
@@ -13,7 +13,7 @@ it('PostgreSQL ends on the data of another major version', async () => {
   expect(out).toBe('running\nrunning\nexited\ninitialized by PostgreSQL version 15\n');
 });
 
-it('PostgreSQL restores over views, empties dependent tables, and refuses old clients and roles without a login', async () => {
+it('PostgreSQL restores over views, cascades TRUNCATE, and rejects an older pg_dump and NOLOGIN roles', async () => {
   expect(
     await printed(`start -e POSTGRES_PASSWORD=p -p 5432:5432 postgres:17; p() { docker exec app psql -qAt -U postgres "$@"; }
     p -c 'create table t(i int primary key); create table u(i int references t); create view v as select * from t; insert into t values(1); insert into u values(1)'
@@ -25,7 +25,7 @@ it('PostgreSQL restores over views, empties dependent tables, and refuses old cl
   );
 });
 
-it('PostgreSQL from before February 2020 starts without a password, and lets everybody in', async () => {
+it('PostgreSQL images from before February 2020 start without a password and trust all clients', async () => {
   expect(
     await printed(`for tag in 11.5-alpine 11.7 11; do
       start -p 5432:5432 postgres:$tag; psql -h 127.0.0.1 -U postgres -Atc 'select 1' 2> /dev/null || echo no; docker rm -f app > /dev/null
@@ -33,14 +33,14 @@ it('PostgreSQL from before February 2020 starts without a password, and lets eve
   ).toBe('1\nno\nno\n');
 });
 
-it("PostgreSQL listens on PGPORT, and MariaDB takes its own variable before MySQL's", async () => {
+it('PostgreSQL listens on PGPORT, and MariaDB prefers MARIADB_ROOT_PASSWORD to MYSQL_ROOT_PASSWORD', async () => {
   expect(
     await printed(`start -e POSTGRES_PASSWORD=x -e PGPORT=5433 postgres:16; docker exec app pg_isready -q && echo ready; docker rm -f app
     start -e MYSQL_ROOT_PASSWORD=x -e MARIADB_ROOT_PASSWORD=y mariadb; docker exec app mariadb -uroot -py -Ne 'select 1'`),
   ).toBe('ready\napp\n1\n');
 });
 
-it("libpq names the server's address, and servers in Go refuse unknown flags", async () => {
+it("libpq's connection errors show the server's address, and servers written in Go reject unknown flags", async () => {
   const { out } = await run(`r() { docker run -q --rm --network n "$@" 2>&1; }
     docker network create --subnet 10.9.0.0/24 n > /dev/null
     r -d --name db -e POSTGRES_PASSWORD=a postgres:16 > /dev/null; sleep 15
@@ -56,7 +56,7 @@ it("libpq names the server's address, and servers in Go refuse unknown flags", a
   ]);
 });
 
-it('a standby of PostgreSQL shows and logs its stream', async () => {
+it('a PostgreSQL standby reports its streaming in pg_stat_wal_receiver and in its log', async () => {
   const { out } = await run(`${begin}; d one -e POSTGRES_PASSWORD=x postgres:17; sleep 15
     d two -e PGPASSWORD=x postgres:17 bash -c 'pg_basebackup -h one -U postgres -D $PGDATA -vPR; exec docker-entrypoint.sh postgres'; sleep 15
     q() { docker exec two psql -U postgres -Atc 'select status, sender_host from pg_stat_wal_receiver'; }
@@ -67,7 +67,7 @@ it('a standby of PostgreSQL shows and logs its stream', async () => {
   expect(out).toMatch(/shut down in recovery.*could not connect to the primary server.*started streaming/s);
 });
 
-it("a plain server's image lacks other programs, PostgreSQL logs its first database, and tools read endless input", async () => {
+it('missing programs fail in server images, PostgreSQL logs CREATE DATABASE, and tools read endless input', async () => {
   const { out } = await run(`${helpers}; t() { r "$@" > /dev/null; echo $?; }
     t --entrypoint /start nginx; t redis sh /start.sh; t --entrypoint /nonexistent grafana/grafana
     d pg -e POSTGRES_PASSWORD=a -e POSTGRES_DB=shop postgres; sleep 3; docker logs pg 2>&1 | grep CREATE
@@ -76,7 +76,7 @@ it("a plain server's image lacks other programs, PostgreSQL logs its first datab
   expect(out).toBe('127\n2\n127\nCREATE DATABASE\n790a\n790a630a\ntrue\n');
 });
 
-it('psql gets the password that the page has given its server', async () => {
+it("psql's password prompt in a tutorial is answered with the password that the tutorial gave the server", async () => {
   const { out } = await runText(`$ docker run -d --name db -e POSTGRES_PASSWORD=pw postgres:16
 $ docker run -ti --link db postgres:16 bash
 root@4f2a11223344:/# psql -h db -U postgres
@@ -86,7 +86,7 @@ postgres=# select 6 * 7;
   expect(out).toMatch(/^ +42$/m);
 });
 
-it('a standby of PostgreSQL follows its primary, and takes over with all rows', async () => {
+it('a PostgreSQL standby follows its primary, and has all rows after its promotion', async () => {
   const begin = `docker network create n >/dev/null; d() { docker run -dq --network n --name "$@" >/dev/null; }
   q() { docker exec -e PGPASSWORD=x $1 psql -U postgres -Atq -c "$2" 2>&1; }`;
   const copy =
@@ -101,7 +101,7 @@ it('a standby of PostgreSQL follows its primary, and takes over with all rows', 
 ERROR:  recovery is not in progress\none\nserver promoted\n10|f\n`);
 });
 
-it("Bitnami's standby finds a primary that starts later, which forgets it when it ends", async () => {
+it("Bitnami's PostgreSQL standby finds a primary that starts later, and is unlisted there once it stops", async () => {
   const begin = `docker network create n >/dev/null; d() { docker run -dq --network n --name "$@" >/dev/null; }
   q() { docker exec -e PGPASSWORD=x $1 psql -U postgres -Atq -c "$2" 2>&1; }`;
   const image = '-e POSTGRESQL_PASSWORD=x bitnami/postgresql';
@@ -112,7 +112,7 @@ it("Bitnami's standby finds a primary that starts later, which forgets it when i
   expect(out).toBe('1\n0\ntwo\n0\n');
 });
 
-it('psql shows what it skips, and an index can be dropped', async () => {
+it('psql prints notices for skipped statements, and DROP INDEX removes a unique index', async () => {
   const { out } = await run(`docker run -dq --name pg -e POSTGRES_PASSWORD=x postgres:16 >/dev/null; sleep 30
     docker exec -i pg psql -qU postgres -f - 2>&1 <<E
 create table t(a int); create unique index i on t(a); drop index i; insert into t values (1), (1);

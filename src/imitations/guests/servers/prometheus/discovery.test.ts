@@ -3,7 +3,7 @@ import { scriptFolder } from '../../../../program/sh/testing/run';
 
 const { run } = scriptFolder();
 
-it('Prometheus finds nodes, services and tasks through the engine, as root', async () => {
+it("Prometheus discovers nodes, services and tasks through the engine's socket, but only as root", async () => {
   const { out } = await run(
     `docker config create settings - > /dev/null <<'END'
 scrape_configs:
@@ -37,7 +37,7 @@ END
   ]);
 });
 
-it('Prometheus gives the load of nodes and services, and refuses the metrics that its exporters lack', async () => {
+it('Prometheus reports the CPU load of nodes and services, and rejects metrics that its exporters lack', async () => {
   const { out } = await run(
     `echo "scrape_configs: [{job_name: all, static_configs: [{targets: ['node:9100', 'cadvisor:8080']}]}]" | docker config create settings - > /dev/null
     docker network create -d overlay net > /dev/null

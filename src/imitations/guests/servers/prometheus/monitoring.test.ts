@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { exec, run, testNode } from '../../../../simulation/daemon/testing/node';
 import { second } from '../../../../simulation/runtime';
 
-it('Elasticsearch keeps documents and finds them again', () => {
+it('Elasticsearch stores documents and finds them with a search', () => {
   const { daemon, sim } = testNode({ preload: ['elasticsearch:7.17.0'] });
   const container = run(daemon, 'elasticsearch:7.17.0', [], { Env: ['discovery.type=single-node'] });
   sim.runFor(20 * second);
@@ -15,7 +15,7 @@ it('Elasticsearch keeps documents and finds them again', () => {
   expect(curl('localhost:9200/_cat/indices?h=health,index,docs.count')).toBe('yellow books 2\n');
 });
 
-it('Prometheus shows which targets of its file are up, and reads the file again at HUP', () => {
+it('Prometheus reports which configured targets are up, and reloads its configuration on SIGHUP', () => {
   const { daemon, sim } = testNode({ preload: ['prom/node-exporter', 'prom/prometheus'] });
   const target = run(daemon, 'prom/node-exporter', [], {}, {}, 'node');
   const jobs = `scrape_configs: [{job_name: a, static_configs: [{targets: ['node:9100', 'nobody:1']}]}]`;
@@ -31,7 +31,7 @@ it('Prometheus shows which targets of its file are up, and reads the file again 
   expect(ask('node_load1').result[0].metric.instance).toBe('node:9100');
 });
 
-it('Traefik tells its health when both sides have --ping', () => {
+it('traefik healthcheck succeeds only if both the server and the command have --ping', () => {
   const { daemon, sim } = testNode({ preload: ['traefik:v3.0'] });
   const [plain, pinged] = [[], ['--ping']].map((words) => run(daemon, 'traefik:v3.0', ['--log.level=INFO', ...words]));
   sim.runFor(second);
@@ -41,7 +41,7 @@ it('Traefik tells its health when both sides have --ping', () => {
   expect(ask(pinged).code).toBe(1);
 });
 
-it('Traefik shows its page where a router leads to api@internal', () => {
+it('Traefik serves its dashboard through a router to api@internal', () => {
   const { daemon, sim } = testNode({ preload: ['traefik:v2.11', 'traefik/whoami'] });
   const labels = {
     'traefik.http.routers.own.rule': 'Host(`traefik.example`)',
@@ -56,7 +56,7 @@ it('Traefik shows its page where a router leads to api@internal', () => {
   expect(get('http://localhost:8080/dashboard/').err).toContain('Connection refused');
 });
 
-it('Traefik reads its settings and its routes from files', () => {
+it('Traefik reads its settings and routes from files, and follows changes to the routes', () => {
   const { daemon, sim } = testNode({ preload: ['traefik:v3.0', 'hashicorp/http-echo'] });
   for (const text of ['blue', 'green']) run(daemon, 'hashicorp/http-echo', [`-text=${text}`], {}, {}, text);
   const proxy = run(daemon, 'traefik:v3.0', []);
@@ -82,7 +82,7 @@ it('Traefik reads its settings and its routes from files', () => {
   expect(service).toMatchObject({ name: 'app@file', serverStatus: { 'http://green:5678': 'UP' } });
 });
 
-it('Prometheus alerts when a target has been down for a while, and tells Alertmanager', () => {
+it('Prometheus fires an alert when a target has been down for a while, and sends it to Alertmanager', () => {
   const { daemon, sim } = testNode({ preload: ['prom/node-exporter', 'prom/prometheus', 'prom/alertmanager'] });
   const target = run(daemon, 'prom/node-exporter', [], {}, {}, 'node');
   run(daemon, 'prom/alertmanager', [], {}, {}, 'alerts');

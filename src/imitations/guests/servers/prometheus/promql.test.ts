@@ -8,7 +8,7 @@ const samples: readonly Sample[] = [
 ];
 const ask = (text: string) => new Query(text, (name) => (name === 'up' ? samples : []), 60).evaluate();
 
-it('filters, compares and sums up', () => {
+it('PromQL evaluates label matchers, comparisons, aggregations and arithmetic', () => {
   expect(ask('up{instance=~"a:.*"} == 0')).toEqual([samples[1]]);
   expect(ask('up{job=~"(?i)A"} == 0')).toEqual([samples[1]]);
   expect(ask('SUM(up) BY (job)')).toEqual(ask('sum(up) by (job)'));
@@ -17,11 +17,14 @@ it('filters, compares and sums up', () => {
   expect(ask('2 + 3 * 2 ^ 2')).toBe(14);
 });
 
-it.each(['rate(up[5m])', 'up offset 5m', 'up{job=~"("}', 'up{', 'sum(', '"a"', 'up +'])('refuses %s', (text) => {
-  expect(() => ask(text)).toThrow(QueryError);
-});
+it.each(['rate(up[5m])', 'up offset 5m', 'up{job=~"("}', 'up{', 'sum(', '"a"', 'up +'])(
+  'PromQL rejects the query %s',
+  (text) => {
+    expect(() => ask(text)).toThrow(QueryError);
+  },
+);
 
-it('has the usual functions', () => {
+it('PromQL evaluates common functions such as histogram_quantile, bottomk and absent', () => {
   const values = (text: string) => (ask(text) as Sample[]).map(({ value }) => value);
   const bucket = (le: string, count: number) => `label_replace(vector(${count}), "le", "${le}", "", "")`;
   const buckets = `${bucket('1', 2)} or ${bucket('3', 6)} or ${bucket('+Inf', 8)}`;

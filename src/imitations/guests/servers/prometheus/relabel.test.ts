@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { QueryError } from './promql';
 import { relabelled } from './relabel';
 
-it('changes, copies and chooses by labels', () => {
+it('Prometheus relabeling replaces, copies and drops labels, and filters targets by them', () => {
   const first = { __address__: '10.0.0.1', __meta_label_team: 'Web', job: 'a' };
   const steps = [
     { source_labels: ['__address__'], target_label: '__address__', replacement: '$1:9323' },
@@ -17,7 +17,7 @@ it('changes, copies and chooses by labels', () => {
   expect(relabelled(first, [{ source_labels: ['none'], regex: '.+', target_label: 'job' }])).toEqual(first);
 });
 
-it("reads patterns as Prometheus does, and says which one isn't any", () => {
+it("relabeling supports Prometheus's regular expression flags, and reports an invalid pattern", () => {
   const kept = (regex: string) => relabelled({ job: 'Web' }, [{ source_labels: ['job'], regex, action: 'keep' }]);
   expect(kept('(?i)web')).toEqual({ job: 'Web' });
   expect(kept('web')).toBe(undefined);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { exec, run, testNode } from '../../../../simulation/daemon/testing/node';
 import { second } from '../../../../simulation/runtime';
 
-it('rabbitmqctl makes users, and clusters of nodes that share a cookie', () => {
+it('rabbitmqctl creates users, and clusters only nodes that share a cookie', () => {
   const { daemon, sim } = testNode({ preload: ['rabbitmq:3.13'] });
   const node = (name: string, cookie: string) =>
     run(daemon, 'rabbitmq:3.13', [], { Hostname: name, Env: [`RABBITMQ_ERLANG_COOKIE=${cookie}`] }, {}, name);

@@ -3,7 +3,7 @@ import { emptyFolder } from '../../../../program/sh/testing/empty-folder';
 
 const { run, printed } = emptyFolder();
 
-it('Redis checks the passwords of its users, also for clients that type its protocol', async () => {
+it('Redis checks the passwords of its ACL users, for redis-cli and for raw protocol clients', async () => {
   expect(
     await printed(`printf 'user default off\\nuser app on >pw ~* &* +@all\\n' > acl
     start -p 6379:6379 -v $PWD/acl:/acl redis:7 --aclfile /acl
@@ -14,7 +14,7 @@ it('Redis checks the passwords of its users, also for clients that type its prot
   );
 });
 
-it("Alpine's Redis writes its log, saves where it runs, and refuses other hosts until its protection is off", async () => {
+it("Alpine's Redis package logs its start, saves in its working directory, and uses protected mode", async () => {
   expect(
     await printed(`printf 'FROM alpine\\nRUN apk add redis\\nCMD ["redis-server"]\\n' | docker build -q -t own - > /dev/null
     start -p 6379:6379 own; docker logs app | grep -o 'Ready to accept'
@@ -24,7 +24,7 @@ it("Alpine's Redis writes its log, saves where it runs, and refuses other hosts 
   ).toBe('Ready to accept\nOK\n/dump.rdb\n-DENI\nOK\n+PONG\n');
 });
 
-it('Redis keeps what it is told, on its volume', async () => {
+it('Redis stores its keys on its volume, so a new container has them', async () => {
   const { out } = await run(`
     docker run -d --name aa -v data:/data redis:7 > /dev/null 2>&1
     docker exec aa redis-cli incr hits; docker exec aa redis-cli incr hits; docker exec aa redis-cli get none

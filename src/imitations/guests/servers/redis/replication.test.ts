@@ -1,4 +1,4 @@
-// Servers of Redis that work together: clusters, replicas and sentinels.
+// Tests Redis servers that work together: clusters, replicas and sentinels.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../../program/sh/testing/run';
 
@@ -11,7 +11,7 @@ const six = `${network}
   for n in 1 2 3 4 5 6; do docker run -qd --name r$n --network net redis ${node} $more; done > /dev/null; sleep 1`;
 const create = 'cli --cluster create r{1..6}:6379 --cluster-replicas 1';
 
-it('the tasks of a service form a cluster, which leads each key to its node', async () => {
+it("a service's Redis tasks form a cluster, which redirects each key to its node", async () => {
   const { out } = await run(`${network}
     docker service create -q --name store --replicas 6 --network net redis ${node} > /dev/null
     all=$(docker exec cli getent hosts tasks.store | awk '{print $1 ":6379"}')
@@ -41,7 +41,7 @@ is not empty.
 `);
 });
 
-it('a replica takes over after the timeout, the old master follows it, and a lost pair ends the cluster', async () => {
+it('a Redis Cluster replica takes over a lost master, which later follows it; losing both stops the cluster', async () => {
   const { out } = await run(`${six}; ${create} --cluster-yes > /dev/null; role() { cli -h $1 role | head -n 1; }
     cli -c -h r1 set foo kept; docker kill r3 > /dev/null; sleep 3; role r4; sleep 5; role r4; cli -c -h r1 get foo
     cli -h r2 cluster nodes | grep -c master,fail; cli -c -h r1 set foo new
@@ -52,14 +52,14 @@ it('a replica takes over after the timeout, the old master follows it, and a los
   );
 });
 
-it('a replica without masterauth has no keys when it takes over', async () => {
+it('a Redis Cluster replica without masterauth has no keys when it takes over', async () => {
   const { out } = await run(`more='--requirepass pw'; ${six}; ${create} | tail -n 1
     cli() { docker exec -e REDISCLI_AUTH=pw cli redis-cli "$@"; }; ${create} --cluster-yes | tail -n 1
     cli -c -h r1 set foo lost; docker kill r3 > /dev/null; sleep 8; cli -c -h r1 exists foo`);
   expect(out).toBe('NOAUTH Authentication required.\n[OK] All 16384 slots covered.\nOK\n0\n');
 });
 
-it('a cluster is made by hand, and nodes come and go', async () => {
+it('CLUSTER commands build a Redis Cluster by hand, and redis-cli adds and removes nodes', async () => {
   const { out } = await run(`${six}; ip() { docker exec $1 hostname -i | cut -d ' ' -f 1; }
     cli -h r1 cluster meet r2 6379 | head -n 1; cli -h r1 cluster meet $(ip r2) 6379; cli -h r3 cluster meet $(ip r2) 6379
     cli -h r1 cluster addslots {0..8000}; cli -h r2 cluster addslots 8000 | head -n 1; cli -h r2 cluster addslotsrange 8001 16383
@@ -86,7 +86,7 @@ ERR the simulated Redis doesn't know CLUSTER shards
 `);
 });
 
-it('nodes that meet at the addresses of services join only when they announce their own', async () => {
+it('Redis Cluster nodes that meet at service addresses join only if they announce their own addresses', async () => {
   const services = (name: string, more: string) => `for n in 1 2 3; do
     docker service create -q --name ${name}$n --network net redis sh -c 'exec redis-server ${node} ${more}'; done > /dev/null
     cli --cluster create ${name}{1..3}:6379 --cluster-yes 2>&1 | tail -n 1 | cut -c -47`;
@@ -96,7 +96,7 @@ it('nodes that meet at the addresses of services join only when they announce th
   expect(out).toBe('redis-cli: the real program waits here for ever\n[OK] All 16384 slots covered.\n');
 });
 
-it('nodes in the networks of their machines form a cluster', async () => {
+it('Redis nodes on the host networks of their machines form a cluster', async () => {
   const { out } =
     await run(`docker service create -q --name store --mode global --network host redis ${node} > /dev/null
     cli() { docker run -q --network host redis redis-cli "$@"; }
@@ -105,7 +105,7 @@ it('nodes in the networks of their machines form a cluster', async () => {
   expect(out).toBe('[OK] All 16384 slots covered.\nOK\nOK\n3\n');
 });
 
-it('a replica keeps its keys without its master, and takes writes after REPLICAOF NO ONE', async () => {
+it('a Redis replica keeps its keys without its master, and accepts writes after REPLICAOF NO ONE', async () => {
   const { out } = await run(`${network}; docker run -qd --name main --network net redis > /dev/null
     docker run -qd --name copy --network net redis --replicaof main 6379 > /dev/null; sleep 2
     printf 'set a 1\\r\\n*2\\r\\n$4\\r\\nincr\\r\\n$1\\r\\na\\r\\n' | cli -h main --pipe | tail -n 1; docker rm -f main > /dev/null
@@ -115,7 +115,7 @@ it('a replica keeps its keys without its master, and takes writes after REPLICAO
 
 const settings = `printf 'sentinel resolve-hostnames yes\\nsentinel monitor one main 6379 2\\nsentinel down-after-milliseconds one 5000\\n' > s.conf`;
 
-it('sentinels promote a replica while most of them agree', async () => {
+it('Redis sentinels promote a replica only if a majority of them agree', async () => {
   const { out } = await run(`${network}; ${settings}; start() { docker run -qd --network net --name "$@" > /dev/null; }
     start main redis; start copy redis --replicaof main 6379; for n in 1 2 3; do start s$n -v $PWD/s.conf:/settings redis redis-sentinel /settings; done
     ask() { cli -h s1 -p 26379 "$@"; }; lead() { docker exec cli getent hosts $(ask sentinel get-master-addr-by-name one | head -n 1) | grep -oE 'main|copy'; }
@@ -128,14 +128,14 @@ it('sentinels promote a replica while most of them agree', async () => {
   );
 });
 
-it("a sentinel ends without its master's address, and with a file that it can't write", async () => {
+it("a Redis sentinel exits if its master's name doesn't resolve or its configuration file is read-only", async () => {
   const { out } = await run(`${network}; ${settings}
     try() { docker run -q --network net -v $PWD/s.conf:/s.conf:ro redis redis-server /s.conf --sentinel 2>&1 | tail -n 1; }
     try; docker run -qd --network net --name main redis > /dev/null; try`);
   expect(out).toMatch(/^Can't resolve instance hostname.\n.* \/s.conf is not writable: Read-only file system/);
 });
 
-it("Bitnami's images take their roles from variables", async () => {
+it("Bitnami's Redis images become master, replica or sentinel according to their variables", async () => {
   const { out } = await run(`${network}
     make() { docker service create -q --network net -e ALLOW_EMPTY_PASSWORD=yes -e REDIS_MASTER_HOST=main --name "$@" > /dev/null; }
     make watch --replicas 3 -e REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=3000 bitnami/redis-sentinel
@@ -144,14 +144,14 @@ it("Bitnami's images take their roles from variables", async () => {
   expect(out).toBe('OK\nslave\n2\n');
 });
 
-it("a node's own file of the cluster isn't taken for its settings", async () => {
+it("Redis doesn't treat --cluster-config-file as its configuration file", async () => {
   const { out } = await run(`${network}
     docker run -qd --name one --network net redis redis-server ${node} --cluster-config-file nodes.conf > /dev/null; sleep 1
     cli -h one cluster nodes | cut -d ' ' -f 3`);
   expect(out).toBe('myself,master\n');
 });
 
-it('sentinels find each other at a master behind a virtual address', async () => {
+it("Redis sentinels discover each other through a master behind a service's virtual IP", async () => {
   const { out } = await run(`${network}; ${settings}
     docker service create -q --name main --network net redis > /dev/null
     for n in 1 2 3; do docker run -qd --name s$n --network net -v $PWD/s.conf:/settings redis redis-sentinel /settings; done > /dev/null
@@ -159,7 +159,7 @@ it('sentinels find each other at a master behind a virtual address', async () =>
   expect(out).toBe('sentinels=3\n');
 });
 
-it('a program for Python 2 finds its master by a sentinel, and sends a pipeline', async () => {
+it('a Python 2 program finds its Redis master through a sentinel, and sends a pipeline', async () => {
   const { out } = await run(`${network}; ${settings}; start() { docker run -qd --network net --name "$@" > /dev/null; }
     start main redis; start s1 -v $PWD/s.conf:/settings redis redis-sentinel /settings; sleep 2
     docker run -q --network net python:2 python -c "from redis.sentinel import Sentinel
@@ -170,7 +170,7 @@ except Exception, e: print e"`);
   expect(out).toBe("[True, '1']\nNo master found for 'two'\n");
 });
 
-it('rebalance moves slots with their keys, and the memory of Redis shows as no file', async () => {
+it("redis-cli --cluster rebalance moves slots with their keys, and Redis's memory file stays hidden", async () => {
   const { out } = await run(`${six}; cli --cluster create r{1..3}:6379 --cluster-yes > /dev/null
     for key in a b c d e f; do cli -c -h r1 set $key $key; done > /dev/null; cli --cluster add-node r4:6379 r1:6379 > /dev/null
     even() { cli --cluster rebalance r1:6379 "$@" | grep -E '^Moving|eeded|weight' | cut -d ' ' -f 1-4; }

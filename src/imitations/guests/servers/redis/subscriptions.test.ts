@@ -1,4 +1,4 @@
-// Programs subscribe to channels of Redis.
+// Tests programs that subscribe to Redis channels.
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../../../program/sh/testing/run';
@@ -35,7 +35,7 @@ client.connect().then(() => client.subscribe('news', (text, channel) => {
 }));
 `;
 
-it('Python and Node get messages, and Node comes back to a server that starts again', async () => {
+it('Python and Node subscribers receive Redis messages, and Node resubscribes after a server restart', async () => {
   fs.writeFileSync(`${cwd}/s.py`, python);
   fs.writeFileSync(`${cwd}/s.js`, node);
   const { out } = await run(`d() { docker run -dq --network n -v $PWD:/a --name "$@" > /dev/null; }

@@ -1,9 +1,10 @@
-// Schemas, slots, rights and channels. The texts are those of PostgreSQL 15, MySQL 9, MariaDB 10.11 and Redis 8.
+// Tests schemas, replication slots, privileges and channels. The expected output is from PostgreSQL 15, MySQL 9,
+// MariaDB 10.11 and Redis 8.
 import { expect, it } from 'vitest';
 import { exec, run, testNode } from '../../../../simulation/daemon/testing/node';
 import { second } from '../../../../simulation/runtime';
 
-/** Starts a server, and gives a function that runs a script in its container. */
+/** Starts a server, and returns a function that runs a script in its container. */
 function started(image: string, ...Env: string[]) {
   const { daemon, sim } = testNode({ preload: [image] });
   const server = run(daemon, image, [], { Env });
@@ -20,7 +21,7 @@ const tables = `create schema app; create table t (a text); insert into t values
   set search_path to app, public; create table t (id serial primary key, a text); insert into t (a) values ('app');
   create table c (t int references t); create view v as select a from t;`;
 
-it('schemas keep tables of one name apart, and the path chooses among them', () => {
+it('PostgreSQL schemas hold separate tables of the same name, and search_path selects among them', () => {
   const { sh, ask } = postgres();
   expect(ask(`${tables} show search_path; select a from t`)).toBe('app, public\napp\n');
   expect(ask('select a from t; select a from app.v;\n\\dt app.*\n\\dn a*')).toBe(
@@ -36,7 +37,7 @@ it('schemas keep tables of one name apart, and the path chooses among them', () 
   expect(ask('drop schema app cascade; begin; create schema b; rollback;\n\\dn')).toBe('public|pg_database_owner\n');
 });
 
-it('a dump makes the schemas again', () => {
+it('restoring a pg_dump recreates the schemas and their tables', () => {
   const { sh, ask } = postgres();
   ask(`${tables} create database copy`);
   expect(sh('pg_dump | psql -q copy | grep ERROR; pg_dump -N app | grep -c app')).toBe('0\n');
@@ -44,7 +45,7 @@ it('a dump makes the schemas again', () => {
   expect(ask("insert into app.t (a) values ('b') returning id; select * from app.v", 'copy')).toBe('2\napp\nb\n');
 });
 
-it('data without schemas, as earlier releases kept it, has its tables in public', () => {
+it('PostgreSQL data from releases without schemas has its tables in the public schema', () => {
   const { sh, ask } = postgres();
   const table = { columns: [{ name: 'a', type: 'text' }], primary: [], rows: [['old']], next: 1 };
   const data = { users: { postgres: 'pw' }, databases: { postgres: { 'a.b': table } } };
@@ -53,7 +54,7 @@ it('data without schemas, as earlier releases kept it, has its tables in public'
   expect(ask('set search_path to app;\nselect a from "a.b";')).toMatch(/^(?:SET\n)?old\n$/);
 });
 
-it('a replication slot is made once, listed and dropped', () => {
+it('PostgreSQL creates, lists and drops a replication slot, and rejects a duplicate', () => {
   const { ask } = postgres();
   const make = "select pg_create_physical_replication_slot('a');";
   const list = 'select slot_name, active from pg_replication_slots;';
@@ -61,7 +62,7 @@ it('a replication slot is made once, listed and dropped', () => {
   expect(ask(`select pg_drop_replication_slot('a'); ${list}`)).toBe('\n');
 });
 
-it('MySQL shows the rights that it gave, and refuses those that it lost track of', () => {
+it("MySQL's SHOW GRANTS lists granted privileges, and fails for those that the simulation can't track", () => {
   const sh = started('mysql:8', 'MYSQL_ALLOW_EMPTY_PASSWORD=1', 'MYSQL_DATABASE=shop', 'MYSQL_USER=app');
   const ask = (text: string) => sh(`mysql -Ne "${text}"`);
   ask("grant replication slave, process on *.* to 'app'@'%'; revoke process on *.* from app");
@@ -74,7 +75,7 @@ it('MySQL shows the rights that it gave, and refuses those that it lost track of
   expect(ask('show processlist')).toContain('\troot\tlocalhost\tNULL\tQuery\t0\tinit\tshow processlist\n');
 });
 
-it('a subscriber gets messages until it ends', () => {
+it('redis-cli subscribe receives published messages until it exits', () => {
   const sh = started('redis');
   const publish = 'redis-cli publish news';
   const script = `redis-cli subscribe news > /tmp/o & sleep 1; ${publish} a; ${publish} b; sleep 0.1; kill $!; sleep 0.1; ${publish} c`;

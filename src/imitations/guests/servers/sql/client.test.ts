@@ -4,7 +4,7 @@ import type { Process } from '../../../../simulation/unix/process';
 import { Terminal } from '../../../../simulation/unix/terminal';
 import { typedStatement } from './client';
 
-it("Ctrl-C at a client's prompt drops the statement, and is a signal again afterwards; Up recalls a line", () => {
+it('at an SQL prompt, Ctrl-C discards the statement instead of sending a signal, and Up recalls a line', () => {
   const keys = new TextQueue();
   let shown = '';
   const terminal = new Terminal(keys, (text) => (shown += text));

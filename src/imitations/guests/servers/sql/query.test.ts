@@ -1,4 +1,4 @@
-// PostgreSQL 16 and MySQL 9 gave these answers.
+// The expected results are from real PostgreSQL 16 and MySQL 9 servers.
 import { expect, it } from 'vitest';
 import { exec, run, testNode } from '../../../../simulation/daemon/testing/node';
 import { second } from '../../../../simulation/runtime';
@@ -17,7 +17,7 @@ function server(image: string, variables: string[], client: string[]) {
 const postgres = () => server('postgres:16', ['POSTGRES_PASSWORD=pw', 'PGUSER=postgres'], ['psql', '-qAt', '-c']);
 const mysql = () => server('mysql:8', ['MYSQL_ALLOW_EMPTY_PASSWORD=1', 'MYSQL_DATABASE=d'], ['mysql', '-N', 'd', '-e']);
 
-it('each database divides, casts and joins texts in its own way', () => {
+it('PostgreSQL and MySQL each follow their own rules for division, casts and the || operator', () => {
   const { ask } = postgres();
   expect(ask("select 7/2, 7::float/2, 1.0/4, 7 % 4, 2.567::numeric(4,1), 'a' || 'b', length('')")).toBe(
     '3|3.5|0.25000000000000000000|3|2.6|ab|0',
@@ -29,7 +29,7 @@ it('each database divides, casts and joins texts in its own way', () => {
   );
 });
 
-it('a series fills a table, whose keys hold', () => {
+it('generate_series fills a table, and the primary key still rejects duplicates', () => {
   const { ask } = postgres();
   ask(
     "create table t (id int primary key, k text); insert into t select n, 'k' || n % 2 from generate_series(1, 300) n",
@@ -40,14 +40,14 @@ it('a series fills a table, whose keys hold', () => {
   expect(ask('select generate_series(1, 1000000)')).toContain('up to 100000');
 });
 
-it('queries build on each other', () => {
+it('PostgreSQL evaluates UNION, WITH and subqueries', () => {
   const { ask } = postgres();
   expect(ask('select 1 a, 1.50 union all select 2, 2.25 union select 1, 1.50 order by a desc')).toBe('2|2.25\n1|1.50');
   expect(ask('with a as (select generate_series(1, 3) n) select n from a where n = (select max(n) from a)')).toBe('3');
   expect(ask("select string_agg(n::text, '-') from (select 1 n union select 2) x")).toBe('1-2');
 });
 
-it('a view shows the present rows, and comes back from a dump', () => {
+it("an SQL view shows the table's current rows, and survives a dump and restore", () => {
   const tables =
     'create table t as select 1 n; create view big as select n from t where n > 1; insert into t values (2)';
   const { ask, shell } = postgres();
@@ -62,7 +62,7 @@ it('a view shows the present rows, and comes back from a dump', () => {
   expect(other.shell("mysqldump d | mysql b; mysql b -Ne 'select * from big'").out).toBe('2\n');
 });
 
-it('psql shows owners, attributes of roles, and the address that answered', () => {
+it("psql shows database owners, role attributes and the server's address", () => {
   const { ask, shell } = postgres();
   ask('create user app createdb; create role readers');
   ask('create database shop owner app');

@@ -5,7 +5,7 @@ const { run } = scriptFolder();
 const start = (name: string, image = 'postgres:17') =>
   `docker run -dq --name ${name} -e POSTGRES_PASSWORD=p -e PGUSER=postgres ${image} > /dev/null; sleep 3`;
 
-it('the clients of Valkey and KeyDB answer as that of Redis', async () => {
+it('valkey-cli and keydb-cli work like redis-cli', async () => {
   const { out } = await run(`docker run -dq --name vk valkey/valkey:8 redis-server --requirepass x > /dev/null
     docker run -dq --name kd eqalpha/keydb > /dev/null; sleep 1
     docker exec -e VALKEYCLI_AUTH=x vk valkey-cli incr a; docker exec vk valkey-cli -u valkey://:x@localhost incr a
@@ -13,14 +13,14 @@ it('the clients of Valkey and KeyDB answer as that of Redis', async () => {
   expect(out).toBe('1\n2\nPONG\n1\n');
 });
 
-it('the tag of an extension names the version of PostgreSQL', async () => {
+it("the pgvector and TimescaleDB images take PostgreSQL's version from their tag", async () => {
   const { out } = await run(`${start('v1', 'pgvector/pgvector:0.8.0-pg15')}
     ${start('v2', 'timescale/timescaledb:latest-pg16')}
     for one in v1 v2; do docker exec $one psql -Atc 'show server_version'; done`);
   expect(out).toMatch(/^15\.\d+ \(Debian .*\)\n16\.\d+\n$/);
 });
 
-it('DO and format make what is missing, and a block that fails changes nothing', async () => {
+it('DO blocks and format() create missing roles and tables, and a failed block changes nothing', async () => {
   const { out, err } = await run(`${start('blocks')}; docker exec -i blocks psql -qAt -v v=1 <<'END'
 DO $$ BEGIN IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'x') THEN CREATE ROLE x; ELSE DROP ROLE x; END IF; END $$;
 DO $$ BEGIN CREATE ROLE y; CREATE ROLE x; EXCEPTION WHEN duplicate_object THEN RAISE NOTICE '%!', SQLERRM; END $$;
@@ -44,7 +44,7 @@ END`);
   ]);
 });
 
-it('pg_restore refuses a cut archive and jobs on its input, and psql -c fills in nothing', async () => {
+it("pg_restore rejects a truncated archive and -j with stdin, and psql -c doesn't substitute variables", async () => {
   const { out } = await run(`${start('tools')}; docker exec -i tools sh -c 'exec 2>&1; sh' <<'END'
 psql -qc 'create table t (a int)'; pg_dump -Fc > /a
 head -c 700 /a | pg_restore -l; pg_restore -j 2 -d postgres < /a; pg_restore -j 2 -c -d postgres /a; echo $?

@@ -3,8 +3,8 @@ import type { Container } from '../../../../simulation/daemon/containers/contain
 import { exec, run, testNode } from '../../../../simulation/daemon/testing/node';
 import { second } from '../../../../simulation/runtime';
 
-describe('tables of databases', () => {
-  it('are on the volume, so the next container has them', () => {
+describe('tables in PostgreSQL and MySQL', () => {
+  it('PostgreSQL stores tables on its volume, so the next container has them', () => {
     const { daemon, sim } = testNode();
     const settings = { Env: ['POSTGRES_PASSWORD=pw', 'POSTGRES_DB=shop'] };
     const volume = { Binds: ['data:/var/lib/postgresql'] };
@@ -24,7 +24,7 @@ describe('tables of databases', () => {
     );
   });
 
-  it('lose a column that may be missing, and take no constraint for one', () => {
+  it("PostgreSQL accepts DROP COLUMN IF EXISTS, and doesn't treat DROP CONSTRAINT as dropping a column", () => {
     const { daemon, sim } = testNode();
     const server = run(daemon, 'postgres', [], { Env: ['POSTGRES_PASSWORD=pw'] });
     sim.runFor(10 * second);
@@ -36,7 +36,7 @@ describe('tables of databases', () => {
     expect(ask("insert into t values (interval '1 day')").err).toContain("doesn't know this statement");
   });
 
-  it('come from the scripts of a new volume, in their order', () => {
+  it('MySQL runs the init scripts of a new volume in order', () => {
     const { daemon, sim } = testNode({ preload: ['mysql:8'] });
     daemon.disk.give('/init/1.sql', 'create table t (price decimal(10,2)); insert into t values (1.5), (2);');
     daemon.disk.give(
@@ -58,7 +58,7 @@ describe('tables of databases', () => {
     );
   });
 
-  /** Starts a server, and gives what runs statements there. */
+  /** Starts a server, and returns a function that runs statements on it. */
   function client(image: string, argv: readonly string[]) {
     const { daemon, sim } = testNode({ preload: [image] });
     const Env = ['POSTGRES_PASSWORD=pw', 'MYSQL_ROOT_PASSWORD=pw', 'MYSQL_DATABASE=shop'];
@@ -70,7 +70,7 @@ describe('tables of databases', () => {
     };
   }
 
-  it('are listed in tables of the server, with the users and databases', () => {
+  it('the catalog tables of PostgreSQL and MySQL list tables, users and databases', () => {
     const psql = client('postgres', ['psql', '-U', 'postgres', '-qtA', '-c']);
     psql('create table t (a int)');
     psql('create database shop');
@@ -86,7 +86,7 @@ describe('tables of databases', () => {
     expect(mysql("SELECT SCHEMA_NAME FROM INFORMATION_SCHEMA.SCHEMATA WHERE SCHEMA_NAME = 'shop'")).toBe('shop\n');
   });
 
-  it('take the clauses of scripts and dumps for MySQL', () => {
+  it('MySQL accepts the clauses that are common in schema scripts and dumps', () => {
     const ask = client('mysql:8', ['mysql', '-ppw', '-N', 'shop', '-e']);
     const script = `# It's a dump
       /*!40101 SET NAMES utf8 */; SET FOREIGN_KEY_CHECKS=0;
@@ -116,7 +116,7 @@ describe('tables of databases', () => {
     expect(ask("replace into t (id, name, n) values (8, 'c', 7); select name from t")).toBe('a\nc\n');
   });
 
-  it('take the clauses of scripts for PostgreSQL', () => {
+  it('PostgreSQL accepts the clauses that are common in schema scripts', () => {
     const ask = client('postgres', ['psql', '-U', 'postgres', '-tA', '-c']);
     const script = `CREATE EXTENSION IF NOT EXISTS "uuid-ossp"; CREATE TYPE mood AS ENUM ('ok');
       CREATE TABLE t (
@@ -132,7 +132,7 @@ describe('tables of databases', () => {
     expect(ask(`${insert} on conflict (key) do update set n = t.n + excluded.n returning n`)).toBe('6\nINSERT 0 1\n');
   });
 
-  it('keep their foreign keys and checks', () => {
+  it('PostgreSQL enforces foreign keys and CHECK constraints', () => {
     const ask = client('postgres', ['psql', '-U', 'postgres', '-qtA', '-c']);
     ask(`create table p (id int primary key); insert into p values (1), (2);
       create table c (p int references p on delete cascade, q int references p (id), n int check (n > 0));
@@ -146,7 +146,7 @@ describe('tables of databases', () => {
     expect(ask('delete from p where id = 1; select p from c')).toBe('2\n');
   });
 
-  it('come back from a dump of MySQL with their foreign keys', () => {
+  it('restoring a mysqldump recreates the tables with their foreign keys', () => {
     const ask = client('mysql:8', ['sh', '-c']);
     const mysql = 'export MYSQL_PWD=pw; mysql -N shop';
     ask(`${mysql} -e 'create table p (id int primary key); create table c (p int, foreign key (p) references p (id));
@@ -158,7 +158,7 @@ describe('tables of databases', () => {
     expect(ask(`${mysql} --bogus -e 'select 1' 2>&1`)).toContain("doesn't know the option '--bogus'");
   });
 
-  it('were made before, so a server with data asks for no password', () => {
+  it('PostgreSQL starts without POSTGRES_PASSWORD if its volume already has data', () => {
     const { daemon, sim } = testNode();
     const volume = { Binds: ['data:/var/lib/postgresql'] };
     const first = run(daemon, 'postgres', [], { Env: ['POSTGRES_PASSWORD=pw'] }, volume);
@@ -172,7 +172,7 @@ describe('tables of databases', () => {
     expect(text.join()).not.toContain('init process complete');
   });
 
-  it('are not made when the file of a setting is missing', () => {
+  it('PostgreSQL exits if the file that POSTGRES_USER_FILE names is missing', () => {
     const { daemon, sim } = testNode();
     const Env = ['POSTGRES_PASSWORD=pw', 'POSTGRES_USER_FILE=/run/secrets/user'];
     const server = run(daemon, 'postgres', [], { Env });
@@ -181,7 +181,7 @@ describe('tables of databases', () => {
     expect(server.logs.read({ stdout: true, stderr: true }).at(-1)?.text).toContain('/run/secrets/user: No such file');
   });
 
-  it('come back from a dump, with their numbers', () => {
+  it('restoring a pg_dump recreates the rows and continues their serial numbers', () => {
     const { daemon, sim } = testNode();
     const server = run(daemon, 'postgres', [], { Env: ['POSTGRES_PASSWORD=pw'] });
     sim.runFor(10 * second);
@@ -195,7 +195,7 @@ describe('tables of databases', () => {
     expect(sh('psql -U postgres -xA -c "select * from t"')).toBe("id|1\ntext|it's\n\nid|2\ntext|\n");
   });
 
-  it('go from a source to its replicas', () => {
+  it("a MySQL replica copies its source's tables once it has the right password", () => {
     const { daemon, sim } = testNode({ preload: ['mysql:8.0'] });
     const settings = { Env: ['MYSQL_ROOT_PASSWORD=pw', 'MYSQL_DATABASE=shop'] };
     const [source, replica] = ['source', 'replica'].map((name) => run(daemon, 'mysql:8.0', [], settings, {}, name));
@@ -222,7 +222,10 @@ describe('tables of databases', () => {
   });
 });
 
-/** Runs lines of the shell in a new server. The expected texts are those of PostgreSQL 15 and MariaDB 10.11. */
+/**
+ * Starts a server, and returns a function that runs shell commands in it. The expected output is from PostgreSQL 15 and
+ * MariaDB 10.11.
+ */
 function shellOf(image: string, variables: readonly string[]) {
   const { daemon, sim } = testNode({ preload: [image] });
   const server = run(daemon, image, [], { Env: [...variables] });
@@ -230,7 +233,7 @@ function shellOf(image: string, variables: readonly string[]) {
   return (text: string) => exec(daemon, server, ['sh', '-c', `cd /tmp; { ${text}\n} 2>&1`]).out;
 }
 
-describe('psql', () => {
+describe('psql runs transactions, queries and COPY', () => {
   const table = 'create table t (id serial, name varchar(3), n int)';
   const open = () => {
     const sh = shellOf('postgres', ['POSTGRES_PASSWORD=pw', 'PGUSER=postgres']);
@@ -238,7 +241,7 @@ describe('psql', () => {
     return { sh, ask: (text: string) => sh(`psql -Atqc "${text}"`) };
   };
 
-  it('undoes a transaction that is rolled back, fails or stays open', () => {
+  it('PostgreSQL undoes a transaction that is rolled back, fails or is left open', () => {
     const { sh, ask } = open();
     expect(sh(`psql -At -c begin -c 'delete from t' -c 'select count(*) from t' -c rollback`)).toBe(
       'BEGIN\nDELETE 3\n0\nROLLBACK\n',
@@ -253,7 +256,7 @@ describe('psql', () => {
     expect(ask('create database a; create database b')).toContain('cannot run inside a transaction block');
   });
 
-  it('calculates, compares and sorts with NULL as the real one does', () => {
+  it('arithmetic, comparisons and sorting treat NULL as real PostgreSQL does', () => {
     const { ask } = open();
     expect(ask('select n + 1, name || n from t order by n desc')).toBe('|\n4|c3\n2|äöü1\n');
     expect(ask('select id from t where not n = 1 or n not in (1, 3)')).toBe('3\n');
@@ -262,7 +265,7 @@ describe('psql', () => {
     expect(ask("insert into t (name) values ('long')")).toContain('value too long for type character varying(3)');
   });
 
-  it('copies CSV, follows its options and refuses others', () => {
+  it("psql imports and prints CSV, runs gexec, and rejects options that aren't simulated", () => {
     const { sh } = open();
     const copies = `psql -c "\\copy t (name, n) from 'i' csv header" --csv -tc 'select * from t offset 3'`;
     expect(sh(`printf 'name,n\\n"y,z",\\n' > i; ${copies}`)).toBe('COPY 1\n4,"y,z",\n');
@@ -275,7 +278,7 @@ describe('psql', () => {
   });
 });
 
-it('mariadb keeps variables and transactions, and its tools check the password', () => {
+it('MariaDB keeps variables and rolls back transactions, and mariadb-admin checks the password', () => {
   const sh = shellOf('mariadb', ['MARIADB_ROOT_PASSWORD=pw', 'MARIADB_DATABASE=shop']);
   sh(`printf '[client]\\npassword="pw"\\n' > c`);
   const ask = (text: string) => sh(`mariadb --defaults-extra-file=c -s shop -e "${text}"`);

@@ -7,7 +7,7 @@ const page = (options = '', tag = 'latest') =>
   `docker network create n >/dev/null; ${start('vote', `-p 80:80 ${options} instavote/vote:${tag}`)}`;
 const vote = (options: string) => `curl -so /dev/null -w '%{http_code}\n' ${options} localhost`;
 
-it('votes wait in Redis for the worker, which keeps the last one of each voter', async () => {
+it("the voting app queues votes in Redis, and its worker stores each voter's last vote", async () => {
   const { out } =
     await run(`${page()}; ${start('redis', 'redis')}; ${start('db', '-e POSTGRES_PASSWORD=postgres postgres')}
     ${vote('-c jar -d vote=a')}; ${vote('-d vote=a')}; docker exec redis redis-cli llen votes
@@ -18,10 +18,10 @@ it('votes wait in Redis for the worker, which keeps the last one of each voter',
   expect(out).toBe("200\n200\n2\n200\na|1\nb'|1\n3\n");
 });
 
-it('a vote fails without Redis, and without a choice', async () => {
+it('the voting app rejects a vote if Redis is missing or the request has no choice', async () => {
   expect((await run(`${page()}; ${vote('-d vote=a')}; ${vote('-d x=a')}`)).out).toBe('500\n400\n');
 });
 
-it('the tag and the variables name the choices', async () => {
+it("the voting app takes its two choices from its image's tag and its variables", async () => {
   expect((await run(`${page('-e OPTION_B=Go', 'after')}; curl -s localhost`)).out).toContain('<h3>Java vs Go!</h3>');
 });

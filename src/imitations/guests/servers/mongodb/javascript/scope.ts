@@ -100,7 +100,7 @@ export function operated(sign: string, left: unknown, right: unknown): unknown {
 
 /** Wraps a synchronous function as `Work` that takes no simulated time. */
 export const now = (read: (scope: Scope) => unknown): Work =>
-  // biome-ignore lint/correctness/useYield: it is done as those are that wait.
+  // biome-ignore lint/correctness/useYield: `Work` must be a generator even if it never waits.
   function* (scope) {
     return read(scope);
   };

@@ -8,7 +8,7 @@ export class Callable {
 
 /** Wraps a synchronous function as a `Callable` that takes no simulated time. */
 export const given = (call: (...values: readonly unknown[]) => unknown): Callable =>
-  // biome-ignore lint/correctness/useYield: it is called as those are that wait.
+  // biome-ignore lint/correctness/useYield: a `Callable` must be a generator even if it never waits.
   new Callable(function* (...values) {
     return call(...values);
   });
