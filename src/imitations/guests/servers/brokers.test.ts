@@ -33,7 +33,7 @@ it('Consul reads its JSON settings, needs a leader to store keys, and parses fla
   ]);
 });
 
-it('Mosquitto delivers messages, checks passwords, and accepts only local clients without a listener', async () => {
+it('Mosquitto delivers messages, checks passwords, and rejects remote clients if it has no listener', async () => {
   const said = await lines(`m=eclipse-mosquitto:2; r -v $PWD:/w $m mosquitto_passwd -b -c /w/pw bob pw
     printf 'listener 1883\\npassword_file /w/pw\\n' > m.conf; d aa -v $PWD:/w $m mosquitto -c /w/m.conf; d bb $m; sleep 1
     pub() { x bb mosquitto_pub "$@" | tail -1; }; pub -h aa -t a -m 0; pub -h aa -u bob -P no -t a -m 0; pub -h aa -u bob -P pw -t a/r -m 1 -r

@@ -1,4 +1,4 @@
-// Splits a MySQL account `user@host` into user and host.
+// Decides which clients may log in, by MySQL's accounts and PostgreSQL's `pg_hba.conf`.
 import { overlaps } from '../../../../simulation/network/ipam';
 import type { Reader } from './reader';
 import { SqlError } from './reader';

@@ -1,4 +1,4 @@
-// The kinds of routines. Schema scripts may define them, but the simulation never runs them.
+// Accepts the functions, procedures, triggers and events that schema scripts define. The simulation never runs them.
 import type { SqlResult } from './client';
 import type { Reader } from './reader';
 
