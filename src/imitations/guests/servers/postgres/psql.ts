@@ -218,93 +218,199 @@ function promptMark(text: string): string {
   return /['"]|\$(?=\w*\$)/.exec(code)?.[0] ?? (code.split('(').length > code.split(')').length ? '(' : '-');
 }
 
-/** Imitates `psql`. It runs statements from `-c`, a file or stdin, or shows a prompt on a terminal. */
-export const psql: Program = function* (process) {
-  const wanted = wantedOf(process);
-  const options = withSettings(wanted.options);
-  if (options.wrong !== undefined) return lacks(process, options.wrong);
-  const variables = new Map(options.values.get('v')?.map((one) => one.split(/=(.*)/s) as [string, string]));
-  const stops = () => /^(?:1|on|true)?$/i.test(variables.get('ON_ERROR_STOP') ?? 'off');
-  const [, path] = /search.path=(\S+)/.exec(process.env.get('PGOPTIONS') ?? '') ?? [];
-  const held = JSON.stringify({ variables: { '@@search_path': path } });
-  let place: SqlPlace = { ...wanted.place, headers: { ...wanted.place.headers, held } };
-  let isExpanded = options.has('x');
-  const read = function* (file: string): Run<string | undefined> {
+/** Matches psql's variables, and the casts, comments and quoted text in which it doesn't substitute them. */
+const marks = /::|--.*|:(['"]?)(\w+)\1|'[^']*'|\$(\w*)\$[\s\S]*?\$\3\$|\/\*[\s\S]*?\*\/|"[^"]*"/g;
+
+/** One run of `psql`, with its connection, variables and display mode. */
+class PsqlSession {
+  readonly #variables: Map<string, string>;
+  /** The `held` header that a new connection starts with. */
+  readonly #firstHeld: string;
+  readonly #isTyped: boolean | undefined;
+  #place: SqlPlace;
+  #isExpanded: boolean;
+
+  constructor(
+    private readonly process: Process,
+    private readonly options: Wanted['options'],
+    place: SqlPlace,
+  ) {
+    this.#variables = new Map(options.values.get('v')?.map((one) => one.split(/=(.*)/s) as [string, string]));
+    const [, path] = /search.path=(\S+)/.exec(process.env.get('PGOPTIONS') ?? '') ?? [];
+    this.#firstHeld = JSON.stringify({ variables: { '@@search_path': path } });
+    this.#place = { ...place, headers: { ...place.headers, held: this.#firstHeld } };
+    this.#isExpanded = options.has('x');
+    this.#isTyped = process.isTerminal?.(0) ?? process.tty;
+  }
+
+  /** Connects, runs the statements from the options or the input, and returns the exit code. */
+  *run(): Run {
+    const { process, options } = this;
+    yield* this.#logIn();
+    const jobs = options.has('l') ? [['c', '\\l']] : options.given.filter(([name]) => name === 'c' || name === 'f');
+    if (jobs.length === 0 && this.#isTyped) return yield* this.#prompt();
+    let status = jobs.length === 0 ? yield* runPiped(process, (text) => this.#plainScript(text)) : 0;
+    for (const [name, given = ''] of jobs) {
+      const text = given.trim();
+      if (status !== 0 && this.#stops()) break;
+      if (name === 'c' && (options.has('a') || options.has('e'))) process.stdout(`${text}\n`);
+      if (name === 'f') status = yield* this.#script(text);
+      else if (/^\\|^copy\b.*\bfrom stdin/is.test(text))
+        status = yield* text.startsWith('\\') ? this.#command(text) : this.#copy(text);
+      else if (this.#filled(text) !== text) {
+        // psql doesn't substitute variables in the text of `-c`, so the server rejects them.
+        process.stderr('ERROR:  syntax error at or near ":"\n');
+        status = 1;
+      } else status = (yield* this.#ask(text, 'whole')) ? 0 : 1;
+    }
+    if (options.has('1') && status === 0) yield* this.#ask('commit', 'yes', undefined, false);
+    return status;
+  }
+
+  /** Opens the connection. On a terminal it prompts for a password if `-W` or the server asks for one. */
+  *#logIn(): Run<void> {
+    const { options } = this;
+    const open = () => this.#ask(options.has('1') ? 'begin' : '', 'yes', undefined, false);
+    const forces = this.#isTyped && options.has('W');
+    if (forces) yield* this.#askPassword('Password: ');
+    try {
+      yield* open();
+    } catch (error) {
+      const lacksPassword = error instanceof NoServer && error.message.startsWith('fe_sendauth');
+      if (!lacksPassword || !this.#isTyped || forces || options.has('w')) throw error;
+      yield* this.#askPassword(`Password for user ${this.#place.headers.user}: `);
+      yield* open();
+    }
+  }
+
+  *#askPassword(prompt: string): Run<void> {
+    const { process } = this;
+    this.#place = {
+      ...this.#place,
+      headers: { ...this.#place.headers, authorization: yield* readPassword(process, prompt) },
+    };
+  }
+
+  /** Prints the banner, and runs typed statements until the user quits. */
+  *#prompt(): Run {
+    const { process } = this;
+    const release = process.env.get('PG_VERSION') ?? '17.5';
+    const build = isGnu(process) ? ` (Debian ${release}-1.pgdg120+1)` : '';
+    process.stdout(`psql (${release}${build})\nType "help" for help.\n\n`);
+    for (;;) {
+      const name = this.#place.headers.database;
+      const text = yield* typedStatement(process, (text) => `${name}${promptMark(text)}# `);
+      if (text === undefined || /^(\\q|exit|quit)\b/.test(text)) return 0;
+      if (/^help\s*;?$/i.test(text)) process.stdout(help);
+      else yield* this.#lines(text);
+    }
+  }
+
+  /** Returns true if `ON_ERROR_STOP` is set. */
+  #stops(): boolean {
+    return /^(?:1|on|true)?$/i.test(this.#variables.get('ON_ERROR_STOP') ?? 'off');
+  }
+
+  *#read(file: string): Run<string | undefined> {
+    const { process } = this;
     const text = /^(?:-|p?stdin)$/i.test(file)
       ? yield* readAll(process)
       : process.fs.read(normalizePath(file, process.cwd));
     if (text === undefined) process.stderr(`psql: error: ${file}: No such file or directory\n`);
     return text;
-  };
+  }
+
   /**
    * Sends statements to the server and prints results and errors. `where` formats a line's location. Returns the
    * results, or undefined after an error.
    */
-  const ask = function* (text: string, stops: string, where = (_line: number) => '', show = true) {
-    const answer = yield* askSql<SqlAnswer>(process, { ...place, headers: { ...place.headers, stops } }, text);
-    place = { ...place, headers: { ...place.headers, held: answer.held ?? '{}' } };
+  *#ask(
+    text: string,
+    stops: string,
+    where = (_line: number) => '',
+    show = true,
+  ): Run<readonly SqlResult[] | undefined> {
+    const { process, options } = this;
+    const answer = yield* askSql<SqlAnswer>(
+      process,
+      { ...this.#place, headers: { ...this.#place.headers, stops } },
+      text,
+    );
+    this.#place = { ...this.#place, headers: { ...this.#place.headers, held: answer.held ?? '{}' } };
     const { results, error } = answer;
     for (const result of error ? [...results, { error: error.message, line: error.line }] : results) {
       if (result.error !== undefined) process.stderr(`${where(result.line!)}ERROR:  ${result.error}\n`);
       for (const text of ('notices' in result && result.notices) || [])
         process.stderr(`${where(result.line!)}${/^(?:INFO|WARNING): /.test(text) ? '' : 'NOTICE:  '}${text}\n`);
       if ('remark' in result) process.stderr(`# ${result.remark}\n`);
-      if (show) process.stdout(shown(result, options, isExpanded));
+      if (show) process.stdout(shown(result, options, this.#isExpanded));
     }
     return error ? undefined : results;
-  };
+  }
+
   /** Runs `\copy`, which reads its file on the client. */
-  const copy = function* (text: string): Run {
+  *#copy(text: string): Run {
+    const { process } = this;
     const [, what, file, rest] = /^\\?copy\s+([^(].*)\sfrom\s+'?([^\s';]+)'?(.*)$/is.exec(text) ?? [];
     if (file === undefined) return lacks(process, '\\copy … to');
-    const lines = yield* read(file);
-    return lines !== undefined && (yield* ask(`copy ${what} from stdin ${asText(lines)}${rest}`, 'yes')) ? 0 : 1;
-  };
+    const lines = yield* this.#read(file);
+    return lines !== undefined && (yield* this.#ask(`copy ${what} from stdin ${asText(lines)}${rest}`, 'yes')) ? 0 : 1;
+  }
+
   /** Runs a backslash command such as `\dt`, and returns its status. */
-  const command = function* (text: string): Run {
+  *#command(text: string): Run {
+    const { process, options } = this;
     const [, word = '', first = '', rest = ''] = /^\\(\w*)\s*([^\s;]*) *(.*)$/s.exec(text)!;
     const bare = (said: string) => said.replace(/'([^']*)'/g, '$1');
-    if (word === 'copy') return yield* copy(text);
-    if (word === 'i' || word === 'include') return yield* script(bare(first));
+    if (word === 'copy') return yield* this.#copy(text);
+    if (word === 'i' || word === 'include') return yield* this.#script(bare(first));
     if (/^c(?:onnect)?$/.test(word) && first) {
-      const next = { ...place, headers: { ...place.headers, database: first.replaceAll('"', ''), held } };
+      const next = {
+        ...this.#place,
+        headers: { ...this.#place.headers, database: first.replaceAll('"', ''), held: this.#firstHeld },
+      };
       yield* askSql(process, next, '');
-      place = next;
+      this.#place = next;
       if (!options.has('q'))
         process.stdout(
-          `You are now connected to database "${next.headers.database}" as user "${place.headers.user}".\n`,
+          `You are now connected to database "${next.headers.database}" as user "${this.#place.headers.user}".\n`,
         );
     } else if (word === 'x') {
-      isExpanded = first === '' ? !isExpanded : first === 'on';
-      const state = first === 'auto' ? 'used automatically' : isExpanded ? 'on' : 'off';
+      this.#isExpanded = first === '' ? !this.#isExpanded : first === 'on';
+      const state = first === 'auto' ? 'used automatically' : this.#isExpanded ? 'on' : 'off';
       if (!options.has('q')) process.stdout(`Expanded display is ${state}.\n`);
     } else if (word === 'conninfo') {
-      const way = place.overSocket ? 'via socket in "/var/run/postgresql"' : `on host "${place.host}"`;
-      const { database, user } = place.headers;
-      process.stdout(`You are connected to database "${database}" as user "${user}" ${way} at port "${place.port}".\n`);
+      const way = this.#place.overSocket ? 'via socket in "/var/run/postgresql"' : `on host "${this.#place.host}"`;
+      const { database, user } = this.#place.headers;
+      process.stdout(
+        `You are connected to database "${database}" as user "${user}" ${way} at port "${this.#place.port}".\n`,
+      );
     } else if (word === 'echo') process.stdout(`${bare(text.slice(6))}\n`);
-    else if (word === 'set' && !rest.includes('`')) variables.set(first, bare(rest));
+    else if (word === 'set' && !rest.includes('`')) this.#variables.set(first, bare(rest));
     else if (!/^(?:q|quit|(?:un)?restrict)$/.test(word)) {
-      const found = yield* askSql<SqlResult | null>(process, place, text);
-      if (found) process.stdout(shown(found, options, isExpanded));
+      const found = yield* askSql<SqlResult | null>(process, this.#place, text);
+      if (found) process.stdout(shown(found, options, this.#isExpanded));
       else process.stderr(`psql: \\${word}: the simulated database doesn't know this command\n`);
       return found ? 0 : 1;
     }
     return 0;
-  };
-  const marks = /::|--.*|:(['"]?)(\w+)\1|'[^']*'|\$(\w*)\$[\s\S]*?\$\3\$|\/\*[\s\S]*?\*\/|"[^"]*"/g;
+  }
+
   /** Substitutes the variables `:name`, `:'name'` and `:"name"` outside of quotes. */
-  const filled = (text: string): string =>
-    text.replace(marks, (all, quote = '', name = '') => {
-      const value = variables.get(name);
+  #filled(text: string): string {
+    return text.replace(marks, (all, quote = '', name = '') => {
+      const value = this.#variables.get(name);
       return value === undefined ? all : quote + (quote ? value.replaceAll(quote, quote + quote) : value) + quote;
     });
+  }
+
   /** Runs the statements and backslash commands of a script. Returns 3 if an error stops it. */
-  const lines = function* (text: string, file?: string): Run {
+  *#lines(text: string, file?: string): Run {
+    const { process, options } = this;
     let line = 0;
     const parts = withCopies(text).split(/(^[ \t]*\\.*$|\\gexec\b)/m);
     for (const [at, given] of parts.entries()) {
-      const [part, before] = [filled(given), line];
+      const [part, before] = [this.#filled(given), line];
       line += given.split('\n').length - 1;
       if (/^\s*\\q(?:uit)?\b/.test(part)) break;
       if (part.trim() === '' || part.trim() === '\\gexec') continue;
@@ -313,70 +419,38 @@ export const psql: Program = function* (process) {
       const makes = parts[at + 1]?.trim() === '\\gexec';
       let results =
         at % 2 === 1
-          ? (yield* command(part.trim())) === 0 && []
-          : yield* ask(part, stops() ? 'yes' : 'no', where, !makes);
+          ? (yield* this.#command(part.trim())) === 0 && []
+          : yield* this.#ask(part, this.#stops() ? 'yes' : 'no', where, !makes);
       if (makes && results) {
-        for (const result of results.slice(0, -1)) process.stdout(shown(result, options, isExpanded));
-        results = yield* ask(results.at(-1)?.rows?.flat().join(';') ?? '', stops() ? 'yes' : 'no', where);
+        for (const result of results.slice(0, -1)) process.stdout(shown(result, options, this.#isExpanded));
+        results = yield* this.#ask(results.at(-1)?.rows?.flat().join(';') ?? '', this.#stops() ? 'yes' : 'no', where);
       }
-      if (!results && stops()) return 3;
+      if (!results && this.#stops()) return 3;
     }
     return 0;
-  };
-  const script = function* (file: string): Run {
-    const text = yield* read(file);
-    return text === undefined ? 1 : yield* plainScript(text, file.replace(/^-$/, '<stdin>'));
-  };
-  const plainScript = function* (text: string, file?: string): Run {
-    if (!text.startsWith('PGDMP')) return yield* lines(text, file);
+  }
+
+  *#script(file: string): Run {
+    const text = yield* this.#read(file);
+    return text === undefined ? 1 : yield* this.#plainScript(text, file.replace(/^-$/, '<stdin>'));
+  }
+
+  /** Runs a script, unless it is an archive for `pg_restore`. */
+  *#plainScript(text: string, file?: string): Run {
+    const { process } = this;
+    if (!text.startsWith('PGDMP')) return yield* this.#lines(text, file);
     process.stdout(
       'The input is a PostgreSQL custom-format dump.\nUse the pg_restore command-line client to restore this dump to a database.\n\n',
     );
     return 1;
-  };
-  const isTyped = process.isTerminal?.(0) ?? process.tty;
-  const open = () => ask(options.has('1') ? 'begin' : '', 'yes', undefined, false);
-  const askPassword = function* (prompt: string): Run<void> {
-    place = { ...place, headers: { ...place.headers, authorization: yield* readPassword(process, prompt) } };
-  };
-  return yield* guarded(process, wanted, function* () {
-    const forces = isTyped && options.has('W');
-    if (forces) yield* askPassword('Password: ');
-    try {
-      yield* open();
-    } catch (error) {
-      const lacksPassword = error instanceof NoServer && error.message.startsWith('fe_sendauth');
-      if (!lacksPassword || !isTyped || forces || options.has('w')) throw error;
-      yield* askPassword(`Password for user ${place.headers.user}: `);
-      yield* open();
-    }
-    const jobs = options.has('l') ? [['c', '\\l']] : options.given.filter(([name]) => name === 'c' || name === 'f');
-    if (jobs.length === 0 && isTyped) {
-      const release = process.env.get('PG_VERSION') ?? '17.5';
-      const build = isGnu(process) ? ` (Debian ${release}-1.pgdg120+1)` : '';
-      process.stdout(`psql (${release}${build})\nType "help" for help.\n\n`);
-      for (;;) {
-        const name = place.headers.database;
-        const text = yield* typedStatement(process, (text) => `${name}${promptMark(text)}# `);
-        if (text === undefined || /^(\\q|exit|quit)\b/.test(text)) return 0;
-        if (/^help\s*;?$/i.test(text)) process.stdout(help);
-        else yield* lines(text);
-      }
-    }
-    let status = jobs.length === 0 ? yield* runPiped(process, plainScript) : 0;
-    for (const [name, given = ''] of jobs) {
-      const text = given.trim();
-      if (status !== 0 && stops()) break;
-      if (name === 'c' && (options.has('a') || options.has('e'))) process.stdout(`${text}\n`);
-      if (name === 'f') status = yield* script(text);
-      else if (/^\\|^copy\b.*\bfrom stdin/is.test(text)) status = yield* (text.startsWith('\\') ? command : copy)(text);
-      else if (filled(text) !== text) {
-        // psql doesn't substitute variables in the text of `-c`, so the server rejects them.
-        process.stderr('ERROR:  syntax error at or near ":"\n');
-        status = 1;
-      } else status = (yield* ask(text, 'whole')) ? 0 : 1;
-    }
-    if (options.has('1') && status === 0) yield* ask('commit', 'yes', undefined, false);
-    return status;
-  });
+  }
+}
+
+/** Imitates `psql`. It runs statements from `-c`, a file or stdin, or shows a prompt on a terminal. */
+export const psql: Program = function* (process) {
+  const wanted = wantedOf(process);
+  const options = withSettings(wanted.options);
+  if (options.wrong !== undefined) return lacks(process, options.wrong);
+  const session = new PsqlSession(process, options, wanted.place);
+  return yield* guarded(process, wanted, () => session.run());
 };
