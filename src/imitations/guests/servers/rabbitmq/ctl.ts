@@ -100,41 +100,58 @@ function plugins(rabbit: RabbitNode, command: string, names: readonly string[]):
   };
 }
 
-function runCommand(
-  rabbit: RabbitNode,
-  command: string,
-  rest: readonly string[],
-  option: (...names: string[]) => string | undefined,
-): ToolReply {
+/** A command of `rabbitmqctl` with its operands and options, and the node's state before it runs. */
+interface Call {
+  readonly rabbit: RabbitNode;
+  readonly state: State;
+  readonly command: string;
+  readonly rest: readonly string[];
+  readonly vhost: string;
+  readonly option: (...names: string[]) => string | undefined;
+}
+
+const rows = (title: string, names: readonly string[], list: readonly (readonly string[])[]): ToolReply => ({
+  out: `${title} ...\n${[names, ...list].map((row) => `${row.join('\t')}\n`).join('')}`,
+});
+
+const errorReply = (text: string, code: number): ToolReply => ({ err: `Error:\n${text}\n`, code });
+
+function runCommand(rabbit: RabbitNode, command: string, rest: readonly string[], option: Call['option']): ToolReply {
   const [state, vhost] = [rabbit.state, option('-p', '--vhost') ?? '/'];
-  const [first = '', second = ''] = rest;
+  const [first = ''] = rest;
   const node = rabbit.node;
-  const rows = (title: string, names: readonly string[], list: readonly (readonly string[])[]): ToolReply => ({
-    out: `${title} ...\n${[names, ...list].map((row) => `${row.join('\t')}\n`).join('')}`,
-  });
-  const stays = { err: appError('stopped', 'Stop'), code: 64 };
-  const error = (text: string, code: number): ToolReply => ({ err: `Error:\n${text}\n`, code });
-  const noUser = error(`User "${first}" does not exist`, 67);
   const place = command === 'delete_vhost' ? first : vhost;
   if (/^(?:set_policy|list_policies|list_permissions|delete_vhost)$/.test(command) && rabbit.lacksVhost(place))
     return { err: `Virtual host '${place}' does not exist\n`, code: 65 };
   if (command === 'check_running' && state.stopped)
-    return error(`RabbitMQ on node ${node} is not running or has not fully booted yet (check with is_booting)`, 69);
+    return errorReply(
+      `RabbitMQ on node ${node} is not running or has not fully booted yet (check with is_booting)`,
+      69,
+    );
   if (Object.hasOwn(checks, command) && !state.stopped) return { out: `${checks[command]!.replaceAll('@', node)}\n` };
+  const call: Call = { rabbit, state, command, rest, vhost, option };
+  return (
+    nodeCommand(call) ??
+    clusterCommand(call) ??
+    userCommand(call) ??
+    vhostCommand(call) ??
+    listCommand(call) ??
+    untouched(command)
+  );
+}
+
+/** Runs the commands that query, stop and start the node. */
+function nodeCommand({ rabbit, command }: Call): ToolReply | undefined {
+  const node = rabbit.node;
   switch (command) {
     case 'status':
       return {
         out: `Status of node ${node} ...\nRuntime\n\nOS PID: 21\nOS: Linux\nRabbitMQ version: ${rabbit.version}\nNode name: ${node}\n`,
       };
-    case 'cluster_status':
-      return { out: clusterStatus(rabbit, state, option('--formatter') === 'json'), err: rabbit.discoveryNote };
     case 'ping':
       return {
         out: `Will ping ${node}. This only checks if the OS process is running and registered with epmd. Timeout: 60000 ms.\nPing succeeded\n`,
       };
-    case 'await_online_nodes':
-      if (rabbit.running(state).length >= Number(first)) return {};
-      return error(`Error: timed out while waiting. Not enough nodes joined ${node}'s cluster.`, 70);
     case 'await_startup':
     case 'wait':
       return {};
@@ -153,6 +170,21 @@ function runCommand(
           ? 'This command is DEPRECATED and is a no-op. It will be removed in a future version. \n'
           : 'Health check passed\n',
       };
+    default:
+      return undefined;
+  }
+}
+
+/** Runs the commands that show and change the cluster. */
+function clusterCommand({ rabbit, state, command, rest: [first = ''], option }: Call): ToolReply | undefined {
+  const node = rabbit.node;
+  const stays = { err: appError('stopped', 'Stop'), code: 64 };
+  switch (command) {
+    case 'cluster_status':
+      return { out: clusterStatus(rabbit, state, option('--formatter') === 'json'), err: rabbit.discoveryNote };
+    case 'await_online_nodes':
+      if (rabbit.running(state).length >= Number(first)) return {};
+      return errorReply(`Error: timed out while waiting. Not enough nodes joined ${node}'s cluster.`, 70);
     case 'reset':
     case 'force_reset':
       if (!state.stopped) return stays;
@@ -161,7 +193,7 @@ function runCommand(
       return { out: `Resetting node ${node} ...\n` };
     case 'join_cluster': {
       if (!state.stopped && !rabbit.isFrom('3.13')) return stays;
-      if (rabbit.named(first) === node) return error(`Error: cannot cluster node with itself: ${node}`, 70);
+      if (rabbit.named(first) === node) return errorReply(`Error: cannot cluster node with itself: ${node}`, 70);
       const other = rabbit.ask(first, { join: node });
       if (!other) return unreachable(first);
       for (const one of other.nodes) if (one !== node && one !== first) rabbit.ask(one, { join: node });
@@ -170,9 +202,9 @@ function runCommand(
     }
     case 'forget_cluster_node':
       if (!state.nodes.includes(first))
-        return error('{:not_a_cluster_node, ~c"The node selected is not in the cluster."}', 69);
+        return errorReply('{:not_a_cluster_node, ~c"The node selected is not in the cluster."}', 69);
       if (rabbit.running(state).includes(first) && !rabbit.isFrom('4'))
-        return error(
+        return errorReply(
           `RabbitMQ on node ${first} must be stopped with 'rabbitmqctl -n ${first} stop_app' before it can be removed`,
           69,
         );
@@ -184,6 +216,16 @@ function runCommand(
         one.name = first;
       });
       return { out: `Setting cluster name to ${first} ...\n` };
+    default:
+      return undefined;
+  }
+}
+
+/** Runs the commands for users and their permissions. */
+function userCommand({ rabbit, state, command, rest, vhost }: Call): ToolReply | undefined {
+  const [first = '', second = ''] = rest;
+  const noUser = errorReply(`User "${first}" does not exist`, 67);
+  switch (command) {
     case 'add_user':
       if (state.users[first])
         return { out: `Adding user "${first}" ...\n`, err: `Error:\nUser "${first}" already exists\n`, code: 70 };
@@ -217,18 +259,24 @@ function runCommand(
       const err = `Error:\nError: failed to authenticate user "${first}"\nuser '${first}' - invalid credentials\n`;
       return hasPassword(state.users[first], second) ? { out: `${out}Success\n` } : { out, err, code: 65 };
     }
-    case 'export_definitions':
-    case 'import_definitions':
-      return definitions(rabbit, command, first, state);
     case 'set_permissions':
       if (rest.length < 4) return { err: 'Error (argument validation): not enough arguments.\n', code: 64 };
       if (!state.users[first]) return noUser;
-      if (rabbit.lacksVhost(vhost)) return error(`Virtual host ${vhost} does not exist`, 69);
+      if (rabbit.lacksVhost(vhost)) return errorReply(`Virtual host ${vhost} does not exist`, 69);
       rabbit.change((one) => {
         const others = one.permissions.filter(([place, user]) => place !== vhost || user !== first);
         one.permissions = [...others, [vhost, first, rest[1] ?? '', rest[2] ?? '', rest[3] ?? '']];
       });
       return { out: `Setting permissions for user "${first}" in vhost "${vhost}" ...\n` };
+    default:
+      return undefined;
+  }
+}
+
+/** Runs the commands for virtual hosts, policies and definition files. */
+function vhostCommand({ rabbit, state, command, rest, vhost, option }: Call): ToolReply | undefined {
+  const [first = ''] = rest;
+  switch (command) {
     case 'add_vhost':
     case 'delete_vhost':
       rabbit.change((one) => {
@@ -239,9 +287,9 @@ function runCommand(
     case 'set_policy': {
       const [, pattern = '', definition = ''] = rest;
       const [keys, priority] = [Object.keys(objectIn(definition)), Number(option('--priority')) || 0];
-      if (keys.length === 0) return error('Could not parse JSON document', 69);
+      if (keys.length === 0) return errorReply('Could not parse JSON document', 69);
       if (rabbit.isFrom('4') && keys.includes('ha-mode'))
-        return error('Validation failed\n\n[{<<"ha-mode">>}] are not recognised policy settings', 69);
+        return errorReply('Validation failed\n\n[{<<"ha-mode">>}] are not recognised policy settings', 69);
       rabbit.change((one) => {
         one.policies = [
           ...one.policies.filter((other) => other.name !== first || other.vhost !== vhost),
@@ -252,6 +300,18 @@ function runCommand(
         out: `Setting policy "${first}" for pattern "${pattern}" to "${definition}" with priority "${priority}" for vhost "${vhost}" ...\n`,
       };
     }
+    case 'export_definitions':
+    case 'import_definitions':
+      return definitions(rabbit, command, first, state);
+    default:
+      return undefined;
+  }
+}
+
+/** Runs the `list_…` commands. */
+function listCommand({ state, command, rest, vhost }: Call): ToolReply | undefined {
+  const [first = ''] = rest;
+  switch (command) {
     case 'list_users':
       return rows(
         'Listing users',
@@ -297,8 +357,8 @@ function runCommand(
     case 'list_queues': {
       const queues = state.routes?.queues ?? [];
       const columns = rest.length > 0 ? rest : ['name', 'messages'];
-      const rows = queues.filter((one) => one.vhost === vhost).map((one) => columns.map((name) => one[name] ?? 0));
-      const lines = rows.length > 0 ? [columns, ...rows].map((row) => `${row.join('\t')}\n`).join('') : '';
+      const cells = queues.filter((one) => one.vhost === vhost).map((one) => columns.map((name) => one[name] ?? 0));
+      const lines = cells.length > 0 ? [columns, ...cells].map((row) => `${row.join('\t')}\n`).join('') : '';
       return {
         out: `Timeout: 60.0 seconds ...\nListing queues for vhost ${vhost} ...\n${lines}`,
       };
@@ -310,7 +370,7 @@ function runCommand(
     case 'list_channels':
       return { out: `Listing ${command.slice(5)} ...\n` };
     default:
-      return untouched(command);
+      return undefined;
   }
 }
 
