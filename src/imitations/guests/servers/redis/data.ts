@@ -59,33 +59,26 @@ export function keysOf(command: string, words: readonly string[]): readonly stri
   return hasKey && !/^(?:echo|keys|scan|select)$/.test(command) ? words.slice(0, 1) : [];
 }
 
-/** Runs a Redis command on the data. Returns undefined if the command isn't simulated. */
-export function evaluate(
-  command: string,
-  words: readonly string[],
-  data: Map<string, Entry>,
-  now: number,
-): Reply | undefined {
-  const [key = '', first = '', ...rest] = words;
-  const entry = data.get(key);
-  const kept = entry?.value;
-  const type = Object.keys(types).find((one) => types[one]!.test(command));
-  const own = entry && (entry.type ?? (typeof kept === 'string' ? 'string' : Array.isArray(kept) ? 'list' : 'hash'));
-  // Earlier releases of the simulation stored sets as lists without a type.
-  if (type && own && type !== own && !(type === 'set' && own === 'list' && !entry.type)) return wrongType;
-  const put = (value: Kept): void => {
-    if (typeof value === 'object' && Object.keys(value).length === 0) data.delete(key);
-    else data.set(key, { ...entry, value, ...(type && type !== 'string' && { type }) });
-  };
-  const listed = (kept ?? []) as readonly string[];
-  const table = (kept ?? {}) as Readonly<Record<string, string>>;
-  const range = <Item>(all: readonly Item[]) => all.slice(Number(first), Number(rest[0]) + 1 || undefined);
-  const add = (amount: number): Reply => {
-    const sum = Number(kept ?? 0) + amount;
-    if (!Number.isInteger(sum)) return noInteger;
-    put(String(sum));
-    return sum;
-  };
+/** A command with its arguments, and the entry of the key that its first argument names. */
+interface Call {
+  readonly command: string;
+  readonly words: readonly string[];
+  readonly data: Map<string, Entry>;
+  readonly now: number;
+  readonly entry: Entry | undefined;
+  /** Stores the key's new value. An empty list or hash deletes the key. */
+  readonly put: (value: Kept) => void;
+}
+
+const typeOf = ({ type, value }: Entry): string =>
+  type ?? (typeof value === 'string' ? 'string' : Array.isArray(value) ? 'list' : 'hash');
+
+/** Returns the items between the inclusive indexes that follow the key in a command's arguments. */
+const range = <Item>(all: readonly Item[], [, start = '', stop]: readonly string[]): Item[] =>
+  all.slice(Number(start), Number(stop) + 1 || undefined);
+
+/** Runs the commands that concern the server or the connection. */
+function serverCommand({ command, words: [key = ''] }: Call): Reply | undefined {
   switch (command) {
     case 'echo':
       return key;
@@ -99,6 +92,57 @@ export function evaluate(
       return { state: 'Background saving started' };
     case 'bgrewriteaof':
       return { state: 'Background append only file rewriting started' };
+    default:
+      return undefined;
+  }
+}
+
+/** Runs the commands for keys of any type. */
+function keyCommand({ command, words, data, now, entry }: Call): Reply | undefined {
+  const [key = '', first = ''] = words;
+  switch (command) {
+    case 'del':
+    case 'unlink':
+      return words.filter((word) => data.delete(word)).length;
+    case 'exists':
+      return words.filter((word) => data.has(word)).length;
+    case 'keys':
+    case 'scan': {
+      const isScan = command === 'scan';
+      const pattern = globOf(isScan ? (words[words.findIndex((word) => /^match$/i.test(word)) + 1 || -1] ?? '*') : key);
+      const found = [...data.keys()].filter((one) => pattern.test(one));
+      return isScan ? ['0', found] : found;
+    }
+    case 'dbsize':
+      return data.size;
+    case 'flushall':
+    case 'flushdb':
+      data.clear();
+      return ok;
+    case 'expire':
+      if (!entry) return 0;
+      data.set(key, { ...entry, until: now + Number(first) * second });
+      return 1;
+    case 'ttl':
+      return entry ? (entry.until === undefined ? -1 : Math.ceil((entry.until - now) / second)) : -2;
+    case 'type':
+      return { state: entry ? typeOf(entry) : 'none' };
+    default:
+      return undefined;
+  }
+}
+
+/** Runs the commands for strings and counters. */
+function stringCommand({ command, words, data, now, entry, put }: Call): Reply | undefined {
+  const [key = '', first = '', ...rest] = words;
+  const kept = entry?.value;
+  const add = (amount: number): Reply => {
+    const sum = Number(kept ?? 0) + amount;
+    if (!Number.isInteger(sum)) return noInteger;
+    put(String(sum));
+    return sum;
+  };
+  switch (command) {
     case 'set': {
       const options = `${rest.join(' ').toLowerCase()} `;
       if (!/^(?:(?:nx|xx|get|keepttl|[ep]x \d+|) )+$/.test(options)) return undefined;
@@ -141,32 +185,16 @@ export function evaluate(
       return String(kept ?? '').length + first.length;
     case 'strlen':
       return String(kept ?? '').length;
-    case 'del':
-    case 'unlink':
-      return words.filter((word) => data.delete(word)).length;
-    case 'exists':
-      return words.filter((word) => data.has(word)).length;
-    case 'keys':
-    case 'scan': {
-      const isScan = command === 'scan';
-      const pattern = globOf(isScan ? (words[words.findIndex((word) => /^match$/i.test(word)) + 1 || -1] ?? '*') : key);
-      const found = [...data.keys()].filter((one) => pattern.test(one));
-      return isScan ? ['0', found] : found;
-    }
-    case 'dbsize':
-      return data.size;
-    case 'flushall':
-    case 'flushdb':
-      data.clear();
-      return ok;
-    case 'expire':
-      if (!entry) return 0;
-      data.set(key, { ...entry, until: now + Number(first) * second });
-      return 1;
-    case 'ttl':
-      return entry ? (entry.until === undefined ? -1 : Math.ceil((entry.until - now) / second)) : -2;
-    case 'type':
-      return { state: own ?? 'none' };
+    default:
+      return undefined;
+  }
+}
+
+/** Runs the commands for lists and sets, which are both stored as arrays. */
+function listCommand({ command, words, entry, put }: Call): Reply | undefined {
+  const [, first = ''] = words;
+  const listed = (entry?.value ?? []) as readonly string[];
+  switch (command) {
     case 'lpush':
     case 'rpush':
     case 'sadd': {
@@ -177,9 +205,9 @@ export function evaluate(
       return command === 'sadd' ? fresh.length : listed.length + fresh.length;
     }
     case 'lrange':
-      return range(listed);
+      return range(listed, words);
     case 'ltrim':
-      put(range(listed));
+      put(range(listed, words));
       return ok;
     case 'lpop':
     case 'rpop':
@@ -198,6 +226,16 @@ export function evaluate(
       return listed.length;
     case 'smembers':
       return listed;
+    default:
+      return undefined;
+  }
+}
+
+/** Runs the commands for hashes and sorted sets, which are both stored as objects. */
+function hashCommand({ command, words, entry, put }: Call): Reply | undefined {
+  const [, first = '', ...rest] = words;
+  const table = (entry?.value ?? {}) as Readonly<Record<string, string>>;
+  switch (command) {
     case 'hset':
     case 'hmset': {
       const given = Object.fromEntries(
@@ -232,7 +270,7 @@ export function evaluate(
     case 'zrevrange': {
       if (!/^(?:withscores)?$/i.test(rest.slice(1).join())) return undefined;
       const all = Object.entries(table).sort(([a, x], [b, y]) => Number(x) - Number(y) || (a < b ? -1 : 1));
-      return range(command === 'zrange' ? all : all.reverse()).flatMap((pair) => pair.slice(0, rest.length));
+      return range(command === 'zrange' ? all : all.reverse(), words).flatMap((pair) => pair.slice(0, rest.length));
     }
     case 'zrem':
     case 'hdel':
@@ -257,4 +295,30 @@ export function evaluate(
     default:
       return undefined;
   }
+}
+
+/** Runs a Redis command on the data. Returns undefined if the command isn't simulated. */
+export function evaluate(
+  command: string,
+  words: readonly string[],
+  data: Map<string, Entry>,
+  now: number,
+): Reply | undefined {
+  const [key = ''] = words;
+  const entry = data.get(key);
+  const type = Object.keys(types).find((one) => types[one]!.test(command));
+  const own = entry && typeOf(entry);
+  // Earlier releases of the simulation stored sets as lists without a type.
+  if (type && own && type !== own && !(type === 'set' && own === 'list' && !entry.type)) return wrongType;
+  const put = (value: Kept): void => {
+    if (typeof value === 'object' && Object.keys(value).length === 0) data.delete(key);
+    else data.set(key, { ...entry, value, ...(type && type !== 'string' && { type }) });
+  };
+  const call: Call = { command, words, data, now, entry, put };
+  for (const run of [stringCommand, keyCommand, listCommand, hashCommand, serverCommand]) {
+    // Only undefined means "not handled": null is Redis's nil reply.
+    const reply = run(call);
+    if (reply !== undefined) return reply;
+  }
+  return undefined;
 }
