@@ -25,7 +25,7 @@ import { guessNotes } from './notes';
 import { promptGuesses, usualGuesses } from './prompt-guesses';
 import { withScriptGuesses } from './script-guesses';
 
-/** The name and address of a machine that a script names, also as /etc/hosts has them. */
+/** Returns the name and address of a machine that a script refers to, completed from /etc/hosts. */
 function placeOf(host: string, hosts = ''): Place {
   const lines = hosts.split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
   const [address = '', name = ''] = lines.find((words) => words.includes(host)) ?? [];
@@ -39,19 +39,21 @@ function placeOf(host: string, hosts = ''): Place {
 
 type Start = Pick<ShellOptions, 'argv' | 'cwd' | 'env'>;
 
-/** Reads a script of `swarmscope sh` in advance, and fits the machines, the files and the shell to it. */
+/** Reads a script for `swarmscope sh` in advance, and adapts the machines, the files and the shell to it. */
 export class FittedScript {
   readonly expected: Expected;
-  /** Docker's settings. Scripts push images with the accounts of their authors, who logged in before. */
+  /**
+   * Docker's client settings, with a login. Scripts that push images assume that their author has already logged in.
+   */
   readonly settings = settingsOf(userName());
-  /** More folders that containers can mount. */
+  /** Additional folders that containers can mount. */
   readonly folders: readonly string[];
   readonly #say: Say;
   readonly #script: string;
   readonly #page: string;
   readonly #home: Home | undefined;
 
-  /** `piped`: the script's text, where it came through a pipe. */
+  /** `piped` is the script's text, if it was read from a pipe. */
   constructor(
     given: Given & { readonly writesFiles: boolean },
     private readonly cwd: string,
@@ -68,7 +70,7 @@ export class FittedScript {
     this.folders = [vagrantFolder, ...(this.#home ? [this.#home.path] : [])];
   }
 
-  /** The user's files with those folders. */
+  /** Returns the user's files, plus the Vagrant folder and the author's home folder. */
   mountable(files: Files): Files {
     return withVagrant(this.#home ? withFolder(files, shownPath(this.cwd), this.#home.path) : files, this.cwd);
   }
@@ -80,7 +82,7 @@ export class FittedScript {
     return swarmGuesses(this.expected, clientOf, sleep, this.#say);
   }
 
-  /** The shell's machine with its guesses. `make` is absent where a person or the wall's clock sets the pace. */
+  /** Adds the guesses to the shell's machine. `make` is undefined if a person or the real clock sets the pace. */
   onMachine(machine: ShellMachine, engines: Engines, make: SwarmGuesses['meet'] | undefined): ShellMachine {
     const files = machine.isReal?.() ? machine.files : this.#withFolders(machine.files);
     const hasOldTools = /\bifconfig\b.*\binet addr\b/.test(this.#script);
@@ -92,7 +94,8 @@ export class FittedScript {
         guesses: { ...promptGuesses, forShell: () => ({ ...usualGuesses(this.#say), hasOldTools }) },
       };
     const meet = (host: string, serves = false) => make(host, placeOf(host, files.read('/etc/hosts')), serves);
-    // Docker Toolbox brings the machine `default`.
+    // True for a machine that the script should have created itself. Docker Toolbox always provides the machine
+    // `default`.
     const isUnmade = (host: string) =>
       this.#page === '' && /^(?!default$)[\w-]+$/.test(host) && createsAll(this.#script);
     const meeting: Engines = {
@@ -103,7 +106,7 @@ export class FittedScript {
     };
     const cwd = shownPath(this.cwd);
     const text = this.#page && (this.piped ?? files.read(normalizePath(shownPath(this.expected.argv[1]!), cwd)));
-    // A terminal takes pasted lines with any line ends.
+    // Normalize line endings, as a terminal does with pasted text.
     const page = text
       ? { text: text.replaceAll('\r\n', '\n'), cwd, hasPerson: Boolean(process.stdin.isTTY) }
       : undefined;
@@ -113,7 +116,7 @@ export class FittedScript {
     );
   }
 
-  /** A page may begin in its author's home folder. */
+  /** Returns the shell's start options, moved to the author's home folder if the tutorial starts there. */
   start({ argv, cwd, env }: Start): Start {
     if (!this.#home) return { argv, cwd, env };
     this.#say(`# This page begins in ${this.#home.path}, which shows the current folder\n`);
@@ -126,7 +129,7 @@ export class FittedScript {
     };
   }
 
-  /** The simulated machine has the folders of the script's author. */
+  /** Adds the folders that the script's author had to the simulated machine. */
   #withFolders(shown: Files): Files {
     const usual = withVagrant(shown, this.cwd);
     if (usual !== shown && this.#script.includes(vagrantFolder))

@@ -4,7 +4,10 @@ import { outsideOf } from '../../terminal/tools/own-machine';
 
 export type Say = (line: string) => void;
 
-/** Makes the function that announces a shell's guesses: each one once, and the first with the way to do without them. */
+/**
+ * Returns the function that prints a shell's guesses. Each is printed once, and the first also says how to turn guesses
+ * off.
+ */
 export function guessNotes(print: Say): Say {
   const said = new Set<string>();
   return (line) => {
@@ -14,6 +17,6 @@ export function guessNotes(print: Say): Say {
   };
 }
 
-/** Announces a guess on the shell's own standard error, so that a script can neither hide nor capture the line. */
+/** Prints a guess on the shell's own standard error, so that a script can neither hide nor capture the line. */
 export const sayGuess = (asker: Process | Pick<Cli, 'process'>, line: string): void =>
   ('process' in asker ? asker.process : outsideOf(asker)).guesses?.say?.(line);

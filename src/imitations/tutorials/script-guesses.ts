@@ -17,7 +17,7 @@ import { usualGuesses } from './prompt-guesses';
 
 interface Script extends Pick<ShellGuesses, 'hasOldTools' | 'meet'> {
   readonly say: Say;
-  /** The file, where it was copied from a page. `hasPerson`: a person can type into its commands. */
+  /** Set if the file was copied from a tutorial. `hasPerson` is true if a person can type into its commands. */
   readonly page?: { readonly text: string; readonly cwd: string; readonly hasPerson: boolean } | undefined;
 }
 
@@ -68,7 +68,7 @@ function guessesFor(
   };
 }
 
-/** The same machine for a script that no person watches: it does what the reader of a tutorial would do. */
+/** Adds the guesses for an unattended script to a machine, so that the shell does what a tutorial's reader would do. */
 export const withScriptGuesses = (machine: ShellMachine, script: Script): ShellMachine => ({
   ...machine,
   programs: { ...machine.programs, docker: withDockerGuesses(machine.programs.docker!, script.say) },

@@ -14,9 +14,9 @@ import { sayGuess } from '../notes';
 
 const isPrivate = /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;
 
-/** Whether a service or a task has an address on one of its networks, which machines don't reach. */
+/** Returns true if a service or a task has this address on one of its networks. Machines can't reach such addresses. */
 async function isOfService({ services, tasks }: EngineClient, address: string): Promise<boolean> {
-  // Workers don't know.
+  // A worker can't list services or tasks.
   const lists = await Promise.all([services.list(), tasks.list()]).catch(() => undefined);
   const [found, running] = lists ?? [[], []];
   return [
@@ -26,8 +26,9 @@ async function isOfService({ services, tasks }: EngineClient, address: string): 
 }
 
 /**
- * Whether an address that no machine has can be that of a node of a script's author. A public one may be a site's, too: it is
- * a node's when the swarm publishes the port. `engineOf` gives the engines of other machines.
+ * Returns true if an address that no simulated machine has could belong to a node of the script's author. A public
+ * address may also be a website's, so it only counts when the swarm publishes the port. `engineOf` returns the engine
+ * of another machine.
  */
 export async function isForeign(
   client: EngineClient,
@@ -41,7 +42,7 @@ export async function isForeign(
     return (
       /^(?!169\.254\.)[\d.]+$/.test(address) && (await listenersOf(client).catch(none)).some((one) => one.port === port)
     );
-  // Pages show that a container on the bridge of another machine doesn't answer.
+  // Bridge addresses are excluded, because tutorials show that a container on another machine's bridge is unreachable.
   const containers = engineOf && address.startsWith('172.') ? await client.lab.containers().catch(none) : [];
   for (const engine of [client, ...[...new Set(containers.map(({ node }) => node))].map((node) => engineOf!(node))]) {
     const bridges = await bridgesOf(engine).catch(none);
@@ -50,15 +51,19 @@ export async function isForeign(
   return !(await isOfService(client, address));
 }
 
-/** The machines that joins have taken for the addresses of an author's managers, by the clock of the script's shell. */
+/**
+ * Maps the address of each of the author's managers to the machine that `swarm join` used instead. The key is the clock
+ * of the script's shell.
+ */
 const managers = new WeakMap<object, Map<string, string>>();
 
 export const managersByAddress = (clock: object): Map<string, string> =>
   managers.get(clock) ?? managers.set(clock, new Map()).get(clock)!;
 
 /**
- * Makes a function that gives each address of a script's author a node of its own, while `machines` has one left. That is for the ports of
- * services, and while the node is ready: a container on another port is more likely where the script has started it.
+ * Returns a function that assigns each of the author's addresses to a different node, until `machines` has none left.
+ * It only applies to published ports of services, and while the node is ready. A container on any other port is more
+ * likely on the machine where the script started it.
  */
 function nodesForAddresses() {
   const given = new Map<string, string>();
@@ -69,7 +74,7 @@ function nodesForAddresses() {
     const ready = machines.filter(
       (node) => node.power === 'on' && members.some(({ ID, Status }) => ID === node.ID && Status.State === 'ready'),
     );
-    // A node that has another address in the same network isn't meant.
+    // Skip a node that has a different address in the same /24 network.
     const isFree = ({ Hostname, Address, advertised = Address }: LabNode) =>
       ![...given.values()].includes(Hostname) && !overlaps(`${advertised}/24`, `${address}/32`);
     const name = given.get(address) ?? ready.find(isFree)?.Hostname;
@@ -78,14 +83,14 @@ function nodesForAddresses() {
   };
 }
 
-/** Makes one shell's function that finds a machine for an address of the script's author. */
+/** Returns a function, one per shell, that picks a machine to answer for an address of the script's author. */
 export function hostsForAddresses(engine: (process: Process) => EngineClient) {
-  /** Addresses in a script that its author's nodes have, each with a machine that has answered for it. */
+  /** The pairs of an author's address and a substitute machine that have already been announced. */
   const foreign = new Set<string>();
   const nodeFor = nodesForAddresses();
   /**
-   * The host that answers for a node of the author: on a service's port a node for each address, else this machine, or a manager where
-   * this one is in no swarm. It says so once.
+   * Picks the host that answers for a node of the author. On a service's port, each address gets its own node.
+   * Otherwise it is this machine, or a manager if this machine is in no swarm. Each choice is announced once.
    */
   return async (process: Process, address: string, port?: number): Promise<string | undefined> => {
     const engineOf = (hostname: string) => engine(derive(process, { hostname }));
@@ -107,7 +112,10 @@ export function hostsForAddresses(engine: (process: Process) => EngineClient) {
   };
 }
 
-/** The machine that answers for a node of the script's author: another member of the swarm, where there is one. */
+/**
+ * Returns the address of the machine that answers for a node of the script's author: another member of the swarm, if
+ * there is one.
+ */
 export function* upstreamFor(process: Process, address: string): Run<string | undefined> {
   if (address.startsWith('127.') || (yield* process.outside!.machine(process, address, true))) return undefined;
   if (!(yield* waitFor(isForeign(outsideOf(process).client(process), address)))) return undefined;

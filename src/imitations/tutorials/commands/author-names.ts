@@ -39,10 +39,10 @@ const commands = {
 type Kind = keyof typeof commands;
 const kinds = Object.keys(commands) as Kind[];
 
-/** Flags of those commands that have no value. */
+/** Matches the flags of those commands that don't consume the next argument. */
 const plainFlag =
   /^(?:-[dfiqt]+|--(?:detach|details|follow|force|init|interactive|all|no-[a-z-]+|pause|pretty|privileged|quiet|raw|read-only|rollback|timestamps|tty|verbose|with-registry-auth)|-.*=.*)$/s;
-/** The words for each kind of object, in the languages of most pages. */
+/** The words for each kind of object, in the languages that most tutorials are written in. */
 const kindWords: readonly (readonly [Kind | 'task', string])[] = [
   ['container', 'cont[aeê][in]|容器|コンテナ|컨테이너|контейнер'],
   ['task', 'task|r[eé]plica|tarea|tarefa|tâche|任[务務]|タスク|태스크|задач'],
@@ -51,7 +51,7 @@ const kindWords: readonly (readonly [Kind | 'task', string])[] = [
   ['secret', 'secret'],
   ['config', 'config'],
 ];
-/** The words for a task's state, and the states that they mean. */
+/** Words in a placeholder that describe a task's state, and the states that they stand for. */
 const stateWords = [
   [/pending|stuck|unscheduled/i, ['pending']],
   [/reject/i, ['rejected']],
@@ -61,7 +61,7 @@ const stateWords = [
 ] as const;
 const anyID = /^(?=.*\d)(?:[0-9a-z]{12}|[0-9a-z]{25}|[0-9a-f]{64})$/;
 
-/** The IDs that a page shows as the answers to commands with `--name`, each as a row with that name. */
+/** Returns an `[id, name]` row for each ID that the tutorial shows as the output of a command with `--name`. */
 const createdIn = (page: string): string[][] =>
   [
     ...page.replace(/\\\n/g, ' ').matchAll(/\s--name[ =]+([\w.-]+).*\n\s{0,200}([0-9a-z]{25}|[0-9a-f]{64})[ \t]*$/gm),
@@ -69,7 +69,10 @@ const createdIn = (page: string): string[][] =>
 
 const ending = /\bdocker (?:container )?(?:kill|pause|restart|rm|stop) /;
 
-/** The words of the command with which a page looks at a service after it has ended a container. Plain lists may come between. */
+/**
+ * Returns the arguments of the `service logs` or `service ps` that the tutorial runs right after it stops the container
+ * `word`. Commands that only list things may come in between.
+ */
 function lookAfter(page: string, word: string): readonly string[] {
   const lines = page.match(/\bdocker (?!(?:container |node |service )?ls\b|ps\b).*/g) ?? [];
   const [next = '', other] = new Set(
@@ -88,13 +91,16 @@ function areOfOneStack(one: Service, other: Service | undefined): boolean {
   return stack !== undefined && stack === other?.Spec.Labels?.[stackLabel];
 }
 
-/** Whether a command creates the service of a name, which the engine may have made up. */
+/** Returns true if the command line creates the service with this name, which the engine may have generated. */
 function isMadeBy(line: string, name: string): boolean {
   const given = / --name[ =](\S+)/.exec(line)?.[1];
   return line.startsWith('docker service create ') && (given ? given === name : madeUp.test(name));
 }
 
-/** Whether a command means another node than before: that one is gone, or it gives a label a second value. */
+/**
+ * Returns true if a command must mean a different node than before: the earlier node is gone, or already has another
+ * value for the label being added.
+ */
 async function meansAnother(id: string, argv: readonly string[], client: EngineClient): Promise<boolean> {
   const all = await client.nodes.list().catch(() => []);
   const before = all.find(({ ID }) => ID === id);
@@ -102,20 +108,23 @@ async function meansAnother(id: string, argv: readonly string[], client: EngineC
   return hasOtherLabel(before, argv);
 }
 
-/** Whether a node has another value for a label that a command adds. */
+/** Returns true if the node already has a different value for a label that the command adds. */
 function hasOtherLabel({ Spec }: Node, argv: readonly string[]): boolean {
   const [, key = '', value] = / --label-add[ =]([^=\s]+)=(\S*)/.exec(argv.join(' ')) ?? [];
   return Object.hasOwn(Spec.Labels ?? {}, key) && Spec.Labels![key] !== value;
 }
 
-/** The nodes that a command may be meant for. */
+/** Returns the nodes that `docker node <verb>` could apply to. */
 function nodesFor(verb: string, all: readonly Node[]): readonly Node[] {
   if (/^(?:remove|rm)$/.test(verb)) return all.filter(({ Status }) => Status.State === 'down');
   if (verb === 'promote') return all.filter(({ Spec }) => Spec.Role === 'worker');
   return verb === 'demote' ? all.filter(({ ManagerStatus: state }) => state && !state.Leader) : all;
 }
 
-/** The command that has a word. `command` is the one for a container, `lines` are typed into it, and `taken` has the meanings of the words before. */
+/**
+ * The docker command in which a name or ID appears. `command` is the command to run in the container, `lines` is the
+ * input typed into it, and `taken` holds the replacements of earlier arguments.
+ */
 interface Use {
   readonly verb: string;
   readonly argv: readonly string[];
@@ -124,7 +133,7 @@ interface Use {
   readonly taken?: readonly string[];
 }
 
-/** The word for this swarm, and the machine that has it where that is another one. */
+/** The name or ID to use in this swarm, and the machine that has the object, if that isn't the shell's machine. */
 interface Meaning {
   readonly own: string;
   readonly machine?: string | undefined;
@@ -132,16 +141,22 @@ interface Meaning {
 }
 
 /**
- * Lets the docker commands of a page find this swarm's services, nodes and containers where the page has the IDs and made-up names of
- * its author's. A word keeps its first meaning. `typed` gives the page's commands without their output.
+ * Wraps docker commands so that the IDs and generated names from the author's swarm refer to this swarm's services,
+ * nodes and containers. An ID or name keeps its first replacement. `typed` returns the tutorial's commands without
+ * their output.
  */
 export function withOwnNames(page: string, typed: () => string, engine: (host: string | undefined) => EngineClient) {
   const words = new Set(page.split(/[^\w-]+/));
-  /** A stack's services have such names, too. */
+  /**
+   * Returns true if the engine generated this name. A stack's services (`stack_service`) have names of the same shape.
+   */
   const isMadeUp = (word: string): boolean => madeUp.test(word) && !words.has(word.split('_')[0]!);
   const isGiven = (word: string): boolean => new RegExp(`name[ =:]+["']?${word}\\b`).test(page);
   const hasList = /docker (?:container )?(?:ls|ps|run (?!.*--name).*(?<= )-[iqt]*d)/.test(page);
-  /** Whether only commands for objects of one kind that are there have a word. A name also stands where its object is made or used. */
+  /**
+   * Returns true if the word only appears in commands for existing objects of this kind. A real name would also appear
+   * where its object is created or used.
+   */
   const isOnlyAsked = (word: string, kind: Kind): boolean =>
     page
       .split('\n')
@@ -152,26 +167,32 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     .map((line) => line.trim().split(/\s+/))
     .filter(([id]) => anyID.test(id!))
     .concat(createdIn(page));
-  /** The words behind an ID in the page's lists; none where the page shows the ID alone. A command may have its first three letters. */
+  /**
+   * Returns the columns after an ID in the tutorial's output, or an empty array if the ID stands alone. Three
+   * characters of the ID are enough.
+   */
   const rowOf = (word: string): readonly string[] | undefined => {
     const found = rows.filter(([id]) => word.length > 2 && (id!.startsWith(word) || word.startsWith(id!)));
     return (found.find((row) => row.length > 1) ?? found[0])?.slice(1).filter((one) => !/^(?:\*|\\_)$/.test(one));
   };
   const meanings = new Map<string, Meaning>();
-  /** The service whose tasks or containers the page has listed since it made one. */
+  /** The service whose tasks or containers the tutorial has listed since it last created a service. */
   let looked: string | undefined;
-  /** The docker command before the present one. */
+  /** The previous docker command line. */
   let previous = '';
-  /** The IDs of the containers that ran at the page's last list. */
+  /** The IDs of the containers that were running at the tutorial's last `docker ps`. */
   let shown: readonly string[] = [];
   const isFree = (name: string): boolean => ![...meanings].some(([word, { own }]) => own === name && word !== own);
 
-  /** The service that a list of the page shows; else the only one without a given name, for an ID also the only one or the one just made, and for a placeholder the newest. */
+  /**
+   * Finds the service that the tutorial's output lists for this ID, or else the only service with a generated name. An
+   * ID may also mean the only service or the one just created, and a placeholder means the newest.
+   */
   async function service(client: EngineClient, word: string, use?: Use): Promise<Meaning | undefined> {
     const isName = isMadeUp(word);
     const row = rowOf(word);
     const isID = row !== undefined || swarmID.test(word) || isPlaceholder(word);
-    // Other words may be the first letters of an ID, where a service has no name to type.
+    // Any other short word may be an ID prefix, used for a service that was created without a name.
     if (!isName && !isID && !/^[0-9a-z]{2,12}$/i.test(word)) return undefined;
     const all = await client.services.list();
     const known = [...all, ...(await client.tasks.list())];
@@ -185,9 +206,9 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
       ({ Spec: { Name, Labels } }) => madeUp.test(Name) && !words.has(Name) && !Labels?.[stackLabel],
     );
     const meant = (nameless.length > 0 || !isID ? nameless : all).map(({ Spec }) => Spec.Name);
-    // Learners also type the image's name, which fails for them too.
+    // Learners sometimes type the image's name, which fails on a real swarm too.
     const isImage = all.some(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Image?.includes(word));
-    // Some IDs have their digits at the end, as names do.
+    // Some IDs look like names, because all their digits are at the end.
     const mayBeID = /^[a-z]+\d+$/.test(word) && word.length === 12 && isOnlyAsked(word, 'service');
     if (!isName && !isID && (isImage || (all.length > 1 && !mayBeID))) return undefined;
     const free = meant.length === 1 ? meant : meant.filter(isFree);
@@ -196,7 +217,10 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     return own && isFree(own) && isMadeBy(previous, own) ? { own } : undefined;
   }
 
-  /** The node that a list of the page shows; else one that is down, else another one than the shell's, with the role that the command changes; else the only one. */
+  /**
+   * Finds the node that the tutorial's output lists for this ID. Falls back to a node that is down, then to a node
+   * other than the shell's with the role that the command changes, then to the only node.
+   */
   async function node(client: EngineClient, word: string, { verb, argv, taken }: Use): Promise<Meaning | undefined> {
     const row = rowOf(word);
     const isOpen = isPlaceholder(word);
@@ -214,12 +238,12 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
       .filter((one) => one !== own && !taken?.includes(one.ID) && !hasOtherLabel(one, argv))
       .sort((a, b) => Number(a.Status.State === 'down') - Number(b.Status.State === 'down'));
     const free = rest.filter(({ ID }) => isFree(ID));
-    // A machine that has joined again is there twice.
+    // A machine that has rejoined the swarm is listed twice.
     const listed = all.filter(({ Description }) => Description.Hostname === row?.[0]);
-    // A page drains and promotes nodes that work.
+    // Tutorials only drain and promote nodes that are up.
     const mayBeDown = verb !== 'promote' && !(verb === 'update' && isOpen);
     const ofManager = /manager|master|leader/i.test(word);
-    // The other managers keep their role behind `--force-new-cluster`, and manage nothing.
+    // After `--force-new-cluster`, the other managers keep their role but have no manager status.
     const hasRole = ({ Spec, ManagerStatus }: Node) =>
       verb === 'demote' ? Spec.Role === 'manager' : ofManager ? Boolean(ManagerStatus) : Spec.Role === 'worker';
     const isLabel = argv.some((one) => one.startsWith('--label-add'));
@@ -235,9 +259,9 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
       all.find(({ ManagerStatus }) => ManagerStatus?.Leader && /leader/i.test(word)) ??
       (isOpen ? rest : free).find(({ Status }) => Status.State === 'down' && mayBeDown) ??
       free.find(hasRole) ??
-      // A page labels each of its nodes.
+      // A tutorial that labels nodes labels each of them, including the shell's own.
       (isOwn || (isLabel && (rest.length === 0 || (/\d\W?$/.test(word) && isFree(own!.ID)))) ? own : undefined) ??
-      // Several placeholders may mean one node.
+      // Several placeholders may refer to the same node.
       (isOpen
         ? (rest.find(hasRole) ?? (all.length === 2 || /^(?:inspect|ps)$/.test(verb) ? rest[0] : undefined))
         : undefined) ??
@@ -245,14 +269,17 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     return found && { own: found.ID };
   }
 
-  /** A client of a manager: workers don't know the services. */
+  /** Returns a client connected to a manager, because workers can't list services. */
   async function managerFor(client: EngineClient): Promise<EngineClient> {
     const { ControlAvailable, RemoteManagers } = (await client.system.info()).Swarm;
     const address = RemoteManagers?.[0]?.Addr.replace(/:\d+$/, '');
     return ControlAvailable || !address ? client : engine(`tcp://${address}:2375`);
   }
 
-  /** For a name that the author's engine made up, the only container with such a name that no other word means. */
+  /**
+   * Resolves a container name that the author's engine generated to the only container here that has a generated name
+   * and isn't used for another word.
+   */
   async function unnamed(client: EngineClient, word: string): Promise<Meaning | undefined> {
     const all = await client.containers.list({ all: true });
     const names = all.map(({ Names }) => Names[0]!.slice(1));
@@ -262,9 +289,10 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
   }
 
   /**
-   * A container of the service that a list of the page shows it in, or that a placeholder names; else of the one that the page looks at
-   * next or has looked at; else of the newest service that its `command` doesn't ask for, unless a stack has several or a plain container is
-   * newer; else one of a machine that runs one kind. Containers that other IDs mean come last.
+   * Finds the container for an ID or placeholder. Picks one of the service that the tutorial's output or the
+   * placeholder names; else of the service that the tutorial inspects next or inspected last; else of the newest
+   * service that `command` doesn't connect to, unless its stack has several or a standalone container is newer; else of
+   * a machine that runs only one kind. Containers already used for other IDs come last.
    */
   async function container(
     client: EngineClient,
@@ -300,7 +328,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
       ({ ID, Spec }) => next.includes(Spec.Name) && running.some((one) => serviceOf(one) === ID),
     );
     const tasks = await manager.tasks.list().catch(() => []);
-    // Two IDs mean two containers, unless one is short for the other.
+    // Two IDs refer to different containers, unless one is a prefix of the other.
     const others = [...meanings].filter(
       ([one]) => containerID.test(one) && !one.startsWith(word) && !word.startsWith(one),
     );
@@ -320,7 +348,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     const likely = listed ? [listed] : newestFirst(choices.find((some) => some.length > 0) ?? services);
     const reader =
       likely[0] && areOfOneStack(likely[0], likely[1]) && ofSecretsIn([...command, lines].join(' '), likely);
-    // Another ID may mean a container that lacks the secret.
+    // If another ID already refers to a container of that service, this ID may mean a container that lacks the secret.
     const isReader =
       reader && !tasksIn('running', reader).some(({ Status }) => isTaken(Status.ContainerStatus?.ContainerID));
     const [newest, before] = isReader ? [reader] : likely;
@@ -339,13 +367,16 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     const working = spare(newest) ?? tasksIn('running', newest)[0];
     const isLook = isPlaceholder(word) && /^docker (?:container )?(?:inspect|logs) /.test(argv.join(' '));
     const task = working ?? (isLook ? newestFirst(tasksIn('failed', newest))[0] : undefined);
-    // `service ps` shows the IDs of tasks, and not those of their containers.
+    // A bare `<id>` probably comes from `service ps`, which shows task IDs, not container IDs.
     if (task && !working && /^docker inspect \W*id\W*$/i.test(argv.join(' '))) return { own: task.ID };
     const own = task?.Status.ContainerStatus?.ContainerID?.slice(0, 12);
     return own ? { own, machine: (await manager.nodes.inspect(task!.NodeID!)).Description.Hostname } : undefined;
   }
 
-  /** The running task of the service and number that a list of the page shows; for a placeholder, the newest in the state that it names, else one of the newest service. */
+  /**
+   * Finds the running task with the service and slot that the tutorial's output lists for this ID. For a placeholder,
+   * finds the newest task in the state that it names, or else a task of the newest service.
+   */
   async function task(client: EngineClient, word: string): Promise<Meaning | undefined> {
     const states = isPlaceholder(word) ? stateWords.find(([words]) => words.test(word))?.[1] : undefined;
     if (states) {
@@ -372,7 +403,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     return found && { own: found.ID };
   }
 
-  /** For a placeholder, the stack of that name, else that of the newest service. */
+  /** Resolves a placeholder to the stack with that name, or else to the stack of the newest service. */
   async function stack(client: EngineClient, word: string): Promise<Meaning | undefined> {
     const all = isPlaceholder(word) ? newestFirst(await client.services.list()) : [];
     const names = all.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []);
@@ -380,13 +411,16 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     return own === undefined ? undefined : { own };
   }
 
-  /** The name that a list of the page has beside an ID. */
+  /** Resolves an ID to the name next to it in the tutorial's output. */
   async function byName(_: EngineClient, word: string): Promise<Meaning | undefined> {
     const own = rowOf(word)?.[0];
     return own === undefined ? undefined : { own };
   }
 
-  /** As `byName`; for a placeholder, the newest network that the page has made. */
+  /**
+   * Resolves a placeholder to the newest network that the tutorial created, and an ID to the name next to it in the
+   * tutorial's output.
+   */
   async function network(client: EngineClient, word: string): Promise<Meaning | undefined> {
     const all = isPlaceholder(word) ? await client.networks.list() : [];
     const [newest] = all
@@ -395,13 +429,16 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     return newest ? { own: newest.Name } : byName(client, word);
   }
 
-  /** For a placeholder, the only volume that has a name. */
+  /** Resolves a placeholder to the only named volume. */
   async function volume(client: EngineClient, word: string): Promise<Meaning | undefined> {
     const all = isPlaceholder(word) ? (await client.volumes.list()).filter(({ Name }) => !anyID.test(Name)) : [];
     return all.length === 1 ? { own: all[0]!.Name } : undefined;
   }
 
-  /** As `byName`; for a placeholder or an ID that no list shows, the only secret or config. */
+  /**
+   * Resolves an ID to the name next to it in the tutorial's output, and a placeholder or an unlisted ID to the only
+   * secret or config.
+   */
   const ofKind =
     (kind: 'config' | 'secret') =>
     async (client: EngineClient, word: string): Promise<Meaning | undefined> => {
@@ -413,7 +450,10 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
       return isPlaceholder(word) || isFree(Spec.Name) ? { own: Spec.Name } : undefined;
     };
 
-  /** A word with this swarm's file for the namespace of a network: of the one that a list of the page shows, else the only such file among the machine's `files`. */
+  /**
+   * Replaces the author's network namespace file in an argument with this swarm's. Uses the network that the tutorial's
+   * output lists for that ID, or else the only file of that kind among the machine's `files`.
+   */
   async function namespace(process: Process, word: string, files: readonly string[]): Promise<string> {
     const [, file = '', kind = '', id = ''] = /\/netns\/((\d-|lb_)([0-9a-z]{9,10}))$/.exec(word) ?? [];
     if (!file) return word;
@@ -432,7 +472,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     return word.replace(file, own);
   }
 
-  /** The kind of a word behind `docker inspect`, which takes all kinds. */
+  /** Guesses which kind of object an argument of `docker inspect` refers to, as that command accepts all kinds. */
   function kindOf(word: string, argv: readonly string[] = []): Kind | 'task' {
     if (swarmID.test(word) && argv.some((one) => /\.Status\.ContainerStatus|\.NodeID|\.NetworksAttachments/.test(one)))
       return 'task';
@@ -447,7 +487,8 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
   async function translated(process: Process, asked: Kind): Promise<Partial<Process>> {
     const { argv, env } = process;
     const isOfPage = (word: string) => isTyped(process, word, typed());
-    // The other words are the container's command, a port, a new name, or options of ps.
+    // These commands take one object. The later arguments are the container's command, a port, a new name, or options
+    // of ps.
     const takesOne = /^(?:container )?(?:commit|exec|port|rename|top) /.test(argv.slice(1).join(' '));
     const result = [...argv];
     let machine: string | undefined;
@@ -471,7 +512,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
         continue;
       }
       if (isRemoval(argv)) {
-        // Only the page's own list can name the target of a removal.
+        // Never guess the target of a removal: only the tutorial's own output may name it.
         const name =
           /^[0-9a-z]+$/.test(word) && !isGiven(word) ? rowOf(word)?.at(asked === 'container' ? -1 : 0) : undefined;
         if (name) sayGuess(process, `# The page lists ${word} as ${name}: here it is the ${asked} of that name\n`);
@@ -483,7 +524,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
       const takesTasks =
         argv[1] === 'inspect' || (asked === 'service' && argv[2] === 'logs' && kindOf(word) === 'task');
       const kind = ofStack ? 'stack' : ofTask.test(given) ? 'service' : takesTasks ? kindOf(word, argv) : asked;
-      // A placeholder may mean another container or service each time.
+      // A placeholder may refer to a different container or service each time.
       if (
         isPlaceholder(word) &&
         (kind !== 'node' ||
@@ -525,7 +566,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     return { argv: result, ...(machine && { env: new Map(env).set('DOCKER_HOST', `tcp://${machine}:2375`) }) };
   }
 
-  /** The words of a service's command with this swarm's nodes in its constraints and filters. */
+  /** Returns the arguments of a service or stack command, with this swarm's nodes in its constraints and filters. */
   async function withNodes(process: Process): Promise<readonly string[]> {
     const { argv, env } = process;
     const client = engine(env.get('DOCKER_HOST'));

@@ -3,11 +3,17 @@ import type { HostProcess } from '../../../terminal/host-process';
 import { sayGuess } from '../notes';
 import { isRemoval } from './removals';
 
-/** The container of a service's task, also behind `container:`, and maybe a path in it: `web.1.7k2wfu4gr6yn1pj9h3bt52x46:/etc`, `web.1.<ID>`. */
+/**
+ * Matches the name of a task's container, which may follow `container:` and may be followed by a path:
+ * `web.1.7k2wfu4gr6yn1pj9h3bt52x46:/etc`, `web.1.<ID>`.
+ */
 const ofTask =
   /(?<=^|^(?:--\w+=)?container:)([\w.-]+)\.(\d+|[0-9a-z]{25})\.([0-9a-z]{25}|[0-9a-z]{12}|<[^>]+>|x{3,})(?=:|$)/;
 
-/** A manager of the swarm that a command's engine is in, and that engine's node. Workers don't know the tasks. */
+/**
+ * Returns a client for a manager of the command's swarm, with the services and tasks, which workers can't list, and the
+ * local node ID and containers. Returns undefined outside a swarm.
+ */
 async function managerOf({ engine, env }: HostProcess) {
   const own = engine(parseHost(env.DOCKER_HOST ?? ''));
   const { ControlAvailable, NodeID, RemoteManagers } = (await own.system.info()).Swarm;
@@ -23,8 +29,8 @@ async function managerOf({ engine, env }: HostProcess) {
 }
 
 /**
- * A command for this swarm's own containers where a script has those of its author, which have the same service and number with
- * another ID. Where the first one is on another machine, the command goes there, as its author had logged in there.
+ * Replaces the author's task containers in a command with this swarm's containers of the same service and slot. If the
+ * first one is on another machine, the command is sent there, because the author must have logged in there.
  */
 export async function withOwnTask(process: HostProcess): Promise<HostProcess> {
   const { env } = process;
@@ -38,7 +44,7 @@ export async function withOwnTask(process: HostProcess): Promise<HostProcess> {
   for (const [at, word] of args.entries()) {
     const [given, name, slot, id] = ofTask.exec(word) ?? [];
     if (given === undefined) {
-      // A command in a container of this machine stays here: `docker exec db ping web.1.…`.
+      // A command for a local container stays on this machine: `docker exec db ping web.1.<ID>`.
       if (
         !place &&
         containers.some(({ Id, Names }) => (word.length > 2 && Id.startsWith(word)) || Names.includes(`/${word}`))
@@ -47,12 +53,12 @@ export async function withOwnTask(process: HostProcess): Promise<HostProcess> {
       continue;
     }
     const service = services.find(({ Spec }) => Spec.Name === name);
-    // A task on a node that is down stays in that state.
+    // A task on a node that is down stays in the running state, so check its desired state too.
     const running = tasks.filter(
       ({ ServiceID, Status, DesiredState }) =>
         ServiceID === service?.ID && Status.State === 'running' && DesiredState === 'running',
     );
-    // A global service has a node's ID in place of the number.
+    // The containers of a global service have a node ID instead of the slot number.
     const task = service?.Spec.Mode?.Global
       ? (running.find(({ NodeID }) => NodeID === here) ?? running[0])
       : running.find(({ Slot }) => Slot === Number(slot));

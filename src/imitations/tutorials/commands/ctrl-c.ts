@@ -7,13 +7,13 @@ import { derive, finish } from '../../../simulation/unix/run-command';
 import { attached, compose, docker, lineOf, notDetached } from '../../../terminal/shell/docker-lines';
 import type { ShellMachine } from '../../../terminal/shell/machine';
 
-/** Milliseconds after which the shell presses Ctrl-C for most commands that end with nothing else. */
+/** Milliseconds after which the shell presses Ctrl-C for most commands that never exit by themselves. */
 export const ctrlCDelay = 60_000;
 
-/** Milliseconds after which it is pressed again, for containers that ignore it. */
+/** Milliseconds after which Ctrl-C is pressed again, for containers that ignore the first one. */
 const forStubborn = 15_000;
 
-/** `docker exec` with its options and the container, in front of a command that runs there. */
+/** Matches `docker exec`, its options and the container, up to the command that runs in the container. */
 export const inside = new RegExp(
   `${docker} (?:container )?exec (?:(?:-[a-z]*[euw]|--(?:detach-keys|env|env-file|user|workdir))[ =]\\S+ |-\\S+ )*\\S+ `,
 );
@@ -45,7 +45,7 @@ const endless: readonly (readonly [RegExp, number])[] = [
   ],
 ];
 
-/** Whether `docker exec` passes keys on to a terminal in the container. */
+/** Returns true if `docker exec` forwards keys to a terminal in the container (`-it`). */
 const hasKeys = (argv: readonly string[]): boolean =>
   / (?:-(?:it|ti)|-i -t|-t -i) /.test(inside.exec(lineOf(argv))?.[0] ?? '');
 
@@ -54,11 +54,14 @@ function delayFor(argv: readonly string[]): number | undefined {
     return undefined;
   const [exec = ''] = inside.exec(lineOf(argv)) ?? [];
   const line = lineOf(argv).slice(exec.length);
-  // A program with a terminal may wait for keys, and a script presses none.
+  // A program with a terminal may wait for keys, which a script never presses.
   return endless.find(([pattern]) => pattern.test(line))?.[1] ?? (hasKeys(argv) ? 10 * ctrlCDelay : undefined);
 }
 
-/** A program by its number, among those that run in front of a shell. A script's only command has the shell's place. */
+/**
+ * Finds a process by PID among a shell's foreground processes. The root counts too, because a script's only command
+ * replaces the shell.
+ */
 function inFront(root: Running | undefined, pid: number): Running | undefined {
   if (root?.process.pid === pid) return root;
   for (const one of root?.front ?? []) {
@@ -68,10 +71,13 @@ function inFront(root: Running | undefined, pid: number): Running | undefined {
   return undefined;
 }
 
-/** Milliseconds between two looks at containers. */
+/** Milliseconds between two polls of the containers. */
 const between = 5_000;
 
-/** Waits while containers that a command names seem to end by themselves, for `most` milliseconds. A service's name stands for its tasks. */
+/**
+ * Waits up to `most` milliseconds for the containers named in a command, if they look like they will exit by
+ * themselves. A service's name stands for its tasks.
+ */
 async function awaitPassing(
   { clock, engine }: Pick<ShellMachine, 'clock' | 'engine'>,
   words: readonly string[],
@@ -83,7 +89,7 @@ async function awaitPassing(
       words.some((word) => `${name}.`.startsWith(`${word}.`) || (word.length > 2 && id.startsWith(word))),
     );
   if (!(await named()).some(({ isPassing }) => isPassing)) return;
-  // A job's next task may be on its way, so one look isn't enough.
+  // A job's next task may be about to start, so stop only after two polls find nothing running.
   for (let [waited, misses] = [0, 0]; waited < most && misses < 2 && !signal.aborted; waited += between) {
     misses = (await named()).some(({ state }) => state === 'running') ? 0 : misses + 1;
     await clock.sleep(between, signal);
@@ -97,15 +103,18 @@ function trapAll(root: Running | undefined): void {
 }
 
 /**
- * Ends a command in front that would go on for ever, as a reader of a tutorial does with Ctrl-C: the commands behind it have
- * their turn. Where a person is at the machine, that is left to the person.
+ * Presses Ctrl-C for a foreground command that would run forever, as a tutorial's reader does, so that later commands
+ * can run. Does nothing when a person is using the machine.
  */
 export function withCtrlC(program: Program, machine: ShellMachine, shell: () => Running | undefined): Program {
   const { clock } = machine;
-  /** Without `delay`, the reader waits for the program until it listens on a port. */
+  /**
+   * Runs the program and presses Ctrl-C after `delay`. Without `delay`, the timer only starts once the program listens
+   * on a port.
+   */
   function* watched(process: Process, delay: number | undefined): Run {
     const over = new AbortController();
-    // These commands read no input, and some print a summary at Ctrl-C.
+    // Send Ctrl-C through the terminal: these commands read no other input, and some print a summary when interrupted.
     const keys = delay === ctrlCDelay && hasKeys(process.argv) ? new TextQueue() : undefined;
     const after = async (milliseconds: number): Promise<Running | undefined> => {
       await clock.sleep(milliseconds, over.signal);
@@ -117,10 +126,10 @@ export function withCtrlC(program: Program, machine: ShellMachine, shell: () => 
         await awaitPassing(machine, process.argv.slice(2), 9 * ctrlCDelay, over.signal).catch(() => {});
         running = over.signal.aborted ? undefined : running;
       }
-      // `timeout` ends its command itself.
+      // `timeout` stops its command itself, so no Ctrl-C is needed.
       if (!running || process.ctrlCAfter === undefined) return;
       try {
-        // `nsenter` runs its command with `docker exec`.
+        // `nsenter` is implemented with `docker exec`, so print only the inner command.
         const words = process.argv.slice(
           process.argv.includes(ofMachineMark) ? process.argv.indexOf(ofMachineMark) + 2 : 0,
         );
@@ -128,7 +137,7 @@ export function withCtrlC(program: Program, machine: ShellMachine, shell: () => 
       } catch (error) {
         if (!(error instanceof BrokenPipe)) throw error;
       }
-      // The scripts around it go on, unless they have a trap.
+      // The enclosing scripts survive the Ctrl-C, unless they have a trap for it.
       trapAll(shell());
       if (keys) keys.write('\x03');
       else running.typed(2, 'forced');

@@ -14,9 +14,9 @@ import {
   noteTokens,
 } from './next-machine';
 
-/** The docker command of one script, with its guesses. */
+/** Wraps the docker command with the guesses for one script. */
 export function withDockerGuesses(docker: HostProgram, say: Say): HostProgram {
-  /** The last unlock key that the script was shown. It stands for a key that a page has shortened. */
+  /** The last unlock key that was printed to the script. It replaces a key that the tutorial has shortened. */
   let shownKey: string | undefined;
   const guesses: DockerGuesses = {
     say,

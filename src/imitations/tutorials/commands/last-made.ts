@@ -1,4 +1,4 @@
-// Placeholders for an image or a machine. A reader puts the one there that the page has just made.
+// Replaces placeholders for an image or a machine with the one that the tutorial has just created, as a reader would.
 
 import type { Program } from '../../../simulation/unix';
 import type { Run } from '../../../simulation/unix/run-command';
@@ -12,18 +12,18 @@ const ofImage = /^<(?!.*\b(?:new|target))[^>]*(?:image|\u955c\u50cf)[^>]*>$|^IMA
 const takesMachine = /^docker-machine (?:env|inspect|ip|kill|restart|ssh|start|status|stop|url)$/;
 const ofMachine = new RegExp(`^(?:${placeholder.source}|(?:machine|vm)[_-]?name)$`, 'iu');
 
-/** Gives such placeholders, and the author's ID of an image behind `docker tag`, their meaning. */
+/** Returns a wrapper that fills in image and machine placeholders, and the author's image ID in `docker tag`. */
 export function withLastMade(page: string) {
   let image: string | undefined;
   let machines: readonly string[] = [];
 
-  /** The place of such a word in a command, and its meaning. */
+  /** Returns the index of the argument to replace, and its replacement, if any. */
   function meant(argv: readonly string[]): readonly [at: number, own: string | undefined] {
     if (takesMachine.test(`${argv[0]} ${argv[1]}`)) {
       const at = argv.findIndex((word, index) => index > 1 && !word.startsWith('-'));
       const word = argv[at] ?? '';
       if (!ofMachine.test(word) || machines.includes(word) || page.includes(`create ${word}`)) return [at, undefined];
-      // Pages make their first manager first.
+      // Tutorials create their first manager before any other machine.
       return [at, machines.at(roleByName(word) === 'manager' ? 0 : -1)];
     }
     const line = argv.join(' ');
@@ -34,7 +34,7 @@ export function withLastMade(page: string) {
     }
     const isOperand = (word: string, at: number) => ofImage.test(word) && argv[at - 1] !== '--name';
     const at = takesImage.test(line) ? argv.findIndex(isOperand) : -1;
-    // The second operand of `tag` is a new name.
+    // The second operand of `docker tag` is a new name, so leave it alone.
     return [at, at < 0 || (argv.includes('tag') && at === argv.length - 1) ? undefined : image];
   }
 

@@ -1,9 +1,9 @@
-// The service that a page's placeholder or command shows.
+// Guesses which service a tutorial's placeholder or command refers to.
 import type { Service } from '../../../api';
 import { isPlaceholder } from '../pages/author-words';
 import { wordsOf } from '../pages/placeholders';
 
-/** The clients that images of servers have. */
+/** Client programs of database and queue servers, each with the images that contain it. */
 const servers = [
   [/(?:^|\s)(?:psql|pg_\w+)\b/, /^(?:postgis|postgres|timescaledb)/],
   [/(?:^|\s)(?:mysql|mariadb)(?:dump|-dump|admin)?(?:\s|$)/, /^(?:mariadb|mysql|percona)/],
@@ -12,7 +12,7 @@ const servers = [
   [/(?:^|\s)rabbitmqctl\b/, /^rabbitmq$/],
 ] as const;
 
-/** The only service that a placeholder names, or whose image it names: `<web-container-id>`. */
+/** Returns the only service whose name or image appears in a placeholder, such as `<web-container-id>`. */
 export function namedBy(word: string, services: readonly Service[]): Service | undefined {
   const said = isPlaceholder(word) ? wordsOf(word).filter((one) => !/^(?:container|id|name|service)$/.test(one)) : [];
   const only = (nameOf: (service: Service) => string) => {
@@ -21,7 +21,7 @@ export function namedBy(word: string, services: readonly Service[]): Service | u
   };
   const spelled = (text: string) => ` ${wordsOf(text).join(' ')} `;
   const isIn = (text: string, { Spec }: Service) => spelled(text).includes(spelled(Spec.Name));
-  // `<shop_web-container>` has the whole names of `shop_web` and `web`, and means the longer one.
+  // `<shop_web-container>` contains both service names `shop_web` and `web`. The longer one wins.
   const whole = services.filter((one) => isIn(word, one) && wordsOf(one.Spec.Name).some((part) => said.includes(part)));
   const [longest, second] = whole.filter(({ Spec }) => whole.every((other) => isIn(Spec.Name, other)));
   const rest = said.filter((one) => !wordsOf(longest?.Spec.Name ?? '').includes(one));
@@ -33,7 +33,10 @@ export function namedBy(word: string, services: readonly Service[]): Service | u
   );
 }
 
-/** The only service whose image has a server's client that a command names, or is the image that an update gives it. */
+/**
+ * Returns the only service whose image contains the client that the command runs (such as `psql`), or has the same name
+ * as the command's `--image`.
+ */
 export function ofImageIn(command: readonly string[], services: readonly Service[]): Service | undefined {
   const nameOf = (image = '') => /([^/:@]*)(?::[^/]*)?$/.exec(image.replace(/@.*/, ''))![1]!;
   const line = command.join(' ');
@@ -46,11 +49,11 @@ export function ofImageIn(command: readonly string[], services: readonly Service
   return found.length === 1 ? found[0] : undefined;
 }
 
-/** Whether a command in a container asks for a service by its name, as `curl web:8080` does. */
+/** Returns true if a command in a container connects to the service by name, as `curl web:8080` does. */
 export const isAskedFor = ({ Spec: { Name } }: Service, command: readonly string[]): boolean =>
   command.slice(1).some((word) => /^(?:\w+:\/\/|tasks\.)?([\w-]+)(?:$|[:/])/.exec(word)?.[1] === Name);
 
-/** The only service that has all secrets which some commands read. */
+/** Returns the only service that has all the secrets that the commands read. */
 export function ofSecretsIn(commands: string, services: readonly Service[]): Service | undefined {
   const read = commands.match(/\/run\/secrets\/[\w.-]+/g) ?? [];
   const has = ({ Spec }: Service, path: string) =>

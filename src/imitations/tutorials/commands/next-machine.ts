@@ -9,29 +9,35 @@ import { sayGuess } from '../notes';
 import { roleByName } from '../pages/roles';
 import { managersByAddress } from './author-addresses';
 
-/** The roles whose tokens a script asked for before machines joined with them, by the clock of its shell. */
+/** The roles whose join tokens a script has asked for before the next join, keyed by the clock of its shell. */
 const asked = new WeakMap<object, { readonly roles: Set<Role>; isUsed: boolean; readonly isRotated: boolean }>();
 
-/** Remembers for whom a script gets a token: its author's own token doesn't tell. */
+/** Records the role whose join token a script asks for, because the author's own token doesn't reveal its role. */
 export function noteRole({ process: { clock } }: Cli, role: Role, isRotated: boolean): void {
   const known = asked.get(clock);
   const roles = known && !known.isUsed ? [...known.roles] : [];
   asked.set(clock, { roles: new Set([...roles, role]), isUsed: false, isRotated });
 }
 
-/** A new swarm has new tokens. */
+/** Forgets which roles' join tokens the script asked for, because a new swarm has new tokens. */
 export const forgetRoles = ({ process: { clock } }: Cli): boolean => asked.delete(clock);
 
-/** The port on which a manager takes joins. */
+/** Returns the port on which a manager accepts joins. */
 const portOf = ({ NodeID, RemoteManagers }: SystemInfo['Swarm']): string =>
   splitHostPort(RemoteManagers?.find((one) => one.NodeID === NodeID)?.Addr ?? '')[1] ?? '2377';
 
 const swarmOf = (token: string): string => token.replace(/-[^-]*$/, '');
 
-/** The first parts of the tokens that the script's own swarm had before its certificate changed, by the clock of its shell. */
+/**
+ * The prefixes of the join tokens that the script's swarm had before its root certificate changed, keyed by the clock
+ * of the script's shell.
+ */
 const ended = new WeakMap<object, readonly string[]>();
 
-/** Remembers that a rotation of the certificate ends a swarm's tokens: they don't pass for those of the script's author. */
+/**
+ * Records that a certificate rotation invalidated the swarm's join tokens, so that they aren't mistaken for the
+ * author's tokens.
+ */
 export function endTokens({ process: { clock } }: Cli, { JoinTokens }: Swarm): void {
   ended.set(clock, [...(ended.get(clock) ?? []), swarmOf(JoinTokens.Worker)]);
 }
@@ -39,10 +45,16 @@ export function endTokens({ process: { clock } }: Cli, { JoinTokens }: Swarm): v
 const hasEnded = ({ process: { clock } }: Cli, token: string): boolean =>
   ended.get(clock)?.includes(swarmOf(token)) ?? false;
 
-/** The first parts of the tokens that a script was shown, the latest last, with the IDs of their swarms, by the clock of its shell. */
+/**
+ * Maps the prefix of each join token that was printed to a script to its swarm's ID, latest last. The key is the clock
+ * of the script's shell.
+ */
 const shown = new WeakMap<object, Map<string, string>>();
 
-/** Remembers that the simulation has issued a swarm's tokens: they don't pass for those of the script's author in a later swarm. */
+/**
+ * Records that the simulation issued this swarm's join tokens, so that a later swarm doesn't mistake them for the
+ * author's tokens.
+ */
 export function noteTokens({ process: { clock } }: Cli, { ID, JoinTokens: { Worker } }: Swarm): void {
   const swarms = shown.get(clock) ?? new Map<string, string>();
   swarms.delete(swarmOf(Worker));
@@ -52,28 +64,31 @@ export function noteTokens({ process: { clock } }: Cli, { ID, JoinTokens: { Work
 const isIssued = (cli: Cli, token: string): boolean =>
   hasEnded(cli, token) || (shown.get(cli.process.clock)?.has(swarmOf(token)) ?? false);
 
-/** Whether two tokens begin alike and have different secrets, as those of one swarm do after their author has cut parts out. */
+/**
+ * Returns true if two join tokens start the same but have different secrets, like two tokens of one swarm that the
+ * author has shortened.
+ */
 function areGarbledPair(...tokens: readonly [string, string]): boolean {
   const [a, b] = tokens.map((token) => /^SWMTKN-1-([0-9a-z]{8})[0-9a-z]*-([0-9a-z]{4})[0-9a-z]{12,}$/.exec(token));
   return Boolean(a && b && a[1] === b[1] && a[2] !== b[2]);
 }
 
-/** The roles that the tokens of a script's author got, by the clock of its shell. */
+/** The role assigned to each of the author's join tokens, keyed by the clock of the script's shell. */
 const given = new WeakMap<object, Map<string, Role>>();
 
 /**
- * The role for which a token is. One of the script's author has the role that the script just asked for. Else it has the role that
- * the name of its machine shows, or is a worker's, unless the other token of that swarm was one.
+ * Guesses the role that a join token is for. An author's token gets the role that the script just asked for, or else
+ * the role in the machine's name. Otherwise it is a worker token, unless the other token of that swarm already was.
  */
 function roleOf({ process: { clock } }: Cli, token: string, { JoinTokens }: Swarm, machine = ''): Role {
   const known = asked.get(clock);
   const [wanted] = known?.roles.size === 1 && !known.isUsed ? known.roles : [];
-  // A page tries the old token before the one that a rotation gave.
+  // After a rotation, tutorials try the old token before the new one.
   if (known && !(known.isRotated && given.get(clock)?.has(token))) known.isUsed = true;
   if (token === JoinTokens.Manager || /^<.*manager/i.test(token)) return 'manager';
   if (token === JoinTokens.Worker || /^<.*worker/i.test(token)) return 'worker';
   const roles = given.get(clock) ?? new Map<string, Role>();
-  // A page's made-up token, as `SWMTKN-1-yyy`, comes as a placeholder.
+  // An invented token such as `SWMTKN-1-yyy` arrives here as a placeholder, in angle brackets.
   const plain = token.replace(/^<(SWMTKN.*)>$/, '$1');
   const isOther = (one: string) =>
     one !== plain && (swarmOf(one) === swarmOf(plain) || (known?.roles.size === 2 && areGarbledPair(one, plain)));
@@ -87,10 +102,13 @@ function roleOf({ process: { clock } }: Cli, token: string, { JoinTokens }: Swar
   return role;
 }
 
-/** The own tokens that stood for real tokens of a script's author, by the clock of its shell. */
+/** The simulated join tokens that have replaced the author's real tokens, keyed by the clock of the script's shell. */
 const taken = new WeakMap<object, Map<string, string>>();
 
-/** This swarm's token for a role. A real token that has joined before, also a shortened one, stands for the same one again, so a rotation ends it. */
+/**
+ * Returns this swarm's join token for a role. An author's real token, even a shortened one, maps to the same token each
+ * time, so a rotation invalidates it.
+ */
 function ownToken(cli: Cli, token: string, role: Role, { JoinTokens }: Swarm): string {
   if (isIssued(cli, token)) return token;
   const { clock } = cli.process;
@@ -105,7 +123,10 @@ function ownToken(cli: Cli, token: string, role: Role, { JoinTokens }: Swarm): s
   return own;
 }
 
-/** The machines that manage the swarm which a token means, where a script has seen several: its own or earlier one, else the one shown last. */
+/**
+ * If a script has seen several swarms, returns the machines of the one that a token refers to: the swarm that issued it
+ * or replaced it earlier, or else the one shown last.
+ */
 async function managersFor(
   { process: { clock, engine } }: Cli,
   token: string,
@@ -125,22 +146,25 @@ async function managersFor(
   return found;
 }
 
-/** Whether a token is of another swarm: its first part names the certificate authority, unless a page has shortened or replaced it. */
+/**
+ * Returns true if a join token belongs to another swarm: its first part names a different certificate authority, or the
+ * tutorial has shortened or replaced it.
+ */
 function isForeign(token: string, { JoinTokens }: Swarm): boolean {
   if (
     /^(?:SWMTKN-.*)?<.+>|^SWMTKN-.*(?:\.\.\.|\u2026|xxx|\*\*\*|token|your)/i.test(token) &&
     !Object.values(JoinTokens).includes(token)
   )
     return true;
-  // A page may shorten a real token, which mixes letters and digits. Scripts write wrong tokens as words.
+  // A shortened real token still mixes letters and digits, while a deliberately wrong token is usually a plain word.
   const cut = /^SWMTKN-1-((?=[a-z]*\d+[a-z]+\d)[0-9a-z]{10,})(?:-[0-9a-z]*)?$/;
   const authority = (/^SWMTKN-1-([0-9a-z]{20,})-[0-9a-z]{20,}$/.exec(token) ?? cut.exec(token))?.[1];
   return authority !== undefined && !JoinTokens.Worker.includes(authority);
 }
 
 /**
- * The same request for the script's own swarm, when it names a manager of the author's, or has a token of the author's swarm;
- * undefined for any other.
+ * Rewrites a join request for the script's own swarm if it has the address of the author's manager or the author's
+ * token. Returns undefined for any other request.
  */
 export async function joinOwnSwarm<Request extends JoinBody>(
   cli: Cli,
@@ -149,7 +173,8 @@ export async function joinOwnSwarm<Request extends JoinBody>(
 ): Promise<Request | undefined> {
   const [place = ''] = request.RemoteAddrs;
   const host = place.replace(/^tcp:\/\/|:\d*$|[[\]]/g, '');
-  // A token or a URL in the place of the address is a mistake on every swarm, and so is a second port or a blank behind the first.
+  // Don't repair addresses that fail on any swarm: a token, a URL, or a port followed by a second port, a space or a
+  // slash.
   if (/^(?:SWMTKN-|https?:)|:\d+(?::\d+|[\s/])$/.test(place)) return undefined;
   const machines = await api.engine.lab.nodes();
   const named = machines.find((one) => [one.Hostname, one.renamed].includes(host) || hasAddress(one, host));
@@ -159,7 +184,8 @@ export async function joinOwnSwarm<Request extends JoinBody>(
   const own = networkOf(machines.find(({ Hostname }) => Hostname === Name)?.Address);
   const running = machines.filter(({ ID, power }) => ID !== undefined && power === 'on');
   const meant = await managersFor(cli, request.JoinToken, running);
-  // Engines in containers have a swarm of their own, beside that of the machines.
+  // Prefer managers on this machine's network, because engines in containers form a swarm separate from that of the
+  // machines.
   const members = running
     .sort((a, b) => Number(meant.includes(b)) - Number(meant.includes(a)))
     .sort((a, b) => Number(networkOf(b.Address) === own) - Number(networkOf(a.Address) === own))
@@ -180,19 +206,20 @@ export async function joinOwnSwarm<Request extends JoinBody>(
     if (!isKnown && /^[\d.]+$/.test(host)) managersByAddress(cli.process.clock).set(host, Hostname);
     const { JoinToken } = request;
     const token = JoinToken && ownToken(cli, JoinToken, roleOf(cli, JoinToken, swarm, Name), swarm);
-    // The address of the author's manager may be another machine's here.
+    // The manager may advertise the author's address, which can belong to a different machine here.
     const address = machines.some((one) => one.Address === NodeAddr) ? Address : NodeAddr;
     return { ...request, JoinToken: token, RemoteAddrs: [joinHostPort(address, portOf(state))] };
   }
   return undefined;
 }
 
-/** The machines that have joined in place of a shell's own, by the clock of that shell. */
+/** The machines that have joined instead of the shell's own machine, keyed by the shell's clock. */
 const standIns = new WeakMap<object, readonly string[]>();
 
 /**
- * Lets a machine join that is in no swarm, when a script types `docker swarm join` on a manager: tutorials go on at their next
- * machine, and a script has one shell. When those are used up, new machines join. Gives the role; undefined when this machine itself is meant.
+ * Joins a machine that is in no swarm when a script runs `docker swarm join` on a manager. Tutorials switch to the next
+ * machine at this point, but a script has only one shell. Adds new machines once the free ones are used up. Returns the
+ * role, or undefined if the join is meant for this machine.
  */
 export async function joinNextMachine(cli: Cli, api: Api, wish: JoinBody): Promise<Role | undefined> {
   const { engine, clock } = cli.process;
@@ -200,7 +227,7 @@ export async function joinNextMachine(cli: Cli, api: Api, wish: JoinBody): Promi
   const own = (await api.get<SystemInfo>('/info')).Swarm;
   if (!own.ControlAvailable) return undefined;
   const swarm = await api.get<Swarm>('/swarm');
-  // A script that names the machine and asks for the token means what it says.
+  // Don't guess if the script names the machine and uses this swarm's real token.
   const isNamed = cli.globals.changed('host') || Boolean(cli.process.env.DOCKER_HOST);
   if (isNamed && Object.values(swarm.JoinTokens).includes(wish.JoinToken)) return undefined;
   const { lab } = api.engine;
@@ -224,14 +251,14 @@ export async function joinNextMachine(cli: Cli, api: Api, wish: JoinBody): Promi
 }
 
 /**
- * Lets the last worker leave that joined in a manager's place, when a script types `docker swarm leave` on that manager, which can't leave.
- * Gives whether one has left.
+ * Makes the last worker that joined from this shell leave, when a script runs `docker swarm leave` on the manager,
+ * which can't leave. Returns true if a worker left.
  */
 export async function leaveNextMachine(cli: Cli, api: Api): Promise<boolean> {
   const { engine, clock } = cli.process;
   const names = standIns.get(clock);
   if (!names || !(await api.get<SystemInfo>('/info')).Swarm.ControlAvailable) return false;
-  // A worker that the page has removed by force leaves first.
+  // A worker that the tutorial has force-removed leaves first.
   const members = (await api.engine.nodes.list().catch(() => [])).map(({ ID }) => ID);
   const machines = await api.engine.lab.nodes();
   const isMember = (name: string) =>

@@ -4,34 +4,43 @@ import { finish } from '../../../simulation/unix/run-command';
 import type { HostClock } from '../../../terminal/host-process';
 import { waitFor } from '../../../terminal/shell/wait-for';
 
-/** Commands that come back before what they begin answers. */
+/** Matches commands that return before the server that they start can answer. */
 const beginning = /^docker(?:-compose)? (?:.* )?(?:run|start|restart|up|create|deploy|update)(?: |$)/;
-/** Behind such an update a script looks for an outage. */
+/** Matches a detached service update. A script that sends requests after one is looking for an outage. */
 const detached = /^docker service update (?!.*--publish-add)(?:.* )?(?:-q?dq?|--detach(?:=true)?) /;
-/** A script also looks for one behind these commands, once a server has answered. Before that, they clear away what the new server replaces. */
+/**
+ * Matches commands that stop a server. Once the server has answered, a script runs them to look for an outage. Before
+ * that, they only remove what the new server replaces.
+ */
 const ending = /^docker(?:-compose)? (?:container |compose |service )?(?:kill(?!.*(?:HUP|USR))|pause|rm|stop) /;
-/** Milliseconds after a start in which the next command is typed. */
+/** A command that runs within this many milliseconds of a start counts as typed right after it. */
 const typing = 1_000;
-/** Milliseconds that a reader waits at most for what was begun. */
+/** The longest time that a reader waits for a started server, in milliseconds. */
 const longest = 30_000;
 const between = 200;
 
-/** Whether a process ran in the background before a change, at `time` milliseconds. It is there to see that change, and doesn't wait. */
+/**
+ * Returns true if the process was already in the background before a change at `time` (in milliseconds). Such a process
+ * is there to observe the change, so it doesn't wait.
+ */
 export const watches = ({ backgroundSince }: Process, time = 0): boolean =>
   backgroundSince !== undefined && backgroundSince < Math.floor(time) * 1_000;
 
-/** The pace at which readers of a tutorial go on: they load a page when the server that they have just started is up. */
+/**
+ * Imitates the pace of a tutorial's reader, who waits for a newly started server to come up before sending it a
+ * request.
+ */
 export class Pace {
   #began = Number.NEGATIVE_INFINITY;
   #hasAnswered = false;
 
-  /** `isCopied`: the commands are those of a page, whose reader waits in any case. */
+  /** `isCopied` is true if the commands were copied from a tutorial, whose reader always waits. */
   constructor(
     private readonly clock: HostClock,
     private readonly isCopied = false,
   ) {}
 
-  /** The same program. When it has begun something, the time is remembered. */
+  /** Wraps a program to record the time at which it starts a server. */
   noting(program: Program): Program {
     return (process) => {
       const { argv } = process;
@@ -50,20 +59,21 @@ export class Pace {
     return status;
   }
 
-  /** Servers that were started may need more time from now on. */
+  /** Records that servers have just been started and may need time to come up. */
   begin(): void {
     this.#began = this.clock.now();
     this.#hasAnswered = false;
   }
 
-  /** Asks a server, and again until one listens there. A script waits `maxTime` seconds at most. */
+  /** Sends a request, and retries until a newly started server listens. A script waits at most `maxTime` seconds. */
   *answer(process: Process, ask: () => Promise<HttpOutcome>, maxTime?: number): Run<HttpOutcome> {
     const now = this.clock.now();
     const timeout = maxTime && !this.isCopied ? Math.min(longest, maxTime * 1_000 - between) : longest;
     const end = now - this.#began < typing && !watches(process, this.#began) ? now + timeout : now;
     for (let isRepeated = false; ; isRepeated = true) {
       const outcome = yield* waitFor(ask());
-      // A page's reader is slower than a proxy's next look at the tasks.
+      // A tutorial's reader is slow enough for a proxy to refresh its list of tasks, so retry after an outdated
+      // response.
       const isEarly =
         this.isCopied && process.backgroundSince === undefined && outcome.kind === 'answer' && outcome.isOutdated;
       if (isEarly && this.clock.now() < now + longest) {
@@ -73,7 +83,7 @@ export class Pace {
       // The next request may reach a replica that is still starting.
       if (outcome.kind === 'answer' && isRepeated) this.begin();
       this.#hasAnswered ||= outcome.kind === 'answer';
-      // A task that crashes is gone before its balancer hears of that.
+      // A crashed task is unreachable until the load balancer learns that it is gone.
       const isDown = outcome.kind === 'refused' || (outcome.kind === 'unreachable' && isRepeated);
       if (!isDown || this.clock.now() >= end) return outcome;
       yield* waitFor(this.clock.sleep(between));

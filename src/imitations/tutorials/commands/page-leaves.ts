@@ -1,4 +1,4 @@
-// `docker swarm leave` as pages write it: in the manager's shell, although a worker is meant.
+// Handles a `docker swarm leave` that a tutorial shows in the manager's shell although it is meant for a worker.
 
 import type { EngineClient } from '../../../client/engine-client';
 import type { Process, Program } from '../../../simulation/unix';
@@ -11,7 +11,7 @@ import { ofManager } from '../pages/step-machines';
 
 const anyWorker = '<worker>';
 
-/** For each `docker swarm leave` of a page, the nodes that the page removes next. */
+/** Returns, for each `docker swarm leave` in a tutorial, the nodes that the tutorial removes next. */
 function leaversIn(page: string, countsForced: boolean): (readonly string[])[] {
   const remarked = page.replace(/^([ \t]*#.*)\n(.*swarm leave .*)/gm, '$2 $1');
   const lines = remarked.match(/^[ \t]*(?:\$ )?(?:sudo )?docker (?!(?:node (?:ls|list)|info|ps)\b).*/gm) ?? [];
@@ -23,12 +23,16 @@ function leaversIn(page: string, countsForced: boolean): (readonly string[])[] {
     if (!isLeave(line) || (isForced(line) && !countsForced)) return [];
     if (isForced(line) && /#.*(?:leader|manager|master)/i.test(line)) return [[]];
     const [next = '', names] = [lines[at + 1], removed(lines[at + 1])];
-    // The last one of several machines is the manager. A manager's command shows that it has stayed.
+    // A forced leave is a worker's if another one follows (the manager leaves last), or if a command that needs a
+    // manager follows.
     return [names.length === 0 && isForced(line) && (isForced(next) || ofManager.test(next)) ? [anyWorker] : names];
   });
 }
 
-/** Runs a page's `docker swarm leave` on the machines that it means. `nodeFor` gives the node that a word of `docker node rm` means. */
+/**
+ * Runs a tutorial's `docker swarm leave` on the machines that it is meant for. `nodeFor` resolves an argument of
+ * `docker node rm` to a node.
+ */
 export function onLeavers(
   page: string,
   engine: (host: string | undefined) => EngineClient,
@@ -37,14 +41,17 @@ export function onLeavers(
   const staysHere = !travels.test(page);
   const leavers = leaversIn(page, staysHere);
 
-  /** On a manager, the command is meant for each worker that the page removes next. */
+  /**
+   * Returns the hostnames of the workers that should leave instead of this manager: those that the tutorial removes
+   * next.
+   */
   async function leaving({ env }: Process): Promise<readonly string[]> {
     const client = engine(env.get('DOCKER_HOST'));
     const names: string[] = [];
     for (const word of leavers.shift() ?? []) {
       const meant =
         word === anyWorker ? await client.nodes.list() : [await client.nodes.inspect(await nodeFor(client, word))];
-      // A machine that the page has removed by force still has to leave.
+      // A machine that the tutorial has force-removed still has to leave.
       const machines = word === anyWorker ? await client.lab.nodes() : [];
       const removed = machines.find(({ ID, power }) => ID && power === 'on' && meant.every((one) => one.ID !== ID));
       const worker = meant.find(({ Spec, Status }) => Spec.Role === 'worker' && Status.State === 'ready');

@@ -1,7 +1,7 @@
-/** The managers miss a node after three heartbeats. */
+/** Milliseconds until the managers have marked a silent node as down, which takes three missed heartbeats. */
 export const untilMissed = 25_000;
 export const untilFollowed = 3_000;
-/** Commands that come back before the swarm has followed them, and the milliseconds that a reader lets pass after each. */
+/** Commands that return before the swarm has reacted, and the milliseconds that a reader waits after each. */
 const pauses: readonly (readonly [command: RegExp, pause: number])[] = [
   [/^(?:docker-machine|multipass) (?:delete|kill|restart|rm|start|stop|suspend) /, untilMissed],
   [/^docker .*\bswarm (?:ca (?:.* )?--rotate|leave|unlock)(?: |$)/, untilMissed],
@@ -17,7 +17,10 @@ const pauses: readonly (readonly [command: RegExp, pause: number])[] = [
 
 export const pauseAfter = (command: string): number | undefined => pauses.find(([kind]) => kind.test(command))?.[1];
 
-/** The pause at a container's prompt. The reader can't see there whether tasks are under way, and allows for a pull and a first health check. */
+/**
+ * Returns the milliseconds to wait after a command at a container's prompt. The reader can't see the tasks' progress
+ * there, so it allows time for a pull and a first health check.
+ */
 export const pauseWithin = (command: string): number =>
   /^docker (?:service create (?:.* )?(?:-d|--detach)|stack deploy) /.test(command)
     ? 40_000

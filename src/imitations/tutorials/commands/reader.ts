@@ -13,51 +13,59 @@ import { watches } from './pace';
 import { pauseAfter, untilFollowed, untilMissed } from './pauses';
 import { withTypedInput } from './typed-input';
 
-/** Milliseconds that a reader waits at most for tasks. */
+/** The longest time that a reader waits for tasks, in milliseconds. */
 const longest = 60_000;
-/** Milliseconds after a change in which a new database has made its files. */
+/** Milliseconds after a change by which a new database has created its files. */
 const untilServing = 30_000;
-/** Milliseconds after a change in which containers have ended, so that their volumes and networks are free. */
+/** Milliseconds after a change by which containers have exited and freed their volumes and networks. */
 const untilRemoved = 20_000;
 const removal = /^docker (?:network|system|volume) (?:prune|remove|rm)\b/;
 const ending = /^docker (?:container )?(?:kill|rm|stop) /;
 const between = 500;
 const looking = /^(?:docker\S*|ab|curl|iptables|nsenter|service|systemctl|timeout|wget) /;
-/** A look at a folder of the machine that containers may write to. */
+/** Matches a command that reads a host folder that containers may write to. */
 const readsData = /^(?:cat|ls|tail|tree) (?:-\S+ )*\/(?:data|mnt|opt|srv|var\/lib)\b/;
 const entersVolume = /(?:\bcd|>) *\/var\/lib\/docker\/volumes\//;
-/** `timeout` may hide requests, and its time mustn't pass while they wait. */
+/**
+ * Commands that send requests. `timeout` counts because it may wrap one, and the wait mustn't use up its time limit.
+ */
 const request = /^(?:ab|curl|timeout|wget)$/;
-/** Commands that show how far a service has come. */
+/** Matches commands that show a service's progress. */
 const showsProgress = /^docker (?:service|stack) (?:inspect|list|ls|ps|services)\b/;
-/** A real script may have no first line either, and the waits would hide its races. */
+/**
+ * Warns about the waits, because a real script may also lack a `#!` line, and waiting would hide its race conditions.
+ */
 const note =
   "# This file has no #! line, so commands wait for the swarm as a reader does. With #!/bin/bash they don't\n";
 
-/** A page that ends a container, lists the services, and looks again: its first list is to show the missing task. */
+/**
+ * Matches a tutorial that stops a container and then lists services twice. The first list is meant to show the missing
+ * task.
+ */
 const showsGap =
   /docker (?:container )?(?:kill|rm|stop) .*\n(?:[ \t]*(?:#.*)?\n)*[ \t]*(?:sudo )?docker service ls\b.*\n(?:[ \t]*(?:#.*|sleep .*)?\n)*[ \t]*(?:sudo )?docker service (?:ls|ps)\b/;
 
-/** Whether a command runs a file that begins with `#!`. */
+/** Returns true if a command runs a shell script that starts with `#!`. */
 function startsScript({ argv: [name = '', file = ''], cwd, fs }: Process): boolean {
   const path = /^(?:ba)?sh$/.test(name) ? file : name.includes('/') ? name : '';
   return /^[^-]/.test(path) && /^#!.*sh\b/.test(fs.read(normalizePath(path, cwd)) ?? '');
 }
 
-/** Whether a task is about to run or to end. One that finds no node stays as it is. */
+/** Returns true if a task is about to start or stop. A task that can't be scheduled doesn't count. */
 const isUnderWay = ({ DesiredState, Status: { State, Err } }: Task): boolean =>
   DesiredState === 'running' || DesiredState === 'complete'
     ? /^(?:new|pending|assigned|accepted|preparing|ready|starting)$/.test(State) && !Err
     : DesiredState !== 'ready' && State === 'running';
 
-/** Whether an update is under way whose pauses are too short for a reader to type a command in. */
+/** Returns true if a service is updating with delays too short for a reader to type a command in between. */
 const isUpdatingBriskly = ({ Spec, UpdateStatus }: Service): boolean =>
   UpdateStatus?.State === 'updating' && (Spec.UpdateConfig?.Delay ?? 0) <= untilFollowed * 1e6;
 
 /**
- * The pace of a person who types the commands of a page: after one that changes the swarm, the next one that looks at it comes when the
- * swarm has followed. Time that has passed meanwhile counts. `rested` is called after each wait, and `say` after the first one that took time.
- * A script that the page calls gets its programs from `unpaced`, and doesn't wait.
+ * Imitates the pace of a person typing a tutorial's commands: after a change to the swarm, the next command that looks
+ * at it waits until the swarm has settled. Time that has already passed counts. `rested` is called after each wait, and
+ * `say` after the first one that took time. A script that the tutorial calls gets its programs from `unpaced` and
+ * doesn't wait.
  */
 export function atReadersPace(
   machine: ShellMachine,
@@ -69,24 +77,25 @@ export function atReadersPace(
   let isTold = false;
   let changed: number | undefined;
   let lastLine = '';
-  /** The change that a request has waited for. Later requests go at once. */
+  /** The time of the last change that a request has waited for. Later requests don't wait for it again. */
   let awaited: number | undefined;
   let next: { readonly earliest: number; readonly latest: number } | undefined;
   async function rest({ argv, env }: Process, { earliest, latest }: NonNullable<typeof next>): Promise<void> {
     if (clock.now() < earliest) await clock.sleep(earliest - clock.now());
     const isBusy = async (host: string | undefined): Promise<boolean> => {
       const { nodes, services, tasks } = machine.engine(host);
-      // A new leader doesn't know yet which nodes are there.
+      // A new leader doesn't know yet which nodes are up.
       const states = new Map((await nodes.list()).map(({ ID, Status }) => [ID, Status.State]));
       if ([...states.values()].includes('unknown')) return true;
       if ((await services.list()).some(isUpdatingBriskly)) return true;
-      // A task that fails its health check meanwhile gets a successor, whose container the reader looks at.
+      // If a task fails its health check during the wait, also wait for its replacement, whose container the reader
+      // will look at.
       const isAwaited = (task: Task) =>
         isUnderWay(task) || (task.DesiredState === 'ready' && clock.now() > earliest + untilRemoved);
-      // The tasks of a node that is down stay as it reported them last.
+      // Ignore the tasks of a node that is down: they keep their last reported state.
       return (await tasks.list()).some((task) => isAwaited(task) && states.get(task.NodeID ?? '') !== 'down');
     };
-    // Workers don't know the tasks, and a machine may be off.
+    // Finds a running manager to ask instead, because workers can't list tasks and this machine may be off.
     const askManager = async (): Promise<boolean> => {
       const all = await machine.engine(undefined).lab.nodes();
       for (const { Hostname } of all.filter(({ ID, power }) => ID !== undefined && power === 'on')) {
@@ -102,7 +111,7 @@ export function atReadersPace(
         .catch(() => false))
     )
       await clock.sleep(between);
-    // A reader who looks at the balancing has given all replicas their time.
+    // Before a request, wait for all replicas to start, as a reader who tests load balancing would.
     const { lab } = machine.engine(undefined);
     const isStarting = async () => (await lab.containers().catch(() => [])).some((one) => one.isStarting);
     while (request.test(argv[0]!) && clock.now() < latest && (await isStarting())) await clock.sleep(between);
@@ -114,7 +123,10 @@ export function atReadersPace(
         .lab.nodes()
         .catch(() => [])
     ).filter(({ power }) => power === 'on').length;
-  /** Whether a loop or `watch` repeats a command to see a change happen. Its other commands need the tasks of a new service. */
+  /**
+   * Returns true if a loop or `watch` repeats this command to observe a change, so that it mustn't wait. Other repeated
+   * commands need the tasks of a new service.
+   */
   async function followsChange({ argv, env }: Process): Promise<boolean> {
     const typed = changed === undefined ? 0 : changed + untilFollowed;
     if (clock.now() < typed) await clock.sleep(typed - clock.now());
@@ -148,7 +160,7 @@ export function atReadersPace(
         awaited = changed;
         if (clock.now() < changed + longest) next ??= { earliest: changed, latest: changed + longest };
       }
-      // A reader looks again when the first health check is done.
+      // A reader repeats a status command once the first health check has finished.
       if (line === lastLine && /^docker (?:container )?(?:inspect|ls|ps)\b/.test(line) && /health/i.test(page()))
         next = { earliest: clock.now() + untilServing, latest: clock.now() + longest };
       const due = isClient || isScript || looking.test(line) || readsData.test(line) ? next : undefined;
@@ -166,7 +178,7 @@ export function atReadersPace(
         isTold = true;
         say(note);
       }
-      // A container of docker:dind is a machine.
+      // Stopping or starting a docker:dind container switches a machine off or on.
       const machines = /^docker(?: container|[ -]compose(?: -\S+ \S+)*)? (?:kill|rm|start|stop) /.test(line)
         ? yield* waitFor(machinesOn())
         : undefined;
@@ -177,7 +189,7 @@ export function atReadersPace(
       const isSwitched = machines !== undefined && machines !== (yield* waitFor(machinesOn()));
       const pause = isSwitched ? untilMissed : isScript ? untilFollowed : pauseAfter(line);
       if (pause !== undefined) follow(pause);
-      // The shell's own commands and redirections have no pace, so the reader waits here for them.
+      // Shell builtins and redirections can't be delayed, so wait now if the tutorial uses them on a volume's folder.
       if (next && /^docker (?:service create|stack deploy) /.test(line) && entersVolume.test(page()))
         yield* waitFor(rest(process, next).then(() => machine.sync?.()));
       return status;

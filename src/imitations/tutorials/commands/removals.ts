@@ -4,5 +4,5 @@ const removal = new RegExp(
   `${docker} (?:(?:config|container|image|network|node|secret|service|stack|volume) )?(?:down|remove|rmi?) |^docker-machine rm `,
 );
 
-/** Whether a command removes the things that it names. No guess picks those. */
+/** Returns true if a command removes the objects that it names. The targets of such a command are never guessed. */
 export const isRemoval = (argv: readonly string[]): boolean => removal.test(lineOf(argv));

@@ -9,23 +9,26 @@ import { client, ctrlC, detachKeys, insteadMark, quit, statement, typedVariable 
 import { ctrlCDelay, inside } from './ctrl-c';
 import { pauseWithin } from './pauses';
 
-/** The end of what a program writes before it waits for a line. */
+/** Matches the end of a prompt, after which a program waits for a line of input. */
 const prompt = /(?:[#$%>]|password(?: for user \S+)?:) ?$|(?:^|\n)\.\.\. $/i;
-/** An installer's question, which a page's reader answers with yes. */
+/** Matches an installer's yes/no question, which a tutorial's reader answers with yes. */
 const question = /\[y\/n\]:? $/i;
-/** Time in which a reader sees that nothing follows a prompt. */
+/** The time that a reader needs to see that no more output follows a prompt. */
 const glance = 100 * millisecond;
 
-/** Whether a command asks for the terminal that a page's reader sits at. */
+/** Returns true for a `docker exec` or `docker run` that asks for a terminal. */
 const wantsTerminal = (argv: readonly string[]): boolean =>
   /^docker (?:(?:-[Hc]|--host|--context)[ =]\S+ )?(?:container )?(?:exec|run) (?:.* )?(?:-q?(?:it|ti)|-t|--tty) /.test(
     argv.join(' '),
   );
 
-/** The password that a container of MySQL or MariaDB was given, where `docker exec` or a typed line opens a client that asks for it. */
+/**
+ * Returns the password of a MySQL or MariaDB container, if `docker exec` or a typed line starts a client that will
+ * prompt for it. Otherwise returns ''.
+ */
 function* givenPassword(program: Program, process: Process, lines: readonly string[]): Run<string> {
   const command = process.argv.join(' ');
-  // A word may have spaces, as a placeholder does.
+  // Mask the spaces inside arguments such as placeholders, so that the arguments can be counted.
   const [start] = inside.exec(process.argv.map((word) => word.replaceAll(' ', '_')).join(' ')) ?? [];
   const exec = start && process.argv.slice(0, start.trim().split(' ').length);
   const asks = [command, ...lines].find((line) => /\b(?:mariadb|mysql) (?:.* )?(?:-p|--password)(?: |$)/.test(line));
@@ -35,23 +38,23 @@ function* givenPassword(program: Program, process: Process, lines: readonly stri
   const script = `echo "$MYSQL_${name}$MARIADB_${name}"; cat $MYSQL_${name}_FILE $MARIADB_${name}_FILE /dev/null`;
   const argv = [...exec.slice(0, exec.indexOf('exec') + 1), exec.at(-1)!, 'sh', '-c', script];
   let password = '';
-  // The command itself reports errors.
+  // Discard errors here, because the real command reports them.
   const stderr = () => {};
   const status = yield* finish(program, derive(process, { argv, stdout: (text) => (password += text), stderr }));
   return status === 0 ? password.trim() : '';
 }
 
-/** The password that a page gives PostgreSQL, where it opens `psql`. */
+/** Returns the POSTGRES_PASSWORD that the tutorial sets, if one of the commands starts `psql`. */
 const passwordOfPage = (page: () => string, commands: readonly string[]): string =>
   (commands.some((line) => /\bpsql\b/.test(line)) && /POSTGRES_PASSWORD(?:=|: *)["']?([^\s"'$]+)/.exec(page())?.[1]) ||
   '';
 
-/** Types a page's lines into a command, each at its prompt. Where no prompt comes back, the reader presses Ctrl-C. */
+/** Types a tutorial's lines into an interactive command, one at each prompt. Presses Ctrl-C if no prompt comes back. */
 export const withTypedInput = (program: Program, page: () => string): Program =>
   function* (process) {
     const { env, sim } = process;
     const typed = env.get(typedVariable);
-    // Compose gives a container a terminal only where its own output goes to one.
+    // Compose gives a container a terminal only if its own output is a terminal.
     const isCompose = typed !== undefined && /^docker[ -]compose /.test(process.argv.join(' '));
     const isTerminal = (descriptor: number) =>
       descriptor === 0 || (isCompose && descriptor === 1) || (process.isTerminal?.(descriptor) ?? false);
@@ -67,7 +70,8 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
     const stdin = new TextQueue();
     const isOwn = client.test(process.argv[0]!);
     let isSecret = false;
-    // A client on the machine itself has no container's terminal, which shows the keys and makes lines of them.
+    // Sends keys to the program. A client that runs directly on the machine has no container terminal, so echo the keys
+    // and convert the line endings here.
     const press = (keys: string): void => {
       if (!isOwn) stdin.write(keys);
       else if (!keys.endsWith('\r')) stdin.end();
@@ -78,7 +82,10 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
       }
     };
     let timer: { cancel(): void } | undefined;
-    /** Ctrl-C presses since the last line. A program in a loop may catch one, so the second one is a double press. */
+    /**
+     * The number of Ctrl-C presses since the last line. A program in a loop may catch the first, so the second is a
+     * double press.
+     */
     let presses = 0;
     const soon = (delay: number, keys: () => string): void => {
       timer?.cancel();
@@ -91,7 +98,7 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
     };
     let isAtPrompt = false;
     let last = '';
-    /** The echo of the command in an editor's place, which ends at that command's remark. */
+    /** The suppressed echo of the command that replaces an editor. It ends at the notice that this command prints. */
     let hidden: string | undefined;
     const nextKeys = (): string => {
       if (lines.length === 0) {
@@ -120,9 +127,9 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
         const wasAtPrompt = isAtPrompt;
         isAtPrompt = prompt.test(text) || question.test(text);
         isSecret = /password(?: for user \S+)?:/i.test(text);
-        // An empty line only counts where it ends a block.
+        // Skip empty lines, unless they end a block at a `...` prompt.
         while (isAtPrompt && !text.endsWith('... ') && lines[0]?.trim() === '') lines.shift();
-        // Pages don't show what their author typed there.
+        // Tutorials don't show the password that their author typed.
         const [next = 'exit'] = lines;
         if (isSecret && password && (statement.test(next) || quit.test(next) || next.endsWith(';'))) {
           sayGuess(process, '# The page shows no password: the shell types the one that the container was given\n');
@@ -133,7 +140,7 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
         else if (wasAtPrompt) soon(ctrlCDelay * millisecond, () => '\x03');
       };
     const own = isOwn && { stderr: watched(process.stderr), isTerminal: () => true };
-    // A shell that runs already shows its prompt after Enter.
+    // A shell that is already running only shows its prompt after Enter.
     if (process.argv.includes('attach')) soon(10 * glance, () => '\r');
     try {
       const status = yield* finish(

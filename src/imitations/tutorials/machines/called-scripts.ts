@@ -1,4 +1,4 @@
-// Reads a script with the scripts, Makefiles and stack files that it names.
+// Reads a script together with the scripts, Makefiles and stack files that it refers to.
 import fs from 'node:fs';
 import path from 'node:path';
 import { disk, shownPath } from '../../../client/user-files/node/disk';
@@ -8,7 +8,7 @@ import { keptIn } from './named-nodes';
 import { commandsOf, onWorkers, ownFile, ownFolder, withPlainPrograms } from './script-text';
 import { isServerName } from './side-servers';
 
-/** The text of a small plain file; undefined for all else. */
+/** Returns the text of a regular file under 1 MB, or undefined for anything else. */
 export function textAt(file: string): string | undefined {
   try {
     const facts = fs.statSync(file);
@@ -18,9 +18,9 @@ export function textAt(file: string): string | undefined {
   }
 }
 
-/** The commands of a target in a Makefile, behind those of the targets that it needs. */
+/** Returns the commands of a Makefile target, after those of its prerequisites. */
 function recipeOf(makefile: string, target: string, seen: Set<string>): string {
-  // Makefiles of several folders may have a target of one name.
+  // Makefiles in different folders may have targets with the same name.
   const key = `${target}:${makefile}`;
   const rule = new RegExp(`^${target} *:(?!=)(.*)((?:\\n(?:\\t.*|$))*)`, 'm');
   const [, needs = '', recipe = ''] = (!seen.has(key) && rule.exec(makefile)) || [];
@@ -29,7 +29,7 @@ function recipeOf(makefile: string, target: string, seen: Set<string>): string {
   return [...before, commandsOf(recipe.replace(/^\t[@-]*/gm, '  '))].join('\n');
 }
 
-/** The commands that a line with `make` runs: those of its targets, or of the first one of the Makefile. */
+/** Returns the commands that a `make` line runs: those of the given targets, or of the Makefile's first target. */
 function recipesOf(line: string, folder: string, seen: Set<string>): string | undefined {
   const given = /(?:^|;|&&)\s*(?:sudo )?(?:make|\$[({]MAKE[)}])((?: +[\w=./-]+)*)(?!\S*[\w=])/.exec(line)?.[1];
   if (given === undefined) return undefined;
@@ -42,16 +42,19 @@ function recipesOf(line: string, folder: string, seen: Set<string>): string | un
   return targets.map((target) => recipeOf(makefile, target, seen)).join('\n');
 }
 
-/** The services of a stack file, each as its text. */
+/** Splits a stack file into the text of each service. */
 function servicesOf(stack: string): readonly string[] {
   const [, indent] = /^services:\s*\n([ \t]+)\S/m.exec(stack) ?? [];
   return indent ? stack.split(new RegExp(`^${indent}(?=\\S)`, 'm')) : [stack];
 }
 
-/** A constraint that a manager doesn't meet by its role. */
+/** Matches a placement constraint that being a manager isn't enough to meet. */
 const onOthers = /\b(?:node|engine)\.(?!role ?== ?manager|platform)[\w.-]+ ?[=!]=/;
 
-/** A new line with the words by which a stack file needs workers, or else the files of one machine; nothing where it needs neither. */
+/**
+ * Returns an extra script line with the text that shows that a stack file needs workers, or else one machine's files.
+ * Returns '' if it needs neither.
+ */
 function needsOf(stack: string): string {
   const unplaced = servicesOf(stack)
     .filter((service) => !/constraints|<<:|deploy: \*/.test(service))
@@ -62,7 +65,10 @@ function needsOf(stack: string): string {
   return words ? `\n${words}` : '';
 }
 
-/** A new line for each image whose sources a stack file names. `docker stack deploy` doesn't build it. */
+/**
+ * Returns a `sources-of=` line for each image that has `build` in a stack file. `docker stack deploy` doesn't build
+ * these images.
+ */
 const sourcesOf = (stack: string): string =>
   servicesOf(stack.replace(/#.*/g, ''))
     .slice(1)
@@ -72,43 +78,45 @@ const sourcesOf = (stack: string): string =>
     .map((image) => `\nsources-of=${image}`)
     .join('');
 
-/** A new line with the image of a stack file's registry. */
+/** Returns the `image: registry` line of a stack file, or '' if it has none. */
 const registryOf = (stack: string): string => stack.match(/\n[ \t]+image: *["']?registry\b.*/)?.[0] ?? '';
 
-/** A new line for each of the simulation's own nodes that a stack file names. */
+/** Returns a `keeps=` line for each default node name, such as `swarm-2`, that a stack file uses. */
 const nodesOf = (stack: string): string =>
   keptIn(stack.replace(/#.*/g, ''))
     .map((name) => `\nkeeps=${name}`)
     .join('');
 
-/** A new line for each name in a stack file's constraints that sounds like a server beside the swarm. */
+/**
+ * Returns a `pins=` line for each hostname in a stack file's constraints that sounds like a server outside the swarm.
+ */
 const pinsOf = (stack: string): string =>
   (stack.replace(/#.*/g, '').match(/(?<=\bnode\.hostname ?[=!]= ?)[\w.${}-]+/g) ?? [])
     .filter(isServerName)
     .map((name) => `\npins=${name}`)
     .join('');
 
-/** The names, without tags, of those images in a script with its called ones. */
+/** Returns the names, without tags, of the images that have `build` in a script's stack files. */
 export const withSourcesIn = (script: string): readonly string[] => script.match(/(?<=^ *sources-of=).+/gm) ?? [];
 
-/** A script with a line for each file that a loop such as `for step in steps/*.sh` calls. */
+/** Expands a loop such as `for step in steps/*.sh` into one line for each matching file. */
 const withListed = (script: string, folder: string): string =>
   script.replace(
     /\bfor \w+ in (?:\$\(ls )?(?:"?\$\{?\w+\}?"?\/)?([\w./-]*"?\/?[*[][\w*[\]?.-]*\.sh)\b/g,
     (_, pattern: string) => (glob(disk, pattern.replace('"', ''), shownPath(folder)) ?? []).join('\n'),
   );
 
-/** A command that doesn't run the scripts that it names. */
+/** Matches a command that names scripts without running them, such as `chmod` or `test`. */
 const onlyNames = /\bchmod\b|^\s*(?:(?:if|!|sudo) +)*(?:\[\[?|grep|ls|rm|shellcheck|test) [^|]*$/;
 
-/** A line that calls a script only under a condition, or in a function. */
+/** Matches a line that calls a script only conditionally, or inside a function. */
 const mayNotCall = /^\s|\b(?:docker|then) |(?:\|\||\] *&&|[){] ).*sh\b/;
 
-/** A script without an ending that a command begins with, as `./deploy` or `bash bin/setup`. */
+/** Matches a called script that has no file extension, as in `./deploy` or `bash bin/setup`. */
 const withoutEnding =
   /(?<=(?:^|\||&&)\s*(?:\w+=\S* |sudo |time )*(?:(?:ba)?sh |source |\. |(?=\.\/)))[\w./-]*\w(?=\s|;|$)/;
 
-/** The folders right below `folders` that a script joins with a variable: `$ROOT/scripts` and `steps/$1`. */
+/** Returns the subfolders of `folders` that a script combines with a variable, as in `$ROOT/scripts` and `steps/$1`. */
 function foldersIn(script: string, folders: readonly string[]): readonly string[] {
   const names = new Set(script.match(/(?<=[\w})"]\/)[\w-]+(?="?$)|(?<![\w-])[\w-]+(?=\/"?\$)/gm));
   const places = [...new Set(folders)].flatMap((folder) => [...names].map((name) => path.join(folder, name)));
@@ -116,12 +124,13 @@ function foldersIn(script: string, folders: readonly string[]): readonly string[
 }
 
 /**
- * A script with those that it and they call, each indented behind the first line that calls it, and with the needs
- * of its stack files. Variables before a path are taken for one of `folders`: those that the script begins in, is in, or enters.
+ * Inlines the scripts that a script calls, recursively, each indented after the first line that calls it, and adds what
+ * its stack files need. A variable at the start of a path is assumed to be a folder that the script starts in, is
+ * stored in, or enters.
  */
 function withCalled(script: string, given: readonly string[], seen = new Set<string>()): string {
   const folders = [...given, ...foldersIn(script, given)];
-  // Each call of a script, of `make` or of `chmod` ends its line, so that the next one is found, too.
+  // Start a new line after each call of a script, `make` or `chmod`, so that the next call is found too.
   const calls = commandsOf(script).replace(
     /((?:\.(?:ba)?sh|\bmake|\bchmod)\b(?:[^\n;&|"']| \| )*)(?:;|&&)(?=.*(?:\.(?:ba)?sh|\bmake)\b)/g,
     '$1\n',
@@ -143,16 +152,16 @@ function withCalled(script: string, given: readonly string[], seen = new Set<str
     const names = onlyNames.test(line)
       ? []
       : (plain.replace(/--exclude[ =]\S+/g, '').match(/[\w./-]+\.(?:ba)?sh\b/g) ?? withoutEnding.exec(line) ?? []);
-    // A script may get another one as its argument.
+    // A script may be passed another script as an argument.
     const called = (/^\s*(?:sudo |(?:ba)?sh )*\S+sh"? /.test(line) ? names : names.slice(0, 1))
       .map((name) => calledText(name, folders, seen))
       .join('');
-    // The `swarm init` of a script that is called in any case counts as the caller's own.
+    // Treat the `swarm init` of a script that is called unconditionally as the caller's own.
     return told + (mayNotCall.test(line) ? called : called.replace(/^ {2}(?=\S.*\bswarm init\b)/m, ''));
   });
 }
 
-/** The indented text of a script that is called for the first time. */
+/** Returns the indented text of a called script, or '' if it has already been inlined. */
 function calledText(name: string, folders: readonly string[], seen: Set<string>): string {
   for (const file of folders.map((folder) => path.join(folder, name))) {
     if (seen.has(file)) break;
@@ -163,7 +172,10 @@ function calledText(name: string, folders: readonly string[], seen: Set<string>)
   return '';
 }
 
-/** The commands that a shell is to run, as far as files tell them. Commands of `-c` count only where they just call scripts. */
+/**
+ * Returns the commands that the shell will run, as far as they can be read from files. A `-c` command line only counts
+ * if it just calls scripts.
+ */
 export function scriptOf([, file = '', line = '']: readonly string[], cwd: string, piped?: string): string {
   if (file === '-c') return /\bdocker\b(?![\w-]*\.sh)/.test(line) ? '' : withCalled(line.replace(/;|&&/g, '\n'), [cwd]);
   const own = path.resolve(cwd, file);
@@ -171,11 +183,11 @@ export function scriptOf([, file = '', line = '']: readonly string[], cwd: strin
   return withPlainPrograms(withCalled(text, [cwd, path.dirname(own)], new Set([own])));
 }
 
-/** The text of a file whose commands were copied from a page; nothing for a script, which begins with `#!`. */
+/** Returns the text of a file that was copied from a tutorial, or '' for a real script, which starts with `#!`. */
 export const pageOf = ([, file = '']: readonly string[], cwd: string, piped?: string): string =>
   (piped ?? textAt(path.resolve(cwd, file)) ?? '').replace(/^\ufeff?#!.*|\r(?=\n)/gs, '');
 
-/** The home folders that a script names, as `/home/ubuntu`, and doesn't make itself. */
+/** Returns the home folders, such as `/home/ubuntu`, that a script uses but doesn't create. */
 export const homesIn = (script: string): readonly string[] =>
   (script.match(/(?<![\w.:/-])\/home\/[a-z][\w-]*(?![\w$.-])/g) ?? []).filter(
     (home) => !new RegExp(`\\bmkdir +${home}/?(?:\\s|$)`).test(script),

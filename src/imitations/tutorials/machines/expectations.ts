@@ -15,7 +15,10 @@ import { withMachinesOf, withOwnAddress } from './page-machines';
 import { standsBeside } from './side-servers';
 import { builtIn, pulledIn, startsRegistry } from './unbuilt-images';
 
-/** The machines that a script expects, and a note for its reader. `page` is its text where it was copied from a page. */
+/**
+ * Works out which machines a script expects, with a note for the user. `page` is the script's text if it was copied
+ * from a tutorial.
+ */
 export function expectedBy(script: string, page: string, given: Given): Expected & { readonly note?: string } {
   const joinsOthers = letsOthersJoin(script);
   const fitted = withMachinesOf(
@@ -42,7 +45,9 @@ export function expectedBy(script: string, page: string, given: Given): Expected
   return withOwnAddress(registryAddress(script) ?? returnAddress(script), fitted);
 }
 
-/** Sentences for all differences between the machines that the user has asked for and those that the script gets. */
+/**
+ * Returns a sentence for each difference between the machines that the user asked for and those that the script gets.
+ */
 export function notesOn(given: Given, { swarm, machine }: Expected, note: string | undefined): readonly string[] {
   const nodes = typeof swarm.nodes === 'number' || swarm.nodes === given.swarm.nodes ? [] : swarm.nodes;
   const fitted = nodes

@@ -1,12 +1,12 @@
 import type { ClusterConfig } from '../../../simulation/engine/config';
 
-/** The script and the machines that a command line names. */
+/** The script and the machines given on the command line. */
 export interface Given {
   readonly argv: readonly string[];
   readonly host?: string;
-  /** The simulated machine that the shell is on. */
+  /** The simulated machine that the shell runs on. */
   readonly machine: string;
-  /** The user left the number of machines and their roles open. */
+  /** True if the user didn't specify the number of machines or their roles. */
   readonly isOpen: boolean;
   readonly swarm: Pick<
     ClusterConfig,
@@ -14,39 +14,42 @@ export interface Given {
   >;
 }
 
-/** The same with all that the script's text shows about its author's machines. */
+/** The command line's settings, plus everything that the script's text reveals about its author's machines. */
 export interface Expected extends Given {
-  /** The machines have the names that a page shows, and it may name more. */
+  /** True if the machines are named after those in a tutorial, which may name more machines later. */
   readonly isOfPage?: boolean;
-  /** The script starts its nodes as containers, so a name that no machine has yet may be one of those. */
+  /** True if the script starts its nodes as containers, so an unknown name may be one of those. */
   readonly hasInnerNodes?: boolean;
-  /** The script lets its own machines join, so no other one joins for a name. */
+  /** True if the script joins its own machines, so no machine is added for an unknown name. */
   readonly joinsOwn?: boolean;
-  /** The same for a page, too, which may type the join behind a login. */
+  /** True if the script or tutorial joins its own machines, including by typing the join after an ssh login. */
   readonly joinsByLogin?: boolean;
-  /** The addresses at which it logs in for a token, so they are those of a manager. */
+  /** The addresses that the tutorial logs in to for a join token, which must therefore be managers. */
   readonly tokenHosts?: readonly string[];
   readonly hasRegistry?: boolean;
   /** Images that have `build` in the script's stack files. */
   readonly withSources?: readonly string[];
-  /** The script logs in to machines to let them leave: as managers, they would take the quorum with them. */
+  /** True if the script logs in to machines to make them leave the swarm. As managers, they would break the quorum. */
   readonly dismissesOthers?: boolean;
   /** The release of Ubuntu that the script expects on its machines. */
   readonly ubuntu?: readonly [version: string, name: string] | undefined;
-  /** Whether the machine of these names is a server beside the script's swarm. */
+  /** Returns true if the machine with these names is a server outside the script's swarm. */
   readonly isBeside?: (names: readonly string[]) => boolean;
-  /** Names that the script has for workers. */
+  /** The names that the script uses for workers. */
   readonly workers?: readonly string[];
-  /** Names that it looks for in a list of nodes. */
+  /** The names that the script searches for in a list of nodes. */
   readonly sought?: readonly string[];
-  /** Names of the simulation's own nodes that it uses. */
+  /** The default node names, such as `swarm-2`, that the script uses. */
   readonly kept?: readonly string[];
-  /** The script uses the machines of a swarm that an earlier one made with docker-machine. These of them take a manager's commands. */
+  /**
+   * Set if the script uses a swarm that an earlier script created with docker-machine. Lists the machines that it runs
+   * manager commands on.
+   */
   readonly machineManagers?: readonly string[];
-  /** The script makes a swarm and needs workers, but lets none join. */
+  /** True if the script creates a swarm and needs workers, but never joins any. */
   readonly lacksWorkers?: boolean;
-  /** A script may still make its own swarm, in a way that its text doesn't show. */
+  /** Set if the script might still create its own swarm in a way that its text doesn't show. */
   readonly mayInit?: { readonly lacksWorkers: boolean };
-  /** The images that a page builds, or that a script pulls. No machine has them before. */
+  /** The images that a tutorial builds or a script pulls. No machine has them at the start. */
   readonly builds?: readonly string[];
 }

@@ -1,12 +1,14 @@
 import type { EngineClient } from '../../../client/engine-client';
 import { routeOf } from '../../../client/user-files/user-files';
 
-/** Requests that make a swarm a script's own. A list of its nodes does, too. */
+/**
+ * Matches the API routes whose changes show that a script uses the existing swarm. Listing the nodes shows that too.
+ */
 const changing = /^\/(?:configs|nodes|secrets|services|swarm)\b/;
 
 /**
- * Takes away the swarm that a script has begun in, where its first change of a swarm is `docker swarm init`: its author's machines
- * had none. The result gives true for that request.
+ * Dissolves the initial swarm if a script's first swarm change is `docker swarm init`, because its author's machines
+ * had no swarm. The returned function resolves to true for that request.
  */
 export function firstInit(clientOf: (machine: string) => EngineClient, say: (text: string) => void) {
   let isChanged = false;

@@ -2,8 +2,8 @@ import type { EngineClient } from '../../../client/engine-client';
 import { routeOf } from '../../../client/user-files/user-files';
 
 /**
- * Lets the other machines join as workers, as the reader of a script would. That happens once, when a machine
- * has made a swarm and is first asked for its nodes or services. `servers` stay beside the swarm.
+ * Joins the other machines as workers, as the script's reader would. This happens once, when the machine that created
+ * the swarm is first asked for nodes or services. `servers` stay outside the swarm.
  */
 export function lateWorkers(
   clientOf: (machine: string) => EngineClient,
@@ -29,7 +29,7 @@ export function lateWorkers(
       await other.swarm.join(request);
       say(`# ${Hostname} has joined as a worker: this script needs some\n`);
     }
-    // The managers know them by then.
+    // Give the managers time to register the new workers.
     await sleep(2_000);
   };
 }

@@ -13,24 +13,27 @@ import { roleByName } from '../pages/roles';
 import { nodeRow } from '../pages/step-machines';
 import { isOnlyHere } from './unbuilt-images';
 
-/** Names that tutorials' machines have: `worker1`, `prod-db-2`, `swarm-manager`, `node-b`, `ip-10-0-0-7`. IDs have digits among their letters. */
+/**
+ * Matches typical machine names in tutorials: `worker1`, `prod-db-2`, `swarm-manager`, `node-b`, `ip-10-0-0-7`. IDs
+ * don't match, as they mix digits and letters.
+ */
 const usual =
   /^(?:(?=[a-z])(?:(?:[a-z]*\d{0,3}|k[038]s)[._-])*[a-z]*\d{1,3}|(?:[a-z]+[_-])*(?:manager|master|leader|worker|slave)(?:\d*[_-](?:host|node|server|vm)|[_-]?(?:one|two|three))?|(?:[a-z]+[_-])+[a-e]|(?:manager|node|worker)[a-e])$/i;
 
-/** The domain behind such a name in a cloud or a company: `.ec2.internal`. */
+/** Matches the cloud or company domain after a machine's name, such as `.ec2.internal`. */
 export const domain =
   /(?:\.[a-z][\w-]*)*\.(?:com|example|home|internal|lab|lan|local|localdomain|net|org|test|[a-z]{2})$/;
 
-/** Tells that a script's machine was made when it first named it. */
+/** Returns the note that says that a machine was created because the script named it. */
 export const newMachine = (host: string): string => `# ${host} is a new machine of the simulation, with Docker\n`;
 
-/** The names that nodes begin with. */
+/** Matches the default node names, such as `swarm-1`. */
 const unnamed = /^swarm-[1-9]\d*$/;
 
-/** Seconds within which a swarm knows a node by its new name. */
+/** The longest wait for the swarm to learn a node's new name, in seconds. */
 const longest = 30;
 
-/** Names of nodes in a request: the one that it looks at, or those of a service's constraints. */
+/** Returns the node names in an API request: the node being inspected, or those in a service's constraints. */
 function namesIn(method: string, path: string, body: unknown): readonly string[] {
   const route = routeOf(path);
   const asked = method === 'GET' ? /^\/nodes\/([^/]+)$/.exec(route)?.[1] : undefined;
@@ -38,13 +41,16 @@ function namesIn(method: string, path: string, body: unknown): readonly string[]
   return constrained(method, path, body, /\bnode\.hostname ?== ?([\w.-]+)/g);
 }
 
-/** The names in the constraints of one `form` that a request gives a service. */
+/** Returns the names in the constraints that match `form`, if the request creates or updates a service. */
 function constrained(method: string, path: string, body: unknown, form: RegExp): readonly string[] {
   if (method !== 'POST' || !hasServiceSpec(routeOf(path))) return [];
   return [...JSON.stringify(body ?? '').matchAll(form)].map(([, name]) => name!);
 }
 
-/** The constraints of a service, without those on a node's name. The engine refuses a service with a malformed one. */
+/**
+ * Returns a service's constraints other than `node.hostname`. Returns none if one is malformed, as the engine will
+ * refuse the service.
+ */
 function otherConstraints(service: Partial<ServiceSpec> | undefined): readonly Constraint[] {
   try {
     const all = parseConstraints(service?.TaskTemplate?.Placement?.Constraints ?? []);
@@ -54,26 +60,34 @@ function otherConstraints(service: Partial<ServiceSpec> | undefined): readonly C
   }
 }
 
-/** The role that constraints ask for. */
+/** Returns the node role that the constraints require, if any. */
 function roleIn(constraints: readonly Constraint[]): 'manager' | 'worker' | undefined {
   const found = constraints.find(({ key, value }) => /^node\.role (?:manager|worker)$/i.test(`${key} ${value}`));
   return found && (/^m/i.test(found.value) === (found.operator === '==') ? 'manager' : 'worker');
 }
 
-/** The names and addresses that a script puts into variables for workers, as in `WORKER_IPS=(10.0.0.2 10.0.0.3)`. */
+/**
+ * Returns the names and addresses that a script assigns to worker variables, as in `WORKER_IPS=(10.0.0.2 10.0.0.3)`.
+ */
 const assignedWorkers = (script: string): readonly string[] =>
   [...script.matchAll(/\b\w*(?:worker|slave)\w*=(?:\([^)]*|"[^"\n]*|'[^'\n]*|\S+)/gi)].flatMap(
     ([text]) => text.replace(/^\w+=|\$\{?\w+(?::?-)?|\w+@/g, ' ').match(/\w[\w.-]*/g) ?? [],
   );
 
-/** Words that stand for no machine. */
+/** Matches words that aren't machine names, such as `drain` or `self`. */
 const isOther = /^(?:active|drain|pause|self|worker|manager)$|exist|node|name|such|missing|unknown|(?:^|-)id$/;
 
-/** Names with which a stack shows a task that finds no node, and a node's ID in the place of its name. */
+/**
+ * Matches hostnames that a stack uses on purpose to show an unschedulable task, and node IDs written instead of
+ * hostnames.
+ */
 const isNoMachine =
   /\b(?:bad|no|none|not)\b|^[_.-]|bogus|disabled|dummy|fake|ghost|impossible|invalid|never|nowhere|wrong|^\w{12}$(?<=\d.*)|^\w{25}$/i;
 
-/** Unusual names that several commands of a script have for a node, or that a page labels or promotes. A wrong name comes once. */
+/**
+ * Returns unusual node names that appear in several of a script's commands, or that a tutorial labels or promotes. A
+ * wrong name usually appears only once.
+ */
 function repeated(script: string, isPage: boolean): readonly string[] {
   const commands = script
     .replace(/(?<=\bdocker node ).*/g, (rest) => rest.replace(/(["'`]).*?\1|\$\(.*\)/g, '_'))
@@ -84,14 +98,17 @@ function repeated(script: string, isPage: boolean): readonly string[] {
       words!.replace(/(?<!\S)(?:-f|--(?:availability|filter|format|label-\w+|role)) +\S+/g, '').split(/\s+/),
     )
     .filter((word) => /^[A-Za-z][A-Za-z\d.-]+$/.test(word));
-  // IDs have digits and no dash, and placeholders have capitals alone.
+  // Exclude IDs (digits and no dash) and placeholders (only capitals).
   const isName = (name: string) =>
     !isOther.test(name.toLowerCase()) && !/^(?:[a-z\d]*\d[a-z\d]*|[A-Z-]{3,}|XX)$/.test(name);
   const isNumbered = (name: string) => /\d/.test(name) && usual.test(name.replace(domain, ''));
   return names.filter((name, at) => names.indexOf(name) < at && isName(name) && !isNumbered(name));
 }
 
-/** Names that begin as workers in a script: it calls or lists them so, or promotes or removes them before it demotes them. */
+/**
+ * Returns the names of nodes that start as workers: the script calls or lists them as workers, or promotes or removes
+ * them before any demotion.
+ */
 export function workersIn(script: string, page = ''): readonly string[] {
   const lines = [...script.matchAll(/\bnode (?:promote|demote|rm|update .*?--role[ =](?:manager|worker))\b.*/g)];
   const words = lines.map(([line]) => line.split(/[\s=;]+/));
@@ -105,7 +122,10 @@ export function workersIn(script: string, page = ''): readonly string[] {
   );
 }
 
-/** The numbered nodes that a script looks for in a list, as with `docker node ls | grep worker2` or a filter of tasks, before it works with one, where no machines join. */
+/**
+ * Returns the numbered node names that a script searches for before using a node, as in `docker node ls | grep worker2`
+ * or a task filter. Returns none if the script joins machines.
+ */
 export function soughtIn(script: string): readonly string[] {
   if (/\bswarm join /.test(script) || callsMachineTool.test(script)) return [];
   if (!/\bdocker node (?:inspect|promote|ps|update)\b|\bnode\.(?:hostname|id) ?==|\bnode=/.test(script)) return [];
@@ -117,10 +137,10 @@ export function soughtIn(script: string): readonly string[] {
   return [...lists].map(([, word]) => assigned(word!) ?? word!).filter((name) => /\d$/.test(name) && usual.test(name));
 }
 
-/** The names that nodes begin with, as far as a script or its stack files use them. */
+/** Returns the default node names, such as `swarm-2`, that a script or stack file uses. */
 export const keptIn = (script: string): readonly string[] => script.match(/(?<![\w.]|\w-)swarm-\d+(?![\w-])/g) ?? [];
 
-/** The node that gets a name: if possible one of the name's address, number or letter, else a worker. */
+/** Picks the node to rename: preferably one that matches the name's address, number or letter, otherwise a worker. */
 function nodeFor(name: string, nodes: readonly Node[], role = roleByName(name), among = nodes): Node | undefined {
   const free = among.filter(
     ({ Spec, Description, Status }) =>
@@ -129,7 +149,7 @@ function nodeFor(name: string, nodes: readonly Node[], role = roleByName(name), 
   const letter = /(?:[_-]|node|manager|worker)([a-e])$/i.exec(name)?.[1];
   const number = letter ? Number.parseInt(letter, 16) - 9 : Number(/\d*$/.exec(name)![0]);
   const byAge = nodes.toSorted((a, b) => Date.parse(a.CreatedAt) - Date.parse(b.CreatedAt));
-  // The numbers of machines that a script has brought begin behind those of the simulation's own.
+  // Machines that a script added are numbered after the simulation's own, so count those by age instead.
   const isOfOthers = nodes.every(({ Status }) => !Status.Addr?.startsWith('192.168.99.'));
   const alike = isOfOthers ? byAge[number - 1]?.Description.Hostname : `swarm-${number}`;
   return (
@@ -140,7 +160,10 @@ function nodeFor(name: string, nodes: readonly Node[], role = roleByName(name), 
   );
 }
 
-/** Whether a name is that of a node, with one wrong letter within its last word. Another end means another machine. */
+/**
+ * Returns true if a name differs from a node's name by one letter inside its last word. A different ending means a
+ * different machine.
+ */
 function isMisspelt(name: string, nodes: readonly Node[]): boolean {
   const [, before = '', end] = /^(.*?)[a-z]{5,}([a-z][^a-z]*)$/i.exec(name) ?? [];
   if (end === undefined) return false;
@@ -149,22 +172,22 @@ function isMisspelt(name: string, nodes: readonly Node[]): boolean {
   return closest(name, alike, 1) !== undefined;
 }
 
-/** Gives the nodes of a swarm the names that a script of another author has for them. */
+/** Renames the swarm's nodes to the names that the script's author used. */
 export class NamedNodes {
   constructor(
     private readonly client: EngineClient,
     private readonly sleep: (milliseconds: number) => Promise<void>,
     private readonly say: (text: string) => void,
     private readonly workers: readonly string[] = [],
-    /** Whether a new node joins for a name when all have one. */
+    /** True if a new node may join when a name is needed and all nodes are already renamed. */
     private readonly mayAdd = true,
-    /** Names that nodes get at the first request about any node. It empties this list. */
+    /** Names to assign at the first request about any node. That request empties this array. */
     private readonly sought: string[] = [],
-    /** Names that nodes keep, as the script uses them. It adds those of constraints. */
+    /** Node names that must stay, because the script uses them. Names in constraints are added to this set. */
     private readonly kept = new Set<string>(),
   ) {}
 
-  /** The nodes that may get another name. The script's own machine always may: it has the script's files. */
+  /** Returns the nodes that may be renamed. The script's own machine always may, because it has the script's files. */
   #open(nodes: readonly Node[]): readonly Node[] {
     return nodes.filter(({ Description: { Hostname = '' } }) => Hostname === 'swarm-1' || !this.kept.has(Hostname));
   }
@@ -181,20 +204,20 @@ export class NamedNodes {
     ];
     const isStack = names.length > 0 && JSON.stringify(body ?? '').includes('com.docker.stack.namespace');
     for (const name of names) {
-      // A stack file is written for a swarm that has its machines, whatever they are called.
+      // Accept even unusual names from a stack file, which is written for a swarm that has those machines.
       const isOfStack = isStack && !isOther.test(name) && !isNoMachine.test(name);
       if (usual.test(name.replace(domain, '')) || this.workers.includes(name) || isOfStack)
         await this.give(name, body as Partial<ServiceSpec> | undefined);
     }
     for (const name of constrained(method, path, body, /\bnode\.hostname ?!= ?([\w.-]+)/g)) {
       if (!usual.test(name.replace(domain, '')) || isNoMachine.test(name) || /exist/.test(name)) continue;
-      // A service that avoids a node needs another one, and no new one.
+      // Rename a node that a service avoids only if another node is left, and never add one for this.
       const members = await this.client.nodes.list().catch(() => []);
       if (members.length > 1 && this.#nodeFor(name, members)) await this.give(name);
     }
   };
 
-  /** This machine's node, where that has no name of the script yet, and an image that is in no registry. */
+  /** Returns this machine's node if it hasn't been renamed yet and has the image, which is in no registry. */
   async #builderOf(image: string | undefined, members: readonly Node[]): Promise<Node | undefined> {
     const found = image && (await this.client.images.list()).find(({ RepoTags }) => RepoTags?.includes(image));
     if (!found || !(await isOnlyHere(this.client, image, found))) return undefined;
@@ -203,14 +226,15 @@ export class NamedNodes {
   }
 
   /**
-   * Whether a name means a node that has no name of the script yet: a worker, unless a new machine `joins` as a manager. A script that
-   * has made services or named a node before it `hasMet` any machine is on its manager already, and means any node of that swarm. So does one that
-   * asks the machine for a page, as it `serves`.
+   * Returns true if a name should go to an existing node that hasn't been renamed. Normally that is a worker, unless
+   * `joins` says that a new machine joins as a manager. Any node will do if the script created services or named a node
+   * before it reached any machine (`hasMet`), as it is then already on its manager, or if it sends the machine an HTTP
+   * request (`serves`).
    */
   async hasFree(name: string, joins: boolean, hasMet: boolean, serves: boolean): Promise<boolean> {
     const members = await this.client.nodes.list().catch(() => []);
     const node = this.#nodeFor(name, members);
-    // A new node answers for the services when all others have their names.
+    // If all nodes are already renamed, a new node can answer requests for the services.
     if (!node) return serves && this.mayAdd && members.length > 0 && (await this.client.services.list()).length > 0;
     if (members.length === 1 && !serves) return false;
     if (!hasMet && members.some(({ Description }) => !unnamed.test(Description.Hostname ?? ''))) return true;
@@ -220,8 +244,8 @@ export class NamedNodes {
   }
 
   /**
-   * Gives the name of a machine of docker-machine to a node that has none yet, and makes a manager of it where the script needs one.
-   * The first name without a role or a higher number means the leader. Gives whether there was such a node.
+   * Assigns a docker-machine name to a node that hasn't been renamed, and promotes the node if the script needs a
+   * manager. The first name without a role or a higher number goes to the leader. Returns false if no node was free.
    */
   async giveMachine(name: string, managers: readonly string[]): Promise<boolean> {
     const { nodes } = this.client;
@@ -239,7 +263,7 @@ export class NamedNodes {
     return true;
   }
 
-  /** The name of the oldest worker that isn't `taken`, where the swarm has services. */
+  /** Returns the name of the oldest ready worker that isn't in `taken`, if the swarm has services. */
   async workerBeside(taken: readonly string[]): Promise<string | undefined> {
     const members = await this.client.nodes.list().catch(() => []);
     if (members.length < 2 || (await this.client.services.list()).length === 0) return undefined;
@@ -250,30 +274,30 @@ export class NamedNodes {
       .find((name) => !taken.includes(name));
   }
 
-  /** Gives a name to a node, if none has it. That node is to run `service`. */
+  /** Assigns a name to a node, unless one already has it. Prefers a node that can run `service`. */
   async give(name: string, service?: Partial<ServiceSpec>): Promise<void> {
     const { lab, nodes } = this.client;
     if ((await lab.nodes()).some((machine) => isCalled(machine, name))) return;
-    // The engine itself says so when this machine isn't a manager.
+    // If this machine isn't a manager, leave it to the engine to report that.
     const members = await nodes.list().catch(() => []);
-    // A node stays in its swarm when its machine is gone.
+    // A node stays in the swarm even after its machine is gone.
     const isMember = members.some(({ Description }) => Description.Hostname === name);
     if (members.length === 0 || isMember || isMisspelt(name, members)) return;
-    // A login gave a machine its name without the domain.
+    // A login may already have given a machine this name without the domain.
     const short = members.find(({ Description }) => Description.Hostname === name.replace(domain, ''));
     const constraints = otherConstraints(service);
     const role = roleByName(name) ?? roleIn(constraints) ?? (this.workers.includes(name) ? 'worker' : undefined);
     const fitting = members.filter((one) => nodeMatches(constraints, { ...one, Role: one.Spec.Role }));
     const image = service?.TaskTemplate?.ContainerSpec?.Image;
-    // A script runs the images that it builds on its own machine, unless a name plainly means another one.
+    // A script runs the images that it builds on its own machine, unless the name clearly means another machine.
     const builder = role === 'worker' || /[2-9]$/.test(name) ? undefined : await this.#builderOf(image, members);
     const fit =
       this.#nodeFor(name, members, role, fitting) ??
       (fitting.length < members.length ? this.#nodeFor(name, members, role ?? 'manager', fitting) : undefined);
-    // No node fits a label that the script adds later.
+    // Fall back to ignoring the constraints, because the script may add the required label later.
     const node =
       short ?? (builder && (!fit || fitting.includes(builder)) ? builder : (fit ?? this.#nodeFor(name, members, role)));
-    // A swarm that has a second or third manager has a first one, too.
+    // Don't name the leader `manager2` or higher: such a swarm also has a first manager.
     const isFurther =
       this.mayAdd && !short && node?.ManagerStatus?.Leader && /(?:manager|master)[_-]?0*[2-7]$/i.test(name);
     const free = isFurther ? undefined : node?.Description.Hostname;
@@ -290,7 +314,7 @@ export class NamedNodes {
     await this.#known(name);
   }
 
-  /** Waits until the swarm knows a node by a name. */
+  /** Waits until the swarm lists a node with this name. */
   async #known(name: string): Promise<void> {
     const isKnown = async () =>
       (await this.client.nodes.list()).some(({ Description }) => Description.Hostname === name);

@@ -1,23 +1,23 @@
-// Signs that a script's author has a swarm of one machine.
+// Detects scripts that were written for a swarm of one machine.
 import { callsSsh } from '../pages/machine-calls';
 import { fromFirstService, functionsIn, onWorkers, ownFile, ownFolder } from './script-text';
 
-/** A command other than `ssh` that reaches another machine. */
+/** Matches a command other than `ssh` that reaches another machine. */
 const travels =
   /\bssh-(?:copy-id|keyscan)\b|\bswarm join |\b(?:docker-machine|multipass)\b|(?<!unset )\bDOCKER_HOST\b|\bdocker (?:-H|--context|context (?!show))/;
 
-/** A script without the texts that it prints with `cat`. */
+/** Removes the here-documents that a script prints with `cat`. */
 const withoutTexts = (script: string): string =>
   script.replace(/^[ \t]*cat <<-? *['"]?(\w+)['"]?\n(?:.*\n){0,80}?\t*\1$/gm, '');
 
-/** A script without its commands for its own node. */
+/** Removes the `docker node` commands that a script runs on its own node. */
 const withoutOwnNode = (script: string): string =>
   script.replace(
     /\bdocker node (?:inspect|update (?!.*--availability))(?=.*(?:\bself\b|\$\(hostname\)|\$\{?HOSTNAME\b|\.Swarm\.NodeID))/g,
     '',
   );
 
-/** A script without the lists of nodes that it drops, or that a stack's deployment only shows. */
+/** Removes each `docker node ls` whose output is discarded or, in a script without `service create`, only displayed. */
 const withoutNodeLists = (script: string): string =>
   script.replace(
     script.includes('service create')
@@ -26,18 +26,18 @@ const withoutNodeLists = (script: string): string =>
     '',
   );
 
-/** Words with which a script cares where its tasks run. */
+/** Matches text that shows that a script cares where its tasks run. */
 const ofPlaces =
   /\bdocker node\b|\bnode[.=]\w|--mode[ =]global\b|\bconstraint\b|per-node\b|\.Node\b|(?<!Swarm)\.NodeID/;
 
-/** Whether a script gives a service two replicas. */
+/** Returns true if the script creates the named service with two replicas. */
 const hasTwo = (script: string, name: string | undefined): boolean =>
   name !== undefined && new RegExp(`service create(?=.* --name[ =]${name} ).* --replicas[ =]2\\b`).test(script);
 
 const list = String.raw`(?:sudo )?docker (?:ps|container l[si]\w*)`;
 const choice = String.raw` [^)\x60\n]*(?:name=|label=com\.docker\.s|\| *(?:awk '\/|e?grep ))`;
 
-/** Commands that need a service's container on their own machine. */
+/** Matches commands that need a service's container on the local machine. */
 const picks = new RegExp(
   [
     String.raw`(?:\$\( *|\x60)${list}${choice}`,
@@ -48,40 +48,53 @@ const picks = new RegExp(
   'm',
 );
 
-/** A condition that needs such a container, unless each node has one. */
+/**
+ * Matches a condition that waits or tests for a service's container on the local machine. It already holds if each node
+ * has one.
+ */
 const asksFor = new RegExp(String.raw`\b(?:if|until|while) (?:! )?${list}${choice}`);
 
-/** The commands that may run once a script has services: those behind the first one, and its functions, also those of other files. A function that lists all containers clears them away. */
+/**
+ * Returns the commands that may run once a script has services: everything from the first service on, plus all
+ * functions, including those in other files. Leaves out `docker ps -a` in functions, which is for cleanup.
+ */
 function withServices(script: string): string {
   const later = fromFirstService(script);
   return later && [later, ...functionsIn(script).map(([text]) => text.replace(/\bdocker ps -\w*a/g, ''))].join('\n');
 }
 
-/** Whether a script needs a service's container on its own machine. */
+/** Returns true if a script needs a service's container on its own machine. */
 function needsContainer(script: string): boolean {
   const later = withServices(script);
   return picks.test(later) || (asksFor.test(later) && !/--replicas[ =](?:[3-9]|\d\d)/.test(script));
 }
 
-/** Whether a script looks for the containers of its services on its own machine, and cares for no other one. */
+/**
+ * Returns true if a script looks for its services' containers on its own machine and doesn't care about other machines.
+ */
 const looksHere = (script: string): boolean =>
   needsContainer(script) &&
   !ofPlaces.test(withoutNodeLists(script)) &&
-  // Such a command needs exactly one container there, which three replicas on three nodes give it.
+  // `docker exec $(docker ps ...)` needs exactly one local container, which three replicas on three nodes provide.
   !(/--replicas[ =]3\b/.test(script) && /\bexec (?:-\w+ )*\$\(docker ps [^|)]*\)/.test(script)) &&
   !hasTwo(script, /\bexec (?:-\w+ )*\$\(docker ps [^|)]*name=([\w-]+)[^|).]*\)/.exec(script)?.[1]);
 
 const allNodes = String.raw`\$\((?:sudo )?docker node ls (?:-q|--quiet|--format[ =]["']?\{\{ ?\.(?:Hostname|ID) ?\}\}["']?)\)`;
 
-/** Commands that work only in a swarm of one node: they take all nodes for one. */
+/**
+ * Matches commands that only work in a one-node swarm, such as those that use the list of all nodes as a single node.
+ */
 const isAlone = new RegExp(
   String.raw`\bswarm init .*--advertise-addr[ =]"?127\.|\bnode update [^;&|\n]*${allNodes}|\b(\w+)="?${allNodes}[\s\S]{0,500}\bnode update [^;&|(\n]* "?\$\{?\1\b`,
 );
 
-/** A service's mount of a file beside the script, which no other machine has. */
+/** Matches a service that mounts a file from the script's folder, which other machines don't have. */
 const ownMount = /\bservice create .*\b(?:source|src)=["']?\$[({]?(?:PWD|pwd)\b/;
 
-/** Whether a script mounts a folder that it makes, by the variable or the top folder that both begin with. */
+/**
+ * Returns true if a script mounts a folder that it creates. Compares only the variable or top-level folder that both
+ * paths start with.
+ */
 function mountsMade(script: string): boolean {
   const ofService =
     /\bservice create (?!.*\bglobal\b)(?=.*\btype=bind\b).*\b(?:source|src)=(?!\/(?:etc|var\/(?:lib\/docker|log|run))\b)(\S+)/.exec(
@@ -94,12 +107,15 @@ function mountsMade(script: string): boolean {
   });
 }
 
-/** Whether a script pushes to a registry that only its own machine reaches. */
+/** Returns true if a script pushes to a registry that only its own machine can reach. */
 const pushesHere = (script: string): boolean =>
   /\bdocker run .* registry(?::[\w.]+)?(?=\s*(?:$|[>|;&]))/m.test(script) &&
   /\b(?:127\.0\.0\.1|localhost):\S+\//.test(script);
 
-/** Whether a script deploys images that it builds or mounts its own files, and gives them to no other machine. */
+/**
+ * Returns true if a script deploys images that it builds, or mounts its own files, without copying them to other
+ * machines.
+ */
 const keepsFiles = (script: string): boolean =>
   (/\bdocker(?:[ -]compose(?: -\S+ \S+)*| buildx| image)? build\b/.test(script) ||
     ((ownFile.test(script) || ownMount.test(script) || mountsMade(script)) && !script.includes('constraint'))) &&
@@ -107,7 +123,7 @@ const keepsFiles = (script: string): boolean =>
   (!/\bpush\b/.test(script) || pushesHere(script)) &&
   !/\b(?:docker (?:image )?save|scp|rsync|node (?:update|promote|demote|rm)|node\.hostname)\b/.test(script);
 
-/** The things that a script expects on its own machine, where it names no other one. */
+/** Returns which things a script expects on its own machine, or undefined if it expects none or uses other machines. */
 export function keptHere(commands: string): 'containers' | 'images and files' | undefined {
   const whole = withoutTexts(commands);
   if (callsSsh.test(whole) || travels.test(whole) || onWorkers.test(whole)) return undefined;

@@ -10,28 +10,33 @@ import {
   onWorkers,
 } from './script-text';
 
-/** A line that makes a new swarm in any case, on this machine or on one that the script logs in to, also through a function that shows it. */
+/** Matches an unconditional `docker swarm init`, whether it runs locally, over ssh or through a wrapper function. */
 const makes =
   /^(?:(?:if|sudo|run\w*|step|show|exe\w*|cmd|ssh (?:-\S+ )*\S+) +["']?|\w+ +["'])*docker (?:(?:-H|--host)[ =]\S+ )*swarm init\b/m;
 
-/** Commands with which a script finds out whether there is a swarm. */
+/** Matches commands that test whether a swarm exists. */
 const asks = /\b(?:info|node (?:ls|list|inspect))\b.*(?:Swarm|\|\||&&|> ?\/dev\/null|; ?then)/;
 
-/** A branch of `if` that makes a swarm, and then networks, secrets or configs. */
+/** Matches an `if` branch that creates a swarm and then networks, secrets or configs. */
 const prepares =
   /\b(?:then|else)\n(?:.*\n){0,3}?([ \t]+)(?:sudo )?docker swarm init\b.*\n(?:(?:\1.*)?\n){0,12}?\1.*\bdocker (?:config|network|secret) create /;
 
-/** A branch in which a script fails, or asks what to do, because there is a swarm already. */
+/** Matches a branch in which a script fails, or asks what to do, because a swarm already exists. */
 const refuses = /^\s*if [^\n!]*\bactive\b[^\n!]*\n(?:(?![ \t]*fi\b).*\n){0,8}?[ \t]*(?:exit [1-9]|(?:fatal|read)\b)/m;
 
-/** A line that lets another machine join, also with a command that the script keeps in a variable or a file. */
+/**
+ * Matches a line that joins another machine to the swarm, even if the join command is stored in a variable or a file.
+ */
 const joinsOthers =
   /\b(?:p?ssh\w*\}?"? |multipass exec |docker (?:-H|--host|--context|exec )|DOCKER_HOST=).*(?:\bswarm join |\$\(cat \S*join|\$\{?\w*join(?:_?c(?:m|omman)d)?\b)|\bexport DOCKER_HOST=["']?(?:ssh|tcp):[\s\S]*\bswarm join /i;
 
-/** Whether the commands that `scriptOf` gives let other machines join. */
+/** Returns true if a script, as returned by `scriptOf`, joins other machines to the swarm. */
 export const letsOthersJoin = (script: string): boolean => joinsOthers.test(script);
 
-/** Whether a script's logins let machines leave, and pass on no manager's work and no other command. */
+/**
+ * Returns true if a script logs in to machines to make them leave the swarm, and runs no manager commands or forwarded
+ * commands there.
+ */
 export function dismissesOthers(script: string): boolean {
   const logins = [script.match(/\bssh\w*.*/gi), script.match(longLogin)].join();
   return (
@@ -40,10 +45,10 @@ export function dismissesOthers(script: string): boolean {
   );
 }
 
-/** A branch of `case` for one of a script's tasks, or for a point of its menu. */
+/** Matches a `case` branch for one of a script's subcommands or menu items. */
 const task = /^[ \t]*["']?-*(?:init|create|setup|deploy|status|up|start|1)\b[^()\n]*\)/m;
 
-/** The beginning of a script without the functions that it doesn't call. */
+/** Removes the functions that are never called from a part of a script. */
 function withoutUncalled(script: string): string {
   const words = script.split(/[^\w-]+/);
   return script.replace(declared, (whole, _, name: string) =>
@@ -51,16 +56,16 @@ function withoutUncalled(script: string): string {
   );
 }
 
-/** A branch of `case`, with its patterns. */
+/** Matches a `case` branch, capturing its patterns and its commands. */
 const branch = /^[ \t]*((?:["']?[\w-]+["']? *\| *)*["']?[\w-]+["']?)\)((?:(?!;;)[\s\S])*)/gm;
 
-/** Whether one of `words` picks a branch of `case` that makes a swarm, itself or in a function. */
+/** Returns true if one of `words` selects a `case` branch that creates a swarm, directly or through a function. */
 function picksInit(script: string, words: readonly string[]): boolean {
   const functions = functionsIn(script);
   const makers = new Set<string>();
   const makesOne = (text: string) =>
     text.includes('swarm init') || text.split(/[^\w-]+/).some((word) => makers.has(word));
-  // A function may call one that stands further down.
+  // Go through the functions in both directions, because one may call another that is defined later.
   for (const [whole, , name] of [...functions, ...functions.toReversed()]) if (makesOne(whole)) makers.add(name!);
   return [...script.matchAll(branch)].some(
     ([, patterns = '', commands = '']) =>
@@ -68,49 +73,50 @@ function picksInit(script: string, words: readonly string[]): boolean {
   );
 }
 
-/** A branch that a script takes for its first argument, without another one. */
+/** Matches a branch without `else` that depends on the script's first argument. */
 const forArgument = /^if .*\$\{?1\b.*\n(?:(?!fi\b|el(?:se|if)\b).*\n){0,40}fi\b|^(?:if )?\[.*\$\{?1\b.*/gm;
 
-/** A command of the script's own machine that fails without a swarm. */
+/** Matches a command on the script's own machine that fails without a swarm. */
 const usesSwarm = /^(?:[^\s|][^|\n]*\| *)?(?:sudo )?docker (?:(?:config|secret|service) create|stack deploy) /m;
 
-/** Whether a script makes its swarm itself. `words`: its arguments. */
+/** Returns true if a script creates its own swarm. `words` are the script's arguments. */
 export function makesSwarm(text: string, words: readonly string[] = []): boolean {
   const all = commandsOf(text);
-  // `--force-new-cluster` mends a swarm, unless the script goes on to build one.
+  // Ignore `--force-new-cluster`, which repairs an existing swarm, unless the script goes on to build a swarm.
   const builds = joinsOthers.test(all) && !/\bnode (?:rm|demote)\b/.test(all);
   const script = builds ? all : all.replace(/^.*--force-new-cluster.*/gm, '');
   const first = /^(?!.*\bdocker (?:container )?(?:exec\b|run .*\bdockerd\b)).*\bswarm init\b/m.exec(script);
   if (!first) return false;
   const before = script.slice(0, first.index);
   if (!task.test(script) && refuses.test(before)) return true;
-  // A trap leaves the swarm only afterwards, and a branch for an argument that ends the script never comes to the rest.
+  // Ignore a `swarm leave` in a trap, which runs later, and in an argument's branch that exits before the rest.
   const passed = before
     .replace(/^[ \t]*trap .*/gm, '')
     .replace(forArgument, (one) => (/\bexit\b/.test(one) ? '' : one));
   if (withoutUncalled(passed).includes('swarm leave')) return false;
-  // A machine that leaves the script's swarm makes a second one.
+  // Here another machine leaves the swarm that the script already uses, and creates a second one.
   if (/\bssh .*\bswarm leave\b/.test(first[0]) && usesSwarm.test(before.replace(longLogin, ''))) return false;
-  // A script with several tasks may have been called for another one.
+  // A script with several subcommands may have been called with one that creates no swarm.
   const given = [...words, ...(script.match(/(?<=\.sh"? +)\S+/g) ?? [])];
   const isCalled =
     !task.test(script) || given.some((word) => /^-*(?:init|create|setup)/.test(word)) || picksInit(script, given);
-  // One that asks first takes any swarm, unless it lets its own machines join, or makes the swarm on another one.
+  // A script that first checks for a swarm accepts any swarm, unless it joins its own machines or creates the swarm on
+  // another machine.
   const hasOthers =
     joinsOthers.test(script) || (/\bssh /.test(script) && /="?\$\(.*join-token|\bssh .*swarm init/.test(script));
   const takesAny = asks.test(script.slice(0, first.index + first[0].length)) && !hasOthers && !prepares.test(script);
   return makes.test(first[0]) || (!takesAny && isCalled);
 }
 
-/** Whether a script may have a `swarm init` that must succeed. */
+/** Returns true if a script may have a `swarm init` that must succeed. */
 export const needsInit = (script: string): boolean =>
   script !== '' && !/\bswarm init\b.*\|\| *(?:true|:|echo|log|warn)/.test(script);
 
-/** A command for a node that isn't the first one, by its usual name. */
+/** Matches a command for a node whose name shows that it isn't the first node, such as `worker1` or `node2`. */
 const ofOtherNode =
   /^(?:sudo )?docker node (?:inspect|promote|ps|update) (?:.* )?[\w-]*(?:worker[\w-]*|node-?0?[2-9]) *(?:$|[>|;&])/m;
 
-/** Whether a script places tasks on workers or names some, and leaves it to its reader to let them join. */
+/** Returns true if a script places tasks on workers or names workers, but leaves joining them to its reader. */
 export const lacksWorkers = (script: string): boolean =>
   !script.includes('swarm join ') &&
   !joinsOthers.test(script) &&
@@ -118,21 +124,24 @@ export const lacksWorkers = (script: string): boolean =>
     /^(?:sudo )?docker node promote [<[]/m.test(script) ||
     ofOtherNode.test(fromFirstService(script).replace(/ --role[ =]worker/g, '')));
 
-/** Whether a script makes its swarm in containers alone, and asks its own engine for nothing that needs one. */
+/** Returns true if a script creates its swarm only inside containers, and needs no swarm on its own engine. */
 const isOfContainers = (script: string): boolean =>
   /\bdocker(?: container|[ -]compose)? exec .*\bswarm init\b/.test(script) &&
   !/^(?!.*\bexec\b).*\bdocker (?:swarm(?! leave)|node|service|stack|secret|config|network .*overlay)\b/m.test(script);
 
-/** A line with which the script's own machine joins a swarm. */
+/** Matches a line that joins the script's own machine to a swarm. */
 const joinsItself = /^[ \t]*(?:(?:if|!|sudo) +)*docker swarm join /m;
 
-/** Whether a script's own machine joins before it does a manager's work. One that does it afterwards only mends a lost membership. */
+/**
+ * Returns true if a script joins its own machine before it runs any manager command. A later join only restores a lost
+ * membership.
+ */
 function joinsFirst(script: string): boolean {
   const at = script.search(joinsItself);
   return at >= 0 && !/^(?:sudo )?docker (?:node|service|stack) /m.test(script.slice(0, at));
 }
 
-/** Whether a script's first join brings a node back: the script lets it leave before, and takes it for a member. */
+/** Returns true if a script's first join brings back a node that the script treats as a member and has made leave. */
 function rejoins(text: string): boolean {
   return [text, inCalledOrder(text)].some(leavesFirst);
 }
@@ -140,15 +149,19 @@ function rejoins(text: string): boolean {
 function leavesFirst(script: string): boolean {
   const at = Math.max(0, script.search(/\bswarm join /));
   const before = withoutUncalled(script.slice(0, at));
-  // A script may let the node leave only after its join has failed.
+  // A script may make the node leave only after its join has failed.
   const retries = /^.*(?:\|\||; *then\b)(?:.*\n){0,3}.*\bswarm leave\b/.test(script.slice(at));
-  // A script that builds its swarm forces machines to leave, or hides that they are in none.
+  // These commands assume membership. A script that builds a new swarm instead forces machines to leave, or ignores the
+  // error.
   const ofMember =
     /\bdocker node (?:demote|promote|rm|update)\b|\bnode ls\b.*\b[Dd]own\b|\bswarm leave["']? *(?:$|&&|;(?! *true))/m;
   return (retries || before.includes('swarm leave')) && !before.includes(';;') && ofMember.test(before);
 }
 
-/** The address that the shell's own machine advertises to its new swarm, where the script has a registry at it before. */
+/**
+ * Returns the address that the shell's machine advertises in `swarm init`, if the script pushes to a registry at that
+ * address first.
+ */
 export function registryAddress(text: string): string | undefined {
   const script = commandsOf(text);
   const init = /^(?:sudo +)?docker swarm init .*--advertise-addr[ =](\d+(?:\.\d+){3})\b/m.exec(script);
@@ -160,7 +173,10 @@ export function registryAddress(text: string): string | undefined {
   return init && !isAway && before.includes(`push ${init[1]}:`) ? init[1] : undefined;
 }
 
-/** The address that a script gives its own machine, as in `admin=10.0.0.5`: others copy files to it, and no command logs in there. */
+/**
+ * Returns the address that a script uses for its own machine, as in `admin=10.0.0.5`: files are copied to it, but no
+ * command logs in there.
+ */
 export function returnAddress(script: string): string | undefined {
   const [, name, address] =
     /^\s*((?:admin|control|local|my|this|workstation)\w*)=["']?(\d+(?:\.\d+){3})\b/im.exec(script) ?? [];
@@ -172,27 +188,30 @@ export function returnAddress(script: string): string | undefined {
     : undefined;
 }
 
-/** The machines of docker-machine to which a script gives a manager's commands. */
+/** Returns the docker-machine machines on which a script runs manager commands. */
 const machineManagers = (script: string): readonly string[] =>
   script
     .split(/\bdocker-machine (?:env|ssh) +["']?/)
     .slice(1)
     .flatMap((part) => (/\bdocker (?:config|node|secret|service|stack)\b/.test(part) && /^[\w.-]+/.exec(part)) || []);
 
-/** Whether a script creates its machines and their swarm in one go. Others may expect the machines of an earlier run. */
+/**
+ * Returns true if a script creates its machines and their swarm in one run. Other scripts may expect machines from an
+ * earlier run.
+ */
 export const createsAll = (script: string): boolean =>
   /^\s*docker-machine (?:-\S+ )*create\b[\s\S]*\bswarm init\b/m.test(script) &&
   !task.test(script) &&
   !/\bif .*\$\{?1\b/.test(script);
 
-/** The machines that a script expects at its beginning, and a note for its reader. */
+/** Returns the machines that a script expects at its start, with a note for the user. */
 export function fittedTo(text: string, wanted: Expected): Expected & { readonly note?: string } {
   const script = commandsOf(text);
   const { nodes, init } = wanted.swarm;
   if (wanted.host !== undefined) return wanted;
   const creates = /\bdocker-machine (?:-\S+ )*create\b|\bmultipass launch\b|\bvagrant up\b/.test(script);
-  // The addresses from 192.168.99.100 on are left to the machines that the script creates: tutorials name them.
-  // So are the names, where it calls them as the simulation does.
+  // Keep the addresses from 192.168.99.100 free for the machines that the script creates, because tutorials hard-code
+  // them. Keep the `swarm-N` names free too, if the script uses them.
   const name = (index: number) => (/\bswarm-[\d$]/.test(script) ? { name: `host-${index + 1}` } : {});
   const beside =
     creates && typeof nodes === 'number' && nodes < 100
@@ -202,10 +221,10 @@ export function fittedTo(text: string, wanted: Expected): Expected & { readonly 
     ? { ...wanted, swarm: { ...wanted.swarm, nodes: beside }, machine: beside[0]!.name ?? wanted.machine }
     : wanted;
   const { swarm } = fitted;
-  // Several managers are a swarm that is there, and the user has asked for them.
+  // If the user asked for several managers, keep the existing swarm.
   if (swarm.managers !== 1) return fitted;
   const staysHere = wanted.isOpen && keptHere(script);
-  // The one machine has room for all that the usual three take.
+  // Give the single machine enough resources for everything that the usual three would run.
   const room = staysHere && { cpus: 8, memoryGiB: 32 };
   if (init && makesSwarm(text, wanted.argv.slice(2))) {
     const note = creates ? {} : { note: 'This script makes its swarm itself: its machines begin without one' };
@@ -222,11 +241,11 @@ export function fittedTo(text: string, wanted: Expected): Expected & { readonly 
     return { ...wanted, swarm: { ...swarm, nodes: 1, ...room }, note };
   }
   if (!init || creates || typeof nodes !== 'number') return fitted;
-  // A script that leaves the swarm and makes a new one needs free machines for its joins, too.
+  // A script that leaves the swarm and creates a new one also needs free machines for its joins.
   const makesAnew = script.includes('swarm init');
   if (makesAnew && !(script.includes('swarm leave') && (joinsItself.test(script) || joinsOthers.test(script))))
     return fitted;
-  // Only a manager shows a token.
+  // A script that prints a join token before it joins must be on a manager.
   const leads = /^(?:sudo )?docker swarm join-token /m.test(script.slice(0, script.search(joinsItself)));
   if (!makesAnew && !leads && joinsFirst(script) && !/\bdocker-machine env\b|DOCKER_HOST=/.test(script)) {
     const machine = `swarm-${nodes + 1}`;
@@ -236,7 +255,7 @@ export function fittedTo(text: string, wanted: Expected): Expected & { readonly 
   if (!/\bswarm (?:join|init) /.test(script) && /\bdocker-machine (?:env|ip|ssh)\b/.test(script))
     return { ...wanted, machineManagers: machineManagers(script) };
   if (!makesAnew && joinsItself.test(script) && !joinsFirst(script) && !joinsOthers.test(script)) return wanted;
-  // Containers may be the machines that join, unless a login does it.
+  // The joining machines may be containers, unless the join runs over ssh.
   const mayJoinInside =
     /\bdocker (?:container )?exec\b/.test(script) && !/\bssh (?!.*\bexec\b).*\bswarm join /.test(script);
   if (!(/\bswarm join /.test(script) || joinsOthers.test(script)) || mayJoinInside) return wanted;

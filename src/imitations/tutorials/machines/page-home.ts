@@ -1,4 +1,4 @@
-// A page whose first prompt shows `~` begins in its author's home folder.
+// The author's home folder, in which a tutorial starts if its first prompt shows `~`.
 
 import os from 'node:os';
 import { homeFolder } from '../../../client/node/home';
@@ -15,19 +15,22 @@ export interface Home {
   readonly path: string;
 }
 
-/** The user of such a prompt, where the page also names that folder on that machine, and doesn't make machines from there. */
+/**
+ * Returns the user in the first prompt if that prompt shows `~`, and the tutorial refers to the home folder on that
+ * machine and creates no machines from there.
+ */
 function userAtHome(page: string): string | undefined {
   const steps = stepsOf(page).filter(({ prompt }) => prompt === 'machine');
   const [, user, folder] = /^[ \t]*\[?(\w[\w-]*)@[\w.-]+[: ]([^\s\]$#]*)/m.exec(page) ?? [];
   if (folder !== '~' || !steps[0]?.login.startsWith(`${user}@`)) return undefined;
   const typed = steps.flatMap(({ host, command }) => (host === steps[0]!.host ? command : [])).join('\n');
-  // Hidden files are settings, which pages don't reach from the current folder.
+  // Ignore dotfiles: they are settings, which tutorials don't access through the current folder.
   const home = `(?:~|\\$\\{?HOME\\}?|${homeOf(user!)})`;
   const isNamed = new RegExp(`(?<=[\\s="'])${home}(?![\\w-]|/\\.)`).test(typed);
   return isNamed && !callsMachineTool.test(typed) ? user : undefined;
 }
 
-/** The author's home folder, where a page begins there and it isn't a real folder of the user's. */
+/** Returns the author's home folder if the tutorial starts there, unless it is a real folder of the user. */
 export function homeOfPage(page: string, cwd: string): Home | undefined {
   const user = userAtHome(page);
   if (user === undefined) return undefined;
@@ -35,7 +38,10 @@ export function homeOfPage(page: string, cwd: string): Home | undefined {
   return isUserPath(homeOf(user), folders) ? undefined : { user, path: homeOf(user) };
 }
 
-/** Files in which that home shows a real folder and keeps what is written, as after a login. Logins from there show the real one, too. */
+/**
+ * Returns files in which the author's home folder shows a real folder and keeps what is written, as after a login.
+ * Logins from there show the real folder too.
+ */
 export function withHome(files: Files, { user, path }: Home, folder: string): Files {
   const showAtHome = (one: string) => files.showAtHome?.(one, folder);
   showAtHome(user);

@@ -1,4 +1,4 @@
-// A page that shows whole sessions names its author's machines: in its prompts, and in its lists of nodes.
+// Finds the names of the author's machines in a tutorial's prompts and in its `docker node ls` output.
 
 import { callsOthers } from '../pages/machine-calls';
 import { stepsOf } from '../pages/page-steps';
@@ -13,7 +13,10 @@ const isName = (host: string): boolean => /^(?!localhost\b)[a-z][a-z\d.-]*$/i.te
 
 const exportsFolders = ({ command }: Step): boolean => command[0]!.includes('/etc/exports');
 
-/** The one machine of a page that exports folders, with the one address from which the page mounts them. */
+/**
+ * Returns the tutorial's NFS server, if exactly one machine exports folders and they are mounted from exactly one
+ * address.
+ */
 function fileServerOf(steps: readonly Step[]): { readonly name: string; readonly address: string } | undefined {
   const names = new Set(steps.filter(exportsFolders).map(({ host }) => host));
   const typed = steps.flatMap(({ command }) => command).join('\n');
@@ -21,12 +24,15 @@ function fileServerOf(steps: readonly Step[]): { readonly name: string; readonly
     typed.match(/(?<=[=,"']addr=|\bshowmount -e +|\b(?:mount .*|device=["']?)(?=[\d.]+:\/))\b\d+(?:\.\d+){3}\b/g),
   );
   const [[name], [address]] = [names, addresses];
-  // The simulation's machines have such addresses already.
+  // Loopback and 192.168.99.x addresses are already in use by the simulated machines.
   const isFree = address && !/^(?:127|192\.168\.99)\./.test(address);
   return name && isFree && names.size === 1 && addresses.size === 1 ? { name, address } : undefined;
 }
 
-/** Whether a machine exports folders or has a server's name, and the page neither types docker there nor has its name for a node. */
+/**
+ * Returns true if a machine exports folders or is named like a server, and the tutorial neither runs docker on it nor
+ * uses it as a node.
+ */
 const onlyServes = (name: string, steps: readonly Step[]): boolean =>
   !roleByName(name) &&
   (isServerName(name) || steps.some((step) => step.host === name && exportsFolders(step))) &&
@@ -36,7 +42,10 @@ const onlyServes = (name: string, steps: readonly Step[]): boolean =>
     return isNode || (host === name && /\bdocker /.test(line));
   });
 
-/** The place of a machine when the page begins. `listed`: its first state in a list, which is empty for a worker. */
+/**
+ * Returns a machine's role in the swarm when the tutorial starts. `listed` is its first manager status in `docker node
+ * ls`, which is empty for a worker.
+ */
 function placeOf(name: string, steps: readonly Step[], listed: string | undefined): 'manager' | 'none' | 'worker' {
   const typed = steps.filter(({ host }) => host === name);
   const first = typed.find(
@@ -57,21 +66,24 @@ function placeOf(name: string, steps: readonly Step[], listed: string | undefine
   if (first && ofManager.test(first.command[0]!) && !first.shown.join().includes('not a swarm manager'))
     return 'manager';
   if (onlyServes(name, steps)) return 'none';
-  // The author's own computer only leads to the others.
+  // A machine that only runs ssh is the author's own computer, outside the swarm.
   return typed.every(({ command }) => !/\bdocker /.test(command[0]!)) &&
     typed.some(({ command }) => /\bssh /.test(command[0]!))
     ? 'none'
     : (roleByName(name) ?? 'worker');
 }
 
-/** The machines of a page in place of those that `wanted` has. A page that makes its swarm itself only names the shell's machine. */
+/**
+ * Replaces the machines in `wanted` with the tutorial's. If the tutorial creates its own swarm, only the shell's
+ * machine takes its name from a prompt.
+ */
 export function withMachinesOf<Fitted extends Expected & { readonly note?: string | undefined }>(
   page: string,
   wanted: Fitted,
 ): Fitted {
   const { swarm } = wanted;
   const steps = stepsOf(page).filter(({ prompt }) => prompt === 'machine');
-  // A prompt without a machine's name is that of the node with the star.
+  // A prompt without a hostname belongs to the node that `docker node ls` marks with a star.
   const starred = steps.length > 0 ? /^[ \t]*[0-9a-z]{25} +\* +(\S+)/m.exec(page)?.[1] : undefined;
   const isAnonymous = steps.every(({ host, command }) => !isName(host) && !callsOthers.test(command[0]!));
   const own = (isAnonymous ? starred : steps[0]?.host) ?? '';
@@ -79,7 +91,7 @@ export function withMachinesOf<Fitted extends Expected & { readonly note?: strin
   const hosts = new Set(steps.map(({ host }) => host).filter(isName));
   const listed = new Map<string, string>();
   for (const [, whole = '', state = ''] of page.matchAll(nodeRow)) {
-    // A prompt leaves out the domain.
+    // Prompts show hostnames without the domain.
     const name = hosts.has(whole.split('.')[0]!) ? whole.split('.')[0]! : whole;
     if (isName(name) && !listed.has(name)) listed.set(name, state);
   }
@@ -87,7 +99,8 @@ export function withMachinesOf<Fitted extends Expected & { readonly note?: strin
   const fitted = { ...wanted, machine: own, isOfPage: true };
   if (!swarm.init || (names.length === 1 && listed.size === 0)) {
     if (/^swarm-\d+$/.test(own)) return wanted;
-    // Joins behind a prompt without a name take the next machine: those of the page's list, its workers first.
+    // A join at a prompt without a hostname uses the next machine, so name those after the tutorial's node list,
+    // workers first.
     const joining = isAnonymous && !page.includes('dind') ? [...listed].filter(([name]) => name !== own) : [];
     joining.sort(([, a], [, b]) => a.length - b.length);
     const nodes = Array.from({ length: Math.max(swarm.nodes, joining.length + 1) }, (_, at) => {
@@ -106,20 +119,20 @@ export function withMachinesOf<Fitted extends Expected & { readonly note?: strin
   const members = [...managers, ...those('worker')];
   const others = those('none');
   const outside = others.filter((name) => !onlyServes(name, steps));
-  // A page without a list may not show all its workers.
+  // A tutorial without a node list may have more workers than it shows.
   while (listed.size === 0 && members.length + outside.length < swarm.nodes) members.push(free.shift()!);
   const server = fileServerOf(steps);
   const nodes = [...members, ...others].map((name) => (name === server?.name ? server : { name }));
   const init = others.length === 0 || members.length;
   const note = `The swarm has the nodes of this page: ${members.join(', ')}`;
-  // Prompts need the short names of machines, and nodes get the whole ones of the list.
+  // Machines get the short names from the prompts, and their nodes get the full names from the node list.
   const whole = [...page.matchAll(nodeRow)].map(([, name]) => name!);
   const longer = whole.filter((name) => !members.includes(name) && members.includes(name.replace(domain, '')));
   const sought = [...(wanted.sought ?? []), ...longer];
   return { ...fitted, swarm: { ...swarm, nodes, managers: managers.length, init }, note, sought };
 }
 
-/** The same machines, where the shell's own has an address. */
+/** Returns the expected machines with this address assigned to the shell's machine. */
 export function withOwnAddress<Fitted extends Expected>(address: string | undefined, wanted: Fitted): Fitted {
   const { nodes, init } = wanted.swarm;
   if (!address || init || !wanted.isOpen) return wanted;

@@ -1,9 +1,12 @@
-// The commands of a script, in a form in which patterns find them.
+// Normalizes a script's text so that regular expressions can find its commands.
 
-/** A login whose commands stand in the next lines: in a here-document, or in quotes. */
+/** Matches an ssh command whose remote commands follow on later lines, in a here-document or in quotes. */
 export const longLogin = /\bssh\w*\}?"? (?:.*<<-? *['"\\]?(\w+).*\n[\s\S]*?^\s*\1\b|.* (['"])\n[\s\S]*?^\s*\2)/gm;
 
-/** A script's commands, each in one line, without comments and the lines that only print a text. Joins and `swarm init` name their login. */
+/**
+ * Returns a script's commands, one per line, without comments and lines that only print text. A remote `swarm join` or
+ * `swarm init` gets an `ssh` prefix.
+ */
 export const commandsOf = (script: string): string =>
   script
     .replace(/^[ \t]*#.*/gm, '')
@@ -15,12 +18,12 @@ export const commandsOf = (script: string): string =>
       (line) => (/^\s*"[^"\s]+\.(?:ba)?sh"/.test(line) ? line : ''),
     );
 
-/** A function of a script, with its name in the second group. Those of files that it calls are indented. */
+/** Matches a shell function, with its name in the second group. Functions of inlined scripts are indented. */
 export const declared = /^( *)(?:function +|(?=[\w-]+ *\(\)))([\w-]+) *(?:\(\))?\s*\{(?:.*\}$|(?:.*\n){1,500}?\1\})/gm;
 
 export const functionsIn = (script: string): readonly RegExpMatchArray[] => [...script.matchAll(declared)];
 
-/** A script in which each function's commands follow its first call. */
+/** Moves each function's body to just after its first call. */
 export function inCalledOrder(script: string): string {
   const bodies = new Map(functionsIn(script).map(([text, , name]) => [name, text.slice(text.indexOf('{'))]));
   const expand = (text: string): string =>
@@ -31,11 +34,14 @@ export function inCalledOrder(script: string): string {
   return expand(script.replace(declared, ''));
 }
 
-/** A login that passes the arguments of its function on as a command. */
+/** Matches a remote command, such as ssh, that runs the arguments of the enclosing function. */
 const passing =
   /\b(ssh|multipass exec|docker-machine ssh|docker (?:exec|-H|--context)) .*\$\{?(?:[@*2]|cmd\b|command\b)/i;
 
-/** A script with a program's name where a variable or a short function stands for it: `$SSH`, `$DM create` and `on worker1`. */
+/**
+ * Replaces variables and short wrapper functions with the program that they run, as in `$SSH`, `$DM create` and `on
+ * worker1`.
+ */
 export function withPlainPrograms(given: string): string {
   const variables = given.matchAll(
     /\b(\w+)=["'(]?(?:\$\{\w+:-)?(?:sudo )?(docker[ -]compose|docker-machine|docker(?= ?(?:["')}]|$))|multipass|ssh|vagrant)(?=[ "')}]|$)/gm,
@@ -53,15 +59,15 @@ export function withPlainPrograms(given: string): string {
   return script.replace(/(?<![^\s(`])[\w-]+(?= +[^\s(])/g, (name) => logins.get(name) ?? name);
 }
 
-/** A constraint that keeps tasks from managers. */
+/** Matches a constraint that keeps tasks off managers. */
 export const onWorkers = /\bnode\.role ?(?:== ?worker|!= ?manager)/;
 
-/** A stack's mount of a file beside it, which no other machine has. */
+/** Matches a stack's mount of a file next to the stack file, which other machines don't have. */
 export const ownFile = /^[ \t]*(?:- ["']?(?:\.|\$\{?PWD\}?)\/\S*:\/|source: ["']?(?:\.|\$\{?PWD\}?)\/)/m;
 
 export const fromFirstService = (script: string): string =>
   /\b(?:service create|stack deploy)\b.*/s.exec(script)?.[0] ?? '';
 
-/** A stack's mount of a folder that a machine doesn't come with. */
+/** Matches a stack's mount of a folder that doesn't exist on a fresh machine. */
 export const ownFolder =
   /^[ \t]*(?:- ["']?(?=\S*:\/)|(?:device|source): ["']?)(?:\$|~|\/(?:data|home|opt|srv|tmp|var\/(?:data|www))\b)\S*/m;

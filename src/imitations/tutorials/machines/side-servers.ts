@@ -1,4 +1,5 @@
-// A script also logs in to servers that stand beside its swarm: for files, or as a way in. Names such as `lb` and `storage` are often nodes.
+// Matches the names of file servers and jump hosts, which a script logs in to but which aren't in its swarm. `lb` and
+// `storage` are left out, as they are often nodes.
 import { roleByName } from '../pages/roles';
 import { commandsOf, functionsIn, longLogin } from './script-text';
 
@@ -6,28 +7,31 @@ const ofServer = /(?<![a-z])(?:bastion|jump|nas|nfs)(?:box|host|server|srv)?(?![
 
 const isNodeName = (name: string): boolean => /client|node/i.test(name) || roleByName(name) !== undefined;
 
-/** Whether the name of a machine or variable calls it such a server. */
+/** Returns true if a machine or variable is named like a file server or jump host. */
 export const isServerName = (name: string): boolean => ofServer.test(name) && !isNodeName(name);
 
-/** Commands that need a swarm or ask for one, and the arguments of a function, which may be any command. */
+/** Matches commands that need or query a swarm, and function arguments, which could be any command. */
 const ofSwarm =
   /\bdocker (?:\S+ )*?(?:config|info|node|secret|service|stack|swarm|network .*overlay)\b|\$\{?(?:[@*1-9]|cmd\b|command\b|\w*join)/i;
 
-/** Words in front of a name that make it a node, or an engine for later commands. */
+/** Matches text that makes the name after it a node, or the engine for later commands. */
 const asNode = /\bdocker node |\bnode(?:\.hostname ?[=!])?=|\bpins=|DOCKER_HOST=|\bdocker (?:-H|--host|context)\b/;
 
-/** A login without a command, and the lines that are typed there. */
+/** Matches an interactive ssh login and the lines typed into it. */
 const session = /^[ \t]*ssh (?:-\S+ (?:\S+ )?)*\S+$(?:\n(?![ \t]*(?:exit|logout|ssh)\b).*)*/gm;
 
-/** A line with the indented ones behind it, which have the scripts that it calls. */
+/** Matches an ssh line that runs a script, with the indented lines of that inlined script. */
 const withCalled = /^( *)ssh .*\.sh\b.*(?:\n(?:\1 .*|$))*/gm;
 
-/** A variable that gets one machine and nothing else, also with a user or as its default. */
+/** Matches a variable that is set to a single machine, optionally with a user or as a default value. */
 const ofOneMachine = /\b(\w+)=(["']?)(?:\$\{\w+:?-)?(?:\w+@)?([\w.-]+)\}?\2(?![^\s;])/g;
 
 const wordsIn = (text: string): readonly string[] => text.split(/[^\w.-]+|(?<=:)-/);
 
-/** The names of a machine, with the variables that get one of them, also through other variables or in a loop. */
+/**
+ * Returns a machine's names plus the variables that are set to one of them, directly, through other variables or in a
+ * loop.
+ */
 function withVariables(names: readonly string[], script: string): ReadonlySet<string> {
   const all = new Set(names);
   const settings = [
@@ -39,7 +43,10 @@ function withVariables(names: readonly string[], script: string): ReadonlySet<st
   return all;
 }
 
-/** Whether the machine of these `names` isn't a node: its name or its variable says so, and the script gives it no work of a swarm. */
+/**
+ * Returns true if the machine with these names isn't a node: its name or variable suggests a server, and the script
+ * runs no swarm commands on it.
+ */
 export function standsBeside(names: readonly string[], text: string): boolean {
   const script = commandsOf(text);
   const own = [...script.matchAll(ofOneMachine)].flatMap(([, variable, , value]) =>
@@ -48,14 +55,15 @@ export function standsBeside(names: readonly string[], text: string): boolean {
   if (![...names, ...own].some(isServerName)) return false;
   const aliases = withVariables(names, script);
   const has = (part: string) => wordsIn(part).some((word) => aliases.has(word));
-  // A script that computes the name may use it anywhere.
+  // If the script computes the name, it could be used anywhere.
   if (!has(script) || [...aliases].some(isNodeName)) return false;
   const swarmFunctions = functionsIn(script).flatMap(([body, , name]) => (ofSwarm.test(body) ? name! : []));
   const commands = [longLogin, session, withCalled, /.+/g].flatMap((form) => script.match(form) ?? []);
   return !commands.some((command) => {
     const [line = ''] = command.split('\n');
     if (asNode.test(line) && has(line.slice(line.search(asNode)))) return true;
-    // A name behind `docker` is that of an image or a mount, and the default of a variable isn't a command.
+    // Ignore names after `docker`, which belong to an image or a mount, and variable assignments, which aren't
+    // commands.
     const [login = ''] = line.replace(/^\s*(?:\w+ )?\w+=(?!"?\$\().*/, '').split(/\bdocker /);
     return has(login) && (ofSwarm.test(command) || wordsIn(login).some((word) => swarmFunctions.includes(word)));
   });

@@ -13,17 +13,20 @@ import { unbuiltImages } from './unbuilt-images';
 export type Place = Pick<LabAddNode, 'name' | 'address'>;
 
 export interface SwarmGuesses {
-  /** Runs before each request to a machine's engine. */
+  /** Returns the hook that runs before each request to a machine's engine. */
   before(machine: string): UserFiles['before'];
-  /** Makes the machine that a script means by `host`; its name and address are drawn where they are absent. `serves`: the script asks it for a page. Gives the name of a node that stands for an address. */
+  /**
+   * Creates the machine that a script calls `host`, generating a missing name or address. `serves` is true if the
+   * script sends it an HTTP request. Returns a node's name if an existing node stands in for the address.
+   */
   readonly meet: (host: string, place: Place, serves: boolean) => Promise<string | undefined>;
 }
 
-/** Whether the machines have names that were given, which a script may not change. */
+/** Returns true if the machines were given explicit names, which a script may not change. */
 const areNamed = ({ nodes }: Pick<ClusterConfig, 'nodes'>): boolean =>
   typeof nodes !== 'number' && nodes.some(({ name }) => name !== undefined);
 
-/** Fits a running swarm to a script: its nodes get names, join and leave as the script expects. */
+/** Adapts a running swarm to a script: nodes are renamed, join and leave as the script expects. */
 export async function swarmGuesses(
   wanted: Expected,
   clientOf: (machine: string) => EngineClient,
@@ -36,7 +39,8 @@ export async function swarmGuesses(
   const namedFor =
     !wanted.hasInnerNodes && (wanted.isOfPage || !areNamed(swarm))
       ? (name: string) => {
-          // A script that has named a machine knows how many nodes its swarm has.
+          // Add no nodes for requests to a machine that the script has named, as such a script knows the size of its
+          // swarm.
           const mayAdd = !wanted.joinsOwn && (name === own || /^swarm-\d+$/.test(name));
           return new NamedNodes(clientOf(name), sleep, say, wanted.workers, mayAdd, sought, kept);
         }
@@ -60,7 +64,8 @@ export async function swarmGuesses(
     if (system) await lab.storeFiles(Hostname, system);
     return Hostname;
   };
-  // A script of another author logs in to a manager of that author's swarm, or begins without a swarm.
+  // Creates or renames a machine for a host that the script reaches. The script either logs in to a manager of its
+  // author's swarm, or starts without a swarm.
   const meet = async (host: string, place: Place, serves: boolean): Promise<string | undefined> => {
     const { name = '', address } = place;
     const { machineManagers } = wanted;
@@ -71,10 +76,11 @@ export async function swarmGuesses(
       say(newMachine(host).replace('\n', ', outside of the swarm\n'));
       return undefined;
     }
-    // A script that lets machines join asks one of them for the token, or the shell's own.
+    // A script that joins machines gets the token from its first manager or from the shell's machine, so only those
+    // start in the swarm.
     const join = init === 1 ? role === 'manager' && !/[2-9]$/.test(name) : init !== false;
     const isMember = (join && role === 'worker') || (await named?.hasFree(name, join, hasMet, serves));
-    // A further machine of the simulation's own series is yet to join.
+    // An additional `swarm-N` machine is one that the script will join later.
     const isNext = init === false && /^swarm-\d+$/.test(name);
     if (named && isMember && !isNext && address === undefined) return void (await named.give(name));
     if (
@@ -85,7 +91,8 @@ export async function swarmGuesses(
       say(`# ${host} isn't a machine of this simulation: ${own} stands for it\n`);
       return own;
     }
-    // The workers of a page have joined without a login, so the simulation doesn't know their addresses.
+    // The tutorial's workers joined without a login, so their addresses are unknown. Let the next free worker stand in
+    // for this address.
     if (address !== undefined && init === false && !hasMet && !wanted.joinsByLogin) {
       const worker = workerAt.get(address) ?? (await named?.workerBeside([...workerAt.values()]));
       if (worker && !workerAt.has(address))
@@ -93,11 +100,12 @@ export async function swarmGuesses(
       if (worker) return workerAt.set(address, worker).get(address);
     }
     hasMet = true;
-    // The script may just have rebooted one of two managers, and a node joins only while most managers are up.
+    // The script may have just rebooted one of two managers, and a node can only join while a majority of managers is
+    // up.
     if (join && (await lab.nodes()).some(({ isManager, power }) => isManager && power === 'off')) await sleep(60_000);
     await add({ ...place, join, role: role ?? (wanted.dismissesOthers ? 'worker' : 'manager') });
     say(newMachine(host));
-    // It has joined, and the managers know it.
+    // Give the managers time to register the new node.
     await sleep(2_000);
     return undefined;
   };

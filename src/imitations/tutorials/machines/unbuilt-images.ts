@@ -8,37 +8,43 @@ import type { Expected } from './expected';
 
 const repositoryOf = (image: string): string => image.replace(/[:@].*/, '');
 
-/** Whether no registry has an image of this name. */
+/** Returns true if no registry has an image with this name. */
 const isPrivate = (image: string): boolean => !image.includes('/') && !officialImages.has(repositoryOf(image));
 
-/** The names, without tags, of the images that a page builds. */
+/** Returns the names, without tags, of the images that a tutorial builds. */
 export const builtIn = (page: string): readonly string[] =>
   [...page.matchAll(/\bdocker (?:image |buildx )?build .{0,200}?(?:-t|--tag)[ =]+([\w.-]+)(?![\w./-])/g)].map(
     ([, name]) => name!,
   );
 
-/** The same for the images that it pulls by a name without an account. */
+/** Returns the names, without tags, of the images that a script pulls without an account prefix. */
 export const pulledIn = (script: string): readonly string[] =>
   script.match(/(?<=\bdocker (?:image )?pull (?:-q )?)[a-z][\w.-]*(?![\w./$-]|:\d+\/|.*\|\|)/g) ?? [];
 
-/** Whether a script starts a registry. Then no earlier one has its images. */
+/** Returns true if a script starts its own registry. Its images can't exist at that address beforehand. */
 export const startsRegistry = (script: string): boolean =>
   /\bdocker (?:service create|run) .* registry(?::[\w.]+)?(?=\s*(?:$|[>|;&]))|\bimage: *["']?registry(?::[\w.]+)?(?![\w./:-])/m.test(
     script,
   );
 
-/** The image that a request pulls, or that it asks the registry about, as the docker command does before it makes a service. */
+/**
+ * Returns the image that an API request pulls or looks up in the registry, as the docker command does before it creates
+ * a service.
+ */
 function wantedImage(path: string): string | undefined {
   const route = routeOf(path);
   if (route !== '/images/create') return /^\/distribution\/(.+)\/json$/.exec(route)?.[1];
   const query = new URLSearchParams(path.replace(/^[^?]*/, ''));
   const name = query.get('fromImage')?.replace(/^docker\.io\/(?:library\/)?/, '');
-  // A pull of a digest, or of all tags, names no image that a script could have built.
+  // A pull by digest, or of all tags, can't refer to an image that the script built.
   const tag = query.get('tag') ?? '';
   return name && /^[\w.-]+$/.test(tag) ? `${name}:${tag}` : undefined;
 }
 
-/** Whether a name of a machine's image comes from no registry. A digest alone doesn't show that, as containerd gives each name one. */
+/**
+ * Returns true if a local image isn't in any registry under this name. Having a digest doesn't prove that it is,
+ * because containerd gives every name one.
+ */
 export const isOnlyHere = async (
   { images }: EngineClient,
   name: string,
@@ -48,8 +54,9 @@ export const isOnlyHere = async (
   !(await images.distribution(name).catch(() => undefined));
 
 /**
- * Lets the pulls of an image fail where a script has built its own images, but none of this name, where a page builds it later, or a stack has its sources. Other scripts count on
- * images that their machines have already, so the simulation assumes those, and says so.
+ * Makes an image's pulls fail if the script has built images but not this one, if the tutorial builds it later, or if a
+ * stack file has `build` for it. Other scripts rely on images that their machines already have, so the simulation
+ * assumes that those exist and prints a note.
  */
 export function unbuiltImages(
   { swarm: { images: described = '' }, builds = [], withSources = [], hasRegistry }: Expected,
@@ -57,7 +64,7 @@ export function unbuiltImages(
 ) {
   const faults = new Map<string, string>();
   const assumed = new Set<string>();
-  /** The fault that lasts for one question to the registry. */
+  /** The ID of a pull fault that lasts for only one registry lookup. */
   let passing: string | undefined;
   return async (client: EngineClient, path: string, body: unknown): Promise<void> => {
     const { images, lab } = client;
@@ -65,7 +72,7 @@ export function unbuiltImages(
     const passed = passing;
     passing = undefined;
     if (passed !== undefined) await lab.removeFault(passed);
-    // A service may describe its image itself.
+    // A service may describe its image in a label, which makes the image available.
     const spec = faults.size > 0 && hasServiceSpec(route) ? JSON.stringify(body) : '';
     for (const [image, id] of spec.includes(descriptionLabel) ? faults : [])
       if (spec.includes(`"${image}`) && faults.delete(image)) await lab.removeFault(id);
@@ -73,7 +80,7 @@ export function unbuiltImages(
     const image = server ? loginImage(server) : wantedImage(path);
     const [, place, port] = /^((?:[\w-]+|127\.0\.0\.1):(\d+))\//.exec(image ?? '') ?? [];
     if (image && place && hasRegistry && !faults.has(image) && !described.includes(place)) {
-      // The script's registry comes first, as soon as it answers.
+      // Pulls are refused until the script's own registry answers, which then takes precedence over this fault.
       const message = `Get "http://${place}/v2/": dial tcp 127.0.0.1:${port}: connect: connection refused`;
       faults.set(image, (await lab.addFault({ kind: 'failing pull', image, message })).id);
     }
@@ -83,13 +90,13 @@ export function unbuiltImages(
       for (const name of one.RepoTags?.filter(isPrivate) ?? []) if (await isOnlyHere(client, name, one)) own.push(name);
     if (own.some((name) => repositoryOf(name) === repositoryOf(image))) return;
     const isLater = builds.includes(repositoryOf(image));
-    // `docker create network` has its words in the wrong order.
+    // A typo such as `docker create network` asks for an image named `network`.
     const isSlip = /^(?:config|network|secret|volume):latest$/.test(image);
     const isOfStack = withSources.includes(repositoryOf(image));
     const message = `pull access denied for ${repositoryOf(image)}, repository does not exist or may require 'docker login'`;
     if (own.length === 0 && !isLater && !isSlip && !isOfStack) {
       if (!(await images.distribution(image).catch(() => undefined))) return;
-      // The nodes have the image, but no registry gives its digest.
+      // The nodes are assumed to have the image, but no registry returns its digest.
       if (route.startsWith('/distribution/'))
         passing = (await lab.addFault({ kind: 'failing pull', image, message })).id;
       if (assumed.has(image)) return;

@@ -1,13 +1,13 @@
 import { singleQuoted } from '../../../formats/words';
 
-/** The beginning of the shell's remark about an editor. */
+/** The start of the note that the shell prints when it replaces an editor command. */
 export const noEditor = '# The shell has no editor';
 
-/** A command that opens one file in an editor. */
+/** Matches a command that opens one file in an editor. */
 const editor = /^\s*(sudo +)?(?:(?:vim?|nano) +([\w./~$-]+)|crontab -e)\s*(?:#.*)?$/;
-/** Keys that save a file and leave the editor. */
+/** Matches the vi commands that save a file and quit. */
 const saving = /^\s*:(?:wq|x)!?\s*$/;
-/** The first words of the commands that pages have behind a file. */
+/** Programs whose names mark the end of a file's text and the start of the tutorial's next command. */
 const programs =
   'apt apt-get bash cat cd chmod chown cp crontab curl dnf docker docker-\\w+ echo eval exit export exportfs firewall-cmd git go grep head hostname\\w* ip ' +
   'kubectl ls make mkdir mount multipass mv mvn nano netstat node npm openssl ping pip3? ps python3? reboot rm scp sed service sh showmount ' +
@@ -15,34 +15,34 @@ const programs =
 const command = new RegExp(
   `^(?:\\./|\\w+=\\$\\(|(?![\\s-]|[\\w-]+: ).*; do(?: |$)|(?:${programs.replaceAll(' ', '|')})(?: |$))`,
 );
-/** The beginning of a text that is a whole file. */
+/** Matches a first line that suggests that the text is a complete file. */
 const whole =
   /^(?:\{|---|#!|FROM (?!\S+ import)|services:|version:|global\s*$|global:|events *\{|user \S+;|worker_processes |\[Unit\]|<!doctype |<html)/im;
 
-/** Files whose present lines the simulation's machines need. */
+/** Matches files whose existing lines the simulated machines need. */
 const ofMachine = /^\/etc\/(?:fstab|hosts)$/;
-/** A line in the place of those that an author has left out. */
+/** Matches an ellipsis line, which stands for lines that the author left out. */
 const gap = /^[\s#]*(?:\.{3,}|\u2026+)\s*$/m;
 
-/** A command that reads what is typed, up to Ctrl-D. */
+/** Matches a command that reads typed input up to Ctrl-D. */
 const reading = /^\s*(?:sudo +)?(?:docker (?:config|secret) create [^|<;&]* -|cat *>>? *[\w./~$-]+)\s*$/;
-/** A command that sends typed lines to a server, and the first word of such a line. */
+/** `talking` matches a command that sends typed lines to a server, and `spoken` matches such a line. */
 const talking = /^\s*(?:sudo +)?(?:docker (?:exec|run) [^|<;&]* )?(?:nc|telnet) [\w.-]+ \d+\s*$/;
 const spoken =
   /^(?:(?:AUTH|DECR|DEL|EXISTS|EXPIRE|GET|HEAD|INCR|INFO|KEYS|SET|TTL)\b(?!=| [-+])|(?:PING|QUIT|stats|version)$)/i;
 const ctrlD = /^\s*(?:\^D|\W*(?:press )?ctrl ?[+-] ?d\b.*)$/i;
 
-/** The number of lines before the first one that fits a pattern; all where none does. */
+/** Returns the number of lines before the first one that matches, or all of them if none does. */
 const endOf = (lines: readonly string[], ends: RegExp): number =>
   [...lines, undefined].findIndex((line) => line === undefined || ends.test(line));
 
-/** Comments at the end are about the next command. */
+/** Drops trailing comments, which belong to the next command. */
 const withoutLastComments = (lines: readonly string[]): readonly string[] =>
   lines.slice(0, lines.findLastIndex((line) => !/^\s*(?:#|$)/.test(line)) + 1);
 
 /**
- * A command that does what a reader does in the editor that a page's line opens, and the number of lines that the reader types there.
- * Undefined for other lines, and where the page has no text.
+ * Replaces an editor command with one that writes the lines that follow it in the tutorial. Returns that command and
+ * the number of lines used, or undefined if the line opens no editor or no text follows.
  */
 export function editedBy(page: readonly string[], at: number): readonly [line: string, count: number] | undefined {
   const [opened, sudo = '', file = 'the crontab'] = editor.exec(page[at]!) ?? [];
@@ -51,9 +51,9 @@ export function editedBy(page: readonly string[], at: number): readonly [line: s
   const isSaved = endOf(rest, saving) < endOf(rest, editor);
   const typed = rest.slice(0, endOf(rest, isSaved ? saving : command));
   const lines = withoutLastComments(typed);
-  // The lines of a script look as those behind it do.
+  // Without a `:wq`, the lines of a script can't be told apart from the commands after it.
   if (lines.length === 0 || (!isSaved && /^#!/m.test(lines.join('\n')))) return undefined;
-  // JSON has no comments, so those are the author's remarks.
+  // JSON has no comments, so `#` lines are the author's notes and aren't written.
   const text = lines.map((line) => (file.endsWith('.json') && /^\s*#/.test(line) ? '' : line)).join('\n');
   const write = (flag = '') => `${sudo}tee ${flag}${file} > /dev/null <<< ${singleQuoted(text)}`;
   const start = file.endsWith('.service') && /^(ExecStart=[^|&\\\n]+?)(?: +#.*)?(?:\n#.*)*$/.exec(text)?.[1];
@@ -70,14 +70,14 @@ export function editedBy(page: readonly string[], at: number): readonly [line: s
             : `if [ -s ${file} ]; then ${unknown}; else ${write()}; fi`;
   const count = isSaved ? typed.length + 1 : lines.length;
   const note = `echo ${singleQuoted(`${noEditor}: it takes the next ${count === 1 ? 'line' : `${count} lines`} for ${file}`)} >&2`;
-  // All lines keep their numbers.
+  // Pad with newlines so that later lines keep their line numbers.
   return [`${note}; ${line}${'\n'.repeat(count - lines.length + 1)}`, count];
 }
 
-/** The file that a line opens in an editor. */
+/** Returns the file that a line opens in an editor. */
 export const openedBy = (line: string): string | undefined => editor.exec(line)?.[2];
 
-/** A command in the place of an editor, where the page shows the saved file afterwards. */
+/** Returns a command that replaces an editor by writing the text that the tutorial shows for the file afterwards. */
 export function savedBy(line: string, text: string): string | undefined {
   const [, sudo = '', file = ''] = editor.exec(line)!;
   if (ofMachine.test(file) || gap.test(text)) return editedBy([line, ...text.split('\n'), ':wq'], 0)?.[0];
@@ -85,7 +85,10 @@ export function savedBy(line: string, text: string): string | undefined {
   return `${note}; ${sudo}tee ${file} > /dev/null <<< ${singleQuoted(text.trimEnd())}`;
 }
 
-/** As `editedBy`, for a command that reads the lines behind it. Ctrl-D or the next command ends them. */
+/**
+ * Passes the following lines as input to a command that reads typed text, up to Ctrl-D or the next command. Returns the
+ * new command and the number of lines used.
+ */
 export function readBy(page: readonly string[], at: number): readonly [line: string, count: number] | undefined {
   if (talking.test(page[at]!)) {
     const isSaid = (line: string) => spoken.test(line) || line.startsWith('Host: ');
@@ -93,7 +96,7 @@ export function readBy(page: readonly string[], at: number): readonly [line: str
     const end = [...later, '-'].findIndex((line) => !isSaid(line) && !/^\s*(?:#|$)/.test(line));
     const count = later.slice(0, end).findLastIndex(isSaid) + 1;
     const said = later.slice(0, count).filter(isSaid);
-    // An empty line ends a request of HTTP.
+    // An empty line ends an HTTP request.
     const text = singleQuoted(`${said.join('\n')}\n`) + '\n'.repeat(count - said.length);
     return count > 0 ? [`${page[at]} <<< ${text}`, count] : undefined;
   }

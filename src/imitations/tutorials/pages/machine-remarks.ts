@@ -1,4 +1,4 @@
-// A page without prompts says in remarks which machine a command is for, as in `# on worker1`.
+// Runs each command of a tutorial without prompts on the machine that its comment names, as in `# on worker1`.
 import { singleQuoted } from '../../../formats/words';
 import { callsOthers } from './machine-calls';
 import { withQuotedPlaceholders } from './placeholders';
@@ -7,9 +7,9 @@ import { mistakeOf } from './typed-lines';
 
 const pattern = (source: string, flags = ''): RegExp => new RegExp(source, `i${flags}`);
 
-/** The name of another manager than the first. */
+/** Matches the name of a manager other than the first, such as `manager2`. */
 const furtherManager = pattern('(?:manager|master|mgr)[_-]?0?[2-9]\\b', 'g');
-/** That name, a worker's name, or the word for a worker in the languages of most pages. */
+/** Matches the name of a worker or an additional manager, or the word "worker" in the languages of most tutorials. */
 const ofWorker = pattern(
   `(?:swarm-)?(?:${furtherManager.source}|wrk\\d|(?:worker|slave)(?:[ _-]?node)?(?:[ _-]?\\d{1,2})?)|node[_-]?0?[2-9]|other nodes?|trabajador|工作[节節]|워커|ワーカー|рабоч`,
   'g',
@@ -17,7 +17,7 @@ const ofWorker = pattern(
 const place = pattern(
   '(?:(?:^|[\\s(])(?:at|auf|en|from|in|na|no|on|sur|trên|на)\\s+(?:\\S+\\s+){0,3}|在\\s*)@|@\\s*(?:노드|에서|[节節上で側]|ノード)',
 );
-/** The words with which a remark sends its reader to a machine. */
+/** Matches phrases that send the reader to a machine, such as "log in to". */
 const goTo = '(?:connect|go|log ?in|ssh|switch)(?: back)? (?:in|on)?to +';
 const sending = pattern(`^\\W*(?:(?:next|now|then)\\W+)?${goTo}(?:the )?@s?(?![\\w-]|[:./]\\w)`);
 const ofSeveral = pattern(
@@ -25,66 +25,71 @@ const ofSeveral = pattern(
 );
 const ofManagers = pattern('manager|master|leader|管理|매니저|マネージャ|менеджер');
 
-/** Commands that are about the machine that runs them, and give no prompt. */
+/** Matches non-interactive commands whose result depends on the machine that runs them. */
 export const ofOneMachine =
   /^(?:sudo +)?(?:docker (?:(?:container )?(?:kill|logs|ls|ps|rm|stop)|images|info|(?:network|volume) (?:inspect|ls)|swarm leave)\b|hostname(?= -|$)|systemctl \w+ docker|service docker \w+|(?:halt|init [06]|reboot|poweroff|shutdown)\b)[^\\#]*(?<![|&])$/;
 const join = /^(?:sudo +)?docker swarm join .*[^\\]$/;
 const continuedJoin = /(?<=^[ \t]*(?:sudo +)?docker swarm join )(?:[^#\n]*\\\n)+/gm;
 const renaming =
   /^(?:sudo +)?hostnamectl +(?:--static +)?(?:set-)?hostname +(?:--static +)?["']?(\w[\w.-]*)["']?(?: +--static)?$/;
-/** A page with such commands goes to its machines itself. */
+/** Matches commands with which a tutorial reaches its other machines by itself. */
 export const travels = new RegExp(
   String.raw`^(?!\s*#).*(?:\b(?:dind|DOCKER_HOST|docker context)\b|${callsOthers.source})`,
   'm',
 );
 
-/** A line's command and its remark. */
+/** Splits a line into its command and its comment. */
 function partsOf(line: string): readonly [command: string, remark: string | undefined] {
   const [, command = line, remark] = /^(.*?)(?:^|\s)#+([^'"]*)$/.exec(line) ?? [];
   return [command.trim(), remark];
 }
 
-/** The pattern of `ofWorker`, and of the `named` machines that have joined. */
+/** Returns a pattern that matches `ofWorker` or the name of a machine that has joined. */
 const ofWorkerOr = (named: readonly string[]): RegExp =>
   pattern(
     [...named.map((name) => `(?<![\\w-])${name.replaceAll('.', '\\.')}(?![\\w-])`), ofWorker.source].join('|'),
     'g',
   );
 
-/** The workers and further managers that a remark names, unless it may mean the first manager too. */
+/** Returns the workers and additional managers that a comment names, or none if it may also mean the first manager. */
 const workersIn = (remark: string, named: readonly string[]): readonly string[] =>
   ((!isFirstManager(remark) && remark.match(ofWorkerOr(named))) || [])
     .map((name) => name.toLowerCase().replace(/ node| /g, ''))
     .map((name) => named.find((one) => one.toLowerCase() === name) ?? name);
 
-/** Words that may stand before a machine's name, where a remark gives the place of a command. */
+/** Matches the words before a machine's name in a comment that says where to run a command. */
 const beforeName = pattern(
   `^\\W*(?:(?:and|command|execute|following|it|next|now|run|step \\d+|the|then|this)\\W+)*(?:(?:at|auf|en|in|na|no|on|sur|на) +|在 *|${goTo})?(?:(?:host|machine|node|server|the|vm|worker)[ :(]+)*`,
 );
 const hostName = /[a-z](?:[\w.-]*[a-z\d])?/gi;
 const listOfNames = pattern(`^${hostName.source}(?:(?: *[,&/] *|,? and )${hostName.source})*`);
-/** Words that look like the names of machines. The simulation's own machines keep theirs. */
+/**
+ * Matches words that only look like machine names, and the simulation's own `swarm-N` names, which stay as they are.
+ */
 const isOther =
   /^(?:(?:arm|centos|debian|demo|ec|ens|eth|example|exercise|ipv|lab|option|part|rhel|step|swarm-|task|ubuntu|v|x)\d[\d._]*|active|all|docker|drain|host|node|swarm|the|this|workers?)$/i;
 
-/** The words of a page's commands for nodes. */
+/** Returns the arguments of a tutorial's `docker node` commands and the names in its hostname constraints. */
 const usedIn = (page: string): readonly string[] =>
   (page.match(/(?<=\bdocker node \w+ )[^#|;\n]*|(?<=\bnode\.hostname ?[=!]= ?)[\w.-]+/g) ?? []).flatMap((one) =>
     one.split(/\s+/),
   );
 
-/** A machine's name in a line of `/etc/hosts`, where it ends with a number. */
+/** Matches a machine's name in an `/etc/hosts` line, if it ends with a digit. */
 const givenName = /(?<=^(?:\d{1,3}\.){3}\d{1,3}[ \t]{1,20})[a-z][\w-]*\d(?=[ \t]*$)/gim;
 
 const isFirstManager = (word: string): boolean => ofManagers.test(word.replace(furtherManager, ''));
 
-/** The machines that a remark begins with. A name ends with a number, or the page has it as that of a node. */
+/**
+ * Returns the machine names at the start of a comment. A name must end with a digit, or be used for a node elsewhere in
+ * the tutorial.
+ */
 function machinesIn(remark: string, page: string): readonly string[] {
   const text = remark.replace(beforeName, '');
-  // The first machine is the one that has made the swarm: `# node1 is the manager`.
+  // Skip the first machine, which created the swarm: `# node1 is the manager`.
   if (/^\S*[^\s\d]0*1\W+(?:is )?(?:the )?(?:leader|manager|master)/i.test(text)) return [];
   const list = listOfNames.exec(text)?.[0] ?? '';
-  // The subject of a sentence needn't be the command's place: `# node1 prints this command`.
+  // The subject of a sentence needn't be where the command runs: `# node1 prints this command`.
   if (text === remark.replace(/^\W*/, '') && /^ +(?!join)[a-z]/i.test(text.slice(list.length))) return [];
   const words = list.match(hostName) ?? [];
   const used = [...usedIn(page), ...(page.match(givenName) ?? [])];
@@ -97,7 +102,10 @@ function machinesIn(remark: string, page: string): readonly string[] {
     );
 }
 
-/** The machines that the nearest remark names, behind a line or above it up to an empty line or a command of a manager. */
+/**
+ * Returns the machines named in the nearest comment, on this line or above it. The search stops at an empty line or a
+ * manager command.
+ */
 function machinesAt(lines: readonly string[], index: number): readonly string[] {
   for (let at = index; lines[at]?.trim(); at--) {
     const [command, remark = ''] = partsOf(lines[at]!);
@@ -108,13 +116,16 @@ function machinesAt(lines: readonly string[], index: number): readonly string[] 
   return [];
 }
 
-/** Each line's command, with the remark behind it or right above it. */
+/** Returns each line's command, with the comment after it or directly above it. */
 const remarkedIn = (lines: readonly string[]): readonly (readonly [command: string, remark: string])[] =>
   lines
     .map(partsOf)
     .map(([command, behind], at, all) => [command, behind ?? (all[at - 1]?.[0] === '' ? all[at - 1]![1] : '') ?? '']);
 
-/** The name in a remark such as `# on swarm-manager`, unless the page's commands have another one for that machine. */
+/**
+ * Returns the manager's name from a comment such as `# on swarm-manager`, unless the tutorial's commands use another
+ * name for that machine.
+ */
 function managerIn(remark: string, page: string): readonly string[] {
   const name = /^\W*on (?!.*-(?:host|machine|node|server|side|vm)\W*$)([a-z]+(?:-[a-z\d]+)+|[a-z]+\d+)\W*$/.exec(
     remark.toLowerCase(),
@@ -124,8 +135,8 @@ function managerIn(remark: string, page: string): readonly string[] {
 }
 
 /**
- * The name of the machine that makes the swarm at line `init`: that of the remark there. Where all joins have names, it may also be
- * another one behind "on" at a manager's command.
+ * Returns the name of the machine that creates the swarm, from the comment at line `init`. If all joining machines are
+ * named, an "on NAME" comment at a later manager command counts too.
  */
 function leaderIn(lines: readonly string[], init: number): string | undefined {
   const [parts, page] = [remarkedIn(lines), lines.join('\n')];
@@ -139,7 +150,10 @@ function leaderIn(lines: readonly string[], init: number): string | undefined {
   return undefined;
 }
 
-/** Whether a remark names a worker as the place of a command: with "on" or its Chinese, Japanese or Korean ending, or alone. */
+/**
+ * Returns true if a comment says that a command runs on a worker: with "on", with a Chinese, Japanese or Korean
+ * equivalent, or by the name alone.
+ */
 function isPlace(remark: string, named: readonly string[]): boolean {
   const text = remark.replace(ofWorkerOr(named), '@');
   if (/\b(?:not|never)\b|n't|@s? (?:container|service)/i.test(text)) return false;
@@ -150,7 +164,10 @@ function isPlace(remark: string, named: readonly string[]): boolean {
   );
 }
 
-/** The machine for a worker's name: the one that a page removes after it has left, else one of the `named` that have joined. */
+/**
+ * Picks the machine for a worker's name in a comment: the node that the tutorial removes after it leaves, or else one
+ * of the `named` machines that have joined.
+ */
 function machineFor(name: string, remark: string, later: readonly string[], named: readonly string[]): string {
   const next = later.slice(1).find((line) => /\bdocker (?:node (?:rm|remove)|swarm leave)/.test(line));
   const removed = /\bnode (?:rm|remove) (?:-\S+ )*([a-z][a-z-]*\d{1,2})$/i.exec(next ?? '')?.[1];
@@ -161,18 +178,19 @@ function machineFor(name: string, remark: string, later: readonly string[], name
   return workers[Number(number ?? 1) - 1] ?? (/\d$/.test(name) ? name : `worker${number ?? 1}`);
 }
 
-/** A login for one command, after which the page is back on its own machine. */
+/** Matches an ssh call for a single command, after which the tutorial is back on its own machine. */
 const visit = /^(?:sudo +)?ssh +[\w.@-]+ +[^\s#-](?!.*\bswarm (?:init|join) )/;
 
-/** How many of a page's lines are typed on its own machine. */
+/** Returns how many of a tutorial's first lines are typed on its own machine. */
 function ownCount(lines: readonly string[]): number {
   const count = lines.findIndex((line) => travels.test(line) && !visit.test(line));
   return count < 0 ? lines.length : count;
 }
 
 /**
- * The workers with unusual names that remarks give as the place of a command, as in `# on docker-node2`, and never at a manager's
- * command or beside the word for one. A name that ends with 0 or 1 may be the manager's, unless another remark says `on the manager`.
+ * Returns workers with unusual names from comments such as `# on docker-node2`. Excludes names that also appear at a
+ * manager command or next to the word "manager". A name that ends in 0 or 1 may be the manager's, so it only counts if
+ * another comment says `on the manager`.
  */
 export function remarkedWorkers(page: string): readonly string[] {
   const lines = page.split('\n');
@@ -194,7 +212,7 @@ export function remarkedWorkers(page: string): readonly string[] {
   return [...new Set(names)];
 }
 
-/** A page that lists a host name for each machine before its first login, without the lines for the other machines. */
+/** Keeps only the first hostname when a tutorial sets one for each machine before its first login. */
 function withFirstName(page: string): string {
   const end = page.search(travels);
   const before = page.slice(0, end);
@@ -206,8 +224,9 @@ function withFirstName(page: string): string {
 }
 
 /**
- * The commands of a page, each on the worker that its remark names. A remark in a line of its own holds up to the next
- * other command or empty line, and none holds behind a login. One join for several workers comes twice, and further host names go to the next machines.
+ * Rewrites a tutorial's commands to run on the workers that their comments name. A comment on its own line applies
+ * until an unrelated command or an empty line, and none applies after a login. A join for several workers runs twice,
+ * and additional hostnames go to the next machines.
  */
 export function withRemarkedMachines(page: string): string {
   const isBuiltHere = /\bswarm init\b[\s\S]*\bswarm join /.test(page.slice(0, Math.max(0, page.search(travels))));
@@ -229,7 +248,7 @@ export function withRemarkedMachines(page: string): string {
   const end = ownCount(lines);
   let joined = 0;
   let above: string | undefined;
-  /** The lines before this one are whole commands. */
+  /** The index of the first line that isn't known to be part of a complete command. */
   let begin = 0;
   const changed = (command: string, remark: string | undefined, index: number): string | undefined => {
     const number = index < init ? hostNames.indexOf(renaming.exec(command)?.[1] ?? '') + 1 : 0;
@@ -258,12 +277,13 @@ export function withRemarkedMachines(page: string): string {
     }
     if (worker === undefined) return undefined;
     if (worker.match(furtherManager) && (second || !named.includes(worker))) return undefined;
-    // An application may have a worker, too.
+    // "Worker" may also mean a part of the application, so check that the swarm has workers.
     const hasWorkers = joined > 0 || (init < 0 && hasNodes);
-    // Pages show that a worker doesn't list the nodes: below a remark, or behind its join and then again on the manager.
+    // Tutorials demonstrate that `docker node ls` fails on a worker: below a comment, or after the join and then again
+    // on the manager.
     const isRepeated = commands[index + 2] === command && !commands[index + 1] && isFirstManager(lines[index + 1]!);
     const isTried = /^(?:sudo +)?docker node ls$/.test(command) && (commands[index - 1] === '' || isRepeated);
-    // `# tasks on worker1` doesn't send the reader there.
+    // A comment such as `# tasks on worker1` doesn't tell the reader to go to that machine.
     const isSent = worker.match(furtherManager) || sending.test(remark!.replace(ofWorkerOr(known), '@'));
     const listsOwn = isSent && /^(?:sudo +)?docker node ps(?: *\| *\w[^\\|&]*)?$/.test(command);
     if (
@@ -273,13 +293,14 @@ export function withRemarkedMachines(page: string): string {
       !isPlace(remark!, known)
     )
       return undefined;
-    // Each plain leave takes another worker. A removal of nodes names them itself.
+    // Each plain `swarm leave` picks another worker, so repeat it. If `docker node rm` follows, that command decides
+    // which nodes leave.
     if (/swarm leave$/.test(command) && (second || ofSeveral.test(remark!)) && joined > 1)
       return /docker node (?:rm|remove) /.test(commands.slice(index).join('\n'))
         ? undefined
         : Array(joined).fill(command).join('; ');
     const name = machineFor(worker, remark!, commands.slice(index), known);
-    // `sudo` would drop the variable.
+    // Remove `sudo`, which would drop DOCKER_HOST.
     const there = /^(?:sudo +)?docker /.test(command)
       ? `(export DOCKER_HOST=tcp://${name}:2375; ${withQuotedPlaceholders(command).replace(/\bsudo +(?=docker )/g, '')})`
       : `ssh ${name} ${singleQuoted(command)}`;

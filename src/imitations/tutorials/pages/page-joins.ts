@@ -1,13 +1,16 @@
-// `docker swarm join` as pages write it. Their readers paste the command that their own swarm has printed.
+// Completes a tutorial's `docker swarm join` commands. A real reader would paste the command that their own swarm
+// printed.
 import { callsMachineTool } from './machine-calls';
 import type { Step } from './step-machines';
 import { nodeRow } from './step-machines';
 
-/** The pattern of Docker's output that shows a token, with its role. */
+/** Returns a pattern for Docker's output that shows this join token, capturing its role. */
 const shownAs = (token: string): string =>
   `add a (manager|worker) to this swarm, run the following command:[\\s\\\\]+docker swarm join[\\s\\\\]+--token ${token} `;
 
-/** The role that is left for a token, where a page shows another one of the same swarm, and rotates none. */
+/**
+ * Returns the opposite role, if the tutorial shows the role of the same swarm's other token and never rotates tokens.
+ */
 function roleBeside(page: string, token: string): string | undefined {
   const swarm = /^SWMTKN-1-\w{50}-(?=\w{25}$)/.exec(token)?.[0];
   if (!swarm || /--rotate|invalid join token/.test(page)) return undefined;
@@ -15,14 +18,20 @@ function roleBeside(page: string, token: string): string | undefined {
   return role && !second ? (role === 'worker' ? 'manager' : 'worker') : undefined;
 }
 
-/** A placeholder that names the machine which has shown a token, and not a role: `<token from the manager>`, `<token of your manager server>`. */
+/**
+ * Matches a placeholder in which "manager" is the token's source, not its role: `<token from the manager>`, `<token of
+ * your manager server>`.
+ */
 const shownByManager =
   /^<(?!.*worker|.*manager.(?:token|command|join)).*token[ _-](?:from[ _-]|(?:d[eou]l?|of)[ _-].*(?:machine|server|serveur|servidor))/i;
 
-/** A placeholder for a token of a page, with the role that the page shows: beside the token, or when a machine has joined with it. */
+/**
+ * Replaces a tutorial's join token with a placeholder that names its role, if the output next to the token or after a
+ * join shows one.
+ */
 function tokenFor(page: string, token: string): string {
   if (shownByManager.test(token) && !/--token[ =]+[<[{][^>\]}]*worker/i.test(page)) return '<token>';
-  // A page may try a wrong token on purpose.
+  // A tutorial may try a wrong token on purpose.
   const isMadeUp =
     page.includes(token) && !/bad|fake|fals|invalid|wrong/i.test(token) && !/invalid join token/.test(page);
   if (isMadeUp && /^(?:(?!SWMTKN)[\w[\]-]+|SWMTKN(?!.*xxx)[\w-]{0,12})$/.test(token))
@@ -36,16 +45,20 @@ function tokenFor(page: string, token: string): string {
   const other = roleBeside(page, token);
   if (other) return `<${other} token>`;
   if (isRemarkedAsManager(page, token) || isOfManager(page, token)) return '<manager token>';
-  // The dots mark a token that is too short for a real one.
+  // Append dots to a token that is too short to be real, to mark it as shortened.
   return isMadeUp && /^SWMTKN-1-\w{1,19}-\w{1,19}$/.test(token) ? `${token}...` : token;
 }
 
-/** Whether a remark at a join with a token says that a machine joins as a manager, and no other one has that token for a worker. */
+/**
+ * Returns true if a comment on a join with this token says that the machine joins as a manager, and no such comment
+ * mentions a worker.
+ */
 function isRemarkedAsManager(page: string, token: string): boolean {
   const joins = page.replace(/\\\n/g, ' ').match(/(?:^[ \t]*#.*\n)*^.*\bswarm join .*/gm) ?? [];
   const remarks = joins.filter((one) => one.includes(`${token} `)).flatMap((one) => one.match(/#.*/g) ?? []);
   const said = /\b(?:add|as) (?:(?:an?|additional|another|new|second|the|third) )*manager\b/i;
-  // The output of `swarm init` may stand behind such a remark, so another token has to be the workers'.
+  // "On the manager" may also introduce the output of `swarm init`, so it only counts if the workers have another
+  // token.
   const place = /^#\W*on (?:(?:each|other|second|the) )*(?:manager|master)s?(?: nodes?)?\W*$/i;
   const hasOther = joins.some((one) => /--token SWMTKN/.test(one) && !one.includes(`${token} `));
   return (
@@ -54,7 +67,10 @@ function isRemarkedAsManager(page: string, token: string): boolean {
   );
 }
 
-/** Whether a page lists managers alone, or joins with two tokens in the order in which it has asked for them, the manager's first. */
+/**
+ * Returns true if this must be the manager token: the tutorial's node list has only managers, or it asks for both
+ * tokens, manager first, and uses this one first.
+ */
 function isOfManager(page: string, token: string): boolean {
   if (/--rotate|\bnode (?:promote|update .*--role)/.test(page)) return false;
   const states = [...page.matchAll(nodeRow)].map(([, , state]) => state);
@@ -64,15 +80,18 @@ function isOfManager(page: string, token: string): boolean {
   if (tokens.length !== 2 || tokens[0] !== token) return false;
   const asked = (one: string) =>
     page.slice(0, page.indexOf(one)).match(/(?<=join-token (?:-q )?)(?:manager|worker)\b/g);
-  // More machines join as workers than as further managers.
+  // Usually more machines join as workers than as additional managers.
   const isRarer = uses.filter((one) => one === token).length <= uses.length / 2 || uses.length > 3;
   return isRarer && asked(token)?.join() === 'manager,worker' && asked(tokens[1]!)?.at(-1) === 'worker';
 }
 
-/** Dots stand for what a page leaves out. */
+/** Matches an ellipsis, which stands for arguments that the tutorial leaves out. */
 const dots = /^(?:\.{3,}|\u2026)$/;
 
-/** The words of a page's `docker swarm join`, with placeholders for a token and a manager that it shortens or leaves out. */
+/**
+ * Returns the arguments of a tutorial's `docker swarm join`, with placeholders for a token or manager address that is
+ * shortened or missing.
+ */
 export function wholeJoin(page: string, argv: readonly string[]): readonly string[] {
   const start = argv.indexOf('join') + 1;
   const isToken = (at: number) => argv[at - 1] === '--token' && !argv[at + 1]?.startsWith('SWMTKN');
@@ -80,7 +99,7 @@ export function wholeJoin(page: string, argv: readonly string[]): readonly strin
   if (start === 0 || given.some((word) => /^(?:-h|--help)$/.test(word))) return argv;
   const words = given.map((word, at) => (given[at - 1] === '--token' ? tokenFor(page, word) : word));
   const hasManager = words.some((word, at) => !word.startsWith('-') && !/^--[^=]+$/.test(words[at - 1] ?? ''));
-  // With a real address, a page may show on purpose that a join needs a token.
+  // If the address is real, the tutorial may be showing on purpose that a join needs a token.
   const hasToken = (hasManager && !words.join().includes('<')) || words.some((word) => word.startsWith('--token'));
   return [
     ...argv.slice(0, start),
@@ -91,8 +110,8 @@ export function wholeJoin(page: string, argv: readonly string[]): readonly strin
 }
 
 /**
- * The joins that a page has in its text alone, and the step that they come before. Pages show one join for several machines, or none,
- * and then a list of all nodes.
+ * Returns the join commands that a tutorial only describes in prose, and the index of the step to run them before.
+ * Tutorials often show one join or none, and then list several nodes.
  */
 export function missingJoins(steps: readonly Step[]): { readonly at: number; readonly commands: string[] } | undefined {
   const rowsOf = ({ shown }: Step) => [...shown.join('\n').matchAll(nodeRow)];
@@ -117,7 +136,10 @@ export function missingJoins(steps: readonly Step[]): { readonly at: number; rea
   return { at, commands };
 }
 
-/** The command of the first of some steps. Where a worker leaves behind a prompt without a name, the next list shows which one. */
+/**
+ * Runs a `docker swarm leave` at a prompt without a hostname on the worker that the next node list shows as down.
+ * `command` belongs to the first of `steps`.
+ */
 export function onLeaver(command: string, steps: readonly Step[]): string {
   if (!/^(?:sudo )?docker swarm leave\s*$/.test(command) || !steps[0]!.shown.join().includes('Node left'))
     return command;

@@ -1,4 +1,5 @@
-// Reads a block that was pasted with its page's prompts and output. The swarm may be a real one, so a doubtful line doesn't run.
+// Extracts the commands from a block pasted with a tutorial's prompts and output. The swarm may be real, so a doubtful
+// line doesn't run.
 
 import { commandAt, commandsOf, countLines, indentOf, isOpen } from '../../../terminal/session/typed-commands';
 import type { Pasted, Surroundings } from '../../../terminal/shell/guesses';
@@ -19,20 +20,20 @@ import {
 import { sessionOf } from './typed-lines';
 
 interface Prompted {
-  /** The machine that the prompt names, or else the prompt without its folder. */
+  /** The hostname in the prompt, or else the prompt without its folder. */
   readonly place: string;
-  /** The prompt is that of a container or a database's client. */
+  /** True if the prompt belongs to a container or a database client. */
   readonly isInner: boolean;
   readonly typed: string;
 }
 
 interface PageCommand extends Prompted {
   readonly at: number;
-  /** The lines behind it, up to the next prompt. */
+  /** The lines after the command, up to the next prompt. */
   readonly shown: string[];
 }
 
-/** A note lists at most so many commands. */
+/** The maximum number of skipped commands that a note lists. */
 const mostListed = 5;
 
 const isSilent = (line: string): boolean => /^\s*(?:#|$)/.test(line);
@@ -42,18 +43,18 @@ const isUpper = (line: string): boolean =>
   abovePlayground.test(line.trim()) || `${line.trim()}\n`.search(upperLine) === 0;
 const folders = /\b[A-Z]:\\[^>]*|:?[~/][^\s$#%>\]]*|(?<=\u279c).*/g;
 
-/** Makes a function that takes a line apart behind its prompt. */
+/** Returns a function that splits a line into its prompt and the typed command. */
 function promptsOf(lines: readonly string[], { hasVariable }: Surroundings): (line: string) => Prompted | undefined {
   const usual = withUsualPrompt(lines.map((line) => line.trimStart()));
   return (given) => {
     let line = given.trimStart().replace(/^\$(?:\s+|$)/, '$$ ');
-    // `$docker` and `$sudo` may be variables.
+    // `$docker` and `$sudo` may be variables, not a prompt followed by a command.
     const name = /^\$(\w+)/.exec(line)?.[1];
     if (!name || !(hasVariable(name) || lines.some((one) => one.includes(`${name}=`))))
       line = line.replace(unspaced, '$& ');
-    // An author's own prompt may have any form, also that of `echo next > docker ps`.
+    // Don't look for a custom prompt in a plain command, because `echo next > docker ps` would look like one.
     const isPlain = ofRun.test(line) || line.startsWith('docker ');
-    // A word behind the line lets a prompt without a command count.
+    // Append a dummy word so that a prompt without a command matches too.
     const whole = `${isPlain ? line : usual(line.replace(ofWindows, '$$ '))} x`;
     const found = ofShell.exec(whole) ?? ofContainer.exec(whole) ?? ofClient.exec(whole);
     if (!found || isSilent(line)) return undefined;
@@ -64,7 +65,7 @@ function promptsOf(lines: readonly string[], { hasVariable }: Surroundings): (li
   };
 }
 
-/** The command behind a prompt. Its further lines lose bash's `> ` if all of them have it. */
+/** Returns the whole command after a prompt. Strips bash's `> ` from its continuation lines if all of them have it. */
 function wholeCommand(lines: readonly string[], at: number, first: string): string {
   const mark = new RegExp(`^\\s{0,${indentOf(lines[at])}}>(?: |$)`);
   const end = lines.findIndex((line, index) => index > at && !mark.test(line));
@@ -73,7 +74,7 @@ function wholeCommand(lines: readonly string[], at: number, first: string): stri
   return isOpen(command) ? commandAt(lines, at, first) : command;
 }
 
-/** Whether the lines behind a block's only prompt are all commands, and not that command's output. */
+/** Returns true if the lines after a block's only prompt are all commands, and not that command's output. */
 function areCommands({ typed, shown }: PageCommand): boolean {
   if (/\b(?:echo|printf)\b[^>|]*$/.test(typed)) return false;
   const step = { prompt: 'machine' as const, login: '', host: '', command: [typed], shown: [] };
@@ -83,7 +84,7 @@ function areCommands({ typed, shown }: PageCommand): boolean {
     .every((command, at) => !/\bswarm join\s/.test(command) && isCommand(command, step, isQuiet || at > 0));
 }
 
-/** Says which commands are for another prompt, and how to get there. */
+/** Returns notes that list the commands skipped because they belong to another prompt, and say how to run them. */
 function notesOnLeft(left: readonly PageCommand[], lines: readonly string[], isReal: boolean): string[] {
   const [{ at, isInner }] = left as [PageCommand];
   const way = isInner
@@ -103,15 +104,18 @@ function notesOnLeft(left: readonly PageCommand[], lines: readonly string[], isR
   ];
 }
 
-/** The commands of a text. Where its first command has a prompt, these are the prompted ones, up to the first of another machine. */
+/**
+ * Returns the commands in pasted text. If the first has a prompt, only commands with a prompt count, up to the first
+ * one for another machine.
+ */
 export function readPasted(text: string, surroundings: Surroundings): Pasted {
   const lines = text.split('\n');
   const promptOf = promptsOf(lines, surroundings);
   const begin = lines.findIndex((line) => !isSilent(line) && !isUpper(line) && promptOf(line)?.typed !== '');
   const first = lines[begin];
-  // `~/deploy.sh # a comment` looks like a container's prompt.
+  // Exclude `~/deploy.sh # a comment`, which looks like a container's prompt.
   if (first === undefined || !promptOf(first) || /^\s*[/~]\S+ #/.test(first)) {
-    // Root's bare prompt is a comment here, but its output mustn't run either.
+    // Root's bare `#` prompt is treated as a comment here, and the output after it mustn't run either.
     const isRoots =
       lines.slice(0, begin < 0 ? undefined : begin).some(isOfRoot) && (first === undefined || ofOutput.test(first));
     if (isRoots)
@@ -126,7 +130,7 @@ export function readPasted(text: string, surroundings: Surroundings): Pasted {
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at]!;
     const shown = all.at(-1)?.shown ?? [];
-    // Output may suggest a command, as that of `hello-world` does.
+    // Skip a command that the output only suggests, as `hello-world` does.
     const isSuggested = indentOf(line) > indentOf(first) && /:\s*$/.test(shown.findLast((one) => !isSilent(one)) ?? '');
     const prompted = isSuggested ? undefined : promptOf(line);
     if (isUpper(line)) above = abovePlayground.exec(line.trim())?.[1];
@@ -137,7 +141,7 @@ export function readPasted(text: string, surroundings: Surroundings): Pasted {
       at += countLines(typed) - 1;
     }
   }
-  // The prompt behind a login is another machine's, even if it looks the same.
+  // The prompt after a login belongs to another machine, even if it looks the same.
   const isAway = (at: number) => at > 0 && sessionOf(all[at - 1]!.typed)?.kind === 'login';
   const stop = all.findIndex(({ place, isInner }, at) => isInner || place !== all[0]!.place || isAway(at));
   const own = stop < 0 ? all : all.slice(0, stop);

@@ -6,11 +6,14 @@ import { afterLogin } from '../../../terminal/tools/login';
 import { ownMachine } from '../../../terminal/tools/own-machine';
 import { sayGuess } from '../notes';
 
-/** The place where a page wants its reader's own value, as `<MANAGER-IP>` and `<id of the node>`, but not `<dump.sql 2>&1`. */
+/**
+ * Matches a placeholder for the reader's own value, such as `<MANAGER-IP>` or `<id of the node>`, but not the
+ * redirections in `<dump.sql 2>&1`.
+ */
 export const placeholder =
   /(?<!<)<[a-z\P{ASCII}](?:(?:[\w\P{ASCII} ./|-]|(?<=\w)'(?=s ))*[\w\P{ASCII}])?(?::\d+|:port|\.{3})?(?<! \d)>(?![a-z\d&>])/iu;
 
-/** `[service-id]` and `{node name}` as a word, or a text in quotes. */
+/** Matches a placeholder such as `[service-id]` or `{node name}`, or quoted text, which is left alone. */
 const inOtherBrackets =
   /'[^']*'|"(?:\\.|[^"\\])*"|(?<=\s|-addr=|\/\/)[[{]([a-z\P{ASCII}](?:[\w\P{ASCII} |/-]|\.\b){0,40})[\]}](?=$|[\s=:/])/giu;
 const isOfObject =
@@ -19,7 +22,10 @@ const isOfObject =
 const everyPlaceholder = new RegExp(placeholder, 'giu');
 const quotedOrPlaceholder = new RegExp(`'[^']*'|"(?:\\\\[^]|[^"\\\\])*"|\\s#.*|${placeholder.source}`, 'giu');
 
-/** A text whose placeholders have no parentheses, apostrophes and last blanks. Two Korean words are one. */
+/**
+ * Removes parentheses, apostrophes and trailing spaces from placeholders, and joins a two-word Korean placeholder into
+ * one.
+ */
 const plainer = (text: string): string =>
   text
     .replace(/(\s<[\w-]+(?: [\w-]+){0,5}) ?\([\w ,.]*\)(?=>)/g, '$1')
@@ -29,23 +35,27 @@ const plainer = (text: string): string =>
     )
     .replace(everyPlaceholder, (name) => name.replaceAll("'s ", ' '));
 
-/** A command of a page with its placeholders in quotes: a shell takes them for redirections. So does the shell behind a login. */
+/**
+ * Quotes the placeholders in a tutorial's command, because a shell would treat them as redirections. Also escapes them
+ * for the remote shell of an ssh command.
+ */
 export function withQuotedPlaceholders(given: string): string {
   if (!/[<[{]/.test(given)) return given;
   const isOfDocker = /^\s*(?:sudo +)?docker /.test(given);
-  // Some pages double the brackets, have other ones, or a remark within.
+  // Some tutorials use double brackets or other brackets, or put a note inside the placeholder.
   const line = given
     .replace(/^[^"]*/, (start) => (isOfDocker ? plainer(start) : start))
     .replace(inOtherBrackets, (whole, name = '') =>
       (isOfDocker ? isOfObject.test(name) : /^\s*curl /.test(given) && ofAddress.test(name)) ? `<${name}>` : whole,
     )
     .replace(/<<([a-z][\w .-]*)>>(?!\S)(?<=\bdocker .*<<.*)/gi, (_, name) => `<${name.replace(/ (?=\d$)/, '-')}>`);
-  // A text that goes on in the next line, or has a command with quotes within, may have tags of HTML.
+  // Leave quoted text alone if it continues on the next line or contains a command with its own quotes, as it may have
+  // HTML tags.
   const open = line.replace(quotedOrPlaceholder, (text) => ' '.repeat(text.length)).search(/["']/);
   if (open >= 0) return withQuotedPlaceholders(line.slice(0, open)) + line.slice(open);
   if (line.match(quotedOrPlaceholder)?.some((text) => /^".*(?:\$\([^)]*|`[^`]*)$/s.test(text))) return line;
   const isLogin = /^\s*(?:docker-machine )?ssh .*\bdocker /s.test(line);
-  // These give a quoted command to a shell.
+  // `watch` and `sh -c` pass a quoted command to another shell.
   const hasShell = /^\s*(?:watch |docker exec .* (?:ba)?sh -c )/.test(line);
   const escaped = (text: string) => text.replace(everyPlaceholder, (name) => name.replace(/[<> ]/g, '\\$&'));
   return line.replace(quotedOrPlaceholder, (text, at: number) => {
@@ -58,7 +68,7 @@ export function withQuotedPlaceholders(given: string): string {
 
 const ofAddress = /(?<![a-z])(?:ip|(?:ip)?addr(?:ess)?|host(?:name)?|x{1,3}$)(?![a-z])/i;
 
-/** Whether a placeholder in a word of a command stands for the address of a machine: its own, or any node's. */
+/** Returns true if a placeholder in an argument stands for the address of the local machine or of any node. */
 function isAddress(name: string, argv: readonly string[], at: number): boolean {
   const word = argv[at]!;
   if (argv[0] === 'docker')
@@ -67,18 +77,21 @@ function isAddress(name: string, argv: readonly string[], at: number): boolean {
   return isHost && /^(?:ab|curl|nc|nmap|ping|telnet|wget)$/.test(argv[0]!);
 }
 
-/** A placeholder without brackets, where a command has a host: `MANAGER_IP`, `your-server-ip` and `x.x.x.x`, but not `ip-10-0-0-1`. */
+/** Matches a host placeholder without brackets: `MANAGER_IP`, `your-server-ip` or `x.x.x.x`, but not `ip-10-0-0-1`. */
 const bareAddress =
   /(?<=^(?:https?:\/\/|--[a-z-]+=)?)\[?(?:[a-z]+\d*[_-])*(?:(?:ip(?:addr(?:ess)?)?|address(?=[_-]of))(?:[_-][a-z]+\d*)*|(?:(?:[\dx]{1,3}\.){3}|(?:x{2,3}\.){2})x{1,3})\]?(?=$|[:/])/gi;
 
-/** Whether a word of a docker command is the name of an image with the reader's account in it: `<username>/shop:<tag>`. */
+/**
+ * Returns true if a docker argument is an image name with a placeholder for the reader's account:
+ * `<username>/shop:<tag>`.
+ */
 const isImage = (argv: readonly string[], word: string): boolean =>
   argv[0] === 'docker' &&
   /^(?:[\w.:-]+\/)?<[^>]*(?:user|account|hub|login|namespace|registry|repo|your)[^>]*>\/(?:[\w.:/-]|<[^>]*>)+$/i.test(
     word,
   );
 
-/** Whether a word of a docker command gives a new service, container, network, volume or stack its name. */
+/** Returns true if a docker argument is the name of a new service, container, network, volume or stack. */
 const isNewName = (argv: readonly string[], at: number): boolean =>
   argv[0] === 'docker' &&
   (/^--(?:name|network)=/.test(argv[at]!) ||
@@ -89,7 +102,7 @@ const isNewName = (argv: readonly string[], at: number): boolean =>
       at === argv.length - 1 &&
       !/^-(?:c|-compose-file)$/.test(argv[at - 1]!)));
 
-/** The placeholder in a word of a docker command that stands for a number of replicas. */
+/** Returns the placeholder in a docker argument that stands for a number of replicas. */
 function countIn(argv: readonly string[], at: number): string | undefined {
   const isCount =
     argv[at - 1] === '--replicas' || /^--replicas=/.test(argv[at]!) || (argv[2] === 'scale' && argv[at]!.includes('='));
@@ -99,23 +112,23 @@ function countIn(argv: readonly string[], at: number): string | undefined {
     : undefined;
 }
 
-/** The address of the machine that a placeholder names, else of the one that the command is for. */
+/** Returns the address of the machine that a placeholder names, or else of the machine that the command runs on. */
 function* ownAddress(process: Process, name: string): Run<string | undefined> {
   const named =
     process.argv[0] === 'docker' ? undefined : yield* process.outside!.machine(process, loginName(name), true);
   if (named) return named.address;
-  // An engine in a container takes the name of its interface for its address.
+  // An engine inside a container accepts the name of its interface as its address.
   if (process.argv[0] === 'docker' && process.argv.includes('exec')) return 'eth0';
   const engine = process.argv[0] === 'docker' ? process.env.get('DOCKER_HOST') : undefined;
   const host = /^\w+:\/\/(?:.*@)?([^:/]+)/.exec(engine ?? '')?.[1] ?? process.hostname;
   const own = yield* process.outside!.machine(process, host, true);
-  // A swarm goes on with the address that the page has given its machine.
+  // Prefer the address that the tutorial has already made this machine advertise.
   const node =
     own && process.argv[0] === 'docker' ? yield* ownMachine(derive(process, { hostname: own.name })) : undefined;
   return node?.advertised ?? own?.address;
 }
 
-/** Whether a word has an address in `/etc/hosts`, or is the value of an option. */
+/** Returns true if a word is a host in `/etc/hosts` or the value of an option, and so isn't a placeholder. */
 function isKnown(process: Process, word: string): boolean {
   const isValue =
     process.argv[0] !== 'docker' && /^-[A-HOTXbdeouw]$/.test(process.argv[process.argv.indexOf(word) - 1] ?? '');
@@ -124,7 +137,7 @@ function isKnown(process: Process, word: string): boolean {
 
 export const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/[a-z\d]+/g) ?? [];
 
-/** A name for a machine, a user or a part of an image's name: `<Worker 1 IP>` is `worker-1`. */
+/** Turns a placeholder into a name for a machine, a user or part of an image: `<Worker 1 IP>` becomes `worker-1`. */
 const loginName = (name: string): string =>
   wordsOf(name)
     .filter((word) => !/^(?:ip|addr|address|of|public|private|the|your)$/.test(word))
@@ -133,21 +146,21 @@ const loginName = (name: string): string =>
 export const substitutions = /\$\((?:[^()]|\([^()]*\))*\)|`[^`]*`/g;
 
 /**
- * Whether a page's author has typed a word of a command: there, or as the value of a variable. Other words come from a command's output,
- * as the headers of a list do. `commands` are those of the page.
+ * Returns true if the tutorial's author typed this argument, in the command or as a variable's value. Other arguments,
+ * such as table headers, come from a command's output. `commands` is the text of the tutorial's commands.
  */
 export function isTyped({ written }: Process, word: string, commands: string): boolean {
   if (word.startsWith('<')) return !/^<(?:nil|no value|none)>$/.test(word);
   const whole = new RegExp(`(?<![\\w$-])${word.replace(/\W/g, '\\$&')}(?![\\w-])`);
   const has = (text: string) => whole.test(text.replace(substitutions, ''));
   const values = () => commands.match(/(?<=(?:^|[;&'])[ \t]{0,40}(?:export )?\w{1,60}=|\bfor \w+ in )[^\n;#]*/gm) ?? [];
-  // IDs and made-up names look like no header, and reach a command in any way.
+  // IDs and generated names can't be table headers, so it doesn't matter how they reached the command.
   return (
     whole.test(commands) && (!written || /^[a-z\d]*[\d_][a-z\d_]*$/.test(word) || has(written()) || values().some(has))
   );
 }
 
-/** Puts an address, a name or a number where a page asks for one. */
+/** Wraps a program to fill in placeholders for addresses, names and numbers of replicas. */
 export const withAddresses = (program: Program, commands: () => string): Program =>
   function* (process): Run {
     const argv = [...process.argv];

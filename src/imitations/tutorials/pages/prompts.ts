@@ -1,4 +1,4 @@
-// The commands that a reader types for a page with prompts and output.
+// Extracts the commands that a reader would type from a tutorial with prompts and output.
 
 import { singleQuoted } from '../../../formats/words';
 import { editedBy, openedBy, savedBy } from './edited-lines';
@@ -8,23 +8,23 @@ import { goesOn, ofClient, ofOutput, ofShell, stepsOf, tableHead, withUsualPromp
 import type { Step } from './step-machines';
 import { mistakeOf, quit, sessionOf } from './typed-lines';
 
-/** The answer that a page shows behind a question. */
+/** Matches the answer that a tutorial shows after a y/n question. */
 const answer = /\[y\/n\] (y|n)$/im;
 
-/** Files that pages show with `cat` in place of writing them. */
+/** Matches a `cat` of a source or config file, which tutorials often show without ever creating it. */
 const source =
   /^(?:cat|more) +((?:\w[\w.-]*\/|\.\/)*(?:Dockerfile|\.env|[\w.-]+\.(?:cfg|cnf|conf|html|js|json|php|py|sh|sql|toml|txt|ya?ml)))\s*(?:#.*)?$/;
 
-/** A variable of the shell that is set once it has written a page's file. */
+/** Returns the name of the shell variable that records that the shell created this file from the tutorial's text. */
 const markOf = (file: string): string => `_shown_${file.replace(/\W/g, '_')}`;
 
 const textOf = ({ shown }: Step): string => shown.join('\n').replace(/^```.*/ms, '');
 
-/** The file that a step opens in an editor, where the page shows no text there. */
+/** Returns the file that a step opens in an editor, if the tutorial shows no text for it there. */
 const silentlyEdited = (step: Step): string | undefined =>
   textOf(step).trim() === '' ? openedBy(step.command.join('\n')) : undefined;
 
-/** The text that `cat` shows of a file right behind such a step. */
+/** Returns the text that `cat` shows for a file right after a step that edited it without showing any. */
 function shownAfter(step: Step, later: readonly Step[]): string | undefined {
   const file = silentlyEdited(step);
   const next = file && later.find(({ command }) => !/^(?:sudo )?(?:chmod|ll|ls)\b/.test(command[0]!));
@@ -34,7 +34,10 @@ function shownAfter(step: Step, later: readonly Step[]): string | undefined {
   return isSame && /^(?!cat: )\s*\S/.test(textOf(next)) ? textOf(next) : undefined;
 }
 
-/** A step's command, with its answer, or with the file that the page shows behind an editor, or with `cat` before any other command names it. */
+/**
+ * Returns a step's command, extended to answer its question or to write the file that the tutorial shows. The file's
+ * text follows an editor, or a `cat` that comes before any other use of the file.
+ */
 function commandOf(step: Step, before: readonly Step[], later: readonly Step[]): string {
   const command = step.command.join('\n');
   if (step.isPlain) return withoutStrayPrompts(command);
@@ -52,7 +55,7 @@ function commandOf(step: Step, before: readonly Step[], later: readonly Step[]):
   const mentions = before.filter(
     (one) => !silentlyEdited(one) && one.command.join('\n').includes(file.replace(/^.*\//, '')),
   );
-  // The author has changed a file that the page showed before.
+  // The tutorial showed this file before, so the author has changed it since.
   if (mentions[0] && source.test(mentions[0].command.join('\n')))
     return `[ -n "$${markOf(file)}" ] && echo ${shown} > ${file}; ${command}`;
   if (mentions.length > 0) return command;
@@ -63,17 +66,17 @@ function commandOf(step: Step, before: readonly Step[], later: readonly Step[]):
 const shownJoin =
   /^To add a \w+ to this swarm, run the following command:[\s\\]+docker swarm join[\s\\]+--token (\S+)[\s\\]+\S+/gm;
 
-/** Whether a line below the head of a table has its columns. */
+/** Returns true if a line looks like a table row with several columns. */
 const isRow = (line = ''): boolean => /\S {2,}\S.* {2,}\S/.test(line) && !/\bdocker |^#/.test(line);
 
-/** A page without stray prompts and Docker's usual output. Its other lines may be commands, so they stay. */
+/** Removes stray prompts and typical Docker output from a tutorial. Other lines may be commands, so they stay. */
 function withoutStrayPrompts(page: string): string {
   const isRepeated = (token: string) => page.split(token).length > 2;
-  // The output of `docker swarm init` has a command, which the page types again where it is meant.
+  // Drop the join command in the output of `docker swarm init` if the tutorial types it again elsewhere.
   const lines = page
     .replace(shownJoin, (whole, token: string) => (isRepeated(token) ? whole.replace(/.+/g, '') : whole))
     .split('\n');
-  /** The lines before this one are whole commands. */
+  /** The index of the first line that isn't known to be part of a complete command. */
   let begin = 0;
   const usual = withUsualPrompt(lines);
   const isScript = /^\ufeff?#!/.test(page);
@@ -88,7 +91,7 @@ function withoutStrayPrompts(page: string): string {
     if ((command === lines[at]!.trimStart() && !isOutput) || lines[at - 1]?.endsWith('\\')) continue;
     if (mistakeOf(lines.slice(begin, at))?.incomplete) continue;
     [lines[at], begin] = [isOutput ? '' : command, at];
-    // The answer of `docker inspect` is indented up to its last bracket.
+    // Drop the output of `docker inspect`, which is indented up to its closing bracket.
     while (isList && /^(?:\s|\]\s*$)/.test(lines[at + 1] ?? '')) lines[++at] = '';
     while (tableHead.test(command) && isRow(lines[at + 1])) lines[++at] = '';
     while (lines[at + 1]?.startsWith('> ') && goesOn(lines.slice(begin, at + 1))) {
@@ -100,8 +103,9 @@ function withoutStrayPrompts(page: string): string {
 }
 
 /**
- * The commands of a page that shows sessions. Its other lines are the author's output, unless a command goes on there.
- * The first prompt is that of the shell's own machine. The reader logs in, enters and leaves as the prompts show.
+ * Returns the commands of a tutorial that shows terminal sessions. Other lines are dropped as output, unless they
+ * continue a command. The first prompt belongs to the shell's machine. Logins, `docker exec` and `exit` are added as
+ * the prompts change.
  */
 export function withoutPrompts(page: string): string {
   const steps = stepsOf(page);
@@ -111,11 +115,11 @@ export function withoutPrompts(page: string): string {
   const joins = missingJoins(steps);
   const lines: string[] = [];
   let here = own;
-  /** The prompts that the reader has opened on this machine. */
+  /** The kinds of nested sessions that are open on this machine, innermost last. */
   let open: string[] = [];
   let session: ReturnType<typeof sessionOf>;
   let isNamed = false;
-  /** The `docker exec` that gives the latest prompt of a container again, and its machine. */
+  /** The `docker exec` command that reopens the latest container prompt, and the machine to run it on. */
   let entered: { readonly command: string; readonly host: string } | undefined;
   const leave = (...kinds: readonly string[]): void => {
     for (; kinds.includes(open.at(-1)!); open.pop()) lines.push('exit');
@@ -123,7 +127,7 @@ export function withoutPrompts(page: string): string {
   for (const [at, step] of steps.entries()) {
     const { prompt, login, host, folder } = step;
     const toFolder = folder ? [`cd ${folder}`] : [];
-    // The author has left Python with Ctrl-D.
+    // The author left Python with Ctrl-D, which the tutorial doesn't show.
     if (steps[at - 1]?.isPython && !step.isPython && open.at(-1) === 'client') {
       lines.push('exit()');
       open.pop();
@@ -140,24 +144,24 @@ export function withoutPrompts(page: string): string {
         session?.kind !== 'namespace' &&
         !open.includes('namespace')
       ) {
-        // The author has kept that prompt in a second terminal.
+        // The author kept the container's prompt open in a second terminal.
         if (entered.host !== here) lines.push(entered.host === own ? 'exit' : `ssh ${entered.host}`);
         lines.push(entered.command, ...toFolder);
         [here, open] = [entered.host, ['container']];
       }
     } else if (prompt === 'machine' && host === '' && (own !== '' || here === '' || session)) {
       if (!isNamed && steps[at - 1]?.prompt === 'container') leave('client', 'container');
-      // A bare prompt says nothing about its machine, unless it is the one that the page began with.
+      // A prompt without a hostname doesn't change the machine, unless the tutorial started with that prompt.
       open = open.filter((kind) => kind === 'root');
     } else if (prompt === 'machine' && session?.kind === 'login') {
       const target = /[^\s@]*$/.exec(lines.at(-1)!.trimEnd())![0];
-      // The page knows the machine by its name from here on.
+      // Log in by the name in the prompt instead of the address, as the tutorial uses that name from here on.
       if (host !== here && /^ssh .*\b\d+(?:\.\d+){3}\b/.test(lines.at(-1)!)) lines[lines.length - 1] = `ssh ${login}`;
-      // The author has logged in to several machines, each in its own terminal.
+      // The author logged in to several machines, each in its own terminal.
       else if (hosts.has(target) && target !== host) lines.push(host === own ? 'exit' : `ssh ${login}`);
       [here, open] = [host, []];
     } else if (prompt === 'machine' && host === here) {
-      // A container that later lines name goes on running.
+      // Don't exit a named container, because later lines may need it running.
       if (isNamed) open = open.filter((kind) => kind === 'root');
       leave('client', 'container', 'namespace');
     } else if (prompt === 'machine') {
@@ -167,7 +171,7 @@ export function withoutPrompts(page: string): string {
     }
     const command = commandOf(step, steps.slice(0, at), steps.slice(at + 1));
     if (at === joins?.at) lines.push(...joins.commands);
-    // A remark says which machine a bare prompt is of, up to an empty line.
+    // Keep the comment that says which machine a bare prompt belongs to, and the empty line that ends its effect.
     const above = steps[at - 1]?.shown.at(-1) ?? '-';
     if (prompt === 'machine' && host === '' && /^\s*(?:#|$)/.test(above) && ofOneMachine.test(command))
       lines.push(above);
@@ -178,7 +182,8 @@ export function withoutPrompts(page: string): string {
       entered = again ? { command: again, host: here } : undefined;
     }
     if (prompt === 'machine') isNamed = session?.name !== undefined;
-    // A client may have ended without a prompt. A namespace keeps its machine's prompt, unless its shell is `sh`.
+    // A client isn't recorded here, as it may have exited without a prompt. A namespace keeps its machine's prompt,
+    // unless its shell is `sh`.
     if (session?.kind === 'namespace') open.push(steps[at + 1]?.prompt === 'container' ? 'namespace' : 'root');
     else if (session?.kind === 'container' || session?.kind === 'root') open.push(session.kind);
     if ((quit.test(command.trim()) || command.trim() === 'logout') && !open.pop()) here = own;

@@ -1,45 +1,48 @@
-// The machine that each command of a page is for, where its prompt doesn't say so.
+// Works out which machine each command of a tutorial runs on when its prompt doesn't say.
 import { callsOthers } from './machine-calls';
 import { sessionOf } from './typed-lines';
 
-/** A command of a page, and the lines that the page shows behind it. */
+/** A tutorial's command and the output shown after it. */
 export interface Step {
   readonly prompt: 'client' | 'container' | 'machine';
-  /** The user and the machine that the prompt names, or nothing. */
+  /** The user and hostname in the prompt, or '' if it has none. */
   readonly login: string;
   readonly host: string;
-  /** The folder that the prompt shows in full, or nothing. */
+  /** The working directory, if the prompt shows its full path. */
   readonly folder?: string | undefined;
   readonly command: string[];
-  /** These are the lines in front of the page's first prompt. */
+  /** True if this step holds the lines before the tutorial's first prompt. */
   readonly isPlain?: boolean;
-  /** It is a line at Python's prompt. */
+  /** True if the line was typed at Python's prompt. */
   readonly isPython?: boolean;
   readonly shown: string[];
 }
 
-/** A line of `docker node ls`: the node's name, and its state as a manager. */
+/** Matches a row of `docker node ls`, capturing the hostname and the manager status. */
 export const nodeRow =
   /^[ \t]*[0-9a-z]{25}(?: +\*)? +(\S+) +(?:Accepted +)?(?:Ready|Down|Unknown) +(?:Active|Drain|Pause) *(Leader|Reachable|Unreachable)?/gm;
-/** Commands that only a manager takes. */
+/** Matches commands that only work on a manager. */
 export const ofManager =
   /\bdocker +(?:config|network create .*overlay|node|secret|service|stack|swarm (?:join-token|update))\b/;
 
-/** Whether a step shows that its machine is a manager. */
+/** Returns true if a step shows that its machine is a manager. */
 const leads = ({ command: [first = ''], shown }: Step): boolean =>
   (ofManager.test(first) || first.includes('swarm init')) && !shown.join().includes('not a swarm manager');
 
-/** The user and the machine of the latest prompt that isn't a container's. A manager's command is for a machine that took one before. */
+/**
+ * Returns the user and machine of the latest prompt outside a container. A manager command goes to a machine that has
+ * already run one.
+ */
 export function lastOfMachine(steps: readonly Step[], line: string): Pick<Step, 'host' | 'login'> {
   const last = steps.findLast(({ prompt }) => prompt === 'machine');
   const leader = (host?: string) =>
     steps.findLast((step) => step.prompt === 'machine' && step.host === (host ?? step.host) && leads(step));
   const { host = '', login = '' } = (ofManager.test(line) && (leader(last?.host) ?? leader())) || last || {};
-  // The prompt behind a login is that of another machine.
+  // After a login, the shell is on another machine, whose name isn't known yet.
   return sessionOf(steps.at(-1)!.command.join('\n'))?.kind === 'login' ? { host: '', login: '' } : { host, login };
 }
 
-/** Steps with their machines' own names, where a prompt has another one than the node with the star in its `docker node ls`. */
+/** Replaces each prompt's hostname with that of the starred node in its `docker node ls` output, if they differ. */
 export function withListedNames(steps: readonly Step[]): readonly Step[] {
   const typed = new Set(steps.flatMap(({ command }) => command.join(' ').split(/[^\w-]+/)));
   const names = new Map<string, string>();
@@ -54,7 +57,10 @@ export function withListedNames(steps: readonly Step[]): readonly Step[] {
   });
 }
 
-/** A page that makes its swarm behind a bare prompt may name that machine later: the first one that gets a manager's command, and doesn't join. */
+/**
+ * Names the machine of a tutorial that creates its swarm at a prompt without a hostname. Uses the first named machine
+ * that runs a manager command and never joins.
+ */
 export function withFirstNamed(steps: readonly Step[]): readonly Step[] {
   const has = (pattern: RegExp) => (step: Step) => step.prompt === 'machine' && pattern.test(step.command[0]!);
   const begin = steps.findIndex(has(/\bswarm init\b/));
@@ -66,7 +72,10 @@ export function withFirstNamed(steps: readonly Step[]): readonly Step[] {
   return steps.map((step, at) => (at <= begin ? { ...step, host: named.host, login: named.login } : step));
 }
 
-/** A manager's command behind a bare prompt is for the manager that the page has named, unless the author's own computer leads to one. */
+/**
+ * Assigns manager commands at a prompt without a hostname to the tutorial's named manager, unless the author's own
+ * computer is a manager or is connected to one.
+ */
 export function withManagers(steps: readonly Step[]): readonly Step[] {
   let manager: Step | undefined;
   let isLed = false;

@@ -6,51 +6,51 @@ import { editedBy, readBy } from './edited-lines';
 import { substitutions, withQuotedPlaceholders } from './placeholders';
 import { afterLooking, endsLooking, inFirstTerminal, keepsTerminal } from './second-terminal';
 
-/** The variable that brings a command the lines which a reader types into it. */
+/** The environment variable that passes a command the lines that a reader would type into it. */
 export const typedVariable = 'SWARMSCOPE_TYPED';
 
-/** Ctrl-P and Ctrl-Q, which leave a container running. */
+/** Ctrl-P Ctrl-Q, the keys that detach from a container and leave it running. */
 export const detachKeys = '\x10\x11';
 
-/** Stands between a page's line and the command that is typed in its place. */
+/** Separates a tutorial's line from the command that is typed instead of it. */
 export const insteadMark = '\x1f';
 
 const exit = /^(?:exit|logout);?$/;
-/** Commands that end a login with its machine. */
+/** Matches commands that shut down or reboot the machine, which ends a login. */
 const powerOff = /^(?:sudo +)?(?:halt|init [06]|poweroff|reboot|shutdown (?:-\w+ )*now)$/;
 export const quit = /^(?:exit(?:\(\))?|quit(?:\(\))?|\\q);?$/i;
 const shell = /^(?:\/usr)?(?:\/bin\/)?(?:ba|a|da|z)?sh$/;
 export const client = /^(?:mariadb|mongo|mongosh|mysql|psql|(?:redis|valkey|keydb)-cli)$/;
-/** Python without a program, or its image. */
+/** Matches the Python interpreter's name, or that of its image. */
 export const python = /^python[\d.]*(?::[\w.-]+)?$/;
-/** A client that a container's shell starts, as in `sh -c 'exec mysql -p'`. */
+/** Matches a database client started through a container's shell, as in `sh -c 'exec mysql -p'`. */
 const wrappedClient = / \S*sh -c (['"])(?:exec )?((?:mariadb|mongo|mongosh|mysql|psql|redis-cli)\b.*)\1$/;
-/** Commands that may ask whether to go on. */
+/** Matches commands that may ask for confirmation. */
 const asking = /^(?:sudo +)?(?:apt|apt-get|dnf|docker|docker-compose|docker-machine|gluster|ufw|vagrant|yum) [^|;&<]*$/;
-/** Commands that ask before they remove something, which is what a page means. */
+/** Matches commands that ask for confirmation before removing something. A tutorial always means yes. */
 const removing =
   /^(?:sudo +)?(?:docker \w+ prune|docker network (?:rm|remove)|docker-machine rm|vagrant destroy|gluster vol\w* (?:create|delete|stop))(?!.* (?:-[a-z]*[fy]|--force)\b)(?: [^|;&<]*)?$/;
-/** Lines that a database understands, and a shell doesn't. */
+/** Matches lines that are database statements and not shell commands. */
 export const statement =
   /^(?:\\\w|(?:db|rs)\.|(?:alter|create|delete|desc|drop|get|grant|incr|insert|keys|select|show|update|use)\w* |set [^-+])/i;
-/** Images whose own command is a shell. */
+/** Matches images whose default command is a shell. */
 const system = /^(?:alpine|amazonlinux|busybox|centos|debian|fedora|nicolaka\/netshoot|ubuntu)(?::[\w.-]+)?$/;
 
-/** Kinds of sessions. Each may be within those before it. */
+/** The kinds of interactive sessions. Each can be nested inside those listed before it. */
 const kinds = ['login', 'root', 'namespace', 'container', 'client'] as const;
 
-/** A command that gives a reader a prompt. */
+/** A command that opens an interactive prompt. */
 interface Session {
   readonly kind: (typeof kinds)[number];
-  /** The container that ends with it. */
+  /** The name of the container that stops when the session ends. */
   readonly name?: string | undefined;
-  /** The command with the lines that are typed there, which are quoted. */
+  /** Returns the command rewritten to receive `lines`, which are already quoted, as its typed input. */
   with(lines: string): string;
 }
 
 const isInside = (kind: Session['kind'] | undefined): boolean => kind === 'container' || kind === 'client';
 
-/** A line without its comment, in one piece. */
+/** Joins continuation lines and removes the trailing comment. */
 const bare = (line: string): string =>
   line
     .replace(/\\\n/g, '')
@@ -59,7 +59,9 @@ const bare = (line: string): string =>
 
 const withoutRemark = (line: string): string => line.replace(/\s#[^'"]*$/, '');
 
-/** A command with the answer to its question. Vagrant asks for each machine. */
+/**
+ * Returns the command with the answer to its question as input. Vagrant asks once per machine, so it gets `-f` instead.
+ */
 const answered = (line: string, answer: string): string =>
   `${withoutRemark(line)} ${/^\s*vagrant destroy/.test(line) && /^y/i.test(answer) ? '-f' : `<<< ${answer}`}`;
 
@@ -82,7 +84,7 @@ export function sessionOf(line: string): Session | undefined {
     name === 'ssh'
       ? afterLogin(words)?.length === 0 && !words.some((word) => /^-[a-zA-Z]*[NTf]$/.test(word))
       : name === 'docker-machine' && words[0] === 'ssh' && words.length <= 2;
-  // `ssh -t NODE docker exec -it …` gives the container's prompt.
+  // `ssh -t NODE docker exec -it ...` opens the container's prompt.
   const [, login, command] = /^(\s*ssh -t+ [^\s'"]+) +(docker [^'"]*)$/.exec(text) ?? [];
   const inner = command === undefined ? undefined : sessionOf(command);
   if (inner) return { ...inner, with: (lines) => `${login} ${inner.with(singleQuoted(lines))}` };
@@ -106,7 +108,7 @@ export function sessionOf(line: string): Session | undefined {
     : / -q?(?:it|ti)q? /.test(options) || (/ (?:-i|--interactive) /.test(options) && / (?:-t|--tty) /.test(options));
   const isAttach = /^ (?:container )?(?:attach|start (?:-ai|-ia|-i|-a -i)) \S+ $/.test(options);
   if (!isAttach && (!/ (?:exec|run) /.test(options) || !hasTerminal)) return undefined;
-  // A client's own `-d` names its database.
+  // A `-d` after a database client names the database and doesn't mean detach.
   const clientAt = words.findLastIndex((word) => client.test(word));
   const isDetached = words.slice(0, clientAt < 0 ? undefined : clientAt).some((word) => /^(?:-d|--detach)$/.test(word));
   if (isDetached || / (?:-l?c|-e \W|--eval) /.test(options)) return undefined;
@@ -126,7 +128,10 @@ export function sessionOf(line: string): Session | undefined {
   };
 }
 
-/** Whether later lines count on a container's running: the first one that names it neither removes, starts nor makes it. */
+/**
+ * Returns true if later lines need a container to keep running: the first line that names it doesn't remove, start or
+ * create it.
+ */
 function isNeeded(name: string, lines: readonly string[]): boolean {
   const next = lines.map((line) => bare(line).split(/[\s=]+/)).find((words) => words.includes(name));
   return (
@@ -134,7 +139,7 @@ function isNeeded(name: string, lines: readonly string[]): boolean {
   );
 }
 
-/** The reason why the shell can't read a text; undefined if it can. */
+/** Returns the shell's syntax error for these lines, or undefined if they parse. */
 export function mistakeOf(lines: readonly string[]): ShellSyntaxError | undefined {
   try {
     parseShell(lines.join('\n'));
@@ -145,22 +150,29 @@ export function mistakeOf(lines: readonly string[]): ShellSyntaxError | undefine
   }
 }
 
-/** Lines within which a command is whole, where its beginning alone looks like a mistake. */
+/** The number of lines after which a syntax error is taken as real, and not as the start of a longer command. */
 const longestCommand = 200;
 
-/** Lines that begin or end a block. The others in it mustn't run without their condition. */
+/**
+ * Matches lines that start or end a block. They can't be run alone, or the block's body would run without its
+ * condition.
+ */
 const ofBlock =
   /(?:^|[;&|(])\s*(?:case|do|done|elif|else|esac|fi|for|function|if|select|then|until|while)\b|(?:[{}([]|&&|\|)\s*$|\(\)|;;/;
 
-/** Whether a line is a mistake of its own, such as a sentence of the page, or the end of a block that never began. */
+/**
+ * Returns true if a line is a syntax error by itself, such as a sentence of prose or the end of a block that never
+ * started.
+ */
 const failsAlone = (line: string): boolean =>
   ((/[()<>|;&]/.test(line) && !ofBlock.test(line)) || /^[^()]*\}[\s,;]*$/.test(line)) &&
   mistakeOf([line])?.incomplete === false;
 
 /**
- * How many of the lines belong to a session, and whether the last of them leaves it. A page may leave `exit` out: then the session ends
- * before a command that is meant for the reader's own machine. `isInner`: a later `exit` may belong to a session around it.
- * `hasEngines`: the page's containers may take docker commands. `isOwn`: whether this one takes a command, also without an `exit`.
+ * Returns how many lines belong to a session, and whether the last one exits it. If the tutorial omits `exit`, the
+ * session ends before the first command meant for the reader's own machine. `isInner` is true if a later `exit` may
+ * belong to an outer session, and `hasEngines` if containers may run docker commands. `isOwn` returns true for a
+ * command that this container runs even without an `exit`.
  */
 function extentOf(
   { kind }: Session,
@@ -173,7 +185,8 @@ function extentOf(
     ? /^(?:sudo +)?(?:docker|multipass|ssh|vagrant)\b|(?:[|(]|&&) *(?:sudo +)?docker [a-z]/
     : /^(?:docker-machine|multipass|vagrant) (?!ls$|list$|ip )/;
   let first: number | undefined;
-  // A client gets its statements alone. Its command may have ended without a prompt.
+  // Ends a session that has no `exit`. A database client gets only its statements, as it may have exited without
+  // showing a prompt.
   const unleft = (end: number) => {
     const own = lines.slice(0, end).map(bare);
     if (kind !== 'client') return [end, false] as const;
@@ -183,72 +196,79 @@ function extentOf(
   for (let at = 0; at < lines.length; at++) {
     const line = bare(lines[at]!);
     if ((kind === 'client' ? quit : exit).test(line)) {
-      // The reader leaves a client in the container, and then its shell.
+      // Two exits in a row leave a client inside the container, and then the container's shell.
       const isTwice = kind === 'container' && !isInner && exit.test(bare(lines[at + 1] ?? ''));
       return [at + (isTwice ? 2 : 1), true];
     }
     if (kind === 'login' && powerOff.test(line)) return [at + 1, false];
     const inner = sessionOf(lines[at]!);
-    // A container's shell opens clients of its own.
+    // A database client started in a container's shell belongs to that session.
     const isOwnClient = kind === 'container' && client.test(line.split(' ')[0]!);
     if (
       (inner && !isOwnClient && (isInside(kind) || kinds.indexOf(inner.kind) <= kinds.indexOf(kind))) ||
       (outer.test(line) && (isInner || kind !== 'container' || !hasEngines))
     )
       return unleft(first ?? at);
-    // A container with an engine within takes docker commands, too. An `exit` behind them shows that.
+    // A container with its own engine also runs docker commands, but only a later `exit` shows that they were meant for
+    // it.
     if (outer.test(line) && !isOwn?.(line)) first ??= at;
     if (inner) at += extentOf(inner, lines.slice(at + 1), true)[0];
   }
   return unleft(first ?? lines.length);
 }
 
-/** Where a command enters a container that the page has started from `dind`: whether a docker command is for the engine within. */
+/**
+ * If a command enters a container started from `dind`, returns a test for whether a docker command is meant for the
+ * inner engine.
+ */
 function ofInnerEngine(command: string, lines: readonly string[]): ((line: string) => boolean) | undefined {
   const names = lines.flatMap((line) => (line.includes('dind') && /--name[ =](\S+)/.exec(line)?.[1]) || []);
-  // A container may be called `docker`, as the program is.
+  // Strip the program name, because a container may also be named `docker`.
   const operands = (line: string) => line.replace(/(?:^|(?<=[|;&(]))\s*(?:sudo +)?docker /g, ' ').split(/\s+/);
   const namesOne = (line: string) => line.includes('dind') || operands(line).some((word) => names.includes(word));
   if (!namesOne(command)) return undefined;
   return (line) => /^docker (?:node|service|swarm) /.test(line) || (line.startsWith('docker ') && !namesOne(line));
 }
 
-/** A line that shows only the author's Ctrl-C. The shell presses that key itself. */
+/** Matches a line that only shows the author's Ctrl-C. The shell presses that key itself. */
 export const ctrlC = /^\s*\^C\s*$/;
 
-/** A docker command of several lines, where remarks stand behind its backslashes or between its lines. */
+/** Matches a multi-line docker command, including comments after its backslashes or between its lines. */
 const remarked = /^[ \t]*(?:sudo +)?docker\b.*\\(?:[ \t]+#.*|[ \t]*)\n(?:.*\\(?:[ \t]+#.*|[ \t]*)\n|[ \t]*#.*\n)*/gm;
 
-/** A page without the remarks and blanks that would end its docker commands too early. */
+/** Removes the comments and trailing spaces that would end a tutorial's multi-line docker commands too early. */
 export const withJoinedLines = (page: string): string =>
   page.replace(remarked, (lines) => lines.replace(/\\[ \t]+(?:#.*)?$|^[ \t]*#.*$/gm, '\\'));
 
-/** A reader's shell expands aliases, which a script's doesn't. */
+/** Turns on alias expansion, which a reader's interactive shell has and a script doesn't. */
 const withAliases = (page: string): string =>
   page.includes('alias ') ? page.replace(/^\ufeff?/, 'shopt -s expand_aliases; ') : page;
 
 interface Reading {
-  /** A person at the terminal gets the prompts that no `exit` follows. */
+  /** True if a person is at the terminal. That person gets any prompt that no `exit` follows. */
   readonly hasPerson: boolean;
-  /** The page's containers may take docker commands. */
+  /** True if the tutorial's containers may run docker commands. */
   readonly hasEngines: boolean;
 }
 
-/** Whether a page, or a Compose file beside it, gives containers an engine. */
+/** Returns true if a tutorial, or a Compose file next to it, gives containers access to a Docker engine. */
 export const givesEngines = (page: string, fs: Files, folder: string): boolean =>
   /dind|docker\.sock/.test(page) ||
   fs.list(folder).some((name) => /compose.*\.ya?ml$/.test(name) && fs.read(`${folder}/${name}`)?.includes('dind'));
 
-/** Dots for the part of a join that a page leaves out. */
+/** Matches the dots that stand for the omitted part of a `swarm join`. */
 const leftOut = /(?<= swarm join\b.*) \.{3,}(?= )/;
 
-/** Root's bare prompt before a command that only looks at something. A comment goes on with several plain words. */
+/**
+ * Matches root's bare `#` prompt before a read-only command. A line that continues with several plain words is a
+ * comment instead.
+ */
 const ofRootInside =
   /^# (?=(?:cat|curl|dig|drill|env|hostname|ifconfig|ip|ls|netstat|nslookup|ping|ps)(?: [\w ./:@=+-]*)?$)(?!\w+ [a-z]+ [a-z])/;
 
-/** The lines that a reader types at a container's prompt. An editor there needs its `:wq`. */
+/** Returns the lines to type at a container's prompt. An editor there is only replaced if its `:wq` is shown. */
 function inContainer(given: readonly string[], hasEngines: boolean): string {
-  // Such prompts come at once, and in place of other lines.
+  // `#` only counts as a prompt if it starts the first line and the session has no other commands.
   const isSilent = given[0]?.startsWith('#') && given.every((line) => bare(line) === '' || exit.test(line));
   const lines = isSilent ? given.map((line) => line.replace(ofRootInside, '')) : given;
   const result: string[] = [];
@@ -269,26 +289,29 @@ function inContainer(given: readonly string[], hasEngines: boolean): string {
 }
 
 /**
- * The commands of a page, in which each command that gives a prompt gets the lines behind it, up to `exit`.
- * `after`: the page's lines behind the login that these are typed into.
+ * Rewrites a tutorial so that each command that opens a prompt receives the following lines as input, up to `exit`. For
+ * the lines inside a login, `after` holds the tutorial's lines that follow the login.
  */
 export function withTypedLines(page: string, reading: Reading, after?: readonly string[]): string {
   const { hasPerson, hasEngines } = reading;
   const [isInner, later = []] = [after !== undefined, after];
   const lines = withJoinedLines(page)
-    // Authors on Windows may type the programs' whole names.
+    // Authors on Windows may type `docker.exe`.
     .replace(/^([ \t]*docker(?:-\w+)?)\.exe /gm, '$1 ')
     .split(/(?<!\\)\n/);
-  // A line with such patterns can't be read without the line that allows them.
+  // Lines with extglob patterns can't be parsed without the earlier line that enables them.
   const hasPatterns = page.includes('extglob');
   const result: string[] = [];
   let whole = 0;
   let read = 0;
   let isBroken = false;
-  /** The next line is in a here-document. Only a line that stands behind a `<<` of the page ends that. */
+  /** True while inside a here-document. Only a delimiter that follows a `<<` in the tutorial can end it. */
   let isInDocument = false;
   const documentEnds = new Set(page.replace(/["'\\]/g, '').match(/(?<=<<-?[ \t]{0,9})[^\s;&|<>()]+/g));
-  /** Whether the next line begins a command. The shell ends at a mistake, so little behind one is read. */
+  /**
+   * Returns true if the next line starts a new command. The shell stops at a syntax error, so parsing gives up soon
+   * after one.
+   */
   const isAtCommand = (): boolean => {
     if (isBroken || isInDocument) return false;
     const mistake = mistakeOf(result.slice(Math.max(whole, read)));
@@ -297,13 +320,13 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
     isBroken = !hasPatterns && mistake?.incomplete === false && result.length - Math.max(whole, read) > longestCommand;
     return !mistake;
   };
-  /** The lines before which the reader ends the command in the first terminal. */
+  /** The indexes of the lines before which the first terminal's command is stopped. */
   const closing = new Set<number>();
   let hasSecondTerminal = false;
   for (let at = 0; at < lines.length; at++) {
     const last = lines[at - 1]?.split('\n').at(-1) ?? '';
     if (documentEnds.has(/[^\s;&|<>()]+/.exec(last)?.[0] ?? '')) isInDocument = false;
-    // Later questions begin behind a block that has ended.
+    // Parse up to the end of a finished block now, so that later checks can start after it.
     if (!hasPatterns && /^(?:\}|done|esac|fi)\s*$/.test(last) && result.length - read > 50) isAtCommand();
     if (hasSecondTerminal && endsLooking(bare(lines[at]!)) && isAtCommand()) {
       closing.add(result.length);
@@ -321,7 +344,7 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
     const answer = bare(lines[at + 1] ?? '');
     if (!session && /^(?:y|yes|n|no)$/i.test(answer) && asking.test(bare(lines[at]!)) && isAtCommand()) {
       result.push(answered(lines[at]!, answer));
-      // A page may answer the same question for each machine.
+      // A tutorial may repeat the same answer for each machine.
       for (; bare(lines[at + 1] ?? '') === answer; at++) result.push('');
       continue;
     }
@@ -330,7 +353,7 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
       continue;
     }
     if (!hasPerson && /^(?:sudo +)?docker swarm unlock$/.test(bare(lines[at]!)) && isAtCommand()) {
-      // The reader has kept the key, and a page may show its author's.
+      // Type the unlock key that the reader would have kept, and drop the author's key if the tutorial shows it.
       result.push(`${bare(lines[at]!)} <<< SWMKEY-...`);
       if (answer.startsWith('SWMKEY-')) result.push(lines[++at]!.replace(/.*/, ''));
       continue;
@@ -347,13 +370,13 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
     const typed = lines.slice(at + 1, at + 1 + count);
     const stays =
       !isLeft && session?.name !== undefined && isNeeded(session.name, [...lines.slice(at + 1 + count), ...later]);
-    // A container's prompt is left at once where the page types nothing.
+    // Exit a container's prompt at once if the tutorial types nothing into it.
     const isMeant = isLeft || (!hasPerson && (isInside(session?.kind) || typed.some((line) => bare(line) !== '')));
     if (!session || !isMeant || !isAtCommand()) {
-      // A page has left a prompt that ended earlier here. Its reader goes on.
+      // Ignore an `exit` for a session that has already ended here, so that the tutorial continues.
       const isStray = !isInner && whole > 0 && exit.test(lines[at]!.trimEnd());
       const line = (isStray || ctrlC.test(lines[at]!)) && isAtCommand() ? '' : lines[at]!;
-      // A terminal goes on behind a line that it can't read.
+      // Use `eval` so that the tutorial continues after a syntax error, as a terminal would.
       result.push(!hasPatterns && failsAlone(line) && isAtCommand() ? `eval ${singleQuoted(line)}` : line);
       continue;
     }
@@ -363,7 +386,7 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
           ...later,
         ])
       : inContainer(typed, hasEngines);
-    // All lines keep their numbers.
+    // Keep the newlines so that later lines keep their line numbers.
     whole = result.push(session.with(singleQuoted(`${count > 0 ? '\n' : ''}${text}${stays ? detachKeys : ''}`)));
     at += count;
   }
