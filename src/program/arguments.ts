@@ -51,7 +51,7 @@ export function milliseconds(text: string | undefined, option: string): number |
     const value = parseDuration(text) / 1e6;
     if (value >= 0) return value;
   } catch {
-    // The error below names the option.
+    // Fall through to the error below, which names the option.
   }
   throw new UsageError(`${option} must be a duration such as 30m or 10s, not '${text}'`);
 }

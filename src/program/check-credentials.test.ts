@@ -22,23 +22,26 @@ it.each([
     `healthcheck: {test: [CMD, redis-cli, -a, swordfish, ping, '||', exit, '1']}`,
     'redis-cli -a swordfish ping || exit 1',
   ],
-])('prints a fix without the password, and the fix keeps it: %s', async (entry, fixed) => {
-  const file = path.join(folder, 'stack.yml');
-  const line = `services: {app: {image: redis:7, ${entry}}}`;
-  fs.writeFileSync(file, line);
-  let out = '';
-  const keep = (text: string) => {
-    out += text;
-  };
-  catchOutput(keep, keep);
-  await check(['--format', 'json', file]);
-  const fixes = (JSON.parse(out).diagnostics as { fix?: { edits: Edit[] } }[]).flatMap(({ fix }) => fix ?? []);
-  expect(out).not.toMatch(/swordfish|Zq7x/);
-  const results = fixes.map(({ edits }) =>
-    edits
-      .toSorted((a, b) => b.column - a.column)
-      .reduce((text, edit) => text.slice(0, edit.column - 1) + edit.text + text.slice(edit.endColumn - 1), line)
-      .replace(/["']/g, ''),
-  );
-  expect(results).toContainEqual(expect.stringContaining(fixed));
-});
+])(
+  'check hides the password when it prints a fix, and applying the fix keeps the password: %s',
+  async (entry, fixed) => {
+    const file = path.join(folder, 'stack.yml');
+    const line = `services: {app: {image: redis:7, ${entry}}}`;
+    fs.writeFileSync(file, line);
+    let out = '';
+    const keep = (text: string) => {
+      out += text;
+    };
+    catchOutput(keep, keep);
+    await check(['--format', 'json', file]);
+    const fixes = (JSON.parse(out).diagnostics as { fix?: { edits: Edit[] } }[]).flatMap(({ fix }) => fix ?? []);
+    expect(out).not.toMatch(/swordfish|Zq7x/);
+    const results = fixes.map(({ edits }) =>
+      edits
+        .toSorted((a, b) => b.column - a.column)
+        .reduce((text, edit) => text.slice(0, edit.column - 1) + edit.text + text.slice(edit.endColumn - 1), line)
+        .replace(/["']/g, ''),
+    );
+    expect(results).toContainEqual(expect.stringContaining(fixed));
+  },
+);

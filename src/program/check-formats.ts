@@ -22,8 +22,8 @@ function region(files: Documents, file: string, range: { readonly start: number;
 }
 
 /**
- * Formats each diagnostic on one line, as compilers do, followed by its first fix. With `hidesNotes`, a closing line
- * has only the codes of the notes.
+ * Formats each diagnostic on one line, as compilers do, followed by its first fix. With `hidesNotes`, notes are only
+ * listed by code in a closing line.
  */
 function text(all: readonly Diagnostic[], files: Documents, hidesNotes = false): string {
   const found = groupDiagnostics(all);

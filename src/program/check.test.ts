@@ -37,12 +37,12 @@ describe('swarmscope check', () => {
     return file;
   };
 
-  it('a list that contains itself is told like any other mistake', async () => {
+  it('check reports a YAML anchor that contains itself as an ordinary error', async () => {
     expect(await check([write('loop.yml', 'a: &a [*a]\n')])).toBe(1);
     expect(out).toContain("loop.yml:1:8: error: yaml: anchor 'a' value contains itself");
   });
 
-  it('tells what is wrong with the .env file beside, and goes on', async () => {
+  it('check reports a broken or unreadable .env file and still checks the stack', async () => {
     const file = write('stack.yml', 'services: {web: {image: "nginx:$TAG"}}');
     write('.env', 'A=1\nTAG="2');
     expect(await check([file])).toBe(0);
@@ -55,7 +55,7 @@ describe('swarmscope check', () => {
     expect(err).toMatch(/^swarmscope: .*\.env/);
   });
 
-  it('gives lines and columns from 1, a code and a change as JSON, and status 1 for an error', async () => {
+  it('check prints JSON with 1-based positions, a code and a fix, and exits with 1 for an error', async () => {
     const file = write('stack.yml', faulty);
     expect(await check([file, '--format', 'json'])).toBe(1);
     const { diagnostics } = JSON.parse(out);
@@ -77,14 +77,14 @@ describe('swarmscope check', () => {
     ]);
   });
 
-  it('ends with 0 when there are only notes, and says how many', async () => {
+  it('check exits with 0 when there are only notes, and prints how many', async () => {
     const file = write('stack.yml', 'services:\n  web: {image: nginx, restart: always}\n');
     expect(await check([file])).toBe(0);
     expect(out).toContain(`${file}:2:23: information: "restart" isn’t needed`);
     expect(out).toContain('0 errors, 0 warnings, 1 note in 1 file');
   });
 
-  it('shows only the codes of notes on a terminal, unless --notes or another format asks for them', async () => {
+  it('check lists only the codes of notes on a terminal, unless --notes or JSON is asked for', async () => {
     const file = write(
       'stack.yml',
       'services: {web: {image: nginx, restart: always, privileged: true}, Db: {image: redis}}',
@@ -108,7 +108,7 @@ describe('swarmscope check', () => {
     expect(piped).not.toContain('--notes');
   });
 
-  it('stops reading the standard input at the limit of a file, as plan does', async () => {
+  it('check and plan stop reading the standard input at the 256 MB file limit', async () => {
     const megabyte = Buffer.alloc(2 ** 20, '#');
     const endless = {
       async *[Symbol.asyncIterator]() {
@@ -120,14 +120,14 @@ describe('swarmscope check', () => {
     expect(err.match(/the standard input is larger than the limit of 256 MB/g)).toHaveLength(2);
   });
 
-  it('ends with 2 when a file cannot be read, and checks the others', async () => {
+  it("check exits with 2 when a file can't be read, and still checks the others", async () => {
     const file = write('stack.yml', faulty);
     expect(await check([path.join(folder, 'missing.yml'), file])).toBe(2);
     expect(err).toContain('missing.yml');
     expect(out).toContain('dnsrr-ingress-port');
   });
 
-  it('holds files against a cluster, by hand or as Docker prints it', async () => {
+  it("check --cluster compares a stack with a hand-written cluster file or with Docker's JSON", async () => {
     const file = write('stack.yml', 'services:\n  web: {image: nginx, ports: ["80:80"], deploy: {replicas: 3}}\n');
     const byHand = write('cluster.yml', 'services:\n  - {name: edge, ports: ["80:80"]}\n');
     expect(await check([file, '--cluster', byHand])).toBe(1);
@@ -140,7 +140,7 @@ describe('swarmscope check', () => {
     expect(err).toContain('"cpu" is not known here');
   });
 
-  it('reads the files of -c as one stack, and looks for the files that they name', async () => {
+  it('check merges the -c files into one stack, and reports missing or badly encoded env files', async () => {
     const base = write('base.yml', 'services: {web: {image: nginx, env_file: a.env}}\n');
     const more = write('more.yml', 'services: {web: {ports: ["80:80"], deploy: {endpoint_mode: dnsrr}}}\n');
     expect(await check(['-c', base, '-c', more])).toBe(1);
@@ -160,14 +160,14 @@ describe('swarmscope check', () => {
     expect(out).not.toContain('252');
   });
 
-  it('reads - from the standard input, and names the removal of "profiles" as the second choice', async () => {
+  it('check reads - from the standard input, and offers removing "profiles" as an alternative fix', async () => {
     const text = 'services: {web: {image: nginx, profiles: [a]}}';
     vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([Buffer.from(text, 'utf8')]) as never);
     expect(await check(['-'])).toBe(1);
     expect(out).toMatch(/^-:1:32: error: .*docker compose -p NAME config.*\n {4}or: Remove "profiles"\n1 error/);
   });
 
-  it('checks an override file with the base beside it, and says so', async () => {
+  it('check merges an override file with the base file next to it, and says so', async () => {
     const override = write('stack.prod.yml', 'services: {web: {deploy: {replicas: 2}}}\n');
     expect(await check([override])).toBe(1);
     expect(out).toContain('[no-image]');
@@ -180,7 +180,7 @@ describe('swarmscope check', () => {
     }
   });
 
-  it('merges repeated messages in text, and keeps each in JSON and SARIF', async () => {
+  it('check merges repeated messages in text output, and keeps each one in JSON and SARIF', async () => {
     const file = write('stack.yml', 'services: {a: {image: x, env_file: a.env}, b: {image: x, env_file: b.env}}\n');
     await check([file]);
     expect(out).toContain('0 errors, 1 warning');
@@ -191,7 +191,7 @@ describe('swarmscope check', () => {
     }
   });
 
-  it('writes SARIF with the page of each code', async () => {
+  it('check writes SARIF that includes the help page for each code', async () => {
     expect(await check([write('stack.yml', faulty), '--format', 'sarif'])).toBe(1);
     const [run] = JSON.parse(out).runs;
     expect(run.results[0]).toMatchObject({ ruleId: 'dnsrr-ingress-port', level: 'error' });
@@ -199,12 +199,12 @@ describe('swarmscope check', () => {
     expect(run.tool.driver.rules[0].help.markdown).toContain('## Solution');
   });
 
-  it('refuses what it does not understand', async () => {
+  it('check throws a usage error for no files or an unknown format', async () => {
     await expect(check([])).rejects.toThrow(UsageError);
     await expect(check(['stack.yml', '--format', 'xml'])).rejects.toThrow(UsageError);
   });
 
-  it('shows line breaks and terminal sequences of a file, and gives no commands to build servers', async () => {
+  it("check escapes a file's newlines and terminal sequences, so it prints no CI workflow commands", async () => {
     const file = write('odd.yml', 'services: {"a\\n::error::x\\e[2J": {image: nginx}}\n');
     expect(await check([file])).toBe(1);
     expect(out).toContain('"a\\n::error::x\\u001b[2J"');

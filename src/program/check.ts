@@ -109,8 +109,8 @@ async function readText(file: string): Promise<string | null> {
 }
 
 /**
- * Loads one stack from `texts`, which holds all files that the user named. Returns null if a file was unreadable, which
- * is already reported.
+ * Loads one stack from `texts`, which holds all files that the user named. Returns null if a file was unreadable; that
+ * error has already been printed.
  */
 async function readStackFiles(
   names: readonly string[],

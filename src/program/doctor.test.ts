@@ -49,7 +49,7 @@ describe('swarmscope doctor', () => {
   });
   afterEach(() => void vi.restoreAllMocks());
 
-  it('ends with 0 or 1, and only reads', async () => {
+  it('doctor exits with 0 for a healthy swarm and 1 for a down node, and only reads', async () => {
     expect(await doctor(['--host', host, '--what-if'])).toBe(0);
     expect(out).toMatch(/^No errors or warnings.*swarm-1 +is lost.*\nNot checked\n( {2}- [^\n]*\n)+$/s);
     expect(err).toContain('(3 of 3)');
@@ -69,7 +69,7 @@ describe('swarmscope doctor', () => {
     expect([...methods].filter((method) => method !== 'HEAD')).toEqual(['GET']);
   });
 
-  it('ends with 2 when no engine answers', async () => {
+  it('doctor exits with 2 when no Docker engine answers', async () => {
     expect(await doctor(['--host', `${host}-missing`])).toBe(2);
     answer = [null];
     expect(await doctor(['--host', host])).toBe(2);
@@ -79,16 +79,19 @@ describe('swarmscope doctor', () => {
   it.each([
     ['a login page', /\/(?!_ping)/, 'text/html', /GET \/\w+ isn't that of a Docker engine: it is a web page/],
     ['a broken list of networks', /\/networks/, 'application/json', /GET \/networks isn't that of a Docker engine/],
-    ['broken facts of the engine', /\/info/, 'application/json', /GET \/info isn't that of a Docker engine/],
-  ])('ends with 2 and names the route for %s, also when a node is down', async (_, route, type, message) => {
-    await client.lab.power('swarm-2', 'off');
-    await client.lab.step({ milliseconds: 60_000 });
-    broken = { route, type };
-    expect(await doctor(['--host', host])).toBe(2);
-    expect([out, err]).toEqual(['', expect.stringMatching(message)]);
-  });
+    ['broken engine info', /\/info/, 'application/json', /GET \/info isn't that of a Docker engine/],
+  ])(
+    'doctor exits with 2 and names the route when it gets %s, even if a node is down',
+    async (_, route, type, message) => {
+      await client.lab.power('swarm-2', 'off');
+      await client.lab.step({ milliseconds: 60_000 });
+      broken = { route, type };
+      expect(await doctor(['--host', host])).toBe(2);
+      expect([out, err]).toEqual(['', expect.stringMatching(message)]);
+    },
+  );
 
-  it('keeps the progress of a wait in one line of a terminal, and clears it', async () => {
+  it('doctor --wait shows its progress on one terminal line, and clears it at the end', async () => {
     const Labels = { 'com.docker.stack.namespace': 'shop' };
     for (const Name of ['shop_api', 'shop_web'])
       await client.services.create({ Name, Labels, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
@@ -103,7 +106,7 @@ describe('swarmscope doctor', () => {
     ]);
   });
 
-  it('prints an export command that shows the risk of a note', async () => {
+  it("doctor's fix for local data is an export command that works and shows the volume", async () => {
     const Labels = { 'com.docker.stack.namespace': 'shop' };
     const Mounts = [{ Type: 'volume', Source: 'shop_data', Target: '/data', VolumeOptions: { Labels } }] as const;
     await client.services.create({
@@ -121,7 +124,7 @@ describe('swarmscope doctor', () => {
     expect(out).toMatch(/ db:\n.*volumes:.*\/data/s);
   });
 
-  it('waits for a stack, with a line for each change', async () => {
+  it('doctor --wait waits for a stack and prints a line for each change', async () => {
     const Labels = { 'com.docker.stack.namespace': 'shop' };
     await client.services.create({ Name: 'shop_web', Labels, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
     expect(await doctor(['--host', host, '--wait', 'shop', '--timeout', '0s'])).toBe(1);
@@ -133,7 +136,7 @@ describe('swarmscope doctor', () => {
     expect(methods).not.toContain('POST');
   });
 
-  it("doesn't probe without consent, and takes a probe that can't run for an error", async () => {
+  it("doctor --probe needs --yes, and reports a probe that can't run as an error", async () => {
     await expect(doctor(['--host', host, '--probe'])).rejects.toThrow('--yes');
     expect(err).toContain('creates an overlay network and a global service');
     expect(await doctor(['--host', host, '--probe', '--yes', '--network', 'none'])).toBe(1);

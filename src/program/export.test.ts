@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { exportCommand } from './export';
 
-it('export keeps its file private, and names credentials and a digest that it leaves out', async () => {
+it('export writes its file with mode 600, and warns about credentials and an omitted digest', async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'export-'));
   const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => {

@@ -6,7 +6,7 @@ import { runLabCommand } from './lab';
 
 afterEach(() => vi.restoreAllMocks());
 
-it('DISC-79: lab breaks the network and explains it, also in a stored copy of the swarm', async () => {
+it('DISC-79: lab injects network faults and explains them, even after the swarm is saved and reopened', async () => {
   const options = { host: nodeTimers, config: { nodes: 2 }, paused: true };
   const first = await openSimulation(options);
   let client = new EngineClient(first.transportFor('swarm-1'));

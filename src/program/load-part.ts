@@ -62,7 +62,8 @@ const seldomUsed = /^(?:node:)?(?:crypto|child_process|dgram|https?|readline(?:\
 function requireFromPart(wanted: string): unknown {
   if (modules.has(wanted) || isPart(wanted)) return loadPart(wanted);
   if (!seldomUsed.test(wanted)) return nodeRequire(wanted);
-  // The bundler copies a module's own properties eagerly but keeps its prototype, so the lazy proxy is the prototype.
+  // Make the lazy proxy the prototype, because the bundler copies a module's own properties eagerly but keeps its
+  // prototype.
   return Object.create(
     new Proxy({}, { get: (_, name) => (name === '__esModule' ? undefined : nodeRequire(wanted)[name]) }),
   );
@@ -73,7 +74,7 @@ const isPart = (name: string): boolean =>
 
 /** Returns the current command's cache file, or undefined if caching is off. */
 function cacheFile(): string | undefined {
-  if (process.env.NODE_DISABLE_COMPILE_CACHE) return undefined; // Node's own switch
+  if (process.env.NODE_DISABLE_COMPILE_CACHE) return undefined; // Honor Node's own switch for turning off the compile cache.
   try {
     const { XDG_CACHE_HOME, LOCALAPPDATA } = process.env;
     const home = os.homedir();
@@ -123,7 +124,7 @@ function writeCache(): void {
     try {
       fs.rmSync(own, { force: true });
     } catch {
-      // The folder may belong to another user, as after `sudo -u`.
+      // Skip caching if the folder isn't writable, such as another user's after `sudo -u`.
     }
   }
 }

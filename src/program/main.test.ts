@@ -32,12 +32,12 @@ async function swarmscope(...words: string[]) {
   return process.exitCode;
 }
 
-it.each(['--version', '-v', 'version'])('%s tells which one it is', async (word) => {
+it.each(['--version', '-v', 'version'])('swarmscope %s prints the version', async (word) => {
   expect(await swarmscope(word)).toBe(0);
   expect([out, err]).toEqual([`swarmscope ${version}\n`, '']);
 });
 
-it('what there is not is told with the way to what there is', async () => {
+it('an unknown command exits with 125 and points to --help', async () => {
   expect(await swarmscope('serv')).toBe(125);
   expect([out, err]).toEqual([
     '',

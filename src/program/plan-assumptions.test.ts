@@ -32,7 +32,7 @@ beforeAll(() => {
 });
 afterAll(() => fs.rmSync(folder, { recursive: true }));
 
-it('the assumptions of a plan are commands that make the stack run in the shell', async () => {
+it('running the commands that a plan lists as assumptions makes the stack run in the shell', async () => {
   let report = '';
   catchOutput(
     (text) => {

@@ -53,8 +53,8 @@ const shop = (api: object = {}, db: object = {}) => ({
 });
 const apart = { networks: ['front'] };
 
-describe('the connections of a plan', () => {
-  it('lists a connection that the deployment breaks once, below the verdict, and fails only --strict', async () => {
+describe('connection checks in swarmscope plan', () => {
+  it('plan lists a connection that the deployment would break once, and only fails with --strict', async () => {
     const planned = await running(shop());
     const { status, out, err } = await planned(shop(apart));
     expect([status, err]).toEqual([1, 'swarmscope: --strict: a connection would fail\n']);
@@ -70,7 +70,7 @@ describe('the connections of a plan', () => {
     ]);
   });
 
-  it('passes --strict with a connection that fails already, and counts it as working after the repair', async () => {
+  it('plan --strict passes if a connection already fails, and counts it as working once it is fixed', async () => {
     const planned = await running(shop(apart));
     const same = await planned(shop({ ...apart, image: 'acme/api:2' }));
     expect(same.status).toBe(0);
@@ -80,7 +80,7 @@ describe('the connections of a plan', () => {
     expect(repaired.out).toMatch(/would work[^\n]*checked\n.*\n\n1 connection works\.\n/);
   });
 
-  it('fails --strict for a connection that comes in broken, also behind a hidden variable', async () => {
+  it('plan --strict fails for a new broken connection, even if the snapshot hides the old value', async () => {
     const planned = await running(shop({ ...apart, environment: { SECRET_URL: 'other' } }), { hides: true });
     for (const environment of [{ SECRET_URL: 'redis://db' }, { SECRET_URL: 'other', DB_HOST: 'db' }])
       expect(await planned(shop({ ...apart, environment }))).toMatchObject({
@@ -89,7 +89,7 @@ describe('the connections of a plan', () => {
       });
   });
 
-  it('doubts the loss of a name that no spec mentions, unless its service is removed', async () => {
+  it('plan --strict fails if a service can no longer resolve another, unless that one is pruned', async () => {
     const silent = { environment: {} };
     const planned = await running(shop(silent));
     const left = await planned(shop({ ...silent, ...apart }));
@@ -113,7 +113,7 @@ describe('plan --strict', () => {
     },
   });
 
-  it('fails for an error of check that the change brings in, and not for one that runs already', async () => {
+  it('plan --strict fails for a check error that the change introduces, but not for an existing one', async () => {
     const brought = await (await running(edge('stop-first')))(edge('start-first'));
     expect([brought.status, brought.err]).toEqual([1, expect.stringContaining('brings in an error of check')]);
     const more = { services: { ...edge('start-first').services, web: { image: 'nginx' } } };
@@ -121,7 +121,7 @@ describe('plan --strict', () => {
     expect([old.status, old.out]).toEqual([0, expect.stringContaining('never end')]);
   });
 
-  it('fails for a default that replaces a running value, and shows neither', async () => {
+  it('plan --strict fails if a default would replace a running value, and prints neither value', async () => {
     const stack = (PASSWORD: string) => ({ services: { web: { image: 'nginx', environment: { PASSWORD } } } });
     const planned = await running(stack('Zq7-real'));
     // biome-ignore lint/suspicious/noTemplateCurlyInString: this is a variable of the file
@@ -130,7 +130,7 @@ describe('plan --strict', () => {
     expect(out).not.toContain('Zq7');
   });
 
-  it('lets the volume of a cache stay behind, but not one with data', async () => {
+  it('plan --strict passes if an update may leave a cache volume behind, but fails for a data volume', async () => {
     for (const [volume, status] of [
       ['cache', 0],
       ['uploads', 1],
@@ -143,7 +143,7 @@ describe('plan --strict', () => {
     }
   });
 
-  it('passes a raised limit and a bind of a system file, and fails start-first on a written volume', async () => {
+  it('plan --strict passes a raised limit and a system file mount, and fails start-first with a volume', async () => {
     const stack = (memory: string, mounts: string[], order = 'stop-first') => {
       const placement = { constraints: ['node.role==manager'] };
       const deploy = { placement, resources: { limits: { memory } }, update_config: { order } };
@@ -156,7 +156,7 @@ describe('plan --strict', () => {
   });
 });
 
-it('names the resource, the platform and the file that a failing task lacks', async () => {
+it('plan names the GPU, the platform or the certificate file that a failing task lacks', async () => {
   const planned = await running(shop());
   const generic_resources = [{ discrete_resource_spec: { kind: 'GPU', value: 1 } }];
   const gpu = await planned(shop({ deploy: { resources: { reservations: { generic_resources } } } }));

@@ -32,17 +32,17 @@ function stack(text: string): string {
   return file;
 }
 
-it('ends with 0 when the stack comes to rest, and calls it by its file', async () => {
+it('plan exits with 0 when the stack converges, and names the stack after its file', async () => {
   expect(await plan([stack('services: {web: {image: nginx}}\n'), '--format', 'json'])).toBe(0);
   expect(JSON.parse(out)).toMatchObject({ stack: 'shop' });
 });
 
-it('ends with 1 when the deployment would be refused', async () => {
+it('plan exits with 1 when the deployment would be refused', async () => {
   const refused = 'services: {web: {image: nginx, ports: ["80:80"], deploy: {endpoint_mode: dnsrr}}}\n';
   expect(await plan([stack(refused)])).toBe(1);
 });
 
-it('tells all that is missing, and what would come of the rest', async () => {
+it('plan lists all missing variables, and reports the outcome with example values', async () => {
   // biome-ignore lint/suspicious/noTemplateCurlyInString: these are variables of the file
   const text = 'services: {web: {image: "nginx:${TAG:?}", configs: [a]}}\nconfigs: {a: {file: "./${NAME:?}.conf"}}\n';
   expect(await plan([stack(text)])).toBe(1);
@@ -56,7 +56,7 @@ it('tells all that is missing, and what would come of the rest', async () => {
   );
 });
 
-it('tells which hosts it takes to be in other stacks', async () => {
+it('plan lists the hosts on an external network that it assumes are in other stacks', async () => {
   const text = (networks: string) =>
     `services: {web: {image: acme/web, networks: [edge], environment: {DB_URL: "postgres://datbase:5432/x"}}}\n${networks}\n`;
   expect(await plan([stack(text('networks: {edge: {external: true}}'))])).toBe(0);
@@ -66,7 +66,7 @@ it('tells which hosts it takes to be in other stacks', async () => {
   expect(out).not.toContain('another stack');
 });
 
-it('tells where the files are wrong, and what would run and not work', async () => {
+it('plan shows the line of an error in the file, and of a connection that would fail', async () => {
   const text = 'services:\n  web: {image: nginx, networks: [frnt]}\nnetworks: {front: {}}\n';
   expect(await plan([stack(text)])).toBe(1);
   expect(out).toMatch(
@@ -81,7 +81,7 @@ it('tells where the files are wrong, and what would run and not work', async () 
   );
 });
 
-it('ends with 1 under --strict for a specific doubt, and not for a standing one', async () => {
+it('plan --strict exits with 1 for an unchecked setting of this stack, but not for a general caveat', async () => {
   expect(await plan([stack('services: {web: {image: acme/web}}\n'), '--strict'])).toBe(0);
   const file = stack('services: {web: {image: acme/web, sysctls: {net.core.somaxconn: 1024}}}\n');
   expect(await plan([file])).toBe(0);
@@ -94,12 +94,12 @@ it('ends with 1 under --strict for a specific doubt, and not for a standing one'
   expect(err).toContain('--strict');
 });
 
-it('ends with 2 when a file is not there', async () => {
+it("plan exits with 2 when a file doesn't exist", async () => {
   expect(await plan([path.join(folder, 'none.yml')])).toBe(2);
   expect(err).toMatch(/^swarmscope: open .*none\.yml: no such file or directory\n$/);
 });
 
-it('shows line breaks and terminal sequences of a file, and gives no commands to build servers', async () => {
+it("plan escapes a file's newlines and terminal sequences, so it prints no CI workflow commands", async () => {
   const text = 'services: {"a\\n::stop-commands::x\\e[2J": {image: nginx}}\n';
   expect(await plan([stack(text)])).toBe(1);
   expect(out).toContain('\\u001b[2J');

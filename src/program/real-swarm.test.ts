@@ -25,7 +25,7 @@ import { catchOutput } from './testing/testbed';
 const json = { 'Content-Type': 'application/json' };
 const pair = 'services: {web: {image: nginx, environment: {DB_PASSWORD: "x1", MODE: fast}}}\n';
 
-describe('a running swarm', () => {
+describe('commands that connect to a running swarm', () => {
   let folder: string;
   let host: string;
   let simulation: OpenSimulation;
@@ -86,7 +86,7 @@ describe('a running swarm', () => {
     return file;
   };
 
-  it('is only read by all commands that take its address', async () => {
+  it('check, plan, chaos, test, snapshot, diff and export send only GET requests to a running swarm', async () => {
     // The contents of secrets can't be read, so the simulated copy takes them from the stack's file.
     const client = new EngineClient(simulation.transportFor('swarm-1'));
     await client.secrets.create({ Name: 'shop_key', Data: 'eA==', Labels: { 'com.docker.stack.namespace': 'shop' } });
@@ -105,7 +105,7 @@ describe('a running swarm', () => {
     expect(asked.filter((one) => !one.startsWith('GET '))).toEqual([]);
   });
 
-  it('may have other stacks in trouble: plans and tests of this one don’t mind', async () => {
+  it('plan and test ignore failing services of other stacks in the swarm', async () => {
     const client = new EngineClient(simulation.transportFor('swarm-1'));
     const bad = (name: string, Command: string[], Constraints: string[]) =>
       client.services.create({
@@ -127,7 +127,7 @@ describe('a running swarm', () => {
     expect(await test(['--host', host, scenario])).toBe(0);
   });
 
-  it('is compared with its file, line by line, and exported as a file without differences', async () => {
+  it('diff compares a running stack with its file, and finds no differences in an exported file', async () => {
     const stack = write('shop.yml', pair);
     expect(await diff(['--host', host, stack])).toBe(1);
     expect(out).toBe(`--- what runs\n+++ ${stack}\n${stack}:1: services.web.deploy.replicas\n- 2\n+ 1\n`);
@@ -148,7 +148,7 @@ describe('a running swarm', () => {
     expect(await plan(['--detailed-exitcode', path.join(folder, 'none.yml')])).toBe(1);
   });
 
-  it('is planned for by docker’s own command, with its flags and completion', async () => {
+  it('the docker plan plugin installs, accepts the flags of stack deploy, and completes stack names', async () => {
     const stack = write('shop.yml', pair);
     vi.stubEnv('DOCKER_CONFIG', folder);
     vi.stubEnv('DOCKER_HOST', host);
@@ -170,14 +170,14 @@ describe('a running swarm', () => {
     expect(await plugin(['install'])).toBe(1);
   });
 
-  it('can’t be changed through a client that reads', async () => {
+  it('a read-only client refuses requests that would change the swarm', async () => {
     const client = new EngineClient(new ReadOnlyTransport(simulation.transportFor('swarm-1')));
     await expect(client.services.remove('shop_web')).rejects.toThrow('this connection only reads');
     await expect(client.execs.start('x')).rejects.toThrow('this connection only reads');
     expect(await client.services.list()).toHaveLength(1);
   });
 
-  it('is saved without credentials, unless they are asked for', async () => {
+  it('snapshot hides credentials unless --with-env is given', async () => {
     const file = path.join(folder, 'prod.json');
     await snapshot(['--host', host, '-o', file]);
     const saved = fs.readFileSync(file, 'utf8');
@@ -194,7 +194,7 @@ describe('a running swarm', () => {
   });
 
   it.each(['', 'HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{"Name":'])(
-    'says that the connection was lost after %j, and leaves no file',
+    'snapshot reports a connection that was lost after %j, and leaves no file',
     async (answer) => {
       const server = net.createServer((line) => line.once('data', () => line.end(answer)));
       await new Promise<void>((done) => server.listen(path.join(folder, 'cut.sock'), done));
@@ -209,7 +209,7 @@ describe('a running swarm', () => {
     ['swarm-2', undefined, /this node is a worker, and workers can't show the swarm\. Use the address of a manager: 1/],
     ['swarm-1', /^(\/v[\d.]+)?\/tasks/, /can't read the tasks: no leader/],
     ['swarm-3', undefined, /Cannot connect to the Docker daemon at unix:.*swarm-3\.sock/],
-  ])('says why %s can’t be read (%s), and leaves no file', async (name, broken, message) => {
+  ])("snapshot says why it can't read %s (broken route: %s), and leaves no file", async (name, broken, message) => {
     breaks = broken;
     const file = path.join(folder, 'prod.json');
     expect(await snapshot(['--host', `unix://${folder}/${name}.sock`, '-o', file])).toBe(2);

@@ -18,7 +18,10 @@ export const clusterOptions = { cluster: { type: 'string' }, ...swarmOptions } a
 export interface SwarmLocation {
   readonly context?: string;
   readonly host?: string;
-  /** True if the command will probe. It cleans up after Ctrl-C, so its connections must outlive that. */
+  /**
+   * True if the command will run the doctor's probe. The probe cleans up after Ctrl-C, so its connections must stay
+   * open.
+   */
   readonly probe?: boolean;
 }
 

@@ -32,7 +32,7 @@ async function restored(...args: string[]): Promise<string> {
   return text;
 }
 
-it('names the changes of a run, lists it and undoes it', async () => {
+it('a shell run reports its file changes, and restore lists the run and undoes it', async () => {
   const { err } = await runVerbatim(cwd, ['-c', 'scp old/* swarm-2: && rm old/*; docker node ls > nodes']);
   expect(err).toBe('# This run changed 2 existing files. To undo that: swarmscope restore\n');
   expect(await restored('--list')).toMatch(/^RUN .*\n\S+ +\S+ +2 +1 +-c\n$/);
@@ -40,7 +40,7 @@ it('names the changes of a run, lists it and undoes it', async () => {
   await expect(restored()).rejects.toThrow('nothing to restore');
 });
 
-it('rolls back at Ctrl-C, and ends with 130', async () => {
+it('restore rolls back on Ctrl-C and exits with 130', async () => {
   await runVerbatim(cwd, ['-c', 'rm old/*']);
   const changed = tree();
   vi.spyOn(process, 'cwd').mockReturnValue(cwd);
@@ -55,7 +55,7 @@ it('rolls back at Ctrl-C, and ends with 130', async () => {
   expect(await restored()).toBe('Restored old/a\nRestored old/b\n');
 });
 
-it('finds the folder as it was after random commands: behind ssh at once, and else after restore', async () => {
+it('random file commands leave the folder unchanged over ssh, and restore undoes them when run locally', async () => {
   const name = fc.constantFrom('.env', 'old', 'old/a', 'site', 'site/c', 'new', 'new/a');
   const forms =
     'echo x > A,echo y >> A,rm -rf A,mv A B,cp -r A B,chmod -R 750 A,mkdir -p A,ln -sf A B,sed -i s/r/R/ A,gzip A,tar cf A B,touch A,rsync -a --delete A/ B/';
@@ -74,7 +74,7 @@ it('finds the folder as it was after random commands: behind ssh at once, and el
   await fc.assert(property.beforeEach(fill), { numRuns: 15 });
 });
 
-it("shows a login's changes to later commands and to containers", async () => {
+it('file changes made over ssh are visible to later logins and containers, but not on the real disk', async () => {
   const first = tree();
   const { out, err } = await run(
     `ssh swarm-1 'echo A=1 > .env'; rsync -a --delete site/ swarm-1:old/; scp site/c localhost:copy
@@ -87,7 +87,7 @@ it("shows a login's changes to later commands and to containers", async () => {
   expect(tree()).toEqual(first);
 });
 
-it('lets local commands write real files after a login', async () => {
+it('local commands still write real files after an ssh login has changed them in the simulation', async () => {
   await run(`ssh swarm-1 'echo far > .env; mkdir -p old'; echo near > .env; ssh swarm-1 echo out > old/a`);
   expect(['.env', 'old/a'].map((name) => fs.readFileSync(path.join(cwd, name), 'utf8'))).toEqual(['near\n', 'out\n']);
 });

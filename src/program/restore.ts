@@ -37,7 +37,7 @@ const print = (lines: readonly string[], stream: NodeJS.WriteStream = process.st
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** Restores a run. Returns undefined if a signal made it roll back. */
+/** Restores the files from before a shell run. Returns undefined if a signal made the restore roll back. */
 async function restoreUntilSignal(run: Run): Promise<RestoreResult | undefined> {
   const controller = new AbortController();
   const stop = () => controller.abort();

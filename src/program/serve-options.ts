@@ -50,11 +50,11 @@ export interface ServeOptions {
   readonly hosts: readonly ListenAddress[];
   readonly config: Partial<ClusterConfig>;
   /**
-   * The `config` fields that the user set, each with its option. A cluster restored from a journal may differ from
-   * them.
+   * The `config` fields that the user set, each with its command-line option. A cluster restored from a journal may
+   * have other values.
    */
   readonly asked: ReadonlyMap<keyof ClusterConfig, string>;
-  /** A container's resolver to expose at startup. */
+  /** The container whose DNS resolver is exposed at startup, and the address to listen on. */
   readonly dns?: { readonly address: string; readonly container: string };
   readonly speed?: number;
   readonly journal?: string;

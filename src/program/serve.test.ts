@@ -40,7 +40,7 @@ describe('swarmscope serve', () => {
     fs.rmSync(folder, { recursive: true });
   });
 
-  it('keeps a journal for itself, and lets it go at its end', async () => {
+  it('serve locks its journal against a second serve, and releases the lock when it stops', async () => {
     const journal = path.join(folder, 'cluster.jsonl');
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
     const ended = serve(['--nodes', '1', '--host', host, '--journal', journal, '--log-level', 'debug']);
@@ -57,7 +57,7 @@ describe('swarmscope serve', () => {
     await expect(lab(['--host', host, 'clock'])).rejects.toThrow(`no engine answers at ${host}`);
   });
 
-  it("gives a later shell its machine's system files, and the user's files as they are now", async () => {
+  it("after a restart of serve, a shell sees its machine's saved files and the user's current files", async () => {
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
     const options = ['--nodes', '2', '--speed', '100', '--host', host, '--files', folder, '--journal', `${folder}/j`];
     const during = async <T>(act: () => Promise<T>): Promise<T> => {
@@ -88,7 +88,7 @@ describe('swarmscope serve', () => {
     expect(await printed('swarm-1', 'docker start -a cat')).toBe('newest\n');
   });
 
-  it('lets containers write real files with --write-files, but not when their history is played again', async () => {
+  it('serve --write-files lets containers write real files, but not while the journal is replayed', async () => {
     const files = path.join(folder, 'project');
     fs.mkdirSync(files);
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
@@ -118,7 +118,7 @@ describe('swarmscope serve', () => {
     expect(() => readServeOptions(['--write-files', '--files', `${files}/none`])).toThrow("isn't a folder");
   });
 
-  it('opens a socket for a machine that is made while it runs', async () => {
+  it('serve opens a socket for a machine that is added while it runs', async () => {
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
     const ended = serve(['--nodes', '1', '--no-init', '--host', host]);
     await vi.waitUntil(() => out.includes('"ready":true'), 20_000);
@@ -130,7 +130,7 @@ describe('swarmscope serve', () => {
     await ended;
   });
 
-  it('offers a cluster that it could not open as it was before its last change', async () => {
+  it('serve suggests --undo after a failed start, and --undo opens the cluster before its last change', async () => {
     const journal = path.join(folder, 'cluster.jsonl');
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
     const during = async (act: () => Promise<unknown>, ...more: string[]) => {
@@ -155,7 +155,7 @@ describe('swarmscope serve', () => {
     expect(fs.existsSync(`${journal}.opening`)).toBe(false);
   });
 
-  it('has the long files of containers and images again, byte by byte', async () => {
+  it('serve restores large files in containers and images byte for byte after a restart', async () => {
     const journal = path.join(folder, 'cluster.jsonl');
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
     const long = Buffer.alloc(18 * 2 ** 20, 'long \xff');
@@ -191,7 +191,7 @@ describe('swarmscope serve', () => {
     expect(await during(async () => [await sum('one'), await sum('two')])).toEqual(made);
   });
 
-  it('refuses a socket whose path is too long before it makes anything', async () => {
+  it('serve refuses a socket path that is too long before it creates any file', async () => {
     const options = (name: string) => readServeOptions(['--host', `unix:///${name}`]);
     expect(() => options('ü'.repeat(54))).toThrow('bytes');
     expect(options('ü'.repeat(51))?.hosts).toHaveLength(1);
@@ -202,7 +202,7 @@ describe('swarmscope serve', () => {
     expect(fs.readdirSync(folder)).toEqual([]);
   });
 
-  it('has a registry with every engine, unless told otherwise', () => {
+  it('serve simulates a registry for every engine version, unless --registry offline is given', () => {
     const registry = (...args: string[]) => readServeOptions(args)?.config.registry;
     expect([registry('--profile', '20.10'), registry(), registry('--registry', 'offline')]).toEqual([
       'any',
@@ -211,7 +211,7 @@ describe('swarmscope serve', () => {
     ]);
   });
 
-  it('tells which options a kept cluster makes void', async () => {
+  it('serve names the options that it ignores because the cluster comes from a journal', async () => {
     const journal = path.join(folder, 'cluster.jsonl');
     const again = async (...options: string[]) => {
       [out, err] = ['', ''];
@@ -226,7 +226,7 @@ describe('swarmscope serve', () => {
     expect(await again('--nodes', '5', '--no-init', '--profile', '28')).toContain('ignoring --nodes, --no-init.');
   });
 
-  it('names what it does not know', async () => {
+  it('serve reports an unreadable journal, an unknown log level and a missing --images file', async () => {
     await expect(serve(['--journal', folder])).rejects.toThrow(`open ${folder}: illegal operation on a directory`);
     expect(() => readServeOptions(['--log-level', 'loud'])).toThrow(
       "--log-level must be error, info or debug, not 'loud'",

@@ -235,7 +235,7 @@ function progressPrinter(journal: string): (share: number) => void {
   };
 }
 
-/** Returns the options for a new cluster that differ from the restored cluster's settings. */
+/** Returns the options that had no effect: those for a new cluster that differ from the restored cluster's settings. */
 function withoutEffect({ asked, config }: ServeOptions, there: ClusterConfig): string[] {
   return [...asked].filter(([field]) => config[field] !== there[field]).map(([, option]) => option);
 }

@@ -37,7 +37,10 @@ export function variablesOf(
 
 const maxMegabytes = 256;
 
-/** Reads a stream to its end. Throws as soon as it passes the limit of a file, since a pipe has no size to ask for. */
+/**
+ * Reads a stream to its end. Throws as soon as it exceeds the file size limit, since a pipe's size isn't known in
+ * advance.
+ */
 async function readLimited(stream: AsyncIterable<Uint8Array>, subject: string): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   let size = 0;

@@ -18,11 +18,11 @@ async function failures(text: string): Promise<readonly string[]> {
 const files = fs.readdirSync(folder);
 const textOf = (file: string): string => fs.readFileSync(path.join(folder, file), 'utf8');
 
-it.each(lessonNames(files))('%s can be followed by its own commands', async (name) => {
+it.each(lessonNames(files))('the commands of the lesson %s complete all of its steps', async (name) => {
   expect(await failures(textOf(`${name}${lessonEnding}`))).toEqual([]);
 });
 
-it('translations have the commands and expectations of their lessons', () => {
+it('translated lessons have the same commands and expectations as the originals', () => {
   const checked = (file: string) => {
     const { lesson, problems } = readLesson(textOf(file));
     const steps = lesson.steps.map(({ commands, expectations, hint }) => ({
@@ -35,7 +35,7 @@ it('translations have the commands and expectations of their lessons', () => {
   for (const file of files) expect(checked(file)).toEqual(checked(file.replace(/\..*/, lessonEnding)));
 });
 
-it('a step that is done before, and one that its commands do not do, are told', async () => {
+it("a lesson's test reports a step that is already done, and one that its commands don't complete", async () => {
   const lesson = (expectation: string) =>
     `# A lesson\n## One\n<!-- expect\nnode: {swarm-2: ${expectation}}\n-->\n\`\`\`sh\ndocker node ps nosuch\n\`\`\`\n`;
   expect(await failures(lesson('ready'))).toEqual(['2: the step is already done before its commands run']);

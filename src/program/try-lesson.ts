@@ -15,7 +15,7 @@ import { firstMissing } from '../trials/lesson/lesson-progress';
 import type { ScenarioResult } from '../trials/scenario/report';
 import { FastForward } from './sh/fast-forward';
 
-/** These durations are in virtual milliseconds. */
+/** The time allowed for reading a lesson's step. This and the next durations are in virtual milliseconds. */
 const readingTime = 20_000;
 const timeout = 5 * 60_000;
 const pollInterval = 500;

@@ -36,7 +36,7 @@ it.each([
   ['chaos', chaos, ['--for', '0s', stack], 0],
   ['diff', diff, ['--cluster', cluster, stack], 1],
   ['test', test, [scenario], 0],
-])('%s reads the file of --variables, and names a missing one', async (_, command, args, status) => {
+])('%s reads the --variables file, and reports a missing one', async (_, command, args, status) => {
   expect(await command(['--variables', variables, ...args]), output).toBe(status);
   expect(output).not.toMatch(/SHOP_TAG is missing|"SHOP_TAG"|--env-file/);
   expect(await command(['--variables', 'missing.env', ...args])).toBe(2);
@@ -45,12 +45,12 @@ it.each([
   expect(output).toContain('SHOP_TAG');
 });
 
-it('--env-file still works, and names --variables once', async () => {
+it('--env-file still works, and suggests --variables once', async () => {
   expect(await plan(['--env-file', variables, stack])).toBe(0);
   expect(output.match(/use --variables instead/g)).toHaveLength(1);
 });
 
-it('names an unset variable that the file of variables uses', async () => {
+it('check reports an unset variable that the --variables file refers to', async () => {
   await check(['--variables', write('open.env', 'SHOP_TAG=1${SHOP_MINOR}'), stack]);
   expect(output).toContain("open.env uses the variable SHOP_MINOR, which isn't set");
 });
@@ -81,7 +81,7 @@ it.each([
   ['["DB_PASSWORD=${SHOP_PW:-}"]', 'SHOP_PW', 'DB_PASSWORD'],
   ['[DB_PASSWORD]', 'DB_PASSWORD', 'DB_PASSWORD'],
   ['{URL: "db://$SHOP_HOST"}', 'SHOP_HOST', 'URL'],
-])('a plan warns below its verdict that %s empties a value', async (environment, variable, name) => {
+])('plan warns that an unset variable in %s would empty a running value', async (environment, variable, name) => {
   const lines = (await planOf(`image: "nginx:1", environment: ${environment}`)).split('\n');
   expect(lines[1]).toContain(
     `${variable} isn’t set, so it empties a value that is set now: shop_db environment.${name}.`,
@@ -90,13 +90,13 @@ it.each([
 });
 
 it.each(['{NONE: "$SHOP_X", NEW: "$SHOP_Y"}', '{DB_PASSWORD: "${SHOP_PW:-other}"}', '{DB_PASSWORD: ""}'])(
-  'a plan has no such warning for %s',
+  "plan doesn't warn about an emptied value for %s",
   async (environment) => {
     expect(await planOf(`image: "nginx:1", environment: ${environment}`)).toMatch(/would work(?![\s\S]*empties)/);
   },
 );
 
-it('a plan has no such warning when a later file sets the value', async () => {
+it("plan doesn't warn about an emptied value when a later stack file sets it", async () => {
   const later = write('later.yml', 'services: {db: {environment: {URL: other}}}');
   expect(await planOf('image: "nginx:1", environment: {URL: $SHOP_URL}', later)).toMatch(
     /would work(?![\s\S]*empties)/,
@@ -108,14 +108,14 @@ it.each([
   'image: "nginx:${SHOP_X:?}"',
   'image: nginx, deploy: {replicas: "${SHOP_X}"}',
   'image: nginx, deploy: {placement: {constraints: ["node.hostname == ${SHOP_X}"]}}',
-])('the refusal of %s names its variable, and no other', async (service) => {
+])('when plan refuses %s, it names the unset variable that caused the error', async (service) => {
   expect(await planOf(`${service}, labels: {a: $SHOP_Y}`)).toMatch(
     /refused[\s\S]*The variable SHOP_X isn’t set. docker stack deploy doesn’t read .env/,
   );
 });
 
 it.each(['image: Nginx', 'image: nginx, hostname: "a$SHOP_X", deploy: {placement: {constraints: [nonsense]}}'])(
-  'the refusal of %s blames no variable',
+  "when plan refuses %s, it doesn't blame an unrelated unset variable",
   async (service) => {
     expect(await planOf(`${service}, labels: {a: $SHOP_Y}`)).toMatch(/refused(?![\s\S]*n’t set)/);
   },

@@ -44,13 +44,13 @@ const run = (script: string) => runScript(project, script, '--nodes', '1', '--wr
 const inside = (commands: string, mounts = '-v $PWD:/d', image = 'alpine'): string =>
   `docker run -q --rm ${mounts} -w /d ${image} sh -c '${commands}'`;
 
-it('keeps the changes of containers in the simulation by default', async () => {
+it("without --write-files, containers' file changes stay in the simulation", async () => {
   give({ old: 'a', gone: 'b' });
   const { out } = await runScript(project, `${inside('echo hi > new; echo b > old; rm gone')}; cat new`);
   expect([out, real()]).toEqual(['hi\n', { old: 'a', gone: 'b' }]);
 });
 
-it('writes what containers create, change, move and delete, with bytes and modes', async () => {
+it("--write-files applies containers' creates, edits, moves and deletes, with exact bytes and modes", async () => {
   give({ old: 'a', gone: 'b', 'tree/deep/c': 'c', from: 'd' });
   fs.chmodSync(`${project}/old`, 0o640);
   const commands = 'printf "\\377" > new; chmod 700 new; echo b >> old; rm -r gone tree; mkdir -p e/f; mv from e/to';
@@ -60,20 +60,20 @@ it('writes what containers create, change, move and delete, with bytes and modes
   expect(['new', 'old'].map((name) => fs.statSync(`${project}/${name}`).mode & 0o777)).toEqual([0o700, 0o640]);
 });
 
-it('follows a service that goes on writing into a folder that was missing', async () => {
+it('--write-files keeps up with a service that goes on writing into a new folder', async () => {
   const { out, err } = await run(`mkdir logs
     docker service create -q --mount type=bind,src=$PWD/logs,dst=/l alpine sh -c 'sleep 30; echo 1 >> /l/a; sleep 30; echo 2 >> /l/a; sleep 999' >/dev/null
     sleep 35; cat logs/a; ${inside('echo 3 > x', '-v $PWD/out:/d')}; sleep 30`);
   expect([out, err, real()]).toEqual(['1\n', '', { 'logs/a': '1\n2\n', 'out/x': '3\n' }]);
 });
 
-it('gives the next container a file that the user has put back', async () => {
+it('with --write-files, the next container sees a file that the user has changed back', async () => {
   give({ a: 'first\n' });
   const { out } = await run(`${inside('echo second > a')}; echo first > a; ${inside('cat a')}`);
   expect(out).toBe('first\n');
 });
 
-it('writes only below the folder, and never through links', async () => {
+it('--write-files writes only inside the project folder, and never through links', async () => {
   give({ '../beside/a': 'a', '../project2/a': 'a', hard: '' });
   fs.symlinkSync('../beside', `${project}/out`);
   fs.symlinkSync('../beside/a', `${project}/file`);
@@ -89,7 +89,7 @@ it('writes only below the folder, and never through links', async () => {
   expect(err).toContain('changed in the simulation alone: a symbolic link');
 });
 
-it('refuses paths with .. that an engine names', async () => {
+it('--write-files refuses a path with .. that the engine reports', async () => {
   const after = { kind: 'file', mode: 0o644, text: 'x' } as const;
   const changes: LabMountChange[] = [{ path: `${project}/../x`, before: { kind: 'none' }, after, isStandIn: false }];
   const say = vi.fn();
@@ -100,7 +100,7 @@ it('refuses paths with .. that an engine names', async () => {
   expect([real(root), say.mock.calls]).toEqual([{}, [[expect.stringContaining("its name isn't a plain one")]]]);
 });
 
-it('never changes what is mounted read-only, or what the container lacks', async () => {
+it("--write-files never changes read-only mounts, or files that the container didn't receive", async () => {
   const kept = { 'conf/a': 'a', 'lib/node_modules/b': 'b', '.git/HEAD': 'c' };
   give({ ...kept, 'lib/gone': '' });
   const { err } = await run(`${inside('echo x > conf/a; rm conf/a', '-v $PWD:/d:ro -v $PWD/new:/n:ro')}
@@ -110,7 +110,7 @@ it('never changes what is mounted read-only, or what the container lacks', async
   expect(err).toContain(`${project}/lib changed in the simulation alone: the real folder has files`);
 });
 
-it('keeps real files that changed since the container got them, and the source of a move onto one', async () => {
+it('--write-files keeps real files that changed in the meantime, and the source of a move onto one', async () => {
   give({ edited: 'a', deleted: 'b', from: 'c' });
   const commands = 'sleep 5; echo x > edited; rm deleted; mv from made; echo x > other';
   const { err } = await run(`${inside(commands, '-d -v $PWD:/d')}; echo mine | tee edited deleted made; sleep 9`);
@@ -124,7 +124,10 @@ it('keeps real files that changed since the container got them, and the source o
 it.each([
   ['a compiler', inside('rm app; go build -o app main.go; true', undefined, 'golang')],
   ['a tool that does nothing', inside('bzip2 -c main.go > app')],
-  ['such a tool as the last command', `${inside('pandoc main.go > app', '-d -v $PWD:/d', 'some/tools')}; sleep 9`],
+  [
+    'an unknown tool in a detached container',
+    `${inside('pandoc main.go > app', '-d -v $PWD:/d', 'some/tools')}; sleep 9`,
+  ],
   ['openssl', inside('apk add -q openssl; openssl genrsa -out app')],
   ['a download', inside('wget -qO app http://some.example.org/app')],
   [
@@ -132,7 +135,7 @@ it.each([
     inside('python -c "f = open(\\"app\\", \\"w\\"); f.close(); import numpy"', undefined, 'python'),
   ],
   ['a database', 'docker run -qd --name db -v $PWD:/data redis; sleep 5; docker exec db redis-cli save'],
-])('the stand-ins of %s never replace real files', async (_, script) => {
+])('--write-files never replaces real files with the imitated output of %s', async (_, script) => {
   const files = { app: 'real', 'dump.rdb': 'real', 'main.go': 'package main\nfunc main() {}\n' };
   give(files);
   const { err } = await run(script);
@@ -140,7 +143,7 @@ it.each([
   expect(err).toContain('only imitated');
 });
 
-it('tells of a write that fails, leaves the file whole, and writes it the next time', async () => {
+it('--write-files reports a failed write, leaves the file intact, and writes it the next time', async () => {
   give({ a: 'old' });
   vi.spyOn(disk, 'rename').mockImplementationOnce(() => {
     throw new Error('No space left on device');
@@ -153,7 +156,7 @@ it('tells of a write that fails, leaves the file whole, and writes it the next t
   expect(seen).toEqual([{ a: 'old' }, { a: 'new\n' }]);
 });
 
-it('refuses a shared folder and another engine', async () => {
+it('--write-files is refused in the shared temporary folder and together with --host', async () => {
   await expect(runScript(os.tmpdir(), 'true', '--write-files')).rejects.toThrow('use the folder of one project');
   const host = `unix://${root}/none.sock`;
   await expect(runScript(project, 'true', '--write-files', '--host', host)).rejects.toThrow(
@@ -161,7 +164,7 @@ it('refuses a shared folder and another engine', async () => {
   );
 });
 
-it('the past, and a history that is rewound or loaded, write nothing', async () => {
+it('viewing the past, rewinding and loading a history write no real files', async () => {
   const simulation = await openSimulation({ config: { nodes: 1 }, host: nodeTimers, paused: true });
   const { live } = simulation;
   const ask: SendRequest = (method, path, body) => simulation.transportFor('swarm-1').request({ method, path, body });

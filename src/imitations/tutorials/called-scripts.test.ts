@@ -1,4 +1,4 @@
-// Scripts of several files and with helper functions, which begin on the machines that their authors had.
+// Tests that scripts with several files and helper functions start on the machines that their authors had.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -8,7 +8,7 @@ import { keptHere } from './machines/one-machine';
 
 const { cwd } = scriptFolder();
 
-/** Runs a script beside `steps/init.sh`. */
+/** Runs `script` as `up.sh`, with `step` saved as `steps/init.sh`. */
 function lab(script: string, step = '') {
   fs.mkdirSync(path.join(cwd, 'steps'), { recursive: true });
   fs.writeFileSync(path.join(cwd, 'steps/init.sh'), `#!/bin/bash\n${step}`, { mode: 0o755 });
@@ -27,11 +27,14 @@ it.each([
   ['"$DIR/steps/init.sh"', guarded('ssh')],
   ['S=$DIR/steps\nbash "$S/init.sh"', `SSH="ssh -q"\n${guarded('$SSH')}`],
   ['for step in "$DIR"/steps/*.sh; do . "$step"; done', `on() { ssh "$1" "\${@:2}"; }\n${guarded('on')}`],
-])('a step that asks before it makes its swarm gets fresh machines: %s', async (script, step) => {
-  expect((await lab(script, step)).out).toBe('2\n');
-});
+])(
+  'a called script that checks for a swarm, creates one and joins a node starts without a swarm: %s',
+  async (script, step) => {
+    expect((await lab(script, step)).out).toBe('2\n');
+  },
+);
 
-it("an init that the text doesn't show ends the swarm that the script began in, once", async () => {
+it('a swarm init that is only found at run time replaces the initial swarm, if that is still unused', async () => {
   const init = 'docker swarm init > /dev/null; echo $?';
   const join = 'ssh other docker swarm join --token $(docker swarm join-token -q worker) swarm-1 > /dev/null';
   const step = 'name=init; steps/$name.sh';
@@ -39,7 +42,7 @@ it("an init that the text doesn't show ends the swarm that the script began in, 
   expect((await lab(`echo a | docker secret create aa - > /dev/null; ${step}`, init)).out).toBe('1\n');
 });
 
-it('only lists that have labels know .Label', async () => {
+it('--format with .Label works for docker volume ls and fails for docker node ls', async () => {
   const { out, err } = await lab(`docker volume create --label a=b vv; docker volume ls --format '{{.Label "a"}}'
     docker node ls --format '{{.Label "a"}}'`);
   expect(out).toBe('vv\nb\n');
@@ -70,19 +73,19 @@ it.each([
   [`${looks}\nssh worker1 docker ps`, undefined],
   [`${looks}\ndocker node update --availability drain $(hostname)`, undefined],
   [`${looks}\ndocker node ls -q | wc -l`, undefined],
-])('a script shows whether its author has one machine: %j', (lines, kept) => {
+])('detects whether a script was written for a swarm of one machine: %j', (lines, kept) => {
   fs.writeFileSync(path.join(cwd, 's.yml'), 'services:\n  db: {image: nginx, volumes: ["/srv/html:/html"]}\n');
   fs.writeFileSync(path.join(cwd, 'one.sh'), `#!/bin/bash\ndocker stack deploy -c s.yml app\n${lines}\n`);
   expect(keptHere(scriptOf(['bash', 'one.sh'], cwd))).toBe(kept);
 });
 
-it('a script that prepares its swarm in the branch with its init begins without one', async () => {
+it('a script that creates a network in the same if branch as its swarm init starts without a swarm', async () => {
   const branch = '  docker swarm init\n  docker network create -d overlay proxy\nfi > /dev/null';
   const script = `if ! docker node ls &> /dev/null; then\n${branch}\ndocker network ls -qf name=proxy | wc -l`;
   expect((await lab(script)).out).toBe('1\n');
 });
 
-it("Microsoft's images have the user app from .NET 8 on", async () => {
+it("Microsoft's ASP.NET images have the user app in version 8 but not in version 6", async () => {
   const { out } = await lab(`for tag in 8.0 6.0; do
     docker run -q mcr.microsoft.com/dotnet/aspnet:$tag sh -c 'echo $APP_UID $(id -u app)'; done`);
   expect(out).toBe('1654 1654\n\n');
@@ -92,23 +95,23 @@ it.each([
   'docker info > /dev/null || exit\n  docker swarm init || true',
   'docker node ls > /dev/null || exit\n  docker swarm init',
   'docker info | grep -q "Swarm: active" || docker swarm init\n  docker network create -d overlay nn',
-])('a script that takes any swarm keeps its nodes: %j', async (lines) => {
+])('a script that accepts an existing swarm keeps the three default nodes: %j', async (lines) => {
   expect((await lab(`main() {\n  ${lines}\n}\nmain > /dev/null; docker node ls -q | wc -l`)).out).toBe('3\n');
 });
 
-it("a lab's short host names resolve before the first login", async () => {
+it("a typical lab hostname such as m1.lab.internal resolves before the first login, but others don't", async () => {
   expect((await lab('getent hosts m1.lab.internal | wc -l; getent hosts shop1.lab.internal | wc -l')).out).toBe(
     '1\n0\n',
   );
 });
 
-it("a called script's task makes its swarm behind a look at the state", async () => {
+it('a called script can create the swarm in one subcommand after another has checked the status', async () => {
   const step = `function make_one {\n  docker swarm init > /dev/null && echo made\n}
 case $1 in\n  manager) make_one ;;\n  status) docker info | grep -q 'Swarm: active' && docker node ls ;;\nesac`;
   expect((await lab('steps/init.sh status\nsteps/init.sh manager', step)).out).toBe('made\n');
 });
 
-it('a stack finds the images of Compose 2 by their names, on the node that has built them', async () => {
+it('a stack runs an image named by Compose 2 on the node that built it', async () => {
   const { out } = await lab(`mkdir shop; cd shop; echo 'FROM httpd' > Dockerfile
     echo 'services: {web: {build: .}}' > docker-compose.yml
     echo 'services: {a: {image: "shop-web", deploy: {placement: {constraints: [node.hostname == laptop]}}}}' > s.yml
@@ -117,7 +120,7 @@ it('a stack finds the images of Compose 2 by their names, on the node that has b
   expect(out).toBe('shop-web:latest\nlaptop\n');
 });
 
-it('docker-compose stays Compose 1 where the files beside it have names of both', async () => {
+it('docker-compose names containers like Compose 1 if nearby scripts use the names of both versions', async () => {
   const { out } = await lab(`mkdir both; cd both; echo 'services: {web: {image: httpd}}' > docker-compose.yml
     echo 'docker logs both-web-1 || docker logs both_web_1' > logs.sh; docker-compose up -d > /dev/null; docker ps --format '{{.Names}}'`);
   expect(out).toBe('both_web_1\n');

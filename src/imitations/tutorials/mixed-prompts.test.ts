@@ -1,4 +1,4 @@
-// Pasted pages that mix prompts, remarks and bare commands.
+// Tests tutorials that mix prompts, comments and commands without a prompt.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -17,12 +17,12 @@ function run(...lines: string[]) {
   return runShell(cwd, ['page']);
 }
 
-it("a page with root's bare prompt may have remarks", () => {
+it("a tutorial's comments are told apart from commands at root's bare # prompt", () => {
   const page = '# on 10.0.0.1\n# docker swarm init\nSwarm initialized: a\n# on 10.0.0.2\n# docker info\n';
   expect(withoutPrompts(page)).toBe('docker swarm init\n# on 10.0.0.2\ndocker info\n');
 });
 
-it('remarks, assignments and filters of tasks work between prompts', async () => {
+it("comments and variable assignments between a tutorial's prompts take effect, as do node filters", async () => {
   const { out } = await run(
     '$ docker service create -q --name web --mode global nginx',
     'name=$(echo web)',
@@ -36,7 +36,7 @@ it('remarks, assignments and filters of tasks work between prompts', async () =>
   expect(out).toMatch(/= node-50\nworker1\nswarm-1\n$/);
 });
 
-it('a container takes the lines behind its prompt', () => {
+it('the lines after docker exec -it are typed into the container, up to a command for the host', () => {
   const typed = (...lines: string[]) =>
     /='([^']*)'/.exec(withTypedLines(lines.join('\n'), { hasPerson: false, hasEngines: true }))?.[1];
   const enter = 'docker exec -it one sh';
@@ -47,7 +47,7 @@ it('a container takes the lines behind its prompt', () => {
   );
 });
 
-it("a token is the managers' by its remark, or when the page shows the workers' one", () => {
+it("a join token is treated as the manager's if a comment says so or the worker token is shown", () => {
   const tokenOf = (...lines: string[]) => wholeJoin(lines.join('\n'), join(first).split(' '))[4];
   const shown = `To add a worker to this swarm, run the following command:\n${join(second)}`;
   expect(tokenOf(shown, join(first))).toBe('<manager token>');
@@ -56,7 +56,7 @@ it("a token is the managers' by its remark, or when the page shows the workers' 
   expect(tokenOf('# on manager node', join(first))).toBe(first);
 });
 
-it('a page sets up its machine and promotes a node of any name', async () => {
+it('a tutorial can add a route, enable the docker unit, and promote a node with an unusual name', async () => {
   const { out, err } = await run(
     'sudo route add -net 10.254.0.0/16 gw 172.18.0.1 && echo routed',
     ...['disable', 'enable', 'enable'].map((verb) => `sudo systemctl ${verb} docker`),
@@ -69,7 +69,7 @@ it('a page sets up its machine and promotes a node of any name', async () => {
   expect(isPlaceholder('\u2013pretty')).toBe(false);
 });
 
-it("a reader waits for a deployment at a dind's prompt", async () => {
+it('a tutorial waits for a new service to start at the prompt of a docker:dind container', async () => {
   const { out } = await run(
     'docker run -dq --privileged --name one docker:dind',
     'docker exec -it one sh',
@@ -81,7 +81,7 @@ it("a reader waits for a deployment at a dind's prompt", async () => {
   expect(out).toContain(' 1/1 ');
 });
 
-it('a reader sees the missing task in the list before a sleep', async () => {
+it('service ls shows the missing task right after a container is removed, and all tasks after a sleep', async () => {
   const { out } = await run(
     'docker service create -d --replicas 3 --name p alpine sleep 1d',
     'docker rm -f $(docker ps -qlf name=p.)',

@@ -1,4 +1,4 @@
-// Pages name their authors' nodes, addresses and tokens in many ways.
+// Tests the many ways in which tutorials name their authors' nodes, addresses and tokens.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -12,7 +12,7 @@ function page(text: string) {
   return runShell(cwd, ['page.sh']);
 }
 
-it('gives each address a node on the ports of services, and names the nodes that options or != follow', async () => {
+it("each unknown address reaches its own node on a service's port, and nodes get the tutorial's names", async () => {
   const { out } = await page(`docker node inspect redhat --format '{{.Spec.Role}}'
 docker node update redhat --label-add disk
 docker service create -q -p published=81,target=80,mode=host --mode global --constraint 'node.hostname != lab-3' --hostname '{{.Node.Hostname}}' traefik/whoami > /dev/null
@@ -21,7 +21,7 @@ for to in 10:81 11:81 12:81 13:81 11:81 11:82; do curl -s 10.9.8.$to | grep Host
   expect(out.replaceAll('Hostname: ', '')).toBe('worker\nredhat\nswarm-1\nredhat\nnone\nswarm-1\nredhat\nplain\n');
 });
 
-it("takes the author's second token for a manager's where both were asked for and parts are cut out", async () => {
+it("the author's second shortened token joins a manager if the tutorial asked for both tokens", async () => {
   const { out } = await page(`docker swarm init
 docker swarm join --token SWMTKN-1-1a2b3c4d5e6f7g8h9i0j1k-${'a1'.repeat(12)} 10.9.8.7:2377
 docker swarm join-token worker
@@ -30,7 +30,7 @@ docker swarm join --token SWMTKN-1-1a2b3c4d5e8h9i0j1k2l3m-${'b2'.repeat(12)} 10.
   expect(out.match(/(?<=joined a swarm as a )\w+/g)).toEqual(['worker', 'manager']);
 });
 
-it('gives a login its own umask, and the devices that never end', async () => {
+it('an ssh login has its own umask, and can read /dev/urandom and /dev/zero', async () => {
   const { out } = await page(`#!/bin/bash
 (umask 077; ssh swarm-2 'umask; echo > a; touch b; stat -c %a a b')
 ssh swarm-1 'touch /opt/c; stat -c %a /opt/c'
@@ -38,7 +38,7 @@ ssh swarm-2 'dd if=/dev/urandom bs=8 count=1 status=none | wc -c; head -c 3 /dev
   expect(out).toBe('0022\n644\n644\n644\n8\n3\n');
 });
 
-it('types the password of a container that is a placeholder, and lists whole names behind short prompts', async () => {
+it("node ls shows a tutorial's full hostnames, and mysql in a placeholder container gets its password", async () => {
   const { out } = await page(`[root@node01 ~]# docker node ls --format '{{.Hostname}}'
 ${'a1'.repeat(12)}b * node01.example.com Ready Active Leader
 [root@node01 ~]# docker run -d -e MYSQL_ROOT_PASSWORD=secret mysql
@@ -48,7 +48,7 @@ mysql> exit`);
   expect(out).toMatch(/^node01\.example\.com\n[\s\S]*information_schema/);
 });
 
-it("names the node that a page labels, and takes an author's ID for the new service or its failed task", async () => {
+it("a labeled node gets the tutorial's name, and unknown IDs mean the new service or its failed task", async () => {
   const { out, err } = await page(`docker node update --label-add env=dev saucy-reedbuck
 docker service create -d --name web nginx > /dev/null
 docker service create -d --name job --restart-condition none alpine sh -c 'echo broken; exit 3' > /dev/null
@@ -64,7 +64,7 @@ docker service rm z1b2c3d4e5f6g7h8i9j0k1l2m`);
   expect(err).toContain('z1b2c3d4e5f6g7h8i9j0k1l2m not found');
 });
 
-it("keeps the address of the author's manager after a join, and has a machine's new name in notes", async () => {
+it("the author's manager address keeps working after a join, and notes use a machine's new hostname", async () => {
   const { out, err } = await page(`hostnamectl hostname first
 docker swarm init > /dev/null
 mkdir -p /srv/app; echo hello > /srv/app/a; echo '/srv/app *(rw)' >> /etc/exports
@@ -76,7 +76,7 @@ ssh 10.9.8.7 hostname`);
   expect(err).toContain('first answers instead');
 });
 
-it('leaves a server outside of the swarm, unless the script takes it for a node', async () => {
+it('an NFS server that a script logs in to stays outside the swarm, unless it is used as a node', async () => {
   const { out } = await page(`#!/bin/bash
 NAS_IP=10.9.8.7 JUMP=10.9.8.8
 docker service create -q --name web --label from=nfs-server nginx > /dev/null
@@ -101,15 +101,15 @@ it.each([
   ['export DOCKER_HOST=ssh://nfs1', false],
   ['ssh nfs1 true\ndocker service create --constraint node.hostname==nfs1 nginx', false],
   ['ssh nfs$i true', false],
-])('finds out whether nfs1 stands beside the swarm of %j', (script, isBeside) => {
+])('detects whether the host nfs1 is a server outside the swarm in the script %j', (script, isBeside) => {
   expect(standsBeside(['nfs1'], script)).toBe(isBeside);
 });
 
-it("takes no machine for a server that is only a part of a variable's value", () => {
+it("a host isn't treated as a file server or jump host if it is only part of such a variable's value", () => {
   expect(standsBeside(['box'], 'JUMP=box:2222; NFS_HOSTS="box other"; ssh box true')).toBe(false);
 });
 
-it('keeps the swarm that a script uses before another machine leaves it and makes its own', async () => {
+it('a script keeps the swarm that it uses when another machine leaves and creates its own', async () => {
   const { out } = await page(`#!/bin/bash
 echo hello | docker secret create one - > /dev/null
 ssh swarm-3 'docker swarm leave; docker swarm init' > /dev/null
@@ -117,13 +117,13 @@ docker secret ls --format {{.Name}}`);
   expect(out).toBe('one\n');
 });
 
-it("timeout's signal doesn't cut a word of the command behind ssh short", async () => {
+it("a signal from timeout doesn't truncate a command substitution that runs over ssh", async () => {
   const { out } = await page(`#!/bin/bash
 timeout 2 ssh swarm-2 'trap "exit 1" TERM; echo "b/$(sleep 4; echo old)"'; echo end`);
   expect(out).toMatch(/^(?:b\/old\n)?end\n$/);
 });
 
-it("a job behind ssh or sudo doesn't keep the script's lock, and a first line may name env without its path", async () => {
+it("background jobs under ssh or sudo don't hold the script's flock, and #!env bash works", async () => {
   const { out } = await page(`#!/bin/bash
 flock a ssh swarm-1 'nohup sleep 1000 > /dev/null 2>&1 &'; flock -n a echo ssh
 (flock 9; sudo sh -c 'sleep 1000 > /dev/null 2>&1 &') 9> b; flock -n b echo sudo
@@ -131,7 +131,7 @@ printf '#!env bash\\necho env\\n' > c; chmod +x c; ./c`);
   expect(out).toBe('ssh\nsudo\nenv\n');
 });
 
-it("a loop's docker exec waits for its container while another service is updated", async () => {
+it('docker exec in a loop waits for its container while another service is updating', async () => {
   const { out } = await page(`docker service create -q --name web --replicas 4 --update-delay 30s nginx > /dev/null
 docker service update -d --force web > /dev/null
 docker service create -d --name db --constraint node.role==manager -e POSTGRES_PASSWORD=x postgres > /dev/null

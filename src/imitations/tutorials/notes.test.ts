@@ -10,14 +10,14 @@ function page(text: string) {
   return runVerbatim(cwd, ['page']);
 }
 
-it('announces each guess once, past redirections, and the first with --strict', async () => {
+it('each guess is printed once despite redirections, and the first one mentions --strict', async () => {
   const { out, err } = await page(`#!/bin/bash
     for turn in 1 2; do docker logout; docker login; ping -c1 10.1.2.3; done > /dev/null 2>&1`);
   expect(out).toBe('');
   expect(err).toMatch(/^# No account .*--strict.*\n# 10.1.2.3 .* answers instead\n$/);
 });
 
-it('picks no target of a removal', async () => {
+it('the shell never guesses which service, secret, node or container to remove', async () => {
   const { out } = await page(`exec 3>&1 > /dev/null
 docker service create -d --name web --replicas 3 nginx
 echo x | docker secret create key -
@@ -31,7 +31,7 @@ docker service ps -q web | wc -l >&3`);
   expect(out).toBe(`${'kept\n'.repeat(4)}3\n`);
 });
 
-it("says once that a program's results are approximate", async () => {
+it('the shell warns only once that the results of Perl and Python are approximate', async () => {
   const { err } = await runVerbatim(cwd, [
     '-c',
     `perl -e 1; perl -e 2; docker run -q --rm python python -c 'print(1)'`,

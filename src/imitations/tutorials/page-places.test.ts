@@ -1,4 +1,4 @@
-// The containers, swarms, folders and names that a page means.
+// Tests which containers, swarms, folders and names a tutorial's words refer to.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -11,7 +11,7 @@ function page(text: string) {
   return runShell(cwd, ['page']);
 }
 
-it("an author's IDs mean listed containers of the service that the page looks at next", async () => {
+it("the author's container IDs map to containers of the service that the tutorial inspects next", async () => {
   const { out } = await page(`docker swarm init > /dev/null
 docker service create -q --name web --replicas 2 nginx > /dev/null
 docker service create -q --name other nginx > /dev/null
@@ -22,7 +22,7 @@ docker service ps web -f desired-state=shutdown --format {{.Name}}`);
   expect(out).toBe('web.1\nweb.2\n');
 });
 
-it("an author's token means the swarm whose token was shown last, and keeps that meaning", async () => {
+it("the author's join token maps to the swarm whose token was printed last, and stays with that swarm", async () => {
   const join = (letter: string) =>
     `docker swarm join --token SWMTKN-1-${`${letter}1`.repeat(25)}-${'c2'.repeat(12)} 10.9.9.9:2377`;
   const { err } = await run(
@@ -33,7 +33,7 @@ it("an author's token means the swarm whose token was shown last, and keeps that
   expect(err.match(/\S+(?= is the manager instead)/g)).toEqual(['first', 'swarm-2', 'first']);
 });
 
-it("the home of a page's first prompt is its current folder", async () => {
+it("the home folder in a tutorial's first prompt maps to the current folder", async () => {
   fs.writeFileSync(path.join(cwd, 'given'), 'real\n');
   const { out } = await page(`annika@n1:~$ mkdir ~/host; echo ~ $PWD
 annika@n1:~$ docker run -q -v /home/annika/host:/c -v ~/given:/given alpine cp /given /c/made
@@ -43,7 +43,7 @@ annika@n1:~$ ssh annika@n1 true; cat ~/given`);
   expect(out).toBe('/home/annika /home/annika\nreal\nreal\nreal\n');
 });
 
-it("a container's prompt shows the page's editor, and watch a machine's new name", async () => {
+it("vi at a container's prompt writes the tutorial's lines, and watch shows a machine's new hostname", async () => {
   const { out } = await page(`docker run -q -it alpine sh
 vi a.yml
 services:
@@ -57,7 +57,7 @@ watch date`);
   expect(out).toContain(' boss: ');
 });
 
-it('/proc/net/ip_vs has the virtual servers, and an old psql lists memberships', async () => {
+it('/proc/net/ip_vs lists the virtual servers, and psql 15 lists role memberships', async () => {
   const { out } = await run(`docker service create -q --name w -p 80:80 nginx
     nsenter --net=/var/run/docker/netns/ingress_sbox cat /proc/net/ip_vs
     docker run -qd --name pg -e POSTGRES_PASSWORD=x postgres:15; sleep 20; docker exec pg psql -U postgres -c 'create role a; create role b in role a; create role c; grant a, b to c; revoke a from c' -c '\\du'`);
@@ -65,7 +65,7 @@ it('/proc/net/ip_vs has the virtual servers, and an old psql lists memberships',
   expect(out).toMatch(/\| Member of \n.*\n.*\{\}\n.*\{a\}\n.*\{b\}\n/);
 });
 
-it('a loop that sleeps and watch see an update happen, and other commands wait for it', async () => {
+it('watch and sleeping loops see a service update in progress, while other commands wait for its end', async () => {
   const state = 'docker service inspect web -f {{.UpdateStatus.State}}';
   const { out } = await page(`docker service create -d --name web --replicas 3 -p 80:80 nginx > /dev/null
 for i in 1; do docker exec $(docker ps -q) echo up; sleep 1; done
@@ -77,7 +77,7 @@ watch -t ${state}`);
   expect(out.match(/\w+/g)).toEqual(['up', 'updating', 'updating', 'completed', 'updating', 'completed']);
 });
 
-it("an author's namespace means the only one of its kind", async () => {
+it("the author's network namespace maps to the only namespace of that kind, and a second one fails", async () => {
   const { out, err } = await page(`docker service create -q --name web -p 80:80 nginx > /dev/null
 nsenter --net=/run/docker/netns/1-a1b2c3d4e5 ip link | grep -c vxlan0
 nsenter --net=/run/docker/netns/1-f6g7h8i9j0 ip link`);
@@ -85,7 +85,7 @@ nsenter --net=/run/docker/netns/1-f6g7h8i9j0 ip link`);
   expect(err).toContain('cannot open /run/docker/netns/1-f6g7h8i9j0');
 });
 
-it('multipass transfer reports a missing file, and copies the others', async () => {
+it('multipass transfer reports a missing file and still copies the others', async () => {
   const { out, err } = await run(`multipass launch -n vm > /dev/null; echo here > there
     multipass transfer gone there vm:; echo $?; multipass exec vm -- cat there`);
   expect(out).toBe('2\nhere\n');

@@ -1,4 +1,4 @@
-// The words of a page that stand for its reader's objects and machines, and those that don't.
+// Tests which words in a tutorial are replaced with the reader's objects and machines, and which aren't.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -11,7 +11,7 @@ function page(text: string) {
   return runShell(cwd, ['page']);
 }
 
-it('whole names and secrets show a container, and the headers of a list stay as they are', async () => {
+it("a service name or a secret picks the container, and table headers aren't treated as placeholders", async () => {
   const { out, err } = await page(`echo pw | docker secret create pw - > /dev/null
 cat > s.yml <<EOF
 services:
@@ -35,7 +35,7 @@ docker stack rm $(docker stack ls) > /dev/null`);
   expect(err).toContain('Nothing found in stack: NAME');
 });
 
-it('a container of dind may be called docker', async () => {
+it('docker commands are typed into a docker:dind container that is itself named docker', async () => {
   const { out } = await page(`docker run -qd --privileged --name docker docker:dind
 docker exec -it docker sh
 docker ps
@@ -43,7 +43,7 @@ docker ps -a`);
   expect(out).toMatch(/\/ # docker ps\n.*NAMES\n\/ # docker ps -a\n/);
 });
 
-it('remarks send the reader to managers, and placeholders and IDs mean what is left', async () => {
+it('comments name the managers that join, and placeholders and IDs map to unused nodes and services', async () => {
   const { out, err } = await page(`cat > hosts <<EOF
 10.1.1.3 Box-3
 EOF
@@ -68,7 +68,7 @@ docker node ls | grep -v Leader | grep -c Drain`);
   expect(err).toContain('write the name of a node there');
 });
 
-it("dots and a token from the manager stand for the workers' token", async () => {
+it("dots or <token of your manager server> join a worker, and the manager command's token a manager", async () => {
   const { out } = await page(`docker swarm init > /dev/null
 docker swarm join --token .....
 docker swarm join --token <token of your manager server> <ip>:2377
@@ -76,7 +76,7 @@ docker swarm join --token <token from the manager command> <ip>:2377`);
   expect(out.match(/(?<=joined a swarm as a )\w+/g)).toEqual(['worker', 'worker', 'manager']);
 });
 
-it('tags name the PHP of WordPress, Traefik 1 skips a service quietly, and vagrant init writes a file', async () => {
+it('WordPress tags select the PHP version, Traefik 1 skips a portless service, and vagrant init works', async () => {
   const { out, err } = await run(`docker run -qd -p 81:80 wordpress:6.1-php7.4 > /dev/null
     docker run -q wordpress:6.1 printenv PHP_VERSION; docker run -q postgres printenv LANG
     docker service create -q --name t -p 80:80 --constraint node.role==manager \\
@@ -89,7 +89,7 @@ it('tags name the PHP of WordPress, Traefik 1 skips a service quietly, and vagra
   expect(err).toMatch(/doesn't know this statement.*already exists/s);
 });
 
-it("a reader leaves a loop whose program catches Ctrl-C, and an author's name counts as a function's argument", async () => {
+it('the shell escapes a loop that survives Ctrl-C, and maps a generated name passed to a function', async () => {
   const { out } = await page(`docker run -it --rm alpine sh
 while true; do ping -q localhost; done
 echo $((6 * 7))
@@ -101,7 +101,7 @@ show gentle_hopper
   expect(out).toMatch(/\n42\n.*\n1\n$/s);
 });
 
-it("a reader's pause comes before timeout, and a login's refused clone names a way", async () => {
+it("the wait for a service doesn't count against timeout, and a refused remote git clone suggests scp", async () => {
   const { out, err } = await page(`echo 'curl -s localhost | grep -c title' > ask.sh
 docker service create -q --name web -p 80:80 nginx > /dev/null
 timeout 1 sh ask.sh

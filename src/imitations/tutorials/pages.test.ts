@@ -1,4 +1,4 @@
-// Commands as the pages of tutorials have them.
+// Tests commands as tutorials write them.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -11,7 +11,7 @@ async function runFile(text: string, ...options: string[]): Promise<string> {
   return (await runShell(cwd, [...options, 'page.sh'])).out;
 }
 
-it('commands that are copied from a page wait for the swarm, and those of a script do not', async () => {
+it("a tutorial's commands wait for the swarm to settle, but those of a script with #! don't", async () => {
   const text = `docker service create -d --name web --mode global nginx > /dev/null; docker ps -q | wc -l
     ssh swarm-3 docker swarm leave > /dev/null; docker node rm swarm-3
     docker node promote swarm-2 > /dev/null; docker node demote swarm-1`;
@@ -19,20 +19,20 @@ it('commands that are copied from a page wait for the swarm, and those of a scri
   expect(await runFile(`#!/bin/bash\n${text}`)).toBe('0\n');
 });
 
-it("a reader doesn't wait for the tasks of a machine that is off", async () => {
+it("a tutorial doesn't wait for the tasks of a machine that is powered off", async () => {
   const text = `docker service create -q --name web --replicas 3 nginx > /dev/null; ssh swarm-3 sudo poweroff; docker service ls > /dev/null
     docker service scale -d web=4 > /dev/null; SECONDS=0; docker service ls > /dev/null; echo $((SECONDS < 20))`;
   expect(await runFile(text)).toBe('1\n');
 });
 
-it('a reader waits until the swarm has missed a machine that multipass stopped', async () => {
+it('a tutorial waits until the swarm marks a machine stopped by multipass as down', async () => {
   const text = `{ multipass launch -n boss; multipass launch -n hand; multipass exec boss -- docker swarm init
     multipass exec hand -- $(multipass exec boss -- docker swarm join-token worker | grep SWMTKN); } > /dev/null
     multipass stop hand; multipass exec boss -- docker node ls --format {{.Status}}`;
   expect(await runFile(text)).toBe('Ready\nDown\n');
 });
 
-it('the shell says once that it waits as a reader does', async () => {
+it('the shell says once that a file without #! waits for the swarm, and only if it did wait', async () => {
   const notes = async (text: string) => {
     fs.writeFileSync(path.join(cwd, 'page.sh'), text);
     return (await runShell(cwd, ['page.sh'])).err.split('no #! line').length - 1;
@@ -43,7 +43,7 @@ it('the shell says once that it waits as a reader does', async () => {
   expect(await notes(`\ufeff#!/bin/bash\n${commands}`)).toBe(0);
 });
 
-it('the lines behind a command that gives a prompt are typed there', async () => {
+it('the lines after an interactive ssh, docker run or docker exec are typed into that session', async () => {
   const page = `docker run -qd --name box --hostname box alpine sleep 1d > /dev/null
 docker-machine ssh swarm-2
   docker run -q --rm -it --hostname inner debian
@@ -64,7 +64,7 @@ EOF`;
   expect(await runFile('#!/bin/bash\nssh swarm-2 < /dev/null\nhostname\nexit')).toBe('swarm-1\n');
 });
 
-it('a page leaves prompts as its reader does', async () => {
+it("a tutorial's sessions end at exit or at the next host command, and needed containers keep running", async () => {
   const page = `docker run -q -it --name box --hostname box alpine
 docker exec -it box sh
 docker attach box
@@ -82,7 +82,7 @@ exit`;
   );
 });
 
-it('a reader opens a new database when it serves, and types its statements there', async () => {
+it('a tutorial waits for a new MySQL server, then types its password and statements into the client', async () => {
   const page = `docker service create -qd --name db --constraint node.role==manager -e MYSQL_ROOT_PASSWORD=hidden mysql
 docker exec -it $(docker ps -q) mysql -p
 hidden
@@ -96,7 +96,7 @@ hostname`;
   expect(out).not.toContain('hidden');
 });
 
-it('the shell refuses what a real machine refuses, and names what it makes up', async () => {
+it("pulls of misspelled images fail as on a real machine, and the shell says what it doesn't simulate", async () => {
   const { out } = await run(`exec 2>&1
     docker pull -q ngnix; docker pull -q dockersample/visualizer; docker pull -q jruby
     curl -s https://tools.example.org/install.sh
@@ -117,12 +117,12 @@ it('the shell refuses what a real machine refuses, and names what it makes up', 
     expect(out).toContain(text);
 });
 
-it('a reader waits until the managers miss a machine that was cut off', async () => {
+it('a tutorial waits until the managers mark a machine without a network as down', async () => {
   fs.writeFileSync(path.join(cwd, 'cut'), 'ssh swarm-2 ip link set eth0 down\ndocker node ls | grep -c Down\n');
   expect((await runShell(cwd, ['cut'])).out).toBe('1\n');
 });
 
-it("the two tokens of an author's swarm have two roles, and a reader waits until a stopped leader is down", async () => {
+it("the author's two join tokens get different roles, and a tutorial waits for a stopped leader", async () => {
   const join = (end: string) => `docker swarm join --token SWMTKN-1-${'a'.repeat(50)}-${end.repeat(25)} 10.1.1.1:2377`;
   const out = await runFile(`docker swarm init > /dev/null; docker swarm join-token manager > /dev/null
 ssh swarm-2 ${join('m')}
@@ -133,14 +133,14 @@ docker -H swarm-2 node ls --format '{{.Status}} {{.ManagerStatus}}'`);
   expect(out).toMatch(/as a manager.\n.*as a worker.\n.*as a manager.\n[\s\S]*Down Unreachable/);
 });
 
-it("an old Ubuntu has bash's prompt, and pings a site of any country", async () => {
+it("Ubuntu 14.04 shows bash's prompt and can ping a .bg domain, and multipass find lists images", async () => {
   const out = await runFile(
     'docker run -q -it -h old ubuntu:14.04\nping -c 1 example.bg; cat /etc/issue\nexit\nmultipass find',
   );
   expect(out).toMatch(/^root@old:\/# [\s\S]*1 received[\s\S]*Ubuntu 14.04[\s\S]*jammy/);
 });
 
-it("a page answers a question, and joins a manager whose address is a worker's here", async () => {
+it("a tutorial answers a y/N question, and joins a manager that advertises a worker's address", async () => {
   const out = await runFile(`docker swarm init --advertise-addr 192.168.99.102 > /dev/null
 docker network rm ingress # asks
 y
@@ -148,7 +148,7 @@ ssh swarm-2 docker swarm join --token SWMTKN-1-${'a'.repeat(50)}-${'b'.repeat(25
   expect(out).toMatch(/\[y\/N\] ingress\nThis node joined a swarm as a worker/);
 });
 
-it('a server that is not described tells its container and image', async () => {
+it("an unknown image answers HTTP requests with its container's hostname and the image name", async () => {
   const { out } = await run(`
     docker service create -q --replicas 2 --hostname 'n{{.Task.Slot}}' -p 80:3000 acme/shop:2 > /dev/null
     for i in 1 2; do curl -s localhost; done | sort`);
@@ -156,14 +156,14 @@ it('a server that is not described tells its container and image', async () => {
   expect(out).toBe(line('n1') + line('n2'));
 });
 
-it("the author's container of a global service means the one on this machine", async () => {
+it("the author's container of a global service maps to the container on this machine", async () => {
   const { out } = await run(`
     docker service create -q --name all --mode global --hostname '{{.Node.Hostname}}' nginx > /dev/null
     docker exec all.${'a'.repeat(25)}.${'b'.repeat(25)} hostname`);
   expect(out).toBe('swarm-1\n');
 });
 
-it('DISC-70, DISC-71: a node shows the rules and virtual servers that lead to a service', async () => {
+it('DISC-70, DISC-71: iptables and ipvsadm on a node show the rules that route to a service', async () => {
   const { out, err } = await run(`
     id=$(docker network create -d overlay net)
     docker service create -q --name web --network net --mode global -p 8080:80 nginx > /dev/null
@@ -196,13 +196,13 @@ FWM  256 rr
   expect(err).toContain('cannot open /var/run/docker/netns/lb_none');
 });
 
-it('patterns find the namespaces of a node', async () => {
+it("shell globs match the files of a node's network namespaces", async () => {
   const { out } = await run(`for ns in /var/run/docker/netns/i*; do nsenter --net=$ns echo $ns; done
     ssh swarm-2 'cd /run/docker/netns; echo *box'`);
   expect(out).toBe('/var/run/docker/netns/ingress_sbox\ningress_sbox\n');
 });
 
-it('a node enters the namespaces of overlays and containers', async () => {
+it('nsenter and ip netns enter the namespaces of overlay networks and containers', async () => {
   const { out, err } = await run(`
     id=$(docker network create -d overlay net); cd /var/run/docker/netns
     docker service create -q --name web --network net --mode global -p 8080:80 traefik/whoami > /dev/null
@@ -232,14 +232,14 @@ default via 172.18.0.1 dev eth1
   expect(err).toContain('cannot open /proc/7/ns/net');
 });
 
-it('tools answer as the real ones do', async () => {
+it('route lists docker0, and systemctl and php print the real errors for bad arguments', async () => {
   const { out, err } = await run(`
     route -n | grep -c docker0; systemctl docker restart; docker run -q php php none.php`);
   expect(out).toBe('1\n');
   expect(err).toBe('Unknown command verb docker.\nCould not open input file: none.php\n');
 });
 
-it('a database finds the file of its password by any path', async () => {
+it('MySQL reads its password file from a path with a double slash', async () => {
   const { out } = await run(`
     echo hidden | docker secret create word - > /dev/null
     docker service create -q --name db --secret word -e MYSQL_ROOT_PASSWORD_FILE=/run//secrets/word mysql > /dev/null; sleep 30
@@ -247,7 +247,7 @@ it('a database finds the file of its password by any path', async () => {
   expect(out).toBe('1\n');
 });
 
-it('nginx prints its files, and its service tells the state and stops it', async () => {
+it('nginx -T prints the config files, and service nginx handles status, reload and stop', async () => {
   const { out } = await run(`
     docker run -qd --name web nginx > /dev/null; sleep 1
     docker exec web nginx -T | grep '^# configuration file.*conf:'
@@ -258,7 +258,7 @@ it('nginx prints its files, and its service tells the state and stops it', async
   );
 });
 
-it("names of the author's containers count on a worker, and in each word", async () => {
+it("the author's task container names are replaced on a worker too, and in every argument", async () => {
   const { out } = await run(`
     docker network create -d overlay net > /dev/null; docker service create -q --name web --network net --replicas 3 nginx:alpine > /dev/null
     ssh swarm-2 docker exec web.1.${'a'.repeat(25)} ping -c1 web.2.${'b'.repeat(25)} | grep -c '1 packets received'
@@ -266,13 +266,13 @@ it("names of the author's containers count on a worker, and in each word", async
   expect(out).toBe('1\n3\n');
 });
 
-it('a page that looks for its containers on its own machine gets a swarm of one node', async () => {
+it('a tutorial that looks for its containers on its own machine gets a swarm of one node', async () => {
   const text = `docker service create -q --name web --replicas 3 nginx > /dev/null; echo $(docker ps -q --filter name=web) | wc -w`;
   expect(await runFile(text)).toBe('3\n');
   expect(await runFile(text, '--nodes', '3')).toBe('1\n');
 });
 
-it('a script that deploys an image of its own machine gets one node, unless its stack needs workers', async () => {
+it('a script that deploys a locally built image gets one node, unless its stack needs workers', async () => {
   const text = `#!/bin/bash\necho FROM nginx | docker build -qt app - > /dev/null
     docker stack deploy -d -c own.yml app > /dev/null; docker node ls -q | wc -l`;
   const stack = 'version: "3"\nservices:\n  web:\n    image: app\n';
@@ -282,7 +282,7 @@ it('a script that deploys an image of its own machine gets one node, unless its 
   expect(await runFile(text)).toBe('3\n');
 });
 
-it('a stack that mounts the files beside it gets one large node', async () => {
+it('a stack that mounts files from its own folder gets one large node', async () => {
   const service = '{image: nginx, deploy: {resources: {reservations: {cpus: "5"}}}}';
   const stack = `version: "3"\nservices:\n  big: ${service}\n  web:\n    image: nginx\n    volumes:\n      - ./own.yml:/a\n`;
   fs.writeFileSync(path.join(cwd, 'own.yml'), stack);
@@ -290,7 +290,7 @@ it('a stack that mounts the files beside it gets one large node', async () => {
   expect(await runFile(text)).toBe('2\n');
 });
 
-it("a service's constraint to managers doesn't give the other services its files", async () => {
+it('a stack with local mounts gets one node despite a manager constraint, but three with a label one', async () => {
   const stack = (constraint: string) =>
     `services:\n  db:\n    image: redis\n    deploy: {placement: {constraints: [${constraint}]}}\n  web:\n    image: nginx\n    volumes:\n      - ./own.yml:/a\n`;
   const text = '#!/bin/bash\ndocker stack deploy -d -c own.yml app > /dev/null; docker node ls -q | wc -l';
@@ -300,18 +300,18 @@ it("a service's constraint to managers doesn't give the other services its files
   expect(await runFile(text)).toBe('3\n');
 });
 
-it('checks of versions, times and answers get what their tools print', async () => {
+it("Python's version check, /usr/bin/time and json_pp print the same as the real tools", async () => {
   const { out } = await run(`
     python3 -c 'import sys; print(sys.version[:6]); raise SystemExit(sys.version_info < (3, 10))'; echo $?
     /usr/bin/time -f '%e s, status %x' sleep 1.5 2>&1; echo '{"b":[],"a":["x\\": y"]}' | json_pp`);
   expect(out).toBe('3.12.3\n0\n1.50 s, status 0\n{\n   "a" : [\n      "x\\": y"\n   ],\n   "b" : []\n}\n');
 });
 
-it('the address 0 is the own machine', async () => {
+it('curl to the address 0 reaches the local machine', async () => {
   expect((await run('docker run -qd -p 8080:80 httpd > /dev/null; curl -s 0:8080')).out).toContain('It works!');
 });
 
-it('a long script runs up to its mistake, and the message names that line', async () => {
+it('a long script runs up to its syntax error, and the message has the right line number', async () => {
   fs.writeFileSync(
     path.join(cwd, 'long.sh'),
     `#!/bin/bash\n${'if true; then\n((n++))\nfi\n'.repeat(700)}echo $n\nfi\n`,
@@ -321,13 +321,13 @@ it('a long script runs up to its mistake, and the message names that line', asyn
   expect(err).toContain('line 2103: syntax error');
 });
 
-it('telnet of a machine speaks as that of GNU', async () => {
+it('telnet on a machine prints the messages of GNU telnet', async () => {
   const { out, err } = await run('telnet swarm-1 2377 < /dev/null; telnet swarm-1 81');
   expect(out).toContain("Trying 192.168.99.101...\nConnected to swarm-1.\nEscape character is '^]'.\n");
   expect(err).toContain('telnet: Unable to connect to remote host: Connection refused');
 });
 
-it('a machine remembers that a service is stopped and disabled', async () => {
+it('systemctl remembers per machine that a unit is stopped and disabled', async () => {
   const { out, err } = await run(`systemctl stop firewalld; systemctl disable firewalld; getenforce
     systemctl is-active firewalld; systemctl is-enabled firewalld; firewall-cmd --state
     systemctl enable --now firewalld; systemctl is-active firewalld; ssh swarm-2 systemctl is-enabled firewalld`);
@@ -335,7 +335,7 @@ it('a machine remembers that a service is stopped and disabled', async () => {
   expect(err).toContain('not running');
 });
 
-it('a reader waits until the managers miss an engine in a container that was stopped', async () => {
+it('a tutorial waits until the managers mark a stopped docker:dind node as down', async () => {
   const out =
     await runFile(`for n in m1 w1; do docker run -d --privileged --name $n -h $n docker:dind; done > /dev/null; sleep 9
     join=$(docker exec m1 docker swarm init | grep -o 'docker swarm join --token.*'); docker exec w1 $join > /dev/null
@@ -343,12 +343,12 @@ it('a reader waits until the managers miss an engine in a container that was sto
   expect(out).toBe('w1\nReady\nDown\n');
 });
 
-it('the first steps of older pages work: gpasswd, and the version of the image swarm', async () => {
+it('commands from older tutorials work: gpasswd -a and docker run swarm -v', async () => {
   const { out } = await run('sudo gpasswd -a root docker; id -nG root; docker run -q --rm swarm -v');
   expect(out).toMatch(/^Adding user root to group docker\n.*docker\nswarm version 1\.2\.9 .*\n$/);
 });
 
-it('a page that makes its swarm again has machines to join, and its reader sees the task that replaces a killed one', async () => {
+it("a tutorial that recreates its swarm has machines to join, and waits for a killed task's replacement", async () => {
   const out = await runFile(`docker swarm leave --force
     docker swarm init > /dev/null
     docker swarm join --token SWMTKN-1-xxx 10.0.0.1:2377
@@ -359,7 +359,7 @@ it('a page that makes its swarm again has machines to join, and its reader sees 
   );
 });
 
-it('a container that mounts the namespaces enters one of them', async () => {
+it("nsenter works in a container that mounts the host's network namespaces", async () => {
   const out = await runFile(`docker service create -q -p 80:80 nginx > /dev/null
     docker run -it --rm -v /var/run/docker/netns:/netns --privileged=true nicolaka/netshoot nsenter --net=/netns/ingress_sbox sh
     ipvsadm
@@ -368,11 +368,11 @@ it('a container that mounts the namespaces enters one of them', async () => {
   expect(out.match(/^(?:IP|FWM)/gm)).toEqual(['IP', 'FWM', 'IP']);
 });
 
-it('a name that a page promotes is a worker’s, whatever its number', async () => {
+it('a node that a tutorial promotes starts as a worker, even if its name ends in 01', async () => {
   expect(await runFile('docker node promote core-01')).toBe('Node core-01 promoted to a manager in the swarm.\n');
 });
 
-it('the workers that joined in a page’s one shell leave there, before the manager is refused', async () => {
+it('swarm leave on the manager makes a worker that joined from its shell leave, and then is refused', async () => {
   const { out, err } = await run(
     `docker swarm init > /dev/null; docker swarm join --token SWMTKN-1-xxx 10.0.0.1:2377
     docker swarm leave; ssh swarm-2 docker info -f '{{.Swarm.LocalNodeState}}'; docker swarm leave || history`,
@@ -382,12 +382,12 @@ it('the workers that joined in a page’s one shell leave there, before the mana
   expect(err).toMatch(/swarm-2, which joined in this shell, leaves instead\n.*attempting to leave the swarm.*\n$/);
 });
 
-it('docker-machine refuses a flag of no driver, and the agent of Datadog a start without a key', async () => {
+it('docker-machine refuses an unknown flag, and the Datadog agent refuses to start without a key', async () => {
   const { out } = await run('exec 2>&1; docker-machine create -generic box; docker run -q datadog/agent');
   expect(out).toMatch(/^flag provided but not defined: -generic\n.*You must set an DD_API_KEY/s);
 });
 
-it("the IDs and made-up names of a page's author mean the only service or kind of container here", async () => {
+it("the author's IDs and generated names map to the only service or the only kind of container", async () => {
   const page = `docker service create -q nginx > /dev/null
     docker service scale -d gentle_hopper=2 | cut -d' ' -f2-
     docker service ps -q z4cyg2w4ecyr | wc -l
@@ -407,7 +407,7 @@ it("the IDs and made-up names of a page's author mean the only service or kind o
   ]);
 });
 
-it('a page that has made services logs in to a worker, also with vagrant', async () => {
+it('vagrant ssh to a new name logs in to a worker once the tutorial has created services', async () => {
   const page = `docker service create -d nginx > /dev/null
     vagrant ssh node2
     docker info -f '{{.Name}} {{.Swarm.ControlAvailable}}'
@@ -415,13 +415,13 @@ it('a page that has made services logs in to a worker, also with vagrant', async
   expect(await runFile(page)).toBe('node2 false\n');
 });
 
-it('a page begins without a swarm when a target of make makes one', async () => {
+it('a tutorial starts without a swarm if a make target that it runs creates one', async () => {
   fs.writeFileSync(path.join(cwd, 'Makefile'), 'up: swarm\n\t@echo up\n\nswarm:\n\t@docker swarm init > /dev/null\n');
   expect(await runFile('make up')).toBe('up\n');
 });
 
 it.each(['make', 'cd . && make TAG=1 images serve'])(
-  '%s gets one node for the images that its scripts build',
+  "%s gets a swarm of one node when the Makefile's scripts build a local image",
   async (line) => {
     fs.writeFileSync(path.join(cwd, 'images.sh'), 'echo FROM nginx | docker build -qt app - > /dev/null\n');
     const serve = 'serve:\n\t@docker service create -d app > /dev/null; docker node ls -q | wc -l\n';
@@ -430,13 +430,13 @@ it.each(['make', 'cd . && make TAG=1 images serve'])(
   },
 );
 
-it("an image that isn't described fails when its tag says so, and has no program that is named as a container", async () => {
+it('an unknown image fails if its tag says broken, and has no program named like a container ID', async () => {
   const page = `docker run -q acme/app:1.6-broken > /dev/null 2>&1; echo $?
     docker exec $(docker run -qd acme/app) $(docker run -qd acme/app) ls > /dev/null 2>&1; echo $?`;
   expect(await runFile(page)).toBe('1\n127\n');
 });
 
-it("a machine shows its own kernel: the engine's rules of the table filter, the ends of its pairs, and its settings", async () => {
+it("iptables, ip link, brctl and sysctl show a machine's filter rules, veth pairs and settings", async () => {
   const page = `docker service create -q -p 8080:80 nginx > /dev/null; iptables -I DOCKER-USER -s 10.9.0.0/16 -j DROP
     iptables -S | grep -E 'INGRESS|USER'; iptables -nL | grep -c 'spt:8080 ctstate RELATED,ESTABLISHED'
     ip -o link show type veth | grep -c 'master docker_gwbridge'; brctl show docker0 | wc -l
@@ -452,7 +452,7 @@ it("a machine shows its own kernel: the engine's rules of the table filter, the 
 1\n2\n2\n65536\n1\n`);
 });
 
-it("the ID of an author's container means one of the newest service on any machine, and a node's ID the one that is down", async () => {
+it("the author's container ID maps to the newest service on any node, and a node ID to the down node", async () => {
   const page = `docker service create -qd --mode global nginx > /dev/null
     docker service create -q --constraint node.hostname==swarm-3 --hostname far redis > /dev/null
     docker exec 9f7a hostname; ssh node1 docker node ls -q | wc -l
@@ -460,7 +460,7 @@ it("the ID of an author's container means one of the newest service on any machi
   expect(await runFile(page)).toBe('far\n3\nswarm-3\n');
 });
 
-it('the lines behind an editor go into its file', async () => {
+it("the lines after a tutorial's vi or nano command are written to the edited file", async () => {
   const page = `vi edited.yml
 services:
   web:
@@ -483,13 +483,13 @@ sh edited.sh; tail -1 /etc/hosts; grep ExecStart /lib/systemd/system/docker.serv
   expect(await runFile(page)).toBe('    image: nginx\n3\nit runs\n10.1.1.1 db\nExecStart=/usr/bin/dockerd -D\n19\n');
 });
 
-it('a page for CentOS finds its files and units, and a registry with a certificate', async () => {
+it('a CentOS tutorial finds its SELinux config and network units, and a registry serves HTTPS', async () => {
   const page = `sed -i s/enforcing/disabled/ /etc/selinux/config && systemctl restart network && systemctl stop NetworkManager; echo $?
     docker run -qd -p 5000:5000 -e REGISTRY_HTTP_TLS_CERTIFICATE=/etc/passwd registry:2 > /dev/null; curl -sk https://localhost:5000/v2/`;
   expect(await runFile(page)).toBe('0\n{}');
 });
 
-it('a reader unlocks a swarm with the key that it showed last', async () => {
+it("a tutorial's swarm unlock uses the key that the swarm printed last", async () => {
   const page = `docker swarm update --autolock > /dev/null; docker swarm unlock-key --rotate > /dev/null
     systemctl restart docker; echo SWMKEY-1-wrong | docker swarm unlock 2> /dev/null; echo $?
     sudo docker swarm unlock
@@ -498,13 +498,13 @@ it('a reader unlocks a swarm with the key that it showed last', async () => {
   expect(await runFile(page)).toBe('1\nEnter unlock key: \nactive\n5\n');
 });
 
-it('a bridge without containers is down', async () => {
+it('docker0 is down until a container is attached to it', async () => {
   const page = 'ip -br l show docker0; docker run -qd nginx > /dev/null; ip -br l show docker0';
   expect(await runFile(page)).toMatch(/^docker0 +DOWN .*<NO-CARRIER,.*\ndocker0 +UP /);
 });
 
 it.each(['worker2', 'ip-10-0-0-7.ec2.internal', '68mxwuy546azf64m39uso06h2'])(
-  'the worker leaves that a page removes next: %s',
+  'swarm leave on the manager runs on the worker that the tutorial removes next: %s',
   async (name) => {
     const out = await runFile(`docker swarm leave
       docker node rm ${name} > /dev/null
@@ -513,12 +513,12 @@ it.each(['worker2', 'ip-10-0-0-7.ec2.internal', '68mxwuy546azf64m39uso06h2'])(
   },
 );
 
-it('nginx has no version 0.2 or 9.9', async () => {
+it('pulling the nonexistent nginx versions 0.2 and 9.9 fails', async () => {
   const out = await runFile('for tag in 0.2 9.9 1.31; do docker pull -q nginx:$tag; done');
   expect(out).toBe('docker.io/library/nginx:1.31\n');
 });
 
-it('history has the settings of an image without a size, and search describes the exact name first', async () => {
+it('docker history lists CMD and EXPOSE with 0B, and docker search lists the exact match first', async () => {
   const text = `docker pull -q redis > /dev/null; docker history redis --format '{{.CreatedBy}} {{.Size}}' | grep -E '^(CMD|EXPOSE)'
     docker build -qt mine - <<< 'FROM alpine' > /dev/null; docker history mine --format '{{.CreatedBy}}' | tail -n 1
     docker search --limit 1 --format '{{.Name}}: {{.Description}}' nginx`;
@@ -527,11 +527,11 @@ it('history has the settings of an image without a size, and search describes th
   );
 });
 
-it('a machine has the words of apk, and the folders of the engine', async () => {
+it("apk add on a machine prints apk's usual output, and /var/lib/docker has the engine's folders", async () => {
   expect(await runFile('apk add curl; ls /var/lib/docker')).toMatch(/^OK: .* packages\nbuildkit\ncontainers\nimage\n/);
 });
 
-it('databases greet, log and refuse a needless password as the real ones do', async () => {
+it("MariaDB's greeting, PostgreSQL's log and Redis's AUTH errors match the real ones", async () => {
   const page = `docker run -qd --name maria -e MARIADB_ROOT_PASSWORD=x mariadb; docker run -qd --name pg -e POSTGRES_PASSWORD=x postgres
 docker run -qd --name open redis; docker run -qd --name closed -e REDIS_PASSWORD=x bitnami/redis
 docker exec -it maria mariadb -px mysql
@@ -543,7 +543,7 @@ docker exec open redis-cli auth x | head -n 1; docker exec closed redis-cli auth
   expect(out).toMatch(/\n2\nERR AUTH <password> called without.*\nOK\n$/);
 });
 
-it("a port isn't a container's ID, Ubuntu has top, and CentOS has its own prompt", async () => {
+it("docker port doesn't treat a port as a container ID, Ubuntu has top, and CentOS has its own prompt", async () => {
   const page = `docker run -qd --name cache -p 6379 redis > /dev/null; docker port cache 6379
 docker run -q --rm ubuntu which top
 docker run -q -it --hostname box centos
@@ -552,7 +552,7 @@ exit`;
   expect(await runFile(page, '--tty')).toMatch(/^0\.0\.0\.0:32768\n[\s\S]*\/top\n[\s\S]*\[root@box log\]# exit/);
 });
 
-it('ip takes shortened commands, and a login leads on to the prompt of a container', async () => {
+it("ip accepts abbreviated commands, and ssh -t with docker exec -it opens the container's prompt", async () => {
   const out = await runFile(`ip a s eth0 | grep -c 'inet '; ip l sh lo | grep -c loopback
 ssh swarm-2 docker run -qd --name box --hostname box alpine sleep 1d > /dev/null
 ssh -t swarm-2 docker exec -it box sh
@@ -562,7 +562,7 @@ hostname`);
   expect(out).toMatch(/^1\n1\n.*\nit's box\n.*swarm-1\n$/s);
 });
 
-it("a manager's token that a page asked for says nothing about the token of its next swarm", async () => {
+it("asking for a manager token doesn't affect the role of a join in the tutorial's next swarm", async () => {
   const out = await runFile(`docker swarm init > /dev/null; docker swarm join-token manager > /dev/null
 docker swarm leave --force; docker swarm init > /dev/null
 docker swarm join --token SWMTKN-1-${'a'.repeat(50)}-${'b'.repeat(25)} 10.1.1.1:2377`);

@@ -1,4 +1,4 @@
-// Pages that show the sessions of their authors.
+// Tests tutorials that show their authors' terminal sessions.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -11,7 +11,7 @@ function runPage(text: string) {
   return runShell(cwd, ['page.sh']);
 }
 
-it("a page has its reader's aliases, and a script has none", async () => {
+it('aliases are expanded in a tutorial but not in a script with #!', async () => {
   const page =
     "alias nodes='docker node ls -q'\nnodes | wc -l\nssh swarm-2\nalias me=hostname\nme\nexit\nll -d /srv | cut -c1\n";
   const outOf = async (text: string) => {
@@ -22,13 +22,13 @@ it("a page has its reader's aliases, and a script has none", async () => {
   expect(await outOf(`#!/bin/bash\n${page.slice(0, page.indexOf('ssh'))}`)).toBe('0\n');
 });
 
-it("a page that begins with a prompt has commands behind its prompts, and the author's output between them", async () => {
+it('a tutorial that starts with a prompt runs only the lines with prompts, and skips the output', async () => {
   const page = `$ docker node ls -q | \\\n> wc -l\n7\nID  NAME (a\n$ cat <<END\ntext\nEND\ntext\n$ echo last\nlast\n`;
   fs.writeFileSync(path.join(cwd, 'page.sh'), page);
   expect(await runShell(cwd, ['page.sh'])).toEqual({ status: 0, out: '3\ntext\nlast\n', err: '' });
 });
 
-it('the prompts of a page lead from machine to machine, and into containers', async () => {
+it("a tutorial's commands run on the machine or in the container that each prompt names", async () => {
   const page = `me@node1:~$ docker swarm init > /dev/null
     docker swarm join --token SWMTKN-1-shown 10.0.0.1:2377
 me@node2:~$ cd /srv
@@ -47,7 +47,7 @@ me@node1:~$ hostname`;
   expect(out).toBe('node2 /srv\nnode3\n1\n/ # echo in $(hostname)\nin box\n/ # exit\nnode2\nnode1\n');
 });
 
-it('knows the prompts of other shells, and remarks within a command', async () => {
+it('prompts of zsh, virtualenv and Play with Docker are recognized, as are comments inside a command', async () => {
   const page = `❯ docker node ls \\ # all of them
   # IDs alone
   -q | wc -l
@@ -60,7 +60,7 @@ it('knows the prompts of other shells, and remarks within a command', async () =
   expect((await runPage(`${ofPlayground}\nme@one ~ % hostname`)).out).toBe('one\ntwo\none\n');
 });
 
-it("a page's swarm has the nodes and roles of its prompts and lists", async () => {
+it("the swarm gets the node names and roles from a tutorial's prompts and node lists", async () => {
   const token = `SWMTKN-1-${'a'.repeat(48)}-${'b'.repeat(25)}`;
   const { out } = await runPage(`[root@oak ~]# docker swarm leave
 [root@elm ~]# docker node ls > /dev/null
@@ -78,7 +78,7 @@ This node joined a swarm as a manager.
   );
 });
 
-it('the reader enters and leaves containers where only the prompts show it', async () => {
+it("the shell enters and leaves containers when only the tutorial's prompts show the change", async () => {
   const { out } = await runPage(`me@node1:~$ docker service create -q --name shop --mode global nginx > /dev/null
 root@0123456789ab:/# echo in
 me@node1:~$ echo $(hostname)
@@ -89,7 +89,7 @@ me@node1:~$ echo $(hostname)`);
   expect(out.split('\n').filter((line) => /^\w+$/.test(line))).toEqual(['in', 'node1', 'node1']);
 });
 
-it('a page has the files that it shows behind an editor or with cat, but no results', async () => {
+it('files shown after vi or cat are created, unless an earlier command should have written them', async () => {
   const { out, err } = await runPage(`$ vi typed.conf
 one
 $ cat site/shown.yml
@@ -102,7 +102,7 @@ three`);
   expect(err).toContain('result.json: No such file');
 });
 
-it("the lists of a page tell the meaning of its author's IDs", async () => {
+it("the author's IDs are resolved through the names in the tutorial's own output", async () => {
   const { out } =
     await runPage(`$ for name in shop blog; do docker service create -q --name $name --replicas 6 nginx; done > /dev/null
 k3v8x0q2m7zp   shop   replicated   6/6
@@ -118,13 +118,13 @@ $ docker cp -q 0a1b:/etc/nginx/nginx.conf 0a1b && ls 0a1b`);
   expect(out).toBe('shop\n4\nback\n0a1b\n');
 });
 
-it("knows prompts without a user, and root's where the page shows that they aren't comments", async () => {
+it("prompts without a user are recognized, and a bare # is a prompt only if Docker's output follows", async () => {
   expect((await runPage('[vm1]$ hostname\nvm2:~# hostname\nvm1$ hostname')).out).toBe('vm1\nvm2\nvm1\n');
   expect((await runPage('# docker node ls -q | wc -l\nID  HOSTNAME\n# The end')).out).toBe('3\n');
   expect((await runPage('# docker node ls\necho plain')).out).toBe('plain\n');
 });
 
-it("enters the namespace of the network that the page's list shows", async () => {
+it("nsenter enters the namespace of the network that the tutorial's output lists for that ID", async () => {
   const { out } = await runPage(`me@node1:~$ docker network create -d overlay --subnet 10.9.9.0/24 back > /dev/null
 n7n7n7n7n7n7   back   overlay   swarm
 me@node1:~$ docker service create -q --mode global --network back nginx > /dev/null
@@ -134,12 +134,12 @@ me@node1:~$ ip a | grep -c 10.9.9.1/`);
   expect(out).toBe('1\n0\n');
 });
 
-it("a prompt that takes docker commands is a machine's, also behind a container's shell", async () => {
+it("a new prompt after docker run -it is a machine's if it runs docker commands", async () => {
   const page = 'me@node1:~$ docker run -q -it alpine sh\nme@node2:~$ docker info -f {{.Name}}';
   expect((await runPage(page)).out).toMatch(/node2\n$/);
 });
 
-it('runs docker commands that lack their prompt, unless a file has them, and gives the answers that the page shows', async () => {
+it('docker commands without a prompt run unless cat printed them, and a shown y/N answer is typed', async () => {
   const { out } = await runPage(`$ docker network create spare > /dev/null
 docker node ls \\
   -q | wc -l
@@ -151,7 +151,7 @@ $ docker network rm spare`);
   expect(out).toMatch(/^3\nWARNING.*\[y\/N\] spare\n$/s);
 });
 
-it('a page goes on behind its sentences, and has prompts in front of some commands only', async () => {
+it('a tutorial continues after a line of prose, and may have prompts on only some commands', async () => {
   const { out, err } = await runPage(`echo one
 It prints (among others) this:
 $ echo two \\
@@ -169,7 +169,7 @@ fi
   expect(err.match(/syntax error/g)).toHaveLength(2);
 });
 
-it('follows the prompts of an author who has several terminals', async () => {
+it('the shell follows the prompts of an author who switches between several terminals', async () => {
   const { out, err } = await runPage(`me@node1:~$ ssh node2
 me@node1:~$ hostname
 me@node2:~$ docker run -qd --name box -h box alpine sleep 1d > /dev/null
@@ -183,7 +183,7 @@ me@node1:~$ hostname`);
   expect(err).not.toContain('not found');
 });
 
-it('leaves programs that wait for keys, and types into a client that a shell starts', async () => {
+it('the shell types into mysql started by sh -c, and presses Ctrl-C for a program that waits for keys', async () => {
   const { out, err } = await runPage(`docker run -qd --name db -e MYSQL_ROOT_PASSWORD=pw mysql > /dev/null
 docker exec -it db sh -c 'exec mysql -uroot -p'
 select 6 * 7;
@@ -193,14 +193,14 @@ echo behind`);
   expect(err).toContain('"docker exec -it db cat" goes on until Ctrl-C');
 });
 
-it("lets all replicas start before a request, and finds the author's service behind any flag", async () => {
+it("a request waits for all replicas to start, and the author's service name is found after any flag", async () => {
   const { out } = await runPage(`docker service create -q --replicas 3 -p 9200:9200 elasticsearch:2 > /dev/null
 docker service logs --raw --timestamps gentle_hopper > /dev/null && echo found
 for turn in 1 2 3; do curl -s localhost:9200 | jq .name; done | sort -u | wc -l`);
   expect(out).toBe('found\n3\n');
 });
 
-it("knows the manager's address before its swarm is made, and its name on other machines", async () => {
+it('the manager has its advertised address before swarm init, and other machines can use its name', async () => {
   const { out } = await runPage(`echo '{"insecure-registries": ["10.7.0.5:5000"]}' > /etc/docker/daemon.json
 systemctl restart docker
 docker run -qd -p 5000:5000 registry:2 > /dev/null
@@ -213,7 +213,7 @@ ssh node2 docker node update --availability drain node1`);
   expect(out).toBe('{"repositories":["copy"]}\nnode1\n');
 });
 
-it('has dockerd, and shows what a machine writes through a mount of its own share', async () => {
+it("dockerd refuses a second start, and writes through a machine's own NFS share reach the folder", async () => {
   const { out, err } = await runPage(`dockerd --version | cut -c1-14
 dockerd
 mkdir -p /srv/shared
@@ -224,7 +224,7 @@ cat /srv/shared/note`);
   expect(err).toContain('process with PID 812 is still running');
 });
 
-it("ends servers that a container's limits keep from starting", async () => {
+it('httpd, PostgreSQL and Redis exit if --read-only or --cap-drop keeps them from starting', async () => {
   const { out } =
     await runPage(`end() { docker run -qd --name one "$@" > /dev/null; sleep 9; docker ps -q | wc -l; docker rm -f one > /dev/null; }
 end --read-only httpd
@@ -237,7 +237,7 @@ end --cap-drop ALL redis:8`);
   expect(out.split('\n').join('')).toBe('0010111');
 });
 
-it("a config's template gets a variable as the task has it", async () => {
+it("a config template sees an environment variable with the task's own templates expanded", async () => {
   const { out } =
     await runPage(`echo '{{ env "HERE" }}' | docker config create --template-driver golang place - > /dev/null
 docker service create -q --name one --config place -e 'HERE=on {{.Node.Hostname}}' alpine sleep 1d > /dev/null
@@ -245,7 +245,7 @@ docker exec $(docker ps -q -f name=one) cat /place`);
   expect(out).toBe('on swarm-1\n');
 });
 
-it("says at a container's prompt that an installed program does nothing, and knows a placeholder in one word", async () => {
+it("an installed program says that it isn't simulated, and yourmanagerid is treated as a placeholder", async () => {
   const { out } = await runPage(`docker run -q -it ubuntu bash
 apt-get update > /dev/null; apt-get install -y cowsay > /dev/null
 cowsay moo
@@ -254,7 +254,7 @@ docker node inspect -f '{{.Spec.Role}}' yourmanagerid`);
   expect(out).toMatch(/cowsay: what this program does is not simulated\n.*\nmanager\n$/s);
 });
 
-it("Python's own server logs as its handler says", async () => {
+it("Python's http.server logs requests in the default format, or through the handler's log_message", async () => {
   const { out } = await runPage(`cat > serve.py <<'END'
 import os
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -276,7 +276,7 @@ done`);
   );
 });
 
-it('psql asks for a password on a terminal, and only there', async () => {
+it('psql asks for a password only when it has a terminal', async () => {
   const { out } = await runPage(`docker run -qd --name db -p 5432:5432 -e POSTGRES_PASSWORD=sesame postgres > /dev/null
 sleep 20
 docker exec db sh -c 'psql -h $HOSTNAME -U postgres -l' 2>&1
@@ -287,32 +287,32 @@ exit`);
   expect(out).toMatch(/no password supplied\n.*Password for user postgres: \n42\n/s);
 });
 
-it('macvlan sits on a network card of any usual name', async () => {
+it('a macvlan network accepts any typical interface name as its parent, and refuses others', async () => {
   const { out } = await runPage(`for card in enp3s0 eth1.10 nosuch; do
   docker network create -d macvlan -o parent=$card on-$card &> /dev/null; echo $?
 done`);
   expect(out).toBe('0\n0\n1\n');
 });
 
-it('a title in front of prompts with logins leaves them their machines', async () => {
+it("a heading before a tutorial's first prompt doesn't change which machines its commands run on", async () => {
   const { out } = await runPage(
     '# Lab 1\n[one] (local) root@10.0.0.1 ~\n$ hostname\n[two] (local) root@10.0.0.2 ~\n$ hostname',
   );
   expect(out).toBe('one\ntwo\n');
 });
 
-it.each(['> ', 'PS C:\\Users\\me> ', 'C:\\lab>'])('%s is a prompt', async (prompt) => {
+it.each(['> ', 'PS C:\\Users\\me> ', 'C:\\lab>'])("a tutorial's %s is recognized as a prompt", async (prompt) => {
   const page = `${prompt}docker node ls -q | wc -l\r\n7\r\n${prompt}echo last\r\nlast\r\n`;
   expect(await runPage(page)).toEqual({ status: 0, out: '3\nlast\n', err: '' });
 });
 
-it('only the first request after a change waits for servers', async () => {
+it("only a tutorial's first HTTP request after a change waits for servers to start", async () => {
   const { out } = await runPage(`docker service create -q -p 80:80 nginx > /dev/null
     curl -so /dev/null localhost; sleep 2; SECONDS=0; curl -s localhost:81; echo $? $SECONDS`);
   expect(out).toBe('7 0\n');
 });
 
-it("a reader who comes back to a container's prompt is in the folder that it shows", async () => {
+it("returning to a container's prompt changes to the folder that the prompt shows", async () => {
   const { out } = await runPage(`me@m:~$ docker run -qd --name 77bd82b0f0ba nginx
 me@m:~$ docker exec -ti 77bd82b0f0ba bash
 root@77bd82b0f0ba:/# cd /etc
@@ -323,7 +323,7 @@ me@m:~$ true
   expect(out).toMatch(/pwd\r?\n\/etc\r?\n.*pwd\r?\n\/opt\r?\n/s);
 });
 
-it("an editor saves what cat shows behind it, and a page's file server has its author's address", async () => {
+it("an editor saves the text that cat shows next, and an NFS server gets the author's address", async () => {
   const { out } = await runPage(`me@boss:~$ docker node ls --format '= {{.Hostname}}' | sort
 me@store:~$ mkdir -p /srv/a; echo shared > /srv/a/f
 me@store:~$ sudo vim /etc/exports

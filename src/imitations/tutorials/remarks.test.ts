@@ -1,4 +1,4 @@
-// Pages without prompts, whose remarks and placeholders say which machine or object they mean.
+// Tests tutorials without prompts, whose comments and placeholders say which machine or object they mean.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -9,13 +9,13 @@ const { cwd } = scriptFolder();
 const join = 'docker swarm join --token <token> <ip>:2377';
 const nodes = "docker node ls --format '= {{.Hostname}} {{.Status}}' | sort";
 
-/** The lines of a page's output that begin with an equals sign. */
+/** Runs the lines as a tutorial, and returns the output lines that start with `= `, without that prefix. */
 async function shown(...lines: string[]) {
   fs.writeFileSync(path.join(cwd, 'page'), lines.join('\n'));
   return (await runShell(cwd, ['page'])).out.match(/(?<=^= ).*/gm);
 }
 
-it('remarks send commands to workers, and host names go to the next machines', async () => {
+it('comments send commands to workers, and additional hostnames go to the next machines', async () => {
   const names = ['boss', 'worker1', 'worker2'].map((name) => `sudo hostnamectl set-hostname ${name}`);
   const stop = ['# On worker 2', 'sudo systemctl stop docker'];
   expect(await shown(...names, 'docker swarm init', '# on both workers', join, ...stop, nodes)).toEqual([
@@ -36,12 +36,12 @@ it.each([
   'cat <<EOF\n# on worker1\ndocker ps\nEOF',
   'ssh worker2\n# on worker1\ndocker ps',
   'docker swarm init\n# on worker1\ndocker ps',
-])('a remark leaves other commands alone: %j', (lines) => {
+])("a comment that mentions a worker doesn't move these commands to it: %j", (lines) => {
   const page = `docker node ls\n${lines}`;
   expect(withRemarkedMachines(page)).toBe(page);
 });
 
-it('a worker takes a forced leave that the manager outlives', async () => {
+it('swarm leave --force runs on a worker if the tutorial keeps using the manager', async () => {
   const leave = 'docker swarm leave --force';
   const state = "docker info -f '= {{.Swarm.LocalNodeState}}'";
   expect(await shown('docker swarm init', join, leave, 'docker node rm <node>', nodes)).toEqual([
@@ -51,7 +51,7 @@ it('a worker takes a forced leave that the manager outlives', async () => {
   expect(await shown('docker swarm init', join, leave, leave, 'echo "= $?"', state)).toEqual(['0', 'inactive']);
 });
 
-it('placeholders mean different nodes for the values of a label, and nodes in constraints', async () => {
+it('<node-id> maps to another node for each value of a label, and is replaced in constraints', async () => {
   expect(
     await shown(
       'docker swarm init',
@@ -65,7 +65,7 @@ it('placeholders mean different nodes for the values of a label, and nodes in co
   ).toEqual(['east', 'west', 'swarm-2']);
 });
 
-it('a client or an image shows which service a placeholder means', async () => {
+it("a placeholder's service is picked by the client program or the --image in the command", async () => {
   expect(
     await shown(
       'docker service create --name one redis:6',
@@ -79,14 +79,14 @@ it('a client or an image shows which service a placeholder means', async () => {
   ).toEqual(['here', 'redis:7', 'httpd:latest', '0']);
 });
 
-it("an address of the author's worker leads to a worker that has joined", async () => {
+it("ssh to the address of the author's worker reaches a worker that has joined", async () => {
   const look = 'ssh root@10.1.1.12 "docker ps --format \'= {{.Image}}\'"';
   expect(await shown('docker swarm init', join, 'docker service create --mode global httpd', look)).toEqual([
     'httpd:latest',
   ]);
 });
 
-it('a join gets the name in its remark, and a removed worker leaves', async () => {
+it('a joining machine gets the name in its comment, and swarm leave runs on a force-removed worker', async () => {
   const joins = ['# node2 加入', join, '# (node3)', join];
   const look = "docker -H tcp://node2:2375 info -f '= {{.Swarm.LocalNodeState}}'";
   expect(
@@ -105,7 +105,7 @@ it('a join gets the name in its remark, and a removed worker leaves', async () =
   ).toEqual(['inactive', 'node3 Ready', 'swarm-1 Ready', '0']);
 });
 
-it('a join gets any name that its remark begins with, and later remarks find that machine', async () => {
+it('a joining machine gets the name that starts its comment, and later comments can refer to it', async () => {
   const joins = [
     '# On node01, join the manager',
     join,
@@ -137,7 +137,7 @@ it('a join gets any name that its remark begins with, and later remarks find tha
     expect(namesBehind(remark)).toEqual([]);
 });
 
-it('a placeholder takes a task in the state that it names', async () => {
+it('a placeholder such as <failed_task_id> maps to a task in that state', async () => {
   const state = (word: string) => `docker inspect -f '= {{.Status.State}}' <${word}_id>`;
   expect(
     await shown(
@@ -148,14 +148,14 @@ it('a placeholder takes a task in the state that it names', async () => {
   ).toEqual(['pending', 'failed', 'running']);
 });
 
-it('the last list shows whose container a placeholder means', async () => {
+it('a container placeholder maps to the service that the tutorial listed last', async () => {
   const services = ['httpd', 'nginx'].map((name) => `docker service create --mode global --name ${name} ${name}`);
   const image = "docker inspect -f '= {{.Config.Image}}' [container id | name] | cut -d: -f1";
   const task = "docker inspect -f '= {{.Status.ContainerStatus.ExitCode}}' kioi1wbl2il8";
   expect(await shown(...services, image, 'docker ps | grep httpd', image, task)).toEqual(['nginx', 'httpd', '0']);
 });
 
-it('a script that only names the one which makes a swarm finds its swarm, and `ssh -tt` gives a terminal', async () => {
+it('a script that names an init script without running it keeps its swarm, and ssh -tt has a terminal', async () => {
   fs.writeFileSync(path.join(cwd, 'init.sh'), '#!/bin/bash\ndocker swarm init\n');
   const names = ['test -f init.sh', 'echo --exclude=init.sh'];
   expect(await shown('#!/bin/bash', ...names, 'echo = $(docker node ls -q | wc -l) $(ssh -tt swarm-2 tty)')).toEqual([
@@ -165,26 +165,26 @@ it('a script that only names the one which makes a swarm finds its swarm, and `s
 
 it.each([
   ['the removal of ingress', 'docker network rm ingress', 'docker network ls -q -f name=ingress | wc -l', '0'],
-  ['a token before a join', `docker swarm join-token worker\n${join}`, 'docker node ls -q | wc -l', '2'],
+  ['join-token and a join', `docker swarm join-token worker\n${join}`, 'docker node ls -q | wc -l', '2'],
   [
-    'a list of an old engine',
+    'the node list of an old engine',
     '$ docker node ls\n0ifozw9of91jjusuc6b1e12aq *  first  Accepted  Ready  Active  Leader\n5lmhctrkrwl6c39qkewvdf6ys  node05  Accepted  Ready  Active\n$ docker node rm -f node05\n$',
     'docker node ls -q | wc -l',
     '1',
   ],
   [
-    'the way back to a container',
+    'returning to a container prompt',
     '$ docker run -it --name box -h box alpine\n/ # pwd\n$ docker ps\n/ #',
     'hostname',
     'box',
   ],
-  ['the output of a pull and a look', 'true\nDigest: sha256:ab\n[\n    {\n        "Id": 1\n    }\n]', 'echo $?', '0'],
-])('a page of the manual goes on behind %s', async (_, lines, look, expected) => {
+  ['the output of pull and inspect', 'true\nDigest: sha256:ab\n[\n    {\n        "Id": 1\n    }\n]', 'echo $?', '0'],
+])("a page from Docker's manual keeps running after %s", async (_, lines, look, expected) => {
   const found = await shown(`${lines}${/[$#]$/.test(lines) ? ' ' : '\n'}echo = $(${look})`);
   expect(found?.at(-1)?.trim()).toBe(expected);
 });
 
-it("a worker's command has the page's variables and placeholders", async () => {
+it("a command that a comment sends to a worker still gets the tutorial's variables and placeholders", async () => {
   const lines = ['docker service create --mode global --name web httpd', 'N=web', '# On the second worker'];
   const looks = [
     "docker ps -f name=$N --format '= {{.Image}}'",
@@ -194,21 +194,21 @@ it("a worker's command has the page's variables and placeholders", async () => {
   expect(await shown(...lines, ...looks)).toEqual(['httpd:latest', 'gone', 'worker2']);
 });
 
-it('workers refuse a list of nodes, and all leave behind one remark', async () => {
+it('docker node ls fails on a worker named in a comment, and one comment makes all workers leave', async () => {
   const tried = ['# on node2', 'docker node ls', 'echo = $?'];
   const leave = ['# On the worker nodes', 'docker swarm leave'];
   const lines = await shown('docker swarm init', '# on all workers', join, ...tried, ...leave, nodes);
   expect(lines).toEqual(['1', 'node2 Down', 'swarm-1 Ready', 'swarm-3 Down']);
 });
 
-it("an editor in a container takes its lines, and Redis's prompt reads escapes", async () => {
+it("vi in a container writes the tutorial's lines, and redis-cli parses backslash escapes", async () => {
   const edit = ['docker run -it alpine sh', 'vi a.txt', '= text', ':wq', 'cat a.txt', 'exit'];
   const redis = ['docker run -d --name db redis', 'docker exec -it db redis-cli', 'SET k "= a\\"b"', 'exit'];
   const lines = await shown(...edit, ...redis, 'docker exec db redis-cli get k');
   expect(lines?.slice(-2).map((line) => line.trim())).toEqual(['text', 'a"b']);
 });
 
-it("an old script gets its `echo`, its `ifconfig`, and no swarm where its task's functions make one", async () => {
+it("an old sh script gets dash's echo and the old ifconfig, and no swarm if its subcommand creates one", async () => {
   const script = [
     '#!/bin/sh',
     'go() {\n  up\n}',
@@ -219,18 +219,18 @@ it("an old script gets its `echo`, its `ifconfig`, and no swarm where its task's
   expect((await runShell(cwd, ['old.sh', 'start'])).out).toMatch(/^= made\n +inet addr:192\.168\.99\.101 /m);
 });
 
-it("a computer's name that comes twice gets a node, and an old API has no configs", async () => {
+it('an unusual hostname that is used twice gets a node, and API 1.29 refuses docker config ls', async () => {
   const label = 'docker node update --label-add a=b London-NT69IO';
   const old = 'DOCKER_API_VERSION=1.29 docker config ls; echo = $?';
   expect(await shown('#!/bin/bash', label, label, 'echo = $?', old)).toEqual(['0', '1']);
 });
 
-it("a manager's command behind a forced leave shows that a worker was meant", async () => {
+it('swarm leave -f runs on a worker if a manager command follows it', async () => {
   const lines = ['docker swarm init', join, 'docker swarm leave -f', 'docker service ls', nodes];
   expect(await shown(...lines)).toEqual(['swarm-1 Ready', 'swarm-2 Down']);
 });
 
-it('a remark names a further manager, and a removed machine takes a forced leave', async () => {
+it('a comment names a second manager, and swarm leave --force runs on the force-removed machine', async () => {
   const roles = "docker node ls --format '= {{.Hostname}} {{.ManagerStatus}}' | sort";
   const joins = ['docker swarm init', '# on wrk1', join, '# on manager2', join];
   const ends = ['docker node demote manager2', 'docker node rm --force manager2', 'docker swarm leave --force'];
@@ -240,7 +240,7 @@ it('a remark names a further manager, and a removed machine takes a forced leave
   ]);
 });
 
-it('placeholders mean the last image, the last machine and the container that has ended', async () => {
+it('placeholders map to the last image, the last machine and the stopped container', async () => {
   expect(
     await shown(
       'docker pull -q alpine',
@@ -258,12 +258,12 @@ it('placeholders mean the last image, the last machine and the container that ha
   ).toEqual(['[alpine:latest me/shop:1]', 'in', '0', 'Stopped']);
 });
 
-it("a loop within a stack file doesn't end the lines behind an editor", async () => {
+it("a shell loop inside a stack file doesn't end the text that follows a vi command", async () => {
   const file = ['services:', '  a:', '    command: sh -c "while true; do date; done"', '    image: busybox'];
   expect(await shown('vi loop.yml', ...file, 'echo = $(wc -l < loop.yml)')).toEqual(['4']);
 });
 
-it("a login for a token reaches the page's own manager, and a pull finds no image that no registry has", async () => {
+it("ssh for a join token reaches the tutorial's own manager, and pulling an unknown image fails", async () => {
   expect(
     await shown(
       'docker swarm init --advertise-addr xx.xx.xx',
@@ -275,7 +275,7 @@ it("a login for a token reaches the page's own manager, and a pull finds no imag
   ).toEqual(['swarm-1 Ready', 'workerOne Ready', '1']);
 });
 
-it('remarks hold for sudo, halt and a join of two lines, and a task waits for a node that joins later', async () => {
+it('comments move sudo, halt and two-line joins to workers, and a task waits for its node to join', async () => {
   const both = ['# 각 worker에서', 'sudo docker swarm join \\', '  --token <token> <ip>:2377'];
   const look = ['# on worker1', "sudo docker info -f '= {{.Name}}'", 'sudo halt'];
   expect(await shown('docker swarm init', ...both, ...look, nodes)).toEqual([
@@ -287,7 +287,7 @@ it('remarks hold for sudo, halt and a join of two lines, and a task waits for a 
   expect(await shown('docker swarm init', service, count, '# on worker2', join, count)).toEqual(['0/1', '1/1']);
 });
 
-it('a page with logins gives the manager its first host name, and a line ^C is skipped', async () => {
+it('a tutorial with ssh logins gives the manager its first hostname, and skips ^C lines', async () => {
   const names = ['boss', 'node01'].map((name) => `sudo hostnamectl set-hostname ${name}`);
   const prompt = ['docker run -it alpine sh', 'true', '^C', 'echo = $?', 'exit', '^C', 'echo = $?'];
   expect(await shown(...names, 'docker swarm init', `ssh node01 ${join}`, nodes, ...prompt)).toEqual([
@@ -298,14 +298,14 @@ it('a page with logins gives the manager its first host name, and a line ^C is s
   ]);
 });
 
-it("a page that leaves its swarm first has free machines, and a container's prompt behind a login has its variables", async () => {
+it('a tutorial that leaves its swarm first can join machines, and ssh -t docker exec expands variables', async () => {
   const begin = ['docker swarm leave --force', 'docker swarm init', `ssh swarm-2 ${join}`, nodes];
   const box = ['C=box', 'ssh swarm-2 docker run -d --name $C -h far alpine sleep 1d'];
   const prompt = ['ssh -t swarm-2 docker exec -it $C sh', "C=it\\'s; echo = $C $(hostname)", 'exit'];
   expect(await shown(...begin, ...box, ...prompt)).toEqual(['swarm-1 Ready', 'swarm-2 Ready', "it's far"]);
 });
 
-it('a remark names the first manager, and the first letters of an ID mean the only object that fits', async () => {
+it('a comment names the first manager, and an ID prefix maps to the only node or secret that matches', async () => {
   const swarm = ['# on bd0', 'docker swarm init', '# on bd1', join, '', 'docker node promote 7xk || echo = none'];
   const secrets = ['docker secret rm 2fa || echo = name', 'echo b | docker secret create 2fa -'];
   expect(
@@ -325,14 +325,14 @@ it('a remark names the first manager, and the first letters of an ID mean the on
   expect(firstName('# enp0s8 has the address\ndocker swarm init --advertise-addr enp0s8')).toBeUndefined();
 });
 
-it('a remark stops a worker of any name, and not the manager', async () => {
+it('a comment sends shutdown to a worker with an unusual name, and not to the manager', async () => {
   const lines = ['# on docker-node1', 'shutdown now', '# on the manager', 'docker ps', nodes];
   expect(await shown(...lines)).toEqual(['docker-node1 Down', 'swarm-1 Ready', 'swarm-3 Ready']);
   for (const page of ['# on vm1\ndocker ps\ndocker node ls', '# on vm2\ndocker ps\n# on vm2\ndocker service ls'])
     expect(withRemarkedMachines(page)).toBe(page);
 });
 
-it('remarks give names and roles to the machines of a page that logs in later', async () => {
+it('comments give machines their names and roles in a tutorial that only uses ssh later', async () => {
   const joinWith = (end: string) => `docker swarm join --token SWMTKN-1-${'a1'.repeat(25)}-${end.repeat(25)} 10.1.1.1`;
   const tokens = ['manager', 'worker'].map((role) => `docker swarm join-token ${role}`);
   const joins = ['# on nodo1, as a manager', joinWith('b'), '# on nodo2', joinWith('c')];
@@ -350,11 +350,11 @@ it.each([
   ['vagrant ssh one', false],
   ['/usr/bin/ssh one', false],
   ['alias dm=docker-machine', false],
-])('remarks count unless a page calls a tool that leads to other machines: %s', (line, counts) => {
+])('comments pick machines unless the tutorial calls a tool that reaches other machines: %s', (line, counts) => {
   expect(withRemarkedMachines(`${line}\ndocker swarm init\n# on node2\n${join}`).includes('node2;')).toBe(counts);
 });
 
-it('a page names machines with flags, tries a list on a worker, and mends its swarm', async () => {
+it('a tutorial can set hostnames with flags, try node ls on a worker, and use --force-new-cluster', async () => {
   const names = ['hostnamectl set-hostname boss --static', 'hostnamectl hostname "worker1"'];
   const lines = await shown(
     ...names,
@@ -371,7 +371,7 @@ it('a page names machines with flags, tries a list on a worker, and mends its sw
   expect(withRemarkedMachines(`${tried}\n# on the manager\ndocker node ls`)).toContain('tcp://node1');
 });
 
-it("a page's services share a port and have several tasks", async () => {
+it('services of one unknown image listen on the same port, and two task IDs map to different tasks', async () => {
   const lines = await shown(
     'docker network create -d overlay --attachable net',
     'docker service create -q --name first -p 80:8080 acme/shop',

@@ -8,7 +8,7 @@ import { runShell } from '../../program/sh/testing/run';
 import { makesSwarm } from './machines/own-swarm';
 
 const { cwd, run, runText, write, page } = emptyFolder();
-/** Runs a script as a file, for which the machines begin as it expects them. */
+/** Runs a script from a file, so that the machines are set up as it expects. */
 function runFile(text: string, ...words: string[]): Promise<ScriptResult> {
   fs.writeFileSync(path.join(cwd, 'file.sh'), text);
   return runShell(cwd, ['file.sh', ...words]);
@@ -16,7 +16,7 @@ function runFile(text: string, ...words: string[]): Promise<ScriptResult> {
 const script = (text: string, ...options: string[]) => runText(`#!/bin/bash\n${text}`, ...options);
 const create = (words: string) => `docker service create -d ${words} >/dev/null`;
 
-it('a script that builds its images finds no other one without an account in its name', async () => {
+it('once a script builds an image, unknown image names without an account fail to pull', async () => {
   const { out, err } = await run(`
     docker service create -d --name before myapp > /dev/null; echo FROM nginx | docker build -q -t my-site - > /dev/null
     echo 'services: {a: {image: "shop:local", build: .}, b: {image: api, x-swarmscope: {ports: [80]}}, c: {image: unit}, d: {image: ann/shop}}' |
@@ -30,7 +30,7 @@ it('a script that builds its images finds no other one without an account in its
   expect(newer.err).toContain("this machine's own images are called my-site:latest\n");
 });
 
-it("a script that creates no machines finds the swarm's nodes under the names of docker-machine", async () => {
+it("docker-machine names refer to the swarm's nodes in a script that creates no machines", async () => {
   const { out } = await runText(`#!/bin/bash
 eval $(docker-machine env shop); docker service ls -q
 for i in 2; do docker-machine ssh shop-$i docker ps -q; done
@@ -42,19 +42,19 @@ it.each([
   'JOIN=$(docker swarm join-token worker | grep -- --token); ssh 10.1.0.2 "$JOIN"',
   'SSH=ssh; $SSH 10.1.0.2 "docker swarm join --token $(docker swarm join-token -q worker) swarm-1:2377"',
   'T=$(docker swarm join-token -q worker); export DOCKER_HOST=ssh://10.1.0.2\ndocker swarm join --token $T swarm-1:2377',
-])('a script that asks for a swarm and lets a machine join begins without one: %s', async (joins) => {
+])('a script that checks for a swarm and then joins a machine starts without a swarm: %s', async (joins) => {
   const { out } = await runText(`#!/bin/bash\ndocker info | grep -q 'Swarm: active' || docker swarm init\n${joins}\n`);
   expect(out).toContain('This node joined a swarm as a worker.');
 });
 
-it('so does one whose loop calls the script that makes the swarm', async () => {
+it('a script starts without a swarm if its loop calls another script that creates one', async () => {
   await run('mkdir steps; echo docker swarm init > steps/1.sh');
   expect((await runText('#!/bin/bash\nfor step in steps/*.sh; do bash $step; done\n')).out).toContain(
     'Swarm initialized',
   );
 });
 
-it('a script that lets containers join has no other nodes, also behind chmod', async () => {
+it('a script that joins dind containers gets no other nodes, even if it is called after chmod', async () => {
   await run(`cat > inner.sh <<'END'
     docker node ls > /dev/null 2>&1 || docker swarm init > /dev/null
     docker run -dq --privileged --name w1 docker:dind > /dev/null; sleep 20
@@ -64,7 +64,7 @@ END`);
   expect((await runText('#!/bin/bash\nchmod +x *; ./inner.sh\n')).out).toBe('2\n');
 });
 
-it("a stack's name for a machine goes to a node that meets the service's other constraints", async () => {
+it("a hostname in a stack's constraints goes to a node that meets the service's other constraints", async () => {
   const { out } = await run(`docker node update --label-add disk=ssd swarm-3 > /dev/null
     service() { echo "$1: {image: nginx, deploy: {placement: {constraints: [node.hostname == $1, $2]}}},"; }
     echo "services: {$(service gate 'node.role == manager') $(service store 'node.labels.disk == ssd') $(service vault 'node.role != worker')}" > names.yml
@@ -72,12 +72,12 @@ it("a stack's name for a machine goes to a node that meets the service's other c
   expect(out).toBe('1/1\n1/1\n1/1\n');
 });
 
-it('a script begins without a swarm where it calls a file without an ending that makes one', async () => {
+it('a script starts without a swarm if it calls a file without an extension that creates one', async () => {
   const { out } = await run(`printf 'docker swarm init > /dev/null && echo made\\n' > make-swarm`);
   expect(out + (await run('bash make-swarm')).out).toBe('made\n');
 });
 
-it('a script with a branch that cleans up begins without a swarm', async () => {
+it('a script that only leaves the swarm in a cleanup branch starts without a swarm', async () => {
   const { out } = await page(`#!/bin/bash
     clean() { docker swarm leave --force; }
     if [ "$1" = clean ]; then
@@ -87,7 +87,7 @@ it('a script with a branch that cleans up begins without a swarm', async () => {
   expect(out).toContain('Swarm initialized');
 });
 
-it('a script that waits for an unknown program goes on, unless the program publishes a port', async () => {
+it('docker run of an unknown program returns at once, unless it publishes a port', async () => {
   const { out, err } = await run(`
     date +%s > began; set -e; docker run --rm -q acme/app ./migrate up; docker run -q --name two acme/app sh -c 'wait-for db && seed'
     docker inspect -f '{{.State.Status}} {{.State.ExitCode}}' two; echo 'services: {web: {image: acme/web, ports: ["80:80"]}}' > compose.yml
@@ -100,34 +100,34 @@ it('a script that waits for an unknown program goes on, unless the program publi
   expect(err).toMatch(/\^C # "docker run --rm -q -p 90:90 acme\/app serve" goes on until/);
 });
 
-it('a script that joins a swarm runs on a machine that is in none', async () => {
+it("a script that joins a swarm runs on a machine that isn't in one yet", async () => {
   const { out, status } = await runFile(
     `docker swarm join --token SWMTKN-1-${'a'.repeat(50)}-${'b'.repeat(25)} 10.1.1.1:2377; hostname`,
   );
   expect([out, status]).toEqual(['This node joined a swarm as a worker.\nswarm-4\n', 0]);
 });
 
-it('a script that creates machines sees its own alone, in the network that it names', async () => {
+it('docker-machine lists only the machines that a script created, in the network that it chose', async () => {
   const { out } =
     await runFile(`docker-machine ls -q; docker-machine create --virtualbox-hostonly-cidr 10.20.0.1/24 one > /dev/null
     docker-machine ls -q; docker-machine ip one`);
   expect(out).toBe('one\n10.20.0.100\n');
 });
 
-it('a script that is called for another task than creating its machines gets them', async () => {
+it("a script's machines already exist when it is called with a subcommand other than create", async () => {
   const text =
     'case $1 in create) docker-machine create one ;; *) eval $(docker-machine env one); docker info -f {{.Name}} ;; esac';
   expect((await runFile(text, 'status')).out).toBe('one\n');
 });
 
-it('a script that knows Ubuntu alone finds it on its machines', async () => {
+it('machines report Ubuntu as their system if a script only supports Ubuntu', async () => {
   const asks = 'lsb_release -ds; ssh swarm-2 lsb_release -cs; ssh 10.1.0.5 lsb_release -rs';
   expect((await script(`WANTED="Ubuntu 22.04"\n${asks}`)).out).toBe('Ubuntu 22.04 LTS\njammy\n22.04\n');
   for (const other of ['WANTED="ubuntu debian"', 'LOGIN=ubuntu@host', 'docker pull -q ubuntu'])
     expect((await script(`${other}\n${asks}`)).out).toContain('bookworm\n12\n');
 });
 
-it('a called script that ends where there is a swarm begins without one', async () => {
+it('a called script that exits if a swarm exists starts without one, unless the call is conditional', async () => {
   function script(text: string) {
     write({ 'main.sh': `#!/bin/bash\n${text}\n` });
     return runShell(cwd, ['main.sh']);
@@ -144,54 +144,57 @@ it('a called script that ends where there is a swarm begins without one', async 
   expect((await script('if true; then\n  bash init.sh\nfi')).out).toBe('');
 });
 
-it('a script gets one large machine, whatever its remarks say and whether it makes its swarm', async () => {
+it('a script that deploys a local image gets one large node, despite its comments or a swarm init', async () => {
   const deploys =
     "echo 'FROM nginx' | docker build -qt own - >/dev/null # don't push\ndocker service create -dq own &>/dev/null";
   for (const first of ['', 'docker swarm init >/dev/null'])
     expect((await runText(`#!/bin/bash\n${first}\n${deploys}\nnproc; docker node ls -q | wc -l`)).out).toBe('8\n1\n');
 });
 
-it("a stack's constraints find their machines, and sh runs Gradle's wrapper", async () => {
+it("a node is renamed for a stack's hostname constraint, and sh gradlew runs the imitated Gradle", async () => {
   const { out } = await runText(`#!/bin/bash
 echo 'services: {a: {image: nginx, deploy: {placement: {constraints: [node.hostname==attic]}}}}' | docker stack deploy -c - s &>/dev/null
 sleep 20; docker service ps s_a --format '{{.Node}}'; echo 'exit 9' > gradlew; sh gradlew build 2>&1 | cut -d: -f1`);
   expect(out).toBe('attic\ngradle build\n');
 });
 
-it('three replicas get three nodes where a command needs one of their containers', async () => {
+it('three replicas keep three nodes when docker exec needs exactly one local container', async () => {
   const script =
     'docker service create -q --name w --replicas 3 nginx >/dev/null\ndocker exec $(docker ps -q -f name=w) echo in\n';
   expect((await runText(script)).out).toBe('in\n');
 });
 
-it.each(['wrong-host', '__off__'])('a stack that shows a wrong host name gets no machine for it: %s', async (name) => {
-  const { out } = await runText(`#!/bin/bash
+it.each(['wrong-host', '__off__'])(
+  "no node is renamed for a deliberately wrong hostname in a stack's constraint: %s",
+  async (name) => {
+    const { out } = await runText(`#!/bin/bash
 echo 'services: {a: {image: nginx, deploy: {placement: {constraints: [node.hostname==${name}]}}}}' | docker stack deploy -d -c - s >/dev/null
 sleep 40; docker service ls --format '{{.Replicas}}'`);
-  expect(out).toBe('0/1\n');
-});
+    expect(out).toBe('0/1\n');
+  },
+);
 
-it('a script behind a pipe that labels all nodes at once gets one', async () => {
+it('a script called in a pipeline that labels all nodes in one command gets a swarm of one node', async () => {
   fs.writeFileSync(`${cwd}/label`, '#!/bin/bash\ndocker node update --label-add a=b $(docker node ls -q)\n', {
     mode: 0o755,
   });
   expect((await runText('#!/bin/bash\necho y | ./label\n')).status).toBe(0);
 });
 
-it('a script that another one gets as its argument makes the swarm', async () => {
+it('a swarm init is found in a script that is passed to another script as an argument', async () => {
   fs.writeFileSync(`${cwd}/init.sh`, 'docker swarm init\n');
   fs.writeFileSync(`${cwd}/far.sh`, 'ssh 192.168.77.21 bash -s < "$1"\n');
   expect((await runText('#!/bin/bash\nbash far.sh init.sh')).out).toContain('Swarm initialized');
 });
 
-it('a script with a registry of its own gets only the images that it has pushed there', async () => {
+it('a script that starts its own registry can only pull the images that it has pushed there', async () => {
   const { out } = await runText(`#!/bin/bash\nlook() { sleep 40; docker service ls -f name=app --format {{.Replicas}}; }
 ${create('--name app --replicas 3 localhost:5000/app')}; look\n${create('-p 5000:5000 registry:2')}; sleep 20
 echo FROM nginx | docker build -qt localhost:5000/app - >/dev/null; docker push localhost:5000/app >/dev/null; look`);
   expect(out).toBe('0/3\n3/3\n');
 });
 
-it('a script finds the nodes that it looks for in a list', async () => {
+it('nodes get the names that a script searches for in docker node ls', async () => {
   const { out } = await runText(`#!/bin/bash
 NODE="\${1:-worker1}"
 docker node ls -q --filter name=$NODE | wc -l
@@ -202,7 +205,7 @@ docker node ls | grep -c worker2
   expect(out).toBe('1\n1\nworker2\nworker2\n0\n');
 });
 
-it('a script that makes its swarm through a function, and mounts its folder, gets a machine for that', async () => {
+it("a swarm init through a wrapper function succeeds, and a service can mount the script's folder", async () => {
   const { out } = await runText(`#!/bin/bash
 r() { eval "$@" >/dev/null; echo $?; }
 r "docker info --format {{.Swarm.LocalNodeState}}"
@@ -214,14 +217,14 @@ r "docker swarm init"
   expect([one.out, one.status]).toEqual(['nginx version: nginx/1.29.0\n', 0]);
 });
 
-it('a script that lets a node leave and join again begins with its workers', async () => {
+it('a script that makes a node leave and rejoin starts with its workers in the swarm', async () => {
   const join = 'docker swarm join --token $(docker swarm join-token -q worker) 192.168.99.101:2377';
   const script = `#!/bin/bash\nssh swarm-3 docker swarm leave\ndocker node rm -f swarm-3\nssh swarm-3 ${join}\ndocker node ls -q | wc -l\n`;
   await run(`cat > again.sh <<'END'\n${script}END`);
   expect((await run('bash again.sh')).out).toMatch(/\n3\n$/);
 });
 
-it('a script file that makes its swarm begins without one', async () => {
+it('a script file that creates its own swarm starts without one', async () => {
   const text = `#!/bin/bash\n# docker swarm init\nsudo docker swarm init > /dev/null && docker node ls --format '{{.Hostname}}'`;
   fs.writeFileSync(path.join(cwd, 'init.sh'), text);
   const [out, err]: [Uint8Array[], Uint8Array[]] = [[], []];
@@ -242,7 +245,7 @@ it('a script file that makes its swarm begins without one', async () => {
   expect(makesSwarm('docker node ls\ndocker swarm init \\\n  --force-new-cluster')).toBe(false);
 });
 
-it('a script that waits for ever is ended, with what to do', async () => {
+it('a script that waits forever exits with 124 and a hint about --limit', async () => {
   const late = await run('until docker service inspect x > /dev/null 2>&1; do sleep 60; done', '--limit', '30m');
   expect(late).toMatchObject({ status: 124, err: expect.stringContaining('--limit') });
 });

@@ -46,7 +46,7 @@ export interface ShellBackend {
 
 interface BackendContext {
   readonly cwd: string;
-  /** The user's files, behind a backup or a rehearsal's overlay. */
+  /** The user's files, protected by a backup or by a rehearsal's in-memory overlay. */
   readonly guarded: Files;
   readonly rehearsal?: Rehearsal | undefined;
   readonly script?: FittedScript | undefined;
@@ -117,7 +117,8 @@ export async function simulated(wanted: ShellCommandOptions, around: BackendCont
   // Engines create docker_gwbridge shortly after they join, so wait for it.
   if (speed === undefined && swarm.init)
     await simulation.live.pacer.advanceTo(simulation.live.cluster.sim.now + second);
-  // Without real time, a counter also decides when to yield to the event loop, so that runs are reproducible.
+  // When time is fast-forwarded, a counter replaces the real clock in deciding when to yield to the event loop, so that
+  // runs are reproducible.
   let turns = 0;
   const time = speed === undefined ? new FastForward(simulation, limit, () => turns) : undefined;
   const passing = time?.run();
@@ -137,8 +138,8 @@ export async function simulated(wanted: ShellCommandOptions, around: BackendCont
     timers,
     writeBack,
     userFiles: files,
-    // `startTime` approximates how long a real docker command and its response take, so that earlier work has
-    // progressed by then.
+    // `startTime` imitates the milliseconds that a real docker command needs to start and respond, during which earlier
+    // work progresses.
     ...(time && { late: time.late, startTime: 50, meet: guesses?.meet }),
     async close() {
       // Don't wait for the swarm's remaining work, as its results are never shown.

@@ -25,7 +25,10 @@ import { Rehearsal } from './rehearsal';
 import { pipedScript, withFirstLine } from './script-file';
 import { StandardInput } from './standard-input';
 
-/** The variables that would point the user's docker at another engine, which must only be used if named explicitly. */
+/**
+ * The variables that point docker at another engine. The shell must only use such an engine if the user names it
+ * explicitly.
+ */
 const engineVariables = ['DOCKER_HOST', 'DOCKER_CONTEXT', 'DOCKER_TLS', 'DOCKER_TLS_VERIFY', 'DOCKER_CERT_PATH'];
 
 const windows = process.platform === 'win32';
@@ -38,7 +41,8 @@ function environment(simulated: boolean): Record<string, string> {
 }
 
 /**
- * Builds the timeout message. `limit` is in microseconds; the clock may be short of it if no event is due before then.
+ * Builds the message for a script that timed out. It shows `limit` (in microseconds), because the clock stops earlier
+ * if no event is due.
  */
 function waitedTooLong(limit: number): string {
   const shown = (time: number): string => formatDuration(time * 1_000).replace(/(?<=[hm])(?:0m)?0s$/, '');

@@ -18,7 +18,7 @@ const texts: Readonly<Record<LabUnchecked['kind'], (subject: string) => string>>
   other: (sentence) => sentence,
 };
 
-/** Formats one line for each unchecked item, grouped by kind. */
+/** Formats one line for each assumption that the rehearsal couldn't check, grouped by kind. */
 export const uncheckedLines = (all: readonly LabUnchecked[]): readonly string[] => [
   ...new Set(
     Object.entries(texts).flatMap(([kind, text]) =>
@@ -27,12 +27,12 @@ export const uncheckedLines = (all: readonly LabUnchecked[]): readonly string[] 
   ),
 ];
 
-/** Matches the `#` remarks in which imitated programs state their limits. */
+/** Matches the `#` notes in which imitated programs state their limits. */
 const remark = /(?<=^# )(?!.*simulated internet).*(?:\bsimulat|\btakes .* as |isn't mounted).*/gm;
 
 /**
- * Records a machine tool as unchecked if it only imitates its work. The returned process also records the program's
- * remarks, even if the script hides them.
+ * Records a machine tool as unchecked if it only imitates its work. The returned process also records the program's `#`
+ * notes, even if the script hides them.
  */
 export function observed(process: Process, machine: ShellMachine): Process {
   const { argv, sim } = process;

@@ -7,7 +7,7 @@ const { cwd } = scriptFolder();
 const write = (name: string, text: string) => fs.writeFileSync(path.join(cwd, name), text);
 const strict = (script: string, ...options: string[]) => runVerbatim(cwd, ['--strict', ...options, '-c', script]);
 
-it('replaces no name, token or address, in a file as behind -c', async () => {
+it('sh --strict replaces no name, token or address, in a script file or with -c', async () => {
   const script = `try() { "$@" > /dev/null 2>&1 && echo "passed: $*"; }
     docker service create -q --name web -p 80:80 nginx > /dev/null
     try docker swarm init; try ssh worker1 true; try docker -H tcp://node2:2375 ps; try docker node inspect swram-2
@@ -26,7 +26,7 @@ it('replaces no name, token or address, in a file as behind -c', async () => {
   expect(await runVerbatim(cwd, ['--strict', 'page.sh'])).toEqual(ran);
 });
 
-it('keeps writes in memory, where containers find them, and lists them', async () => {
+it('sh --strict keeps writes in memory, shows them to containers, and lists them at the end', async () => {
   for (const name of ['a', 'b']) write(name, `${name}\n`);
   const before = fs.readdirSync(cwd);
   const { out, err } = await strict(
@@ -37,7 +37,7 @@ it('keeps writes in memory, where containers find them, and lists them', async (
   expect([fs.readdirSync(cwd), fs.readFileSync(path.join(cwd, 'a'), 'utf8')]).toEqual([before, 'a\n']);
 });
 
-it('pulls only the images that a registry may have', async () => {
+it('sh --strict pulls only the images that a real registry could have', async () => {
   const { out, err } = await strict(`exec 2> /dev/null; { docker login -u ci -p secret reg.test; docker pull alpine
     docker tag alpine reg.test/shop:1; docker push reg.test/shop:1; } > /dev/null
     for image in myapp:v2 reg.test/shop:2 localhost:5000/x reg.test/shop:1 acme/api:3 haxe; do docker pull $image > /dev/null && echo $image; done`);
@@ -45,7 +45,7 @@ it('pulls only the images that a registry may have', async () => {
   expect(err.match(/(?<= image )\S+(?=:)/g)).toEqual(['alpine:latest', 'acme/api:3', 'haxe:latest']);
 });
 
-it('lists what it has assumed, also where the script hides all output', async () => {
+it('sh --strict lists its assumptions even if the script hides all output', async () => {
   const { err } = await strict(`exec > /dev/null 2>&1; ssh swarm-2 apt-get install -y nfs-comon; pip install flaks
     curl https://get.docker.com?key=hidden; docker run --rm alpine wget -O- https://example.org/tool; perl -e 'print 1'; chattr +i .
     printf 'FROM gcc\\nRUN touch a.c && gcc a.c\\n' | docker build -q -
@@ -57,7 +57,7 @@ it('lists what it has assumed, also where the script hides all output', async ()
   expect(err).not.toContain('hidden');
 });
 
-it('runs on a manager of a described swarm', async () => {
+it('sh --strict --cluster runs the script on a manager of the described swarm', async () => {
   write('cluster.yml', 'nodes: [{hostname: app, role: worker}, {hostname: boss, role: manager}]');
   const { out } = await strict(
     `hostname; ssh app hostname; docker node ls -q | wc -l`,
@@ -67,6 +67,9 @@ it('runs on a manager of a described swarm', async () => {
   expect(out).toBe('boss\napp\n2\n');
 });
 
-it.each(['--write-files', `--host=unix://${cwd}/none`, '--cluster=x --nodes=2'])('refuses %s', async (options) => {
-  await expect(strict(':', ...options.split(' '))).rejects.toThrow("don't go together");
-});
+it.each(['--write-files', `--host=unix://${cwd}/none`, '--cluster=x --nodes=2'])(
+  'sh --strict refuses %s',
+  async (options) => {
+    await expect(strict(':', ...options.split(' '))).rejects.toThrow("don't go together");
+  },
+);

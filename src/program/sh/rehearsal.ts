@@ -24,7 +24,7 @@ const section = (title: string, lines: readonly string[]): string =>
 export class Rehearsal {
   readonly #overlay = new MemoryOverlay(disk, { uid: process.getuid?.() ?? 0, gid: process.getgid?.() ?? 0 });
   readonly files = this.#overlay.files;
-  /** The objects on which unchecked items are recorded: this rehearsal, and the clocks of its swarm and shell. */
+  /** The objects that collect unchecked assumptions: this rehearsal, and the clocks of its swarm and shell. */
   readonly #sources = new Set<object>([this]);
   #cluster: Cluster | undefined;
 
@@ -61,7 +61,7 @@ export class Rehearsal {
     const described = () => imagesOf(tasks().filter(({ Spec }) => Spec.ContainerSpec?.Labels?.[descriptionLabel]));
     registry.assumes = (reference) => {
       const [{ repository, tag }, name] = [reference, familiarName(reference)];
-      // A localhost image isn't assumed: a registry running on a machine would have served it.
+      // Don't assume that a localhost image exists: a registry running on a machine would already have served it.
       const isPublic = repository.includes('/')
         ? !/^(?:localhost|127\.[\d.]+)[:/]/.test(repository)
         : officialImages.has(repository);
@@ -86,7 +86,7 @@ export class Rehearsal {
     };
   }
 
-  /** Returns the final report: the files that would have changed, and the unchecked items. */
+  /** Returns the final report: the files that would have changed, and the unchecked assumptions. */
   report(cwd: string): string {
     for (const engine of this.#cluster?.engines ?? [])
       if (engine.swarmAddress !== engine.address && !engine.hasExtraAddress(engine.swarmAddress))

@@ -88,14 +88,14 @@ it.each([
   ['DOCKER_HOST', () => `DOCKER_HOST=${tcp} docker service rm web`],
   ['an exported DOCKER_HOST', () => `export DOCKER_HOST=${socket}; docker service rm web`],
   ['a context', () => 'docker --context prod service rm web'],
-  ['a chosen context', () => 'docker context use prod && docker service rm web'],
+  ['docker context use', () => 'docker context use prod && docker service rm web'],
   ['docker-compose -H', () => `echo 'services: {a: {image: nginx}}' > c.yml; docker-compose -H ${tcp} -f c.yml up -d`],
   [
-    'a machine that is gone',
+    'the address of a removed machine',
     () =>
       `docker-machine create gone >/dev/null; a=$(docker-machine url gone); docker-machine rm -y gone >/dev/null; docker -H $a ps`,
   ],
-])('no script reaches a real engine: %s', async (_, script) => {
+])("a script in the simulation can't reach a real engine through %s", async (_, script) => {
   const before = picture();
   const { status, said } = await run(script());
   expect(said).toContain('swarmscope sh --host');
@@ -104,7 +104,7 @@ it.each([
   expect(picture()).toEqual(before);
 });
 
-it('curl asks the machine that it is on, and no real engine, whatever DOCKER_HOST says', async () => {
+it("curl in the simulation doesn't reach a real engine, even with DOCKER_HOST set", async () => {
   const { status } = await run(`DOCKER_HOST=${tcp} curl -s ${tcp.replace('tcp', 'http')}/info`);
   expect({ status, asked }).toEqual({ status: 7, asked: [] });
 });
@@ -120,33 +120,33 @@ it.each([
     "mkdir -p ~/.docker; echo '{}' > ~/.docker/config.json; echo x >> ~/.docker/notes; rm -rf ~/.docker",
   ],
   [
-    'a named folder',
+    '--config or DOCKER_CONFIG',
     'docker --config ~/.docker login -u ci -p x registry.test; DOCKER_CONFIG=$HOME/.docker docker logout',
   ],
   [
-    'a link to it',
+    'a symbolic link',
     'ln -sfn ~/.docker link; docker --config $PWD/link login -u ci -p x registry.test; mv link/config.json .',
   ],
-])('Docker’s settings of the user stay as they are: %s', async (_, script) => {
+])("a script doesn't change the user's real Docker settings through %s", async (_, script) => {
   const before = picture();
   await run(script);
   expect(picture()).toEqual(before);
   expect(asked).toEqual([]);
 });
 
-it('a simulation has settings of its own, and contexts that lead to its machines', async () => {
+it('the simulation has its own Docker settings, with contexts that point to its machines', async () => {
   const script = `docker login -u ci -p x registry.test > /dev/null 2>&1; grep -c registry.test ~/.docker/config.json
     docker context create two --docker host=ssh://root@swarm-2 > /dev/null 2>&1; docker context use two 2> /dev/null
     docker info --format '{{.Name}}'; docker -H unix:///var/run/docker.sock info --format '{{.Name}}'`;
   expect((await run(script)).said).toBe('1\ntwo\nswarm-2\nswarm-1\n');
 });
 
-it('--host reaches a real engine on purpose', async () => {
+it('sh --host sends docker commands to the real engine that it names', async () => {
   await run('docker ps', '--host', tcp);
   expect(asked).not.toEqual([]);
 });
 
-it('a real engine gets the commands that a simulation does in another way', async () => {
+it('with a real engine, nsenter containers, swarm join and swarm leave are sent to it unchanged', async () => {
   const server = await engine(0, '');
   const script = `docker run --privileged -v /var/run/docker/netns:/n alpine nsenter --net=/n/ingress_sbox ip a
     docker swarm join --token SWMTKN-1-xxx 10.0.0.9:2377; docker swarm leave`;
@@ -159,7 +159,7 @@ it('a real engine gets the commands that a simulation does in another way', asyn
   ]);
 });
 
-it('beside a real engine, the shell refuses the commands that imitate a machine', async () => {
+it('with a real engine, the shell refuses commands that only work on simulated machines', async () => {
   const server = await engine(0, '');
   const host = `tcp://127.0.0.1:${(server.address() as AddressInfo).port}`;
   // These commands only read, so they change no real file even if the refusal is broken.
@@ -173,7 +173,7 @@ it('beside a real engine, the shell refuses the commands that imitate a machine'
   );
 });
 
-it('beside a real engine, files, sockets and pages are the real ones, and nothing is imitated', async () => {
+it('with a real engine, the shell reads real files and sockets, and refuses imitated programs', async () => {
   const server = await engine(0, '');
   const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   const refused = [
@@ -200,7 +200,7 @@ it('beside a real engine, files, sockets and pages are the real ones, and nothin
   expect(picture()).toEqual(before);
 });
 
-it('a build on a real engine deletes no image there', async () => {
+it('a build on a real engine deletes no images there', async () => {
   const lines = [
     { status: 'Status: Downloaded newer image for alpine:latest' },
     { aux: { ID: `sha256:${'1'.repeat(64)}` } },
@@ -212,7 +212,7 @@ it('a build on a real engine deletes no image there', async () => {
   expect(asked.filter((one) => one.startsWith('DELETE'))).toEqual([]);
 });
 
-it('the settings are kept with the simulation, whose nodes a shell beside it reaches by their sockets', async () => {
+it('Docker contexts are saved with a served simulation, and the shell reaches its nodes by their sockets', async () => {
   const simulation = await openSimulation({ host: nodeTimers });
   const listeners = await Promise.all(
     ['swarm-1', 'swarm-2'].map(async (name) => {
@@ -237,7 +237,7 @@ it('the settings are kept with the simulation, whose nodes a shell beside it rea
   await Promise.all([simulation.close(), again.close()]);
 });
 
-it('a script changes files that were there before in its own folder alone', async () => {
+it('a script can change existing real files only inside its own folder', async () => {
   const base = fs.mkdtempSync(path.join(os.tmpdir(), 'kept-'));
   const [own, other] = [path.join(base, 'own'), path.join(base, 'other')];
   for (const folder of [own, path.join(other, 'deep')]) fs.mkdirSync(folder, { recursive: true });
@@ -260,7 +260,7 @@ it('a script changes files that were there before in its own folder alone', asyn
   expect(mode & 0o777).not.toBe(0o600);
 });
 
-it("docker cp refuses an engine's archive whose names lead out of the folder", async () => {
+it('docker cp refuses an archive from the engine whose paths lead outside the target folder', async () => {
   const entry = { mode: 0o755, time: 0, data: new Uint8Array() };
   const top = { ...entry, name: 'd', kind: 'folder' } as const;
   const archives = [

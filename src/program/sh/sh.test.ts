@@ -6,7 +6,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { sh } from '.';
 
-it('an engine that does not answer is named as --host named it', async () => {
+it("the error for an engine that doesn't answer shows the address given with --host", async () => {
   const host = `unix://${path.join(os.tmpdir(), 'nobody-listens-here.sock')}`;
   let said = '';
   const stderr = (bytes: Uint8Array) => {
@@ -17,7 +17,7 @@ it('an engine that does not answer is named as --host named it', async () => {
   expect(said).toBe(`Cannot connect to the Docker daemon at ${host}. Is the docker daemon running?\n`);
 });
 
-it('a command that waits for what never comes ends with its cause', async () => {
+it('service create in a script stops waiting for a task that can never run, and prints the cause', async () => {
   let said = '';
   const write = (bytes: Uint8Array) => {
     said += Buffer.from(bytes).toString();
@@ -32,7 +32,7 @@ it('a command that waits for what never comes ends with its cause', async () => 
   expect(said).toContain('a task ended 12 times: task: non-zero exit (1)');
 });
 
-it('beside a real engine, curl goes into the real world, and dig says who can be asked', async () => {
+it('with a real engine, curl makes real requests, and dig, mc and docker-machine explain their refusal', async () => {
   // This server imitates a real engine without `/lab` routes, and also serves one web page.
   const server = http.createServer(({ url }, response) => {
     const isPage = url === '/hello';
@@ -62,7 +62,7 @@ it('beside a real engine, curl goes into the real world, and dig says who can be
   );
 });
 
-it('the shell sees what containers write into its folders and into volumes, and the real folder stays as it is', async () => {
+it('the shell sees files that containers write to mounts and volumes, but the real folder is unchanged', async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'written-'));
   let said = '';
   const write = (bytes: Uint8Array) => {

@@ -7,7 +7,7 @@ import type { Files } from '../../simulation/unix/files';
 
 /**
  * Imitates VirtualBox's shared home folder. Before a container is created, copies its mounts from `folders` to its
- * machine; for a service, to all such machines.
+ * machine, or for a service to all VirtualBox machines.
  */
 export function sharedFolders(
   folders: readonly string[],

@@ -4,7 +4,7 @@ import { scriptFolder } from './testing/run';
 
 const { run } = scriptFolder();
 
-it("the swarm's time stands still while this machine reads the input", async () => {
+it('virtual time stands still while the program waits for its real standard input', async () => {
   const input = new PassThrough();
   input.once('resume', () => setTimeout(() => input.end('hi\n'), 30));
   const stdin = vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as never);

@@ -1,6 +1,6 @@
 import { TextQueue } from '../../simulation/unix/pipe';
 
-/** The milliseconds after which unfinished input counts as a pipe that stays open. */
+/** The milliseconds after which input that hasn't ended is treated as a pipe that stays open. */
 const longestRead = 500;
 
 /** The process's standard input, which is read only once a program requests it. */

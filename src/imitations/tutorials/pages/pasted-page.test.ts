@@ -6,7 +6,7 @@ const read = (text: string, isReal = false) => readPasted(text, { isReal, hasVar
 const commands = (text: string, isReal = false) => read(text, isReal).commands;
 const join = 'docker swarm join --token SWMTKN-1-a 10.0.0.1:2377';
 
-it('leaves out the usual prompts', () => {
+it('pasting strips common shell prompts and skips the output between them', () => {
   const prompts = [
     ...['$ ', '  $\u00a0', '$', '% ', '[root@centos ~]# ', 'root@srv1:~# ', 'docker@node1:~$ ', 'node1$ ', 'alpha> '],
     ...['PS C:\\lab> ', '[node1] (local) root@10.0.0.1 ~\n$ ', 'me@pc MINGW64 ~\n$ '],
@@ -18,13 +18,13 @@ it('leaves out the usual prompts', () => {
     });
 });
 
-it('keeps the further lines of a prompted command', () => {
+it('pasting keeps the continuation lines of a command that has a prompt', () => {
   const whole = ['a \\\n  > b', 'cat <<E\n> a\n$ b\n# c\nE', 'for a in b\ndo c\ndone', "echo 'a\nme@b:~$ c'", 'a \\'];
   expect(commands(whole.map((one) => `me@a:~$ ${one}`).join('\nout\n'))).toEqual(whole);
   expect(commands('$ a \\\n> b\n$ cat <<E\n> a\n>\n> E\n> out')).toEqual(['a \\\nb', 'cat <<E\na\n\nE']);
 });
 
-it('runs no output and no comment', () => {
+it("pasting doesn't run output or comments that look like commands", () => {
   for (const text of [
     `$ docker swarm init\nTo add a worker to this swarm, run the following command:\n\n    ${join}`,
     `$ docker swarm join-token worker | grep join\n${join}`,
@@ -38,13 +38,13 @@ it('runs no output and no comment', () => {
     expect(read(text)).toEqual({ commands: [], notes: [expect.stringContaining('without the #')] });
 });
 
-it('runs plain commands behind the only prompt, but not on a real swarm', () => {
+it('pasting runs commands without a prompt after a single prompt, except on a real swarm', () => {
   const text = '$ docker network create a\ndocker service create \\\n  nginx\nsleep 1';
   expect(commands(text)).toEqual(commandsOf(text));
   expect(commands(text, true)).toEqual(['docker network create a']);
 });
 
-it('stops before the prompt of another machine or a container', () => {
+it('pasting stops at the prompt of another machine or of a container', () => {
   for (const [one, other] of [
     ['root@a:~#', 'root@b:~#'],
     ['$', 'docker@b:~$'],
@@ -63,7 +63,7 @@ it('stops before the prompt of another machine or a container', () => {
   expect(commands('me@a:~$ cd b\nroot@a:/b# ls')).toEqual(['cd b', 'ls']);
 });
 
-it('leaves a text without prompts as it is', () => {
+it('pasting leaves text unchanged if its first command has no prompt', () => {
   for (const text of [
     '# docker ps\ndocker info\n$ ls\nme@a:~$ ls',
     '$sudo docker ps\nls',
@@ -75,7 +75,7 @@ it('leaves a text without prompts as it is', () => {
     expect(read(text)).toEqual({ commands: commandsOf(text), notes: [] });
 });
 
-it('runs a path with a comment, and no indented output behind a command of several lines', () => {
+it('pasting runs a path followed by a comment, and skips indented output after a multi-line command', () => {
   expect(commands('~/deploy.sh # the stack\nls')).toEqual(['~/deploy.sh # the stack', 'ls']);
   expect(commands('$ ls \\\n  -l\n    docker service rm a\n$ pwd')).toEqual(['ls \\\n  -l', 'pwd']);
 });

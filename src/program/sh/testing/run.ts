@@ -14,11 +14,11 @@ export interface ScriptResult {
 export const runScript = (cwd: string, script: string, ...options: string[]): Promise<ScriptResult> =>
   runShell(cwd, [...options, '-c', script]);
 
-/** Matches remarks that any script may print, and that have their own tests. */
+/** Matches the `#` notes that any script may print, and that have their own tests. */
 const usualRemarks =
   /# This run changed \d+ existing .*\n|# The simulation runs programs in .*\n|# This file .* reads it as a page.*\n| \(a guess: .*\)/g;
 
-/** Runs `swarmscope sh` in a folder, and strips the usual remarks from stderr. */
+/** Runs `swarmscope sh` in a folder, and strips the usual `#` notes from stderr. */
 export async function runShell(cwd: string, args: readonly string[]): Promise<ScriptResult> {
   const ran = await runVerbatim(cwd, args);
   return { ...ran, err: ran.err.replace(usualRemarks, '') };
