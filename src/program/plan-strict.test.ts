@@ -54,7 +54,7 @@ const shop = (api: object = {}, db: object = {}) => ({
 const apart = { networks: ['front'] };
 
 describe('connection checks in swarmscope plan', () => {
-  it('plan lists a connection that the deployment would break once, and only fails with --strict', async () => {
+  it('plan lists a newly broken connection only once, and exits with 1 for it only under --strict', async () => {
     const planned = await running(shop());
     const { status, out, err } = await planned(shop(apart));
     expect([status, err]).toEqual([1, 'swarmscope: --strict: a connection would fail\n']);
@@ -143,7 +143,7 @@ describe('plan --strict', () => {
     }
   });
 
-  it('plan --strict passes a raised limit and a system file mount, and fails start-first with a volume', async () => {
+  it('plan --strict allows a higher memory limit, but fails for start-first updates with a writable volume', async () => {
     const stack = (memory: string, mounts: string[], order = 'stop-first') => {
       const placement = { constraints: ['node.role==manager'] };
       const deploy = { placement, resources: { limits: { memory } }, update_config: { order } };

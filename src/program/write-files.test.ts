@@ -110,7 +110,7 @@ it("--write-files never changes read-only mounts, or files that the container di
   expect(err).toContain(`${project}/lib changed in the simulation alone: the real folder has files`);
 });
 
-it('--write-files keeps real files that changed in the meantime, and the source of a move onto one', async () => {
+it("--write-files doesn't overwrite or delete real files that changed while the container ran", async () => {
   give({ edited: 'a', deleted: 'b', from: 'c' });
   const commands = 'sleep 5; echo x > edited; rm deleted; mv from made; echo x > other';
   const { err } = await run(`${inside(commands, '-d -v $PWD:/d')}; echo mine | tee edited deleted made; sleep 9`);
@@ -164,7 +164,7 @@ it('--write-files is refused in the shared temporary folder and together with --
   );
 });
 
-it('viewing the past, rewinding and loading a history write no real files', async () => {
+it('--write-files writes nothing when the simulation is viewed in the past, rewound or reloaded', async () => {
   const simulation = await openSimulation({ config: { nodes: 1 }, host: nodeTimers, paused: true });
   const { live } = simulation;
   const ask: SendRequest = (method, path, body) => simulation.transportFor('swarm-1').request({ method, path, body });

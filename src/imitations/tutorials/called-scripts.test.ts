@@ -105,7 +105,7 @@ it("a typical lab hostname such as m1.lab.internal resolves before the first log
   );
 });
 
-it('a called script can create the swarm in one subcommand after another has checked the status', async () => {
+it("a called script's manager subcommand can create the swarm after its status subcommand has run", async () => {
   const step = `function make_one {\n  docker swarm init > /dev/null && echo made\n}
 case $1 in\n  manager) make_one ;;\n  status) docker info | grep -q 'Swarm: active' && docker node ls ;;\nesac`;
   expect((await lab('steps/init.sh status\nsteps/init.sh manager', step)).out).toBe('made\n');

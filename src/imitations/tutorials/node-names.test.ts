@@ -38,7 +38,7 @@ ssh swarm-2 'dd if=/dev/urandom bs=8 count=1 status=none | wc -c; head -c 3 /dev
   expect(out).toBe('0022\n644\n644\n644\n8\n3\n');
 });
 
-it("node ls shows a tutorial's full hostnames, and mysql in a placeholder container gets its password", async () => {
+it("node ls shows a tutorial's full hostnames, and mysql gets its password in <container name>", async () => {
   const { out } = await page(`[root@node01 ~]# docker node ls --format '{{.Hostname}}'
 ${'a1'.repeat(12)}b * node01.example.com Ready Active Leader
 [root@node01 ~]# docker run -d -e MYSQL_ROOT_PASSWORD=secret mysql
@@ -48,7 +48,7 @@ mysql> exit`);
   expect(out).toMatch(/^node01\.example\.com\n[\s\S]*information_schema/);
 });
 
-it("a labeled node gets the tutorial's name, and unknown IDs mean the new service or its failed task", async () => {
+it('a node gets the name that a tutorial labels, and unknown IDs map to the new service or its failed task', async () => {
   const { out, err } = await page(`docker node update --label-add env=dev saucy-reedbuck
 docker service create -d --name web nginx > /dev/null
 docker service create -d --name job --restart-condition none alpine sh -c 'echo broken; exit 3' > /dev/null
@@ -105,7 +105,7 @@ it.each([
   expect(standsBeside(['nfs1'], script)).toBe(isBeside);
 });
 
-it("a host isn't treated as a file server or jump host if it is only part of such a variable's value", () => {
+it("a host isn't treated as a jump or NFS server if it is only part of the JUMP or NFS_HOSTS value", () => {
   expect(standsBeside(['box'], 'JUMP=box:2222; NFS_HOSTS="box other"; ssh box true')).toBe(false);
 });
 

@@ -10,7 +10,7 @@ function page(text: string) {
   return runVerbatim(cwd, ['page']);
 }
 
-it('each guess is printed once despite redirections, and the first one mentions --strict', async () => {
+it('the shell prints each guess once despite redirections, and mentions --strict with the first', async () => {
   const { out, err } = await page(`#!/bin/bash
     for turn in 1 2; do docker logout; docker login; ping -c1 10.1.2.3; done > /dev/null 2>&1`);
   expect(out).toBe('');

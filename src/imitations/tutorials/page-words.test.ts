@@ -68,7 +68,7 @@ docker node ls | grep -v Leader | grep -c Drain`);
   expect(err).toContain('write the name of a node there');
 });
 
-it("dots or <token of your manager server> join a worker, and the manager command's token a manager", async () => {
+it('a token written as dots joins a worker, and <token from the manager command> joins a manager', async () => {
   const { out } = await page(`docker swarm init > /dev/null
 docker swarm join --token .....
 docker swarm join --token <token of your manager server> <ip>:2377
@@ -89,7 +89,7 @@ it('WordPress tags select the PHP version, Traefik 1 skips a portless service, a
   expect(err).toMatch(/doesn't know this statement.*already exists/s);
 });
 
-it('the shell escapes a loop that survives Ctrl-C, and maps a generated name passed to a function', async () => {
+it('the shell presses Ctrl-C twice to end a loop, and replaces a generated name passed to a function', async () => {
   const { out } = await page(`docker run -it --rm alpine sh
 while true; do ping -q localhost; done
 echo $((6 * 7))
@@ -101,7 +101,7 @@ show gentle_hopper
   expect(out).toMatch(/\n42\n.*\n1\n$/s);
 });
 
-it("the wait for a service doesn't count against timeout, and a refused remote git clone suggests scp", async () => {
+it("waiting for a service doesn't use up timeout's limit, and git clone over ssh suggests scp", async () => {
   const { out, err } = await page(`echo 'curl -s localhost | grep -c title' > ask.sh
 docker service create -q --name web -p 80:80 nginx > /dev/null
 timeout 1 sh ask.sh

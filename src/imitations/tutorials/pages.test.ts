@@ -290,7 +290,7 @@ it('a stack that mounts files from its own folder gets one large node', async ()
   expect(await runFile(text)).toBe('2\n');
 });
 
-it('a stack with local mounts gets one node despite a manager constraint, but three with a label one', async () => {
+it('a stack with local mounts gets one node with a manager constraint, and three with a label constraint', async () => {
   const stack = (constraint: string) =>
     `services:\n  db:\n    image: redis\n    deploy: {placement: {constraints: [${constraint}]}}\n  web:\n    image: nginx\n    volumes:\n      - ./own.yml:/a\n`;
   const text = '#!/bin/bash\ndocker stack deploy -d -c own.yml app > /dev/null; docker node ls -q | wc -l';
@@ -372,7 +372,7 @@ it('a node that a tutorial promotes starts as a worker, even if its name ends in
   expect(await runFile('docker node promote core-01')).toBe('Node core-01 promoted to a manager in the swarm.\n');
 });
 
-it('swarm leave on the manager makes a worker that joined from its shell leave, and then is refused', async () => {
+it('swarm leave on the manager first makes the worker that it joined leave, and is refused the next time', async () => {
   const { out, err } = await run(
     `docker swarm init > /dev/null; docker swarm join --token SWMTKN-1-xxx 10.0.0.1:2377
     docker swarm leave; ssh swarm-2 docker info -f '{{.Swarm.LocalNodeState}}'; docker swarm leave || history`,
@@ -430,7 +430,7 @@ it.each(['make', 'cd . && make TAG=1 images serve'])(
   },
 );
 
-it('an unknown image fails if its tag says broken, and has no program named like a container ID', async () => {
+it('an unknown image with "broken" in its tag fails, and docker exec can\'t run a container ID as a program', async () => {
   const page = `docker run -q acme/app:1.6-broken > /dev/null 2>&1; echo $?
     docker exec $(docker run -qd acme/app) $(docker run -qd acme/app) ls > /dev/null 2>&1; echo $?`;
   expect(await runFile(page)).toBe('1\n127\n');

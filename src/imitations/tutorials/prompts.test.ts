@@ -134,7 +134,7 @@ me@node1:~$ ip a | grep -c 10.9.9.1/`);
   expect(out).toBe('1\n0\n');
 });
 
-it("a new prompt after docker run -it is a machine's if it runs docker commands", async () => {
+it('a new hostname in the prompt after docker run -it is treated as a machine if it runs docker commands', async () => {
   const page = 'me@node1:~$ docker run -q -it alpine sh\nme@node2:~$ docker info -f {{.Name}}';
   expect((await runPage(page)).out).toMatch(/node2\n$/);
 });

@@ -339,7 +339,7 @@ docker volume rm s_data`);
   expect(out).toBe('s_data\n');
 });
 
-it("a script gets the options in its #! line, and an uncalled swarm leave doesn't keep the swarm", async () => {
+it('a script gets the options in its #! line, and starts without a swarm despite an uncalled swarm leave', async () => {
   const script =
     '#!/bin/bash -e\nclean() {\n  docker swarm leave -f\n}\ndocker swarm init | pv -qL 100 | head -c 5\nfalse\necho on';
   expect((await runPage(script)).out).toBe('Swarm');
@@ -353,7 +353,7 @@ systemctl enable --now /etc/systemd/system/mnt-x.mount; cat /mnt/x/a`);
   expect(out).toBe('hi\n');
 });
 
-it("nodes are named from a tutorial's node list if prompts aren't, and a task's image has no tag", async () => {
+it("nodes get their names from a tutorial's node list, and an image pulled for a task has no tag", async () => {
   const { out } = await runPage(`box% docker node ls --format {{.Hostname}}
 3hdqa8wmzkc5n2eb9fyrotul4    worker2  Ready   Active
 r487mtgw63dpyaxuqkfb9zs2c *  boss     Ready   Active        Leader
@@ -466,7 +466,7 @@ echo x | docker secret create key - > /dev/null; docker inspect -f {{.Spec.Name}
   expect(out).toBe('1\ndrain map[a:b]\nkey\n');
 });
 
-it("the first service ls shows a removed container as missing, and --network maps the author's task", async () => {
+it("service ls first shows a removed container as missing, and --network container: finds the author's task", async () => {
   const { out } = await runPage(`docker service create -q --name web --mode global nginx > /dev/null
 docker rm -f $(docker ps -q) > /dev/null
 docker service ls --format {{.Replicas}}
@@ -491,7 +491,7 @@ docker config inspect -f '{{printf "%s" .Spec.Data}}' key`);
   expect(out).toMatch(/\ninside\n.*exit\n\w{25}\nopen sesame\n\n$/);
 });
 
-it("a container is picked from the service in its placeholder, or one its command doesn't connect to", async () => {
+it("docker exec picks the service named in the placeholder, or one that the command doesn't connect to", async () => {
   const { out } =
     await runPage(`docker service create -q --name client --mode global -e IS=client alpine sleep 999 > /dev/null
 docker service create -q --name web --mode global -e IS=web nginx > /dev/null
@@ -504,7 +504,7 @@ docker exec shop.1.<TASK ID> printenv IS`);
   expect(out).toBe('client\nweb\ndb\nshop\n');
 });
 
-it("a committed tag of an official image runs the user's changes, and an unknown image's log says so", async () => {
+it('a service runs a committed tag of an official image, and docker logs warns about an unknown image', async () => {
   const { out, err } = await runPage(`docker run -qd httpd > /dev/null
 docker exec da1 sh -c 'echo mine > htdocs/index.html'
 docker commit da1 httpd:v1 > /dev/null

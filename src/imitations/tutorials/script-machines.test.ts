@@ -54,7 +54,7 @@ it('a script starts without a swarm if its loop calls another script that create
   );
 });
 
-it('a script that joins dind containers gets no other nodes, even if it is called after chmod', async () => {
+it('a called script that joins dind containers gets no extra nodes, even with chmod on the calling line', async () => {
   await run(`cat > inner.sh <<'END'
     docker node ls > /dev/null 2>&1 || docker swarm init > /dev/null
     docker run -dq --privileged --name w1 docker:dind > /dev/null; sleep 20
@@ -144,7 +144,7 @@ it('a called script that exits if a swarm exists starts without one, unless the 
   expect((await script('if true; then\n  bash init.sh\nfi')).out).toBe('');
 });
 
-it('a script that deploys a local image gets one large node, despite its comments or a swarm init', async () => {
+it('a script that deploys a local image gets one large node, whether or not it runs swarm init', async () => {
   const deploys =
     "echo 'FROM nginx' | docker build -qt own - >/dev/null # don't push\ndocker service create -dq own &>/dev/null";
   for (const first of ['', 'docker swarm init >/dev/null'])
@@ -158,7 +158,7 @@ sleep 20; docker service ps s_a --format '{{.Node}}'; echo 'exit 9' > gradlew; s
   expect(out).toBe('attic\ngradle build\n');
 });
 
-it('three replicas keep three nodes when docker exec needs exactly one local container', async () => {
+it('a script keeps three nodes if docker exec needs exactly one of its three replicas to be local', async () => {
   const script =
     'docker service create -q --name w --replicas 3 nginx >/dev/null\ndocker exec $(docker ps -q -f name=w) echo in\n';
   expect((await runText(script)).out).toBe('in\n');

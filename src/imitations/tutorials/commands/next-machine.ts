@@ -124,8 +124,8 @@ function ownToken(cli: Cli, token: string, role: Role, { JoinTokens }: Swarm): s
 }
 
 /**
- * If a script has seen several swarms, returns the machines of the one that a token refers to: the swarm that issued it
- * or replaced it earlier, or else the one shown last.
+ * Returns the machines of the swarm that a join token refers to, if the script has seen several swarms. That is the
+ * swarm that issued the token or was chosen for it earlier, or else the one shown last.
  */
 async function managersFor(
   { process: { clock, engine } }: Cli,

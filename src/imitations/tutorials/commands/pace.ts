@@ -9,8 +9,8 @@ const beginning = /^docker(?:-compose)? (?:.* )?(?:run|start|restart|up|create|d
 /** Matches a detached service update. A script that sends requests after one is looking for an outage. */
 const detached = /^docker service update (?!.*--publish-add)(?:.* )?(?:-q?dq?|--detach(?:=true)?) /;
 /**
- * Matches commands that stop a server. Once the server has answered, a script runs them to look for an outage. Before
- * that, they only remove what the new server replaces.
+ * Matches commands that stop a server. If the server has already answered, the script is testing an outage. Otherwise
+ * it is only removing an old container.
  */
 const ending = /^docker(?:-compose)? (?:container |compose |service )?(?:kill(?!.*(?:HUP|USR))|pause|rm|stop) /;
 /** A command that runs within this many milliseconds of a start counts as typed right after it. */
@@ -80,7 +80,7 @@ export class Pace {
         yield* waitFor(this.clock.sleep(typing));
         continue;
       }
-      // The next request may reach a replica that is still starting.
+      // Restart the waiting period, because the next request may reach a replica that is still starting.
       if (outcome.kind === 'answer' && isRepeated) this.begin();
       this.#hasAnswered ||= outcome.kind === 'answer';
       // A crashed task is unreachable until the load balancer learns that it is gone.

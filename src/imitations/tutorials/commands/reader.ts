@@ -15,9 +15,9 @@ import { withTypedInput } from './typed-input';
 
 /** The longest time that a reader waits for tasks, in milliseconds. */
 const longest = 60_000;
-/** Milliseconds after a change by which a new database has created its files. */
+/** The milliseconds that a new database needs after a change to create its files. */
 const untilServing = 30_000;
-/** Milliseconds after a change by which containers have exited and freed their volumes and networks. */
+/** The milliseconds that containers need after a change to exit and free their volumes and networks. */
 const untilRemoved = 20_000;
 const removal = /^docker (?:network|system|volume) (?:prune|remove|rm)\b/;
 const ending = /^docker (?:container )?(?:kill|rm|stop) /;
@@ -160,7 +160,7 @@ export function atReadersPace(
         awaited = changed;
         if (clock.now() < changed + longest) next ??= { earliest: changed, latest: changed + longest };
       }
-      // A reader repeats a status command once the first health check has finished.
+      // Delay a repeated status command until the first health check has finished, as a reader would.
       if (line === lastLine && /^docker (?:container )?(?:inspect|ls|ps)\b/.test(line) && /health/i.test(page()))
         next = { earliest: clock.now() + untilServing, latest: clock.now() + longest };
       const due = isClient || isScript || looking.test(line) || readsData.test(line) ? next : undefined;

@@ -98,7 +98,10 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
     };
     let isAtPrompt = false;
     let last = '';
-    /** The suppressed echo of the command that replaces an editor. It ends at the notice that this command prints. */
+    /**
+     * Buffers the terminal's echo of the command that replaces an editor, which stays hidden up to that command's
+     * notice.
+     */
     let hidden: string | undefined;
     const nextKeys = (): string => {
       if (lines.length === 0) {

@@ -48,12 +48,12 @@ function servicesOf(stack: string): readonly string[] {
   return indent ? stack.split(new RegExp(`^${indent}(?=\\S)`, 'm')) : [stack];
 }
 
-/** Matches a placement constraint that being a manager isn't enough to meet. */
+/** Matches a placement constraint that a manager may not meet, such as one on labels or hostnames. */
 const onOthers = /\b(?:node|engine)\.(?!role ?== ?manager|platform)[\w.-]+ ?[=!]=/;
 
 /**
- * Returns an extra script line with the text that shows that a stack file needs workers, or else one machine's files.
- * Returns '' if it needs neither.
+ * Returns the part of a stack file that shows that it needs workers, or else one machine's files, as a line to append
+ * to the script. Returns '' if it needs neither.
  */
 function needsOf(stack: string): string {
   const unplaced = servicesOf(stack)

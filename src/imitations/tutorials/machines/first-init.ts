@@ -2,7 +2,7 @@ import type { EngineClient } from '../../../client/engine-client';
 import { routeOf } from '../../../client/user-files/user-files';
 
 /**
- * Matches the API routes whose changes show that a script uses the existing swarm. Listing the nodes shows that too.
+ * Matches the API routes for swarm objects. A script that changes one, or lists the nodes, is using the existing swarm.
  */
 const changing = /^\/(?:configs|nodes|secrets|services|swarm)\b/;
 

@@ -181,7 +181,7 @@ export class NamedNodes {
     private readonly workers: readonly string[] = [],
     /** True if a new node may join when a name is needed and all nodes are already renamed. */
     private readonly mayAdd = true,
-    /** Names to assign at the first request about any node. That request empties this array. */
+    /** Hostnames to give to nodes when the script first asks about any node. That request empties this array. */
     private readonly sought: string[] = [],
     /** Node names that must stay, because the script uses them. Names in constraints are added to this set. */
     private readonly kept = new Set<string>(),
@@ -226,10 +226,10 @@ export class NamedNodes {
   }
 
   /**
-   * Returns true if a name should go to an existing node that hasn't been renamed. Normally that is a worker, unless
-   * `joins` says that a new machine joins as a manager. Any node will do if the script created services or named a node
-   * before it reached any machine (`hasMet`), as it is then already on its manager, or if it sends the machine an HTTP
-   * request (`serves`).
+   * Returns true if a host's name should go to an existing node that hasn't been renamed. Normally only a worker
+   * qualifies, and not if a new machine would join as a manager (`joins`). Any node qualifies if the script sends the
+   * host an HTTP request (`serves`). So does any node if the script is already on its manager: it created services or
+   * named a node before it reached any other machine (`hasMet`).
    */
   async hasFree(name: string, joins: boolean, hasMet: boolean, serves: boolean): Promise<boolean> {
     const members = await this.client.nodes.list().catch(() => []);

@@ -94,7 +94,7 @@ export function makesSwarm(text: string, words: readonly string[] = []): boolean
     .replace(/^[ \t]*trap .*/gm, '')
     .replace(forArgument, (one) => (/\bexit\b/.test(one) ? '' : one));
   if (withoutUncalled(passed).includes('swarm leave')) return false;
-  // Here another machine leaves the swarm that the script already uses, and creates a second one.
+  // This `swarm init` is for a second swarm, on a machine that leaves the one that the script already uses.
   if (/\bssh .*\bswarm leave\b/.test(first[0]) && usesSwarm.test(before.replace(longLogin, ''))) return false;
   // A script with several subcommands may have been called with one that creates no swarm.
   const given = [...words, ...(script.match(/(?<=\.sh"? +)\S+/g) ?? [])];
@@ -141,7 +141,7 @@ function joinsFirst(script: string): boolean {
   return at >= 0 && !/^(?:sudo )?docker (?:node|service|stack) /m.test(script.slice(0, at));
 }
 
-/** Returns true if a script's first join brings back a node that the script treats as a member and has made leave. */
+/** Returns true if a script's first join is a rejoin: the script first makes an existing member leave. */
 function rejoins(text: string): boolean {
   return [text, inCalledOrder(text)].some(leavesFirst);
 }
@@ -151,8 +151,8 @@ function leavesFirst(script: string): boolean {
   const before = withoutUncalled(script.slice(0, at));
   // A script may make the node leave only after its join has failed.
   const retries = /^.*(?:\|\||; *then\b)(?:.*\n){0,3}.*\bswarm leave\b/.test(script.slice(at));
-  // These commands assume membership. A script that builds a new swarm instead forces machines to leave, or ignores the
-  // error.
+  // Matches commands that assume that the node is a member. A script that builds a new swarm uses `leave --force` or
+  // ignores the error instead.
   const ofMember =
     /\bdocker node (?:demote|promote|rm|update)\b|\bnode ls\b.*\b[Dd]own\b|\bswarm leave["']? *(?:$|&&|;(?! *true))/m;
   return (retries || before.includes('swarm leave')) && !before.includes(';;') && ofMember.test(before);

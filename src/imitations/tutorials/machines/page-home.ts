@@ -39,8 +39,8 @@ export function homeOfPage(page: string, cwd: string): Home | undefined {
 }
 
 /**
- * Returns files in which the author's home folder shows a real folder and keeps what is written, as after a login.
- * Logins from there show the real folder too.
+ * Returns a view of the files in which the author's home folder shows the real `folder` and keeps writes in the
+ * simulation. Logins from there see that folder too.
  */
 export function withHome(files: Files, { user, path }: Home, folder: string): Files {
   const showAtHome = (one: string) => files.showAtHome?.(one, folder);

@@ -99,8 +99,8 @@ export function withMachinesOf<Fitted extends Expected & { readonly note?: strin
   const fitted = { ...wanted, machine: own, isOfPage: true };
   if (!swarm.init || (names.length === 1 && listed.size === 0)) {
     if (/^swarm-\d+$/.test(own)) return wanted;
-    // A join at a prompt without a hostname uses the next machine, so name those after the tutorial's node list,
-    // workers first.
+    // Each join at a prompt without a hostname uses the next free machine, so name those machines after the tutorial's
+    // node list, workers first.
     const joining = isAnonymous && !page.includes('dind') ? [...listed].filter(([name]) => name !== own) : [];
     joining.sort(([, a], [, b]) => a.length - b.length);
     const nodes = Array.from({ length: Math.max(swarm.nodes, joining.length + 1) }, (_, at) => {

@@ -10,11 +10,11 @@ const isNodeName = (name: string): boolean => /client|node/i.test(name) || roleB
 /** Returns true if a machine or variable is named like a file server or jump host. */
 export const isServerName = (name: string): boolean => ofServer.test(name) && !isNodeName(name);
 
-/** Matches commands that need or query a swarm, and function arguments, which could be any command. */
+/** Matches commands that need or query a swarm. Also matches `$@` and `$1`, which could hold any command. */
 const ofSwarm =
   /\bdocker (?:\S+ )*?(?:config|info|node|secret|service|stack|swarm|network .*overlay)\b|\$\{?(?:[@*1-9]|cmd\b|command\b|\w*join)/i;
 
-/** Matches text that makes the name after it a node, or the engine for later commands. */
+/** Matches text after which a name refers to a node or a Docker engine, such as `docker node` or `DOCKER_HOST=`. */
 const asNode = /\bdocker node |\bnode(?:\.hostname ?[=!])?=|\bpins=|DOCKER_HOST=|\bdocker (?:-H|--host|context)\b/;
 
 /** Matches an interactive ssh login and the lines typed into it. */
@@ -55,7 +55,7 @@ export function standsBeside(names: readonly string[], text: string): boolean {
   if (![...names, ...own].some(isServerName)) return false;
   const aliases = withVariables(names, script);
   const has = (part: string) => wordsIn(part).some((word) => aliases.has(word));
-  // If the script computes the name, it could be used anywhere.
+  // Treat the machine as a node if the script computes its name, which could then be used anywhere.
   if (!has(script) || [...aliases].some(isNodeName)) return false;
   const swarmFunctions = functionsIn(script).flatMap(([body, , name]) => (ofSwarm.test(body) ? name! : []));
   const commands = [longLogin, session, withCalled, /.+/g].flatMap((form) => script.match(form) ?? []);

@@ -39,7 +39,7 @@ export async function swarmGuesses(
   const namedFor =
     !wanted.hasInnerNodes && (wanted.isOfPage || !areNamed(swarm))
       ? (name: string) => {
-          // Add no nodes for requests to a machine that the script has named, as such a script knows the size of its
+          // Never add nodes for requests to a machine that the script named itself: such a script knows the size of its
           // swarm.
           const mayAdd = !wanted.joinsOwn && (name === own || /^swarm-\d+$/.test(name));
           return new NamedNodes(clientOf(name), sleep, say, wanted.workers, mayAdd, sought, kept);
@@ -76,11 +76,11 @@ export async function swarmGuesses(
       say(newMachine(host).replace('\n', ', outside of the swarm\n'));
       return undefined;
     }
-    // A script that joins machines gets the token from its first manager or from the shell's machine, so only those
-    // start in the swarm.
+    // In a script that joins machines, only its first manager and the shell's machine start in the swarm, as it gets
+    // the token from them.
     const join = init === 1 ? role === 'manager' && !/[2-9]$/.test(name) : init !== false;
     const isMember = (join && role === 'worker') || (await named?.hasFree(name, join, hasMet, serves));
-    // An additional `swarm-N` machine is one that the script will join later.
+    // A new `swarm-N` name means a machine that the script will join later, so don't rename a node for it.
     const isNext = init === false && /^swarm-\d+$/.test(name);
     if (named && isMember && !isNext && address === undefined) return void (await named.give(name));
     if (

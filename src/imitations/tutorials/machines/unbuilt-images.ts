@@ -96,7 +96,7 @@ export function unbuiltImages(
     const message = `pull access denied for ${repositoryOf(image)}, repository does not exist or may require 'docker login'`;
     if (own.length === 0 && !isLater && !isSlip && !isOfStack) {
       if (!(await images.distribution(image).catch(() => undefined))) return;
-      // The nodes are assumed to have the image, but no registry returns its digest.
+      // Fail this one lookup: the nodes are assumed to have the image, but no registry knows its digest.
       if (route.startsWith('/distribution/'))
         passing = (await lab.addFault({ kind: 'failing pull', image, message })).id;
       if (assumed.has(image)) return;

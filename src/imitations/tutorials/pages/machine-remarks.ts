@@ -279,8 +279,8 @@ export function withRemarkedMachines(page: string): string {
     if (worker.match(furtherManager) && (second || !named.includes(worker))) return undefined;
     // "Worker" may also mean a part of the application, so check that the swarm has workers.
     const hasWorkers = joined > 0 || (init < 0 && hasNodes);
-    // Tutorials demonstrate that `docker node ls` fails on a worker: below a comment, or after the join and then again
-    // on the manager.
+    // Detects a `docker node ls` that is meant to fail on a worker: it follows a comment, or is repeated on the manager
+    // right afterwards.
     const isRepeated = commands[index + 2] === command && !commands[index + 1] && isFirstManager(lines[index + 1]!);
     const isTried = /^(?:sudo +)?docker node ls$/.test(command) && (commands[index - 1] === '' || isRepeated);
     // A comment such as `# tasks on worker1` doesn't tell the reader to go to that machine.

@@ -9,7 +9,8 @@ const shownAs = (token: string): string =>
   `add a (manager|worker) to this swarm, run the following command:[\\s\\\\]+docker swarm join[\\s\\\\]+--token ${token} `;
 
 /**
- * Returns the opposite role, if the tutorial shows the role of the same swarm's other token and never rotates tokens.
+ * Infers a join token's role from the swarm's other token, if the tutorial shows that one's role and never rotates
+ * tokens.
  */
 function roleBeside(page: string, token: string): string | undefined {
   const swarm = /^SWMTKN-1-\w{50}-(?=\w{25}$)/.exec(token)?.[0];
@@ -57,8 +58,8 @@ function isRemarkedAsManager(page: string, token: string): boolean {
   const joins = page.replace(/\\\n/g, ' ').match(/(?:^[ \t]*#.*\n)*^.*\bswarm join .*/gm) ?? [];
   const remarks = joins.filter((one) => one.includes(`${token} `)).flatMap((one) => one.match(/#.*/g) ?? []);
   const said = /\b(?:add|as) (?:(?:an?|additional|another|new|second|the|third) )*manager\b/i;
-  // "On the manager" may also introduce the output of `swarm init`, so it only counts if the workers have another
-  // token.
+  // An "on the manager" comment may also introduce the output of `swarm init`, so it only marks a manager token if
+  // another join uses a different token.
   const place = /^#\W*on (?:(?:each|other|second|the) )*(?:manager|master)s?(?: nodes?)?\W*$/i;
   const hasOther = joins.some((one) => /--token SWMTKN/.test(one) && !one.includes(`${token} `));
   return (

@@ -34,7 +34,7 @@ export const ofOutput = new RegExp(
 );
 /** Matches lines that aren't commands: markup, JSON, sentences and table rows. */
 const ofOthers = /^(?:<|[[{]$|[A-Z][a-z]+:? [a-z]|\s*\w[^\s#]* {3,}[^\s#\\-])/;
-/** Matches commands that run on the author's own computer. */
+/** Matches docker-machine, multipass and vagrant commands, which run on the author's own computer. */
 const ofMachines = /^(?:docker-machine|multipass|vagrant) /;
 /**
  * Matches Windows prompts such as `PS C:\lab> `. A bare `> ` is only a prompt if the tutorial starts with it and a
@@ -61,13 +61,16 @@ export const ofClient = /^(?:mysql>|MariaDB \[\S*\]>|\w+=[#>]|[\w.]+:\d+>) +(?=\
  */
 export const unprompted =
   /^ {0,2}(?:sudo )?docker (?:build|compose|config|container|context|cp|events|exec|images?|info|inspect|kill|login|logs|network|node|ps|pull|push|restart|rmi?|run|secret|service|stack|start|stats|stop|swarm (?!join )\S+|system|tag|volume)(?: |$)/;
-/** Matches other commands without a prompt that can't be mistaken for output. */
+/** Matches commands such as `cd` and `curl` that can't be mistaken for output, even without a prompt. */
 const ofTool =
   /^(?:sudo )?(?:(?:cd|curl|docker-compose|docker-machine|mkdir|multipass|systemctl|vagrant|watch|wget) +(?!version |[\d.]+ \()[^\s:]|(?:dig|drill|nslookup|ping) [\w@-]|service \S+ \w*st(?:art|op)|(?<=sudo )[a-z]|cat .*<<|echo .*[>|]|(?:eval |(?:export )?\w+=)"?\$\()/;
-/** Matches further commands, which only count directly after another command without a prompt. */
+/**
+ * Matches common shell commands. Without a prompt, they only count as commands directly after another command without
+ * one.
+ */
 export const ofRun =
   /^(?:\w+=|\.\/|exit$|(?:apt|apt-get|cat|chmod|cp|echo|export|for|git|ls|mv|ping|rm|sed|sleep|ssh|sudo|touch|vim?|nano|watch|wget|while|yum)(?: \S|$))/;
-/** Matches commands whose output may contain lines that look like commands. */
+/** Matches commands such as `cat` and `history`, whose output may contain lines that look like commands. */
 const showsFile = /^(?:sudo )?(?:cat|grep|head|history|less|more|nano|tail|vim?)\b|\.sh\b/;
 
 /** Returns true if a command continues on the next line. */
@@ -89,8 +92,8 @@ function isContainer(host: string, last: Step | undefined, lines: readonly strin
 }
 
 /**
- * Returns a function that gives a tutorial's line a standard prompt. A container-style prompt counts as the author's
- * own if the tutorial starts with it.
+ * Returns a function that converts a line's custom prompt to a standard one. A prompt such as `/ #` counts as custom,
+ * not as a container's, if the tutorial starts with it.
  */
 export const withUsualPrompt = (lines: readonly string[]) =>
   usualPrompts(

@@ -35,8 +35,8 @@ function shownAfter(step: Step, later: readonly Step[]): string | undefined {
 }
 
 /**
- * Returns a step's command, extended to answer its question or to write the file that the tutorial shows. The file's
- * text follows an editor, or a `cat` that comes before any other use of the file.
+ * Returns the command to run for a tutorial's step. Adds the shown answer to a y/n question, and writes a file whose
+ * text the tutorial shows after an editor, or after a `cat` that is the file's first use.
  */
 function commandOf(step: Step, before: readonly Step[], later: readonly Step[]): string {
   const command = step.command.join('\n');
@@ -55,7 +55,7 @@ function commandOf(step: Step, before: readonly Step[], later: readonly Step[]):
   const mentions = before.filter(
     (one) => !silentlyEdited(one) && one.command.join('\n').includes(file.replace(/^.*\//, '')),
   );
-  // The tutorial showed this file before, so the author has changed it since.
+  // A second `cat` of a file shows the author's edits, so write the new text.
   if (mentions[0] && source.test(mentions[0].command.join('\n')))
     return `[ -n "$${markOf(file)}" ] && echo ${shown} > ${file}; ${command}`;
   if (mentions.length > 0) return command;
@@ -151,7 +151,7 @@ export function withoutPrompts(page: string): string {
       }
     } else if (prompt === 'machine' && host === '' && (own !== '' || here === '' || session)) {
       if (!isNamed && steps[at - 1]?.prompt === 'container') leave('client', 'container');
-      // A prompt without a hostname doesn't change the machine, unless the tutorial started with that prompt.
+      // A prompt without a hostname keeps the current machine, unless the tutorial's first prompt had none either.
       open = open.filter((kind) => kind === 'root');
     } else if (prompt === 'machine' && session?.kind === 'login') {
       const target = /[^\s@]*$/.exec(lines.at(-1)!.trimEnd())![0];
@@ -182,8 +182,8 @@ export function withoutPrompts(page: string): string {
       entered = again ? { command: again, host: here } : undefined;
     }
     if (prompt === 'machine') isNamed = session?.name !== undefined;
-    // A client isn't recorded here, as it may have exited without a prompt. A namespace keeps its machine's prompt,
-    // unless its shell is `sh`.
+    // Record the session that this command opens, except a database client, which may have exited at once. A namespace
+    // shows its machine's prompt, unless its shell is `sh`.
     if (session?.kind === 'namespace') open.push(steps[at + 1]?.prompt === 'container' ? 'namespace' : 'root');
     else if (session?.kind === 'container' || session?.kind === 'root') open.push(session.kind);
     if ((quit.test(command.trim()) || command.trim() === 'logout') && !open.pop()) here = own;

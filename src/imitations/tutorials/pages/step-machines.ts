@@ -73,8 +73,8 @@ export function withFirstNamed(steps: readonly Step[]): readonly Step[] {
 }
 
 /**
- * Assigns manager commands at a prompt without a hostname to the tutorial's named manager, unless the author's own
- * computer is a manager or is connected to one.
+ * Sends manager-only commands to the tutorial's manager when their prompt has no hostname. Doesn't apply if the
+ * author's own computer is a manager or is connected to one.
  */
 export function withManagers(steps: readonly Step[]): readonly Step[] {
   let manager: Step | undefined;

@@ -245,7 +245,7 @@ const withAliases = (page: string): string =>
   page.includes('alias ') ? page.replace(/^\ufeff?/, 'shopt -s expand_aliases; ') : page;
 
 interface Reading {
-  /** True if a person is at the terminal. That person gets any prompt that no `exit` follows. */
+  /** True if a person is at the terminal. Interactive sessions without an `exit` are then left to that person. */
   readonly hasPerson: boolean;
   /** True if the tutorial's containers may run docker commands. */
   readonly hasEngines: boolean;
@@ -309,8 +309,8 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
   let isInDocument = false;
   const documentEnds = new Set(page.replace(/["'\\]/g, '').match(/(?<=<<-?[ \t]{0,9})[^\s;&|<>()]+/g));
   /**
-   * Returns true if the next line starts a new command. The shell stops at a syntax error, so parsing gives up soon
-   * after one.
+   * Returns true if the next line starts a new command. Gives up soon after a syntax error, since the shell stops there
+   * anyway.
    */
   const isAtCommand = (): boolean => {
     if (isBroken || isInDocument) return false;

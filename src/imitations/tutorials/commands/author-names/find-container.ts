@@ -22,8 +22,8 @@ function lookAfter(page: string, word: string): readonly string[] {
 }
 
 /**
- * Resolves a container name that the author's engine generated to the only container here that has a generated name
- * and isn't used for another word.
+ * Resolves a container name that the author's engine generated. Succeeds only if exactly one unclaimed container here
+ * has a generated name.
  */
 async function findUnnamed(
   { isFree, page }: NameState,
@@ -38,10 +38,10 @@ async function findUnnamed(
 }
 
 /**
- * Finds the container for an ID or placeholder. Picks one of the service that the tutorial's output or the
- * placeholder names; else of the service that the tutorial inspects next or inspected last; else of the newest
- * service that `command` doesn't connect to, unless its stack has several or a standalone container is newer; else of
- * a machine that runs only one kind. Containers already used for other IDs come last.
+ * Finds the container for an ID or placeholder by choosing a service, in this order: the one named in the tutorial's
+ * output or the placeholder; the one that the tutorial inspects next or inspected last; the newest one that `command`
+ * doesn't connect to, unless its stack has several services or a standalone container is newer. Otherwise it only
+ * succeeds on a machine that runs one kind of container. Containers already used for other IDs come last.
  */
 export async function findContainer(
   state: NameState,
@@ -99,7 +99,8 @@ export async function findContainer(
   ];
   const likely = listed ? [listed] : newestFirst(choices.find((some) => some.length > 0) ?? services);
   const reader = likely[0] && areOfOneStack(likely[0], likely[1]) && ofSecretsIn([...command, lines].join(' '), likely);
-  // If another ID already refers to a container of that service, this ID may mean a container that lacks the secret.
+  // Skip the service with the secret if another ID already maps to it: a second ID may mean a container without the
+  // secret.
   const isReader =
     reader && !tasksIn('running', reader).some(({ Status }) => isTaken(Status.ContainerStatus?.ContainerID));
   const [newest, before] = isReader ? [reader] : likely;

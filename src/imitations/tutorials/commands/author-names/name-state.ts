@@ -45,7 +45,7 @@ export class NameState {
     this.page = readPageWords(page);
   }
 
-  /** Returns true if this swarm's name or ID doesn't replace another word yet. */
+  /** Returns true if this swarm's name or ID hasn't already been used to replace one of the author's. */
   readonly isFree = (name: string): boolean =>
     ![...this.meanings].some(([word, { own }]) => own === name && word !== own);
 
