@@ -376,17 +376,24 @@ export class Workbench {
     return entries.map((entry) => entry.replace(/\s+/g, ' ').trim()).filter(Boolean);
   }
 
-  /** What appears when the pointer rests on a row: its text, and whether it is laid out as Markdown. */
-  async tooltip(view, text) {
-    const row = await this.row(view, text);
-    await this.page.mouse.move(1, 1);
-    await this.page.locator('.monaco-hover:visible').first().waitFor({ state: 'hidden' });
-    await row.locator('.label-name').hover();
+  /** Rests the pointer on a row, and returns the hover's text and whether it is Markdown. */
+  tooltip(view, text) {
     const hover = this.page.locator('.workbench-hover-container .monaco-hover:visible').first();
-    await hover.waitFor();
     const contents = hover.locator('.hover-contents').first();
-    await this.until(async () => (await contents.innerText()).trim() !== '', 'the hover to fill');
-    return { text: await contents.innerText(), markdown: (await contents.locator('strong, code, table').count()) > 0 };
+    const read = async () => {
+      const shown = await contents.innerText({ timeout: 1_000 });
+      // VS Code shows "Loading..." until the extension answers, and "正在加载..." in Chinese.
+      if (/^\s*(\S+\.\.\.)?\s*$/.test(shown)) return undefined;
+      return { text: shown, markdown: (await contents.locator('strong, code, table').count()) > 0 };
+    };
+    // VS Code drops a hover when it redraws the row, so the pointer may have to come again.
+    return this.until(async () => {
+      const row = await this.row(view, text);
+      await this.page.mouse.move(1, 1);
+      await this.page.locator('.monaco-hover:visible').first().waitFor({ state: 'hidden' });
+      await row.locator('.label-name').hover();
+      return this.until(read, 'the hover to fill', 6_000);
+    }, `the hover of ${text}`);
   }
 
   /** Clicks a link of the hover that `tooltip` has opened. */
