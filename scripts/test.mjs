@@ -33,7 +33,8 @@ function lacking(reason) {
 function asCounted({ code, output }) {
   const found = counts(output) ?? { passed: 0, failed: 0 };
   if (code !== 0 && found.failed === 0) found.failed = 1; // broke off
-  return { ...found, flaky: output.match(/^flaky: .*/gm) ?? [] };
+  const failures = [...output.matchAll(/^ *FAILED (.*)/gm)].map(([, title]) => title);
+  return { ...found, failures, flaky: output.match(/^flaky: .*/gm) ?? [] };
 }
 
 const counted = async (args) => asCounted(await node(args, { capture: true }));
@@ -65,7 +66,14 @@ async function unit(program = process.execPath, chosen = filters, env = {}) {
       .filter(({ status }) => status !== 'passed' && status !== 'failed')
       .map(({ fullName }) => /\((needs .*?)\)/.exec(fullName)?.[1] ?? `see ${path.relative(root, name)}`),
   );
-  return { passed: numPassedTests, failed: code !== 0 && failed === 0 ? 1 : failed, skipped };
+  const failures = testResults
+    .filter(({ status }) => status === 'failed')
+    .map(({ name, message, assertionResults }) => {
+      const test = assertionResults.find(({ status }) => status === 'failed');
+      const cause = test ? `${test.title}: ${test.failureMessages[0]}` : message;
+      return `${path.relative(root, name)}: ${cause.split('\n')[0]}`;
+    });
+  return { failures, passed: numPassedTests, failed: code !== 0 && failed === 0 ? 1 : failed, skipped };
 }
 
 /** The tests of sockets on the newest Node, whose HTTP server differs from that of the oldest. */
@@ -207,6 +215,8 @@ const reasons = results.flatMap(({ skipped = [] }) => skipped);
 for (const reason of new Set(reasons))
   console.log(`${reasons.filter((one) => one === reason).length} skipped: ${reason}`);
 for (const line of results.flatMap(({ flaky = [] }) => flaky)) console.log(line);
+for (const { name, failures = [] } of results.filter(({ failed }) => failed > 0))
+  console.log(`failed: ${name}: ${[...new Set(failures)].join('; ') || 'see above'}`);
 if (asked === 'quick') {
   const longFiles = unitFiles().filter((file) => suiteOfUnitFile(file) === 'long').length;
   const longWalks = walkNames().filter((name) => suiteOfWalk(name) === 'long').length;
