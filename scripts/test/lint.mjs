@@ -1,5 +1,5 @@
-// Formatting and lint rules (Biome), types (tsc, for Node and for the webviews), whether package.json has what
-// src/extension/manifest says, and the floors of the house (dependency-cruiser). All of them run, whatever fails, and side by side: each uses little more than one core.
+// Checks format and lint rules (Biome), types (tsc, for Node and for the webviews), package.json against
+// src/extension/manifest, and the rules for imports (dependency-cruiser). All checks run side by side, even if one fails.
 //   node scripts/test/lint.mjs
 import { bin, files, node } from '../lib.mjs';
 
@@ -7,7 +7,7 @@ const checks = {
   biome: [bin('@biomejs/biome', 'biome'), 'check', '--error-on-warnings'],
   types: [bin('typescript', 'tsc'), '--noEmit', '-p', '.'],
   manifest: ['scripts/build/manifest.mjs', '--check'],
-  floors: [bin('dependency-cruiser', 'depcruise'), '--config', '.dependency-cruiser.cjs', 'src'],
+  imports: [bin('dependency-cruiser', 'depcruise'), '--config', '.dependency-cruiser.cjs', 'src'],
 };
 if (files('src', (file) => /\/webview\/.*\.ts$/.test(file)).length > 0) {
   checks['webview types'] = [bin('typescript', 'tsc'), '--noEmit', '-p', 'tsconfig.webview.json'];

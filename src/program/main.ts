@@ -9,17 +9,17 @@ const usage = `Usage: swarmscope COMMAND [OPTIONS]
   restore Undo the changes that the shell made to your files
   lab     Control a running simulation: its time, faults and explanations
   check   Check stack files for a swarm
-  plan    Show the effects of a deployment before you make it
   test    Run scenarios on simulated swarms
   chaos   Test a stack with random failures
+  plugin  Add 'docker plan' to your docker command
 
 These commands only read a running swarm:
 
+  plan      Show the effects of a deployment before you make it
   doctor    Find out what is wrong with a swarm (only its --probe writes)
   diff      Show where a running stack differs from its files
   export    Write a stack file from running services
   snapshot  Save a description of a swarm, to test against
-  plugin    Add 'docker plan' to your docker command
 
 Run 'swarmscope COMMAND --help' for more information on a command.
 `;
