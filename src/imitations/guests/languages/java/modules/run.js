@@ -21,7 +21,9 @@ const {
   collectors,
   randomUUID,
 } = require('./_java/values');
-const server = require('./_java/server');
+const spring = require('./_java/spring');
+const jdkServer = require('./_java/jdk-server');
+const spark = require('./_java/spark');
 
 const types = new Map();
 const waiting = new Map();
@@ -305,7 +307,9 @@ add({
   }),
   DateTimeFormatter: { ofPattern: (pattern) => ({ pattern }) },
   LoggerFactory: { getLogger: (type) => logger(type.fullName ?? type) },
-  ...server(java, types),
+  ...spring(java, types),
+  ...jdkServer,
+  ...spark,
 });
 
 module.exports = ({ texts, settings, options = {}, main: name }) => {
