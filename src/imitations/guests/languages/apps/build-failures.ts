@@ -24,7 +24,7 @@ const npm = (lines: string): string => `${lines.replace(/^/gm, 'npm error ').rep
 
 const noModule = 'go.mod file not found in current directory or any parent directory';
 
-/** Describes a `go` command that needs a module in Go 1.`since` and later. */
+/** Describes a `go` command that needs a go.mod file from Go's minor version `since` on. */
 const ofGo = (command: RegExp, since: number, said: string): Need => ({
   command,
   files: ['go.mod', 'go.work'],

@@ -94,7 +94,7 @@ export const ownCheck = (container: Container, guess: Program): Program =>
       const result = yield* resultOf(container, program, source, process);
       const count = row?.pid === container.pid && row.status === result.status ? row.count : 0;
       row = { ...result, pid: container.pid, count, ran: count };
-      // Limits the cache: a command line that contains the time differs on each run.
+      // Limits the cache's size, because a command line that contains the time differs on each run.
       if (known.size > 9) known.clear();
       rows.set(container, known.set(argv.join(' '), row));
     }

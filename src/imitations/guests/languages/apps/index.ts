@@ -106,7 +106,7 @@ const applications: Applications = {
   job,
   check({ container, process, started }) {
     const { argv, definition } = container;
-    // Checks a command that a shell started only if the image was built here. In other images the shell may have
+    // A command that a shell started is checked only in images built here. In other images, the shell may have
     // downloaded or generated the script.
     const inner = definition.complete ? started : undefined;
     return missingPart(container, process, inner?.argv ?? unwrapped(definition, argv), inner?.cwd ?? process.cwd);

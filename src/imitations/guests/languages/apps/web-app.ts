@@ -211,7 +211,7 @@ export class WebApp implements Server {
         false,
         this.#ends,
       );
-      // After a reload, nothing would resume a Python program that waits before it starts serving.
+      // Keeps the old server if the reloaded Python program waits before it serves, since nothing would resume it.
       if (next.#work && !next.#serves && next.#work.status === undefined) return undefined;
       process.stderr(next.#work?.failure ?? '');
       return next;

@@ -181,7 +181,7 @@ export function buildJava(process: Process): boolean {
   for (const [program, files] of programs ?? [])
     for (const file of files) {
       fs.makeFolder(normalizePath('..', file));
-      // A program in Kotlin, Scala or Groovy becomes a generic assumed server.
+      // A program in Kotlin, Scala or Groovy isn't run. It is only assumed to be a server.
       fs.write(file, program.sources.length > 0 ? packed(mark, program) : `${assumedText}\n`);
     }
   return programs !== undefined;

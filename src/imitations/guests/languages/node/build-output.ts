@@ -13,8 +13,8 @@ const compiles =
   /(?:^|[;&] *|\b(?:exec|npx|pnpm|yarn) |\/)tsc(?![\w-])(?![^;&\n]* (?:--noEmit|--version|-v)\b)([^;&|\n]*)/m;
 
 /**
- * Matches commands that copy or move files. Only `tsc` runs from a script, so the compiled program would miss those
- * files.
+ * Matches commands that copy or move files. The simulation runs only the `tsc` of a build script, so the output would
+ * lack those files.
  */
 const movesFiles = /\b(?:cd|copy\w*|cp(?:Sync|x|y)?|mv|ncp|rsync)\b/;
 

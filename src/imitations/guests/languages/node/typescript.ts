@@ -19,7 +19,7 @@ export function withoutTypes(source: string): string | undefined {
       // namespace as a function.
       enableLegacyTypeScriptModuleInterop: /^import \*/m.test(source) && !/^import \w+(?:,| from)/m.test(source),
     });
-    // The word "TypeScript" in this comment tells `_loader.js` not to blame the program for syntax errors.
+    // The word "TypeScript" in the appended comment tells `_loader.js` not to blame the program for syntax errors.
     return `${code}\n// The simulation made this of TypeScript.\n`;
   } catch {
     return undefined;

@@ -133,7 +133,7 @@ export function* phpProgram(process: Process, words: readonly string[]): Run<num
   const source = fs.read(file);
   if (source === undefined || looksStandIn(source)) return undefined;
   const [printed, took] = timed(() => new Php(process, 'cli', { argv, cwd }).page(file));
-  // A failure is unreliable if the script waited, as the swarm stands still meanwhile, or if it missed a file that an
+  // A failure can't be trusted in two cases: the script waited while the swarm stood still, or it missed a file that an
   // unsimulated step may have created.
   if (!printed || (printed.status !== 0 && (took > 0 || printed.body.includes('Failed opening')))) return undefined;
   if (took > 0) yield sleep(sim, took);

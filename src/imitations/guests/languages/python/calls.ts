@@ -198,7 +198,7 @@ class Source {
       const before = this.#tokens[at - 2]?.text ?? '';
       if (this.#tokens[at + 1]?.text !== '(' || /^(?:def|class|await)$/.test(before)) continue;
       const isTask = /^asyncio\.(?!run)/.test(text);
-      // Skips asyncio calls, and decorators, which MicroPython accepts only as plain calls.
+      // Skips asyncio's functions. Also skips decorators, because MicroPython accepts only a plain call there.
       if (isTask || this.#tokens[at - 1]?.text === '@') continue;
       const name = text.slice(text.lastIndexOf('.') + 1);
       this.#calls.push({ start: this.#startOf(at), at, name, frame, isInner: lambda !== undefined });
@@ -212,7 +212,7 @@ class Source {
       .join('');
   }
 
-  /** Returns the index of the token that starts the expression whose method or item is named at `at`. */
+  /** Returns the index of the first token of the expression that the method or subscript at `at` applies to. */
   #startOf(at: number): number {
     let start = at;
     while (/^[.([]/.test(this.#tokens[start]!.text)) {

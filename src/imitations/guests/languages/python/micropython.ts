@@ -52,8 +52,7 @@ export class Python implements Interpreter {
     files: Iterable<readonly [string, string]>,
     main?: string,
   ) {
-    // Freezes the clock during setup: each reading of it takes a little simulated time, and each written file gets a
-    // timestamp.
+    // Freezes the clock during setup. Otherwise each written file would read it, and each read takes simulated time.
     const began = now();
     let frozen: number | undefined = began;
     const chance = entropy ?? chanceOf(frozen);

@@ -26,10 +26,10 @@ export function compiledOnce(program: string): object {
   return module;
 }
 
-/** The millions of steps that an interpreter may take before its program waits or exits. They take a few seconds. */
+/** The interpreter's budget between two waits of its program, in millions of steps. Using it up takes a few seconds. */
 const mostSteps = 1_200;
 
-/** An interpreter's WebAssembly with a budget of steps, which `scripts/build/metered.mjs` builds in. */
+/** An interpreter's WebAssembly, with the step counter that `scripts/build/metered.mjs` adds to it. */
 export class MeteredProgram {
   #fuel = { value: 1 };
   #depth = 0;

@@ -73,7 +73,7 @@ export function ranAtOnce(process: Process, command: Command): object | undefine
 
 /**
  * The commands that run in the background of a program. They start and get signals only while the interpreter is idle,
- * since they may need one themselves.
+ * since they may need an interpreter themselves.
  */
 export class Commands {
   readonly #all: { readonly written: object; job?: Job; signal?: number }[] = [];

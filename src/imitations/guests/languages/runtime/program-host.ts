@@ -33,7 +33,9 @@ import { ProgramSubscribers } from './program-subscribers';
 /** The maximum number of milliseconds that a program may wait within one call into the interpreter. */
 const patience = 130_000;
 
-/** The number of bytes that a program's data may always reach. Filling more memory would stall the simulation. */
+/**
+ * The memory, in bytes, that a program may use unless its container has a lower limit. More would stall the simulation.
+ */
 const largestHeap = 2 ** 29;
 
 const hashes: Readonly<Record<string, (data: Uint8Array) => Uint8Array>> = { md5, sha1, sha256, sha512 };
@@ -147,7 +149,7 @@ export class ProgramHost implements ProgramWorld {
         return this.process[given[0] === 2 ? 'stderr' : 'stdout'](String(given[1]));
       case 'sleep':
         this.slept += Math.max(0, Number(value) * 1_000);
-        // Adds the time of earlier clock reads, by which they have shortened the timer's delay.
+        // Also delays the response by the earlier clock reads, which have already used up part of the timer's delay.
         delayAnswer(Number(value) * 1_000 + Math.min(this.#looks, this.waited));
         this.#looks = 0;
         return this.#wait(Number(value) * 1_000);
@@ -288,7 +290,7 @@ export class ProgramHost implements ProgramWorld {
     const protocol = databaseProtocols.find((one) => one === kind);
     const given = { path: String(path), headers: texts, body: String(body) };
     const request = protocol ? databaseQuery(protocol, given) : httpRequest('/');
-    // A client keeps its connection, so it stays with the same task.
+    // A client keeps its connection open, so its queries all go to the same database task.
     const place = `${address}:${port}`;
     const kept = { idle: Number(idle) || 0 };
     const outcome = this.process.http(address, Number(port), {

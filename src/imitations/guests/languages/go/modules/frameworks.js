@@ -90,7 +90,7 @@ async function behind(middleware, handler, formOf = (work) => work) {
   return outer;
 }
 
-/** Calls `behind` once, on the first request, so that middleware can keep state such as a counter between requests. */
+/** Wraps a handler in its middleware once, on the first request, so that middleware can keep state between requests. */
 function lazily(...parts) {
   let made;
   return async (...given) => {

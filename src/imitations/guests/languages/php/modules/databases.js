@@ -182,7 +182,7 @@ function mysqliClass(mysqli_sql_exception) {
   return mysqli;
 }
 
-/** `php` returns the state of the current request. */
+/** Creates the `Redis` class. `php` returns the state of the current request. */
 function redisClass(php) {
   class Redis {
     connect(host, port = 6379) {

@@ -198,7 +198,7 @@ const callFunctions = (php) => ({
     php.included.add(path);
     const code = ask('php', path);
     if (code === false) {
-      // The result is unknown for a bare name, which PHP also looks up in `include_path`, and for a hidden fatal
+      // Two cases aren't simulated: a bare file name, which PHP also looks up in `include_path`, and a hidden fatal
       // error, whose response depends on further settings.
       if (!/^\.{0,2}\//.test(text(name)) || (kind.startsWith('require') && php.hides(1))) ask('lacks', path);
       php.warn(`${kind}(${text(name)}): Failed to open stream: No such file or directory`, php.place.line);

@@ -4,7 +4,8 @@ module.exports = (command, more = {}) => {
     ...(Array.isArray(command) ? { argv: command } : { shell: command, argv: [] }),
     ...more,
   });
-  // "Not found" doesn't count as a result, because the image may have programs that the simulation doesn't know.
+  // A missing command is treated as unsimulated, because the real image may have programs that the simulation doesn't
+  // list.
   if (told && !told.missing && told.status !== 127) return told;
   ask('lacks', 'commands that take time');
   throw new TypeError(`the simulation can't run ${command} for a program`);

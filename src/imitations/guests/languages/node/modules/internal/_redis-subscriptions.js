@@ -18,7 +18,7 @@ module.exports = class Subscriptions {
     const [listener, done] = client.hasListeners ? [work] : [undefined, work];
     const known = this.#all[command.replace('un', '')];
     const names = given.flat().filter((one) => typeof one === 'string');
-    // Yields first, so that handlers which the program adds after this call get its events.
+    // Waits one microtask, so that event handlers added right after this call still get its events.
     await null;
     let told;
     if (command.includes('un')) {

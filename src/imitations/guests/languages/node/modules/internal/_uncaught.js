@@ -1,7 +1,7 @@
 /* Handles a program's uncaught errors and unhandled rejections. */
 const errors = () => require('./_errors');
 
-/** Returns `guarded`, and defines the global `_outermost`, which receives the results of top-level calls. */
+/** Installs the handler for rejected top-level promises, and returns `guarded`, which catches a program's errors. */
 module.exports = (program) => {
   /**
    * Runs `work`, and ends the server on an uncaught error of its own. Rethrows other errors, which the simulation may

@@ -183,7 +183,7 @@ class MongoClient extends EventEmitter {
     return eitherWay(() => new MongoClient(url).#reach(isOld ? 0 : patience))(...words);
   }
 
-  /** Lets the client act as a database, which `connect` returned before version 3. */
+  /** Lets the client act as a database object, because `connect` returned one before version 3. */
   collection = (name) => this.db().collection(name);
   async close() {}
 }

@@ -234,7 +234,7 @@ class ClientRequest extends EventEmitter {
     this.headers[name] = value;
   }
 
-  /** Does nothing, because responses arrive at once. */
+  /** Ignores the timeout, because responses arrive at once. */
   setTimeout() {
     return this;
   }

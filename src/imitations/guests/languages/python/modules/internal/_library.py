@@ -55,7 +55,7 @@ def _sorted(items, key=None, reverse=False, usual=sorted):
     try:
         return [items[at * way] for _, at in usual([(key(one), at * way) for at, one in enumerate(items)], reverse=reverse)]
     except TypeError:
-        # Tuples can't compare keys that define only `__lt__`.
+        # Falls back to the unstable sort, because tuples can't compare keys that define only `__lt__`.
         return usual(items, key=key, reverse=reverse)
 
 

@@ -282,15 +282,16 @@ def _step(task, answer):
     except Unknown as error:
         if task.name == "main" and _stand_in.is_partial and not ask("serves"):
             return _fail(error)
-        # A server survives the loss of a thread that needs an unsimulated package, or that a request started.
+        # A server keeps running if one of its threads needs an unsimulated package, or if a thread started by a
+        # request does.
         if task.name == "main" or not (_stand_in.is_used or task.is_late):
             raise
         _site._turns = 0
     except Exception as error:
         task.error = error
         if ask("serves"):
-            # A program that catches every exception runs on past its server call, which really happens only at
-            # shutdown.
+            # Ignores errors after the server has started. A bare `except` lets the program run on here, which really
+            # happens only at shutdown.
             pass
         elif task.name == "main":
             _fail(error)

@@ -53,7 +53,8 @@ class StandIn:
         return StandIn(self._name + "." + name)
 
     def __call__(self, *values, **named):
-        # Counts as many iterations, so that a loop that would really block in the package ends soon.
+        # Counts each call as 50 loop iterations, so that a loop that would really block in the package soon hits the
+        # limit.
         _turn(50)
         parts = self._name.split(".")
         if parts[-1] not in _tells and parts[0] not in _watchers:

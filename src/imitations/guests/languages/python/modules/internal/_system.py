@@ -257,7 +257,7 @@ def _kill(pid, number):
     import _program
     import signal
 
-    # These servers have worker processes, which the simulation lacks.
+    # Gunicorn and uWSGI have worker processes, which the simulation lacks.
     if pid < 1 or ask("program").get("server") in ("gunicorn", "uwsgi"):
         raise _site.Unknown("os.kill")
     if pid != os.getpid():

@@ -465,7 +465,7 @@ class Flask:
                 rule.note()
                 return lambda: rule.view(**dict(rule.defaults, **values))
         for rule, values in found:
-            # A view that accepts `*` rejects unsupported methods itself.
+            # A route with the method `*` gets all other methods, and its view rejects them itself.
             if "*" in rule.methods and method != "OPTIONS":
                 return lambda: rule.view(**values)
         return lambda: "" if found and method == "OPTIONS" else abort(405 if found else 404)

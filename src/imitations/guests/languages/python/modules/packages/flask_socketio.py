@@ -9,7 +9,7 @@ from _stand_in import StandIn, stand_ins_for
 
 class SocketIO:
     def __init__(self, app=None, **options):
-        # The package's own routes aren't simulated.
+        # Creating a stand-in records that Socket.IO's own routes aren't simulated.
         self._rest = StandIn("flask_socketio")
         self.run, self.sleep = waits(self._run), time.sleep
 

@@ -8,7 +8,7 @@ from prometheus_client import _PLAIN, REGISTRY, Counter, Gauge, Histogram, _Arou
 
 
 class PrometheusMetrics(Partial):
-    # This title makes calls to its stand-ins count as harmless metrics calls, like those of `prometheus_client`.
+    # The `prometheus_client` prefix marks calls to this object's stand-ins as harmless metrics calls.
     _title = "prometheus_client.flask"
 
     def __init__(self, app=None, path="/metrics", registry=None, buckets=None, group_by="path", **options):

@@ -19,7 +19,8 @@ class StaticFiles:
             path += "index.html"
         if os.path.isfile(path):
             return FileResponse(path)
-        # The result is unknown: a build may have created the folder, and HTML mode adds redirects and an error page.
+        # A real server might not answer 404: a build may have created the folder, and HTML mode has redirects and an
+        # error page.
         if self.has_pages or not os.path.isdir(self.folder):
             raise Unknown()
         raise HTTPException(404, "Not Found")

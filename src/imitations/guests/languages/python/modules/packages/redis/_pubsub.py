@@ -20,7 +20,7 @@ class PubSub:
 
     def close(self):
         ask("hang up", self._id)
-        # Each maps a channel or pattern to its handler, or to None.
+        # The subscribed channels and patterns, each with its handler or None.
         self.channels, self.patterns = {}, {}
         self._came = []
         self._misses = self._missed = 0

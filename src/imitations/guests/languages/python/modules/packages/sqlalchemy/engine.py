@@ -14,7 +14,7 @@ from _stand_in import Partial, StandIn, lacked, lacking, lacking_in
 from sqlalchemy import exc
 from sqlalchemy.sql import GAP, ZONED, Date, DateTime, Select, TextClause, sql_of
 
-# Unsimulated features after whose use the tables may hold different rows than the real ones would.
+# Unsimulated features that change data. Once one is used, the tables may differ from the real ones.
 _changes = "bulk_ declared_attr event exec hybrid lost merge nested raw_connection validates".split()
 # The names of the tables that this program created.
 created = set()

@@ -22,7 +22,7 @@ class relationship(Partial):
         relationship.has_tables |= secondary is not None
 
     def __get__(self, row, model):
-        # The program may modify the list that it gets, and that change would be lost.
+        # Marks the row, because changes that the program makes to the relationship's list are never saved.
         row._sa_is_related = True
         return lacking(self._title)()
 
